@@ -18,7 +18,13 @@ const kinds = {
   peers: { projects: ["peers"], needs: ["temporal", "tests", "yang"] },
   site: {
     projects: ["unit", "site"],
-    files: ["test/golden/site.", "test/property/site-", "test/unit/site-", "test/unit/cli-site.", "test/site/"],
+    files: [
+      "test/golden/site.",
+      "test/property/goal/site-",
+      "test/unit/goal/site-",
+      "test/unit/client/cli-site.",
+      "test/site/",
+    ],
     needs: ["site"],
   },
   crash: { projects: ["crash"], needs: ["temporal"], env: { TENURE_CRASH_POINTS: "all" } },

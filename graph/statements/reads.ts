@@ -1,5 +1,5 @@
 /**
- * Every statement that reads, with the reason for its shape; `test/integration/graph-queries.test.ts` holds the plan of
+ * Every statement that reads, with the reason for its shape; `test/integration/graph/graph-queries.test.ts` holds the plan of
  * each. Three ways to a row:
  * - A key in braces is a primary-key lookup: 0.2 ms at a million nodes, 1,000 of them behind `UNWIND` 8 ms.
  * - An edge is walked from such a key, `HINT` saying so: 0.7 ms, and with the number of edges there. A statement is

@@ -20,7 +20,7 @@ import { renderEditConfig } from "../../plan/render/render-edit-config.ts";
 import { summarisePlan } from "../../plan/text/summarise-plan.ts";
 import { GoldenFolder } from "../support/golden-folder.ts";
 import { valueOf } from "../support/results.ts";
-import { schema } from "../unit/plan-model.ts";
+import { schema } from "../unit/plan/plan-model.ts";
 
 const root = join(import.meta.dirname, "plan");
 const none = "0".repeat(64);

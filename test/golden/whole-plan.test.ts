@@ -18,7 +18,7 @@ import { summarisePlan } from "../../plan/text/summarise-plan.ts";
 import { GoldenFolder } from "../support/golden-folder.ts";
 import { type LabOptions, type PlanWish, PlanningLab } from "../support/planning-lab.ts";
 import { valueOf } from "../support/results.ts";
-import { modules } from "../unit/plan-model.ts";
+import { modules } from "../unit/plan/plan-model.ts";
 
 const root = join(import.meta.dirname, "whole-plan");
 const reading = { unknown: "error", nodes: "config", defaultsMode: "explicit", dialect: "tenure" } as const;

@@ -20,8 +20,8 @@ import {
   VALUE_ROWS,
   type ValueRow,
   type Verdict,
-} from "../unit/value-rows.ts";
-import { compiled, leafAt } from "../unit/yang-fixture.ts";
+} from "../unit/model/value-rows.ts";
+import { compiled, leafAt } from "../unit/model/yang-fixture.ts";
 
 const run = promisify(execFile);
 
