@@ -4,7 +4,7 @@ import { digestOf } from "../graph/canonical-json.ts";
 import type { DataTree } from "../model/tree.ts";
 import { type StaleReason, checkStale } from "../plan/stale.ts";
 import type { ConfigRead } from "../providers/capability.ts";
-import type { SectionBase } from "./device-documents.ts";
+import type { SectionBase } from "./device/device-documents.ts";
 import { contentText } from "./documents.ts";
 
 const SHOWN_PATHS = 5;

@@ -1,6 +1,6 @@
 import { type IncomingMessage, type ServerResponse, createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { faultListSchema } from "./fault-schema.ts";
+import { faultListSchema } from "./faults/fault-schema.ts";
 import { type Simulator, SimulatorError } from "./simulator.ts";
 
 export interface ControlServer {

@@ -1,8 +1,8 @@
 import { type XmlElement, xmlElement, xmlQNameElement, xmlTextElement } from "../codec/xml/xml-element.ts";
-import type { DatastoreName, Datastores } from "./datastores.ts";
-import type { ModuleLibrary, ModuleText } from "./module-library.ts";
-import { monitoringNamespace, type SessionId, yangLibraryNamespace } from "./netconf-names.ts";
-import type { DeviceOffer } from "./offer.ts";
+import type { DatastoreName, Datastores } from "./datastore/datastores.ts";
+import type { ModuleLibrary, ModuleText } from "./datastore/module-library.ts";
+import { monitoringNamespace, type SessionId, yangLibraryNamespace } from "./protocols/netconf/netconf-names.ts";
+import type { DeviceOffer } from "./protocols/netconf/offer.ts";
 
 export interface SessionInfo {
   readonly id: SessionId;

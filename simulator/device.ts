@@ -3,8 +3,8 @@ import { formatInstancePath, isAncestorPath, type InstancePath } from "../model/
 import { parseCanonicalPath } from "../model/values/canonical-value.ts";
 import type { Schema } from "../model/schema.ts";
 import { type DataTree, emptyTree } from "../model/tree.ts";
-import { applyEdit } from "./apply-edit.ts";
-import { checkTree } from "./check-tree.ts";
+import { applyEdit } from "./datastore/apply-edit.ts";
+import { checkTree } from "./datastore/check-tree.ts";
 import {
   type DatastoreName,
   type DatastoreRules,
@@ -25,21 +25,21 @@ import {
   reboot,
   unlock,
   validateDatastore,
-} from "./datastores.ts";
+} from "./datastore/datastores.ts";
 import { type SessionInfo, deviceState } from "./device-state.ts";
-import type { EditNode } from "./edit.ts";
-import { type Fault, actionsOf } from "./faults.ts";
-import { type ModuleLibrary, findModuleText } from "./module-library.ts";
-import { baseNamespace, monitoringNamespace, type SessionId } from "./netconf-names.ts";
-import { type DeviceOffer, capabilityUris } from "./offer.ts";
-import { finishByFaults, showByFaults } from "./device-faults.ts";
-import type { ConfigSource, ProtocolRequest } from "./protocol-request.ts";
-import { readEdit } from "./read-edit.ts";
+import type { EditNode } from "./datastore/edit.ts";
+import { type Fault, actionsOf } from "./faults/faults.ts";
+import { type ModuleLibrary, findModuleText } from "./datastore/module-library.ts";
+import { baseNamespace, monitoringNamespace, type SessionId } from "./protocols/netconf/netconf-names.ts";
+import { type DeviceOffer, capabilityUris } from "./protocols/netconf/offer.ts";
+import { finishByFaults, showByFaults } from "./faults/device-faults.ts";
+import type { ConfigSource, ProtocolRequest } from "./protocols/netconf/protocol-request.ts";
+import { readEdit } from "./protocols/netconf/read-edit.ts";
 import { reportXml } from "./report.ts";
 import { type RpcError, applicationError, protocolError } from "./rpc-error.ts";
-import { filterSubtree } from "./subtree-filter.ts";
-import { deleteWhereWhenFails } from "./when-deletion.ts";
-import { kept } from "./with-defaults.ts";
+import { filterSubtree } from "./protocols/netconf/subtree-filter.ts";
+import { deleteWhereWhenFails } from "./datastore/when-deletion.ts";
+import { kept } from "./datastore/with-defaults.ts";
 
 /** The time of the device. `schedule` calls back once after about that many milliseconds (below 2^31), unless what it returns is called. */
 export interface Clock {

@@ -1,7 +1,7 @@
 import { dataToXml } from "../codec/xml/data-to-xml.ts";
 import type { XmlElement } from "../codec/xml/xml-element.ts";
 import type { DataTree } from "../model/tree.ts";
-import { type ReportMode, reported } from "./with-defaults.ts";
+import { type ReportMode, reported } from "./datastore/with-defaults.ts";
 
 /** A configuration as the children of a `<data>` element, with defaults as the mode asks for (RFC 6243). */
 export function reportXml(tree: DataTree, mode: ReportMode): readonly XmlElement[] {

@@ -1,8 +1,8 @@
 import { type XmlElement, type XmlNode, xmlElement, xmlTextElement } from "../codec/xml/xml-element.ts";
 import type { InstancePath } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
-import { formatInstanceIdentifier } from "./instance-identifier.ts";
-import { baseNamespace } from "./netconf-names.ts";
+import { formatInstanceIdentifier } from "./datastore/instance-identifier.ts";
+import { baseNamespace } from "./protocols/netconf/netconf-names.ts";
 
 /** The error tags of RFC 6241, appendix A, but for the one that it deprecates. */
 export const errorTags = [

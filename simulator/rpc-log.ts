@@ -1,4 +1,4 @@
-import type { SessionId } from "./netconf-names.ts";
+import type { SessionId } from "./protocols/netconf/netconf-names.ts";
 
 /** What became of an operation. `dropped`: its session ended without a reply; `pending`: it is being worked on or held. */
 export type RpcOutcome = "pending" | "ok" | "error" | "dropped";

@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { z } from "zod";
-import { quirks } from "./datastores.ts";
-import { faultListSchema } from "./fault-schema.ts";
+import { quirks } from "./datastore/datastores.ts";
+import { faultListSchema } from "./faults/fault-schema.ts";
 import { type SimulatorOptions, SimulatorError } from "./simulator.ts";
-import { reportModes, withDefaultsModes } from "./with-defaults.ts";
+import { reportModes, withDefaultsModes } from "./datastore/with-defaults.ts";
 
 const offered = z.enum(["offered", "none"]).exactOptional();
 

@@ -8,20 +8,20 @@ import { formatXml } from "../codec/xml/format-xml.ts";
 import { xmlElement } from "../codec/xml/xml-element.ts";
 import { formatDiagnostic } from "../model/diagnostic.ts";
 import { type YangSource, compileYang, parseYangModule } from "../model/yang/compile-yang.ts";
-import type { DatastoreName, Quirk } from "./datastores.ts";
+import type { DatastoreName, Quirk } from "./datastore/datastores.ts";
 import { type Clock, Device } from "./device.ts";
-import { faultProblem, readConfigText } from "./device-faults.ts";
+import { faultProblem, readConfigText } from "./faults/device-faults.ts";
 import type { SessionInfo } from "./device-state.ts";
-import { type Fault, FaultTable } from "./faults.ts";
-import { moduleLibrary } from "./module-library.ts";
-import { baseNamespace } from "./netconf-names.ts";
-import { NetconfServerSession } from "./netconf-session.ts";
-import { type DeviceOffer, defaultOffer } from "./offer.ts";
+import { type Fault, FaultTable } from "./faults/faults.ts";
+import { moduleLibrary } from "./datastore/module-library.ts";
+import { baseNamespace } from "./protocols/netconf/netconf-names.ts";
+import { NetconfServerSession } from "./protocols/netconf/netconf-session.ts";
+import { type DeviceOffer, defaultOffer } from "./protocols/netconf/offer.ts";
 import { reportXml } from "./report.ts";
 import type { RpcError } from "./rpc-error.ts";
 import { RpcLog, type RpcRecord } from "./rpc-log.ts";
-import { type SimulatorUser, SshServer, generateHostKey } from "./ssh-server.ts";
-import type { WithDefaultsMode } from "./with-defaults.ts";
+import { type SimulatorUser, SshServer, generateHostKey } from "./protocols/netconf/ssh-server.ts";
+import type { WithDefaultsMode } from "./datastore/with-defaults.ts";
 
 export interface SimulatorOptions {
   /** Only for messages. */

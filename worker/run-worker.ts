@@ -5,10 +5,10 @@
  */
 import { DefaultLogger, NativeConnection, Runtime, Worker, type WorkerOptions } from "@temporalio/worker";
 import type { Logger } from "pino";
-import { createDeviceActivities } from "../activities/device-activities.ts";
+import { createDeviceActivities } from "../activities/device/device-activities.ts";
 import { type GivenProfiles, profilesDocument } from "../activities/device-knowledge.ts";
-import { createGraphActivities } from "../activities/graph-activities.ts";
-import { createLockActivities } from "../activities/lock-activities.ts";
+import { createGraphActivities } from "../activities/control/graph-activities.ts";
+import { createLockActivities } from "../activities/control/lock-activities.ts";
 import { type ServedApi, serveApi } from "../api/create-api.ts";
 import { TaskQueue } from "../contract/task-queue.ts";
 import type { FileOperations } from "../graph/files.ts";

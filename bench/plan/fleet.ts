@@ -2,13 +2,13 @@
  * Making plans in a graph of many devices, for bench `plan`. Prints one JSON object, a `WorkReport`.
  *
  * Usage (by bench/plan.ts): node --import tsx bench/plan/fleet.ts fill|plan FOLDER ARG..
- * The activities are those of a worker, in the order in which workflows/make-plan.ts calls them. Temporal is absent, and
+ * The activities are those of a worker, in the order in which workflows/plan/make-plan.ts calls them. Temporal is absent, and
  * so is the network: a device's answer stands in memory, and documents pass without HTTP.
  */
 import { join } from "node:path";
 import { MockActivityEnvironment } from "@temporalio/testing";
-import { createDeviceActivities } from "../../activities/device-activities.ts";
-import { createGraphActivities } from "../../activities/graph-activities.ts";
+import { createDeviceActivities } from "../../activities/device/device-activities.ts";
+import { createGraphActivities } from "../../activities/control/graph-activities.ts";
 import { treeFromItems } from "../../codec/items.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";

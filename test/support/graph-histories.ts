@@ -5,8 +5,13 @@
 import { rmSync } from "node:fs";
 import { removeAt, setItem } from "../../codec/edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
-import { compileRollback } from "../../activities/compile-rollback.ts";
-import { type CompileContext, compilePut, compileRemove, stateFor } from "../../activities/compile-submission.ts";
+import { compileRollback } from "../../activities/control/compile-rollback.ts";
+import {
+  type CompileContext,
+  compilePut,
+  compileRemove,
+  stateFor,
+} from "../../activities/control/compile-submission.ts";
 import { RefusedError } from "../../activities/to-application-failure.ts";
 import { renderGoal } from "../../goal/device-goal.ts";
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";

@@ -5,8 +5,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MockActivityEnvironment } from "@temporalio/testing";
-import { createDeviceActivities } from "../../activities/device-activities.ts";
-import { createGraphActivities } from "../../activities/graph-activities.ts";
+import { createDeviceActivities } from "../../activities/device/device-activities.ts";
+import { createGraphActivities } from "../../activities/control/graph-activities.ts";
 import type { DeviceActivities, GraphActivities } from "../../contract/activities.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { PlanOptions, Submission } from "../../contract/workflows.ts";

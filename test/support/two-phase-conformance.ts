@@ -1,6 +1,6 @@
 /** What a two-phase write guarantees, asked of a provider alone: one session for each call, as activities make them. */
 import { expect, it } from "vitest";
-import { sameContentOn } from "../../activities/tree-differences.ts";
+import { sameContentOn } from "../../activities/device/tree-differences.ts";
 import { compileModuleSet } from "../../graph/documents/typed-documents.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";

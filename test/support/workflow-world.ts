@@ -5,7 +5,7 @@
  */
 import { ApplicationFailure } from "@temporalio/common";
 import { CompleteAsyncError } from "@temporalio/activity";
-import { createLockActivities } from "../../activities/lock-activities.ts";
+import { createLockActivities } from "../../activities/control/lock-activities.ts";
 import type {
   CancelResult,
   ConfirmResult,

@@ -1,7 +1,7 @@
 /** `pause` stops what a plan writes to a device or for a service, at the last moment before anything is written. */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { createGraphActivities } from "../../../activities/graph-activities.ts";
+import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
 import type { BaseVerdict } from "../../../contract/activities.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";

@@ -1,7 +1,7 @@
 /** What a plan asks for, and the record of its approvals, with the real store: who may say yes to what. */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { createGraphActivities } from "../../../activities/graph-activities.ts";
+import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
 import type { ApprovalVerdict, StoredPlan } from "../../../contract/activities.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { openStore } from "../../../graph/store.ts";

@@ -4,7 +4,7 @@
  */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { expect, onTestFinished, test } from "vitest";
-import { createGraphActivities } from "../../../activities/graph-activities.ts";
+import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
 import type { GraphActivities, StoredPlan } from "../../../contract/activities.ts";
 import type { ModuleSetDocument, ObservationDocument } from "../../../contract/documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";

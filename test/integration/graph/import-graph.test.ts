@@ -1,7 +1,7 @@
 /** Imports as the owner of the graph records them: real store, real documents, one device of our own module. */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { createGraphActivities } from "../../../activities/graph-activities.ts";
+import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
 import type { PlanTarget } from "../../../contract/activities.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
 import type { ImportOutcome } from "../../../contract/workflows.ts";

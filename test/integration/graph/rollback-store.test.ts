@@ -1,8 +1,8 @@
 /** From "back to N" to a proposal, on a real store: what is read for it, and what becomes of devices that came and went. */
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { type CompiledSubmission, type CompileContext } from "../../../activities/compile-submission.ts";
-import { compileRollback } from "../../../activities/compile-rollback.ts";
+import { type CompiledSubmission, type CompileContext } from "../../../activities/control/compile-submission.ts";
+import { compileRollback } from "../../../activities/control/compile-rollback.ts";
 import { RefusedError } from "../../../activities/to-application-failure.ts";
 import { SchemaCache } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";

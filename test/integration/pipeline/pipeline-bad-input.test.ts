@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import ssh2 from "ssh2";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { formatPlace } from "../../../model/diagnostic.ts";
-import { generateHostKey } from "../../../simulator/ssh-server.ts";
+import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
 import { freePort } from "../../support/netconfd-probe.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 import { type Site, failureOf, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ApiErrorBody, PlanSummary } from "../../../contract/api.ts";
 import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
-import { generateHostKey } from "../../../simulator/ssh-server.ts";
+import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import {
   type Site,

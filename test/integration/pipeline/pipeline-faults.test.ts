@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { xmlElement, xmlTextElement } from "../../../codec/xml/xml-element.ts";
 import { type NetconfSession, openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";
 import { editConfig, lock, unlock } from "../../../providers/netconf/client/operations.ts";
-import type { Fault } from "../../../simulator/faults.ts";
+import type { Fault } from "../../../simulator/faults/faults.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { eventually } from "../../support/eventually.ts";
 import {

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { HealthView, PlanSummary, StartedSubmission } from "../../../contract/api.ts";
-import type { Fault, FaultAction } from "../../../simulator/faults.ts";
+import type { Fault, FaultAction } from "../../../simulator/faults/faults.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { type Site, startSite, writesTo } from "../../support/pipeline-site.ts";
 import { runInProcess } from "../../support/run-cli.ts";

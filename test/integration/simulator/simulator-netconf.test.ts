@@ -21,9 +21,9 @@ import {
   unlock,
   validate,
 } from "../../../providers/netconf/client/operations.ts";
-import type { Fault } from "../../../simulator/faults.ts";
+import type { Fault } from "../../../simulator/faults/faults.ts";
 import { type Simulator, type SimulatorOptions, SimulatorError, startSimulator } from "../../../simulator/simulator.ts";
-import { generateHostKey } from "../../../simulator/ssh-server.ts";
+import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
 
 const lampModule = `module lamps {
   yang-version 1;

@@ -1,9 +1,9 @@
 /** What a device teaches, and what a plan's two states are on a device that shows secrets in its own words. */
 import { describe, expect, it } from "vitest";
-import type { SectionBase } from "../../../activities/device-documents.ts";
-import { judgeRunning } from "../../../activities/judge-running.ts";
+import type { SectionBase } from "../../../activities/device/device-documents.ts";
+import { judgeRunning } from "../../../activities/device/judge-running.ts";
 import { lessonOfWrite, refusedDeletes } from "../../../activities/lessons.ts";
-import { verifyExpected } from "../../../activities/verify-expected.ts";
+import { verifyExpected } from "../../../activities/device/verify-expected.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { compareGoal } from "../../../plan/device/compare-device.ts";
 import { type DeviceMemory, emptyMemory, remember } from "../../../plan/device/device-memory.ts";

@@ -1,6 +1,6 @@
 /** What a person reads when one module of many cannot be used. */
 import { expect, it } from "vitest";
-import { refusedModules } from "../../../activities/module-sets.ts";
+import { refusedModules } from "../../../activities/device/module-sets.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { EVERYTHING, yangModule } from "../model/yang-fixture.ts";
 

@@ -1,6 +1,6 @@
 /** What the rules explain, as lines of a plan section: each names the surviving edge, or what else keeps the item. */
 import { expect, test } from "vitest";
-import { serviceLines } from "../../../activities/service-lines.ts";
+import { serviceLines } from "../../../activities/device/service-lines.ts";
 import { valueOf } from "../../support/results.ts";
 import { at } from "../../support/ownership-network.ts";
 import { e1, mtu, mtuIs, needs, withInterface } from "../../support/ownership-rules.ts";

@@ -1,7 +1,7 @@
 /** How the simulator reports a configuration that its modules do not allow (RFC 7950 sections 8.3 and 15). */
 import { expect, it } from "vitest";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
-import { checkTree } from "../../../simulator/check-tree.ts";
+import { checkTree } from "../../../simulator/datastore/check-tree.ts";
 import { rpcErrorToXml } from "../../../simulator/rpc-error.ts";
 import { valueOf } from "../../support/results.ts";
 import { caseSchema, readCase } from "../../verdicts/our-verdict.ts";

@@ -20,7 +20,7 @@ import {
   reboot,
   unlock,
   validateDatastore,
-} from "../../../simulator/datastores.ts";
+} from "../../../simulator/datastore/datastores.ts";
 import { applicationError } from "../../../simulator/rpc-error.ts";
 
 /** Rules of datastores look at trees as wholes only: empty ones that differ in a name are enough. */

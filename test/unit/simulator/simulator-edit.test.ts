@@ -6,14 +6,14 @@ import { formatInstancePath } from "../../../model/path.ts";
 import type { Schema } from "../../../model/schema.ts";
 import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { type ApplyOptions, applyEdit } from "../../../simulator/apply-edit.ts";
-import { checkTree } from "../../../simulator/check-tree.ts";
-import type { EditResult } from "../../../simulator/datastores.ts";
-import { readEdit } from "../../../simulator/read-edit.ts";
+import { type ApplyOptions, applyEdit } from "../../../simulator/datastore/apply-edit.ts";
+import { checkTree } from "../../../simulator/datastore/check-tree.ts";
+import type { EditResult } from "../../../simulator/datastore/datastores.ts";
+import { readEdit } from "../../../simulator/protocols/netconf/read-edit.ts";
 import { reportXml } from "../../../simulator/report.ts";
 import type { RpcError } from "../../../simulator/rpc-error.ts";
-import { filterSubtree } from "../../../simulator/subtree-filter.ts";
-import type { ReportMode } from "../../../simulator/with-defaults.ts";
+import { filterSubtree } from "../../../simulator/protocols/netconf/subtree-filter.ts";
+import type { ReportMode } from "../../../simulator/datastore/with-defaults.ts";
 
 const shopModule = `module shop {
   yang-version 1.1;

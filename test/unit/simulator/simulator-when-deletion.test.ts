@@ -5,10 +5,10 @@ import { dataToJson } from "../../../codec/json/data-to-json.ts";
 import { parseJson } from "../../../codec/json/parse-json.ts";
 import { formatJson } from "../../../codec/json/json-value.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
-import { applyEdit } from "../../../simulator/apply-edit.ts";
-import { checkTree } from "../../../simulator/check-tree.ts";
-import { readEdit } from "../../../simulator/read-edit.ts";
-import { deleteWhereWhenFails } from "../../../simulator/when-deletion.ts";
+import { applyEdit } from "../../../simulator/datastore/apply-edit.ts";
+import { checkTree } from "../../../simulator/datastore/check-tree.ts";
+import { readEdit } from "../../../simulator/protocols/netconf/read-edit.ts";
+import { deleteWhereWhenFails } from "../../../simulator/datastore/when-deletion.ts";
 import { valueOf } from "../../support/results.ts";
 import { compiled, yangModule } from "../model/yang-fixture.ts";
 

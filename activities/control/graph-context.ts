@@ -1,0 +1,105 @@
+/** What the activities of the graph's owner share: the store, schemas by module set, devices and goals. */
+import { treeFromItems } from "../../codec/items.ts";
+import type { DeviceReference } from "../../contract/device-reference.ts";
+import { FailureType } from "../../contract/failure.ts";
+import { renderGoal } from "../../goal/device-goal.ts";
+import type { DeviceRecord } from "../../graph/journal/record.ts";
+import { readMemory } from "../../graph/device-memory.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import type { Item } from "../../model/item.ts";
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
+import { type DeviceProfile, isSecretLeaf } from "../../providers/capability.ts";
+import type { ProviderRegistry } from "../../providers/registry.ts";
+import type { ValidationPolicy } from "../../model/validation/policy.ts";
+import { type ApprovalPolicy, onePersonPolicy } from "../../plan/approval/approval-policy.ts";
+import type { DesiredDevice } from "../../services/desired-state.ts";
+import type { CompileContext } from "./compile-submission.ts";
+import { type GivenProfiles, knowledgeDocument } from "../device-knowledge.ts";
+import { profileOf } from "../device/device-session.ts";
+import { SchemaCache, must } from "../documents.ts";
+import { RefusedError } from "../to-application-failure.ts";
+
+export interface GraphActivityOptions {
+  readonly store: GraphStore;
+  /** For profiles only: what is peculiar to a device. */
+  readonly registry: ProviderRegistry;
+  /** Profiles that were given as files. Left out: none. */
+  readonly profiles?: GivenProfiles;
+  /** Who has to approve plans; of `author` alone: one person each. */
+  readonly approval: Pick<ApprovalPolicy, "author"> & Partial<ApprovalPolicy>;
+  /** Left out: findings of validation warn. */
+  readonly validationPolicy?: ValidationPolicy | undefined;
+}
+
+export class GraphContext implements CompileContext {
+  readonly store: GraphStore;
+  readonly approvalPolicy: ApprovalPolicy;
+  readonly validationPolicy: ValidationPolicy | undefined;
+  readonly #registry: ProviderRegistry;
+  readonly #profiles: GivenProfiles;
+  readonly #schemas: SchemaCache;
+
+  constructor({ store, registry, profiles = {}, approval, validationPolicy }: GraphActivityOptions) {
+    this.store = store;
+    this.approvalPolicy = { ...onePersonPolicy(approval.author), ...approval };
+    this.validationPolicy = validationPolicy;
+    this.#registry = registry;
+    this.#profiles = profiles;
+    this.#schemas = new SchemaCache((digest) => store.documents.getText(digest));
+  }
+
+  readonly read = (digest: string): Promise<string> => this.store.documents.getText(digest);
+
+  readonly schemaOf = (moduleSet: string): Promise<Schema> => this.#schemas.get(moduleSet);
+
+  readonly isSecret = (device: DeviceRecord, node: DataSchemaNode): boolean =>
+    isSecretLeaf(this.#profileOf(device), node);
+
+  #profileOf({ provider, profile, chosenProfile }: DeviceRecord): DeviceProfile {
+    return profileOf(this.#registry.get(provider), this.#profiles[provider] ?? [], chosenProfile ?? profile);
+  }
+
+  /** What is peculiar to its kind. */
+  readonly quirksOf = (device: DeviceRecord): DeviceQuirks => this.#profileOf(device).quirks;
+
+  /** What a device worker needs to reach the device and to understand it. */
+  async referenceOf(record: DeviceRecord): Promise<DeviceReference> {
+    const knowledge = knowledgeDocument(this.#profileOf(record), await readMemory(this.store, record.id));
+    return {
+      id: record.id,
+      name: record.name,
+      provider: record.provider,
+      host: record.host,
+      port: record.port,
+      credentials: record.credentials,
+      hostKey: record.hostKey,
+      profile: record.chosenProfile ?? record.profile,
+      moduleSet: record.moduleSet,
+      announcement: record.announcement,
+      knowledge: await this.store.documents.put(knowledge),
+    };
+  }
+
+  async device(id: string): Promise<DeviceRecord> {
+    const device = await this.store.device(id);
+    if (device === undefined) throw new RefusedError(`no device ${id}`, []);
+    return device;
+  }
+
+  async imported(device: DeviceRecord): Promise<DesiredDevice> {
+    const desired = await this.store.desiredDevice(device.id);
+    if (desired !== undefined) return desired;
+    throw new RefusedError(
+      `${device.name} was never imported; a device without one complete import has no goal. Try: tenure import ${device.name}`,
+      [],
+      FailureType.notImported,
+    );
+  }
+
+  /** Digest of the goal that these items make. */
+  async goalOf(moduleSet: string, items: Iterable<Item>): Promise<string> {
+    const schema = await this.schemaOf(moduleSet);
+    return this.store.documents.put(renderGoal(must("desired state", treeFromItems(schema, [...items]))));
+  }
+}

@@ -1,0 +1,169 @@
+/**
+ * What device activities keep at the graph's owner and read from there: observations with their secrets sealed, plan
+ * sections with both trees they speak of, schemas.
+ */
+import type { DeviceReference } from "../../contract/device-reference.ts";
+import type { ObservationDocument } from "../../contract/documents.ts";
+import { FailureType } from "../../contract/failure.ts";
+import { digestOf } from "../../graph/canonical-json.ts";
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import type { DataTree } from "../../model/tree.ts";
+import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
+import type { Operation } from "../../plan/operation.ts";
+import { type PlanSection, parseSectionDocument } from "../../plan/documents/plan-document.ts";
+import { withoutReserved } from "../../plan/device/without-nodes.ts";
+import {
+  type ConfigRead,
+  type DeviceConnection,
+  type DeviceProfile,
+  canReadConfig,
+  capabilityMissing,
+  isSecretLeaf,
+} from "../../providers/capability.ts";
+import type { OwnerClient } from "../../runtime/owner-client.ts";
+import type { SecretBox } from "../../runtime/secrets.ts";
+import { type DeviceKnowledge, readKnowledge } from "../device-knowledge.ts";
+import { SchemaCache, canonicalText, contentText, must, readObservation, treeOfContent } from "../documents.ts";
+import { fingerprintTree, sealTree } from "./seal-tree.ts";
+import { RefusedError } from "../to-application-failure.ts";
+
+/** A read of a device as it was kept. */
+export interface KeptObservation {
+  /** Digest of the ObservationDocument. */
+  readonly observation: string;
+  /** Digest of its content. */
+  readonly content: string;
+  /** Sealed. */
+  readonly tree: DataTree;
+  readonly read: ConfigRead;
+}
+
+/** A section with everything it names, typed against one schema; what is known of the device as it was when the plan was made. */
+export interface SectionBase extends DeviceKnowledge {
+  readonly section: PlanSection;
+  readonly schema: Schema;
+  readonly operations: readonly Operation[];
+  readonly planned: DataTree;
+  readonly expected: DataTree;
+  /** Content digest of the observation that the plan was made on. */
+  readonly plannedContent: string;
+}
+
+export class DeviceDocuments {
+  readonly #owner: OwnerClient;
+  readonly #secrets: SecretBox;
+  readonly #schemas: SchemaCache;
+
+  constructor(owner: OwnerClient, secrets: SecretBox) {
+    this.#owner = owner;
+    this.#secrets = secrets;
+    this.#schemas = new SchemaCache((digest) => owner.getDocument(digest));
+  }
+
+  /** Errors: NotImported for a device that was never contacted. */
+  async schemaOf(device: DeviceReference): Promise<Schema> {
+    return this.#schemas.get(contacted(device, device.moduleSet));
+  }
+
+  /** Its profile, and what it taught. Errors: NotImported for a device that was never contacted. */
+  async knowledgeOf(device: DeviceReference): Promise<DeviceKnowledge> {
+    return readKnowledge((digest) => this.get(digest), contacted(device, device.knowledge));
+  }
+
+  /** Reads the running configuration whole and keeps it. Refused when the device announces other modules than before. */
+  async observe(
+    device: DeviceReference,
+    connection: DeviceConnection,
+    known: DeviceKnowledge,
+  ): Promise<KeptObservation> {
+    if (!canReadConfig(connection)) throw capabilityMissing(connection, "readConfig");
+    refuseOtherModules(device, connection);
+    return this.keep(device, known, await connection.readConfig(await this.schemaOf(device)));
+  }
+
+  /** Leaves out what is the device's own business, seals secrets, and stores content and observation. */
+  async keep(
+    device: DeviceReference,
+    { profile, knowledge }: DeviceKnowledge,
+    read: ConfigRead,
+  ): Promise<KeptObservation> {
+    const own = withoutReserved(read.tree, profile.quirks);
+    const tree = await sealTree(own, { ...this.#sealing(device, profile), owner: this.#owner });
+    const content = await this.put(contentText(tree));
+    const document: ObservationDocument = {
+      format: "tenure-observation/1",
+      device: device.id,
+      moduleSet: device.moduleSet ?? "",
+      profile: profile.name,
+      knowledge,
+      datastore: read.datastore,
+      defaultsMode: read.defaultsMode,
+      basicMode: read.basicMode,
+      content,
+    };
+    return { observation: await this.put(canonicalText(document)), content, tree, read };
+  }
+
+  /** The tree as it compares with kept ones: secrets as fingerprints. Nothing is stored. */
+  fingerprint(device: DeviceReference, profile: DeviceProfile, tree: DataTree): DataTree {
+    return fingerprintTree(withoutReserved(tree, profile.quirks), this.#sealing(device, profile));
+  }
+
+  async section(digest: string): Promise<SectionBase> {
+    const bytes = await this.#owner.getDocument(digest);
+    const section = must("plan section", parseSectionDocument(bytes, { expected: digest, actual: digestOf(bytes) }));
+    const schema = await this.#schemas.get(section.moduleSet);
+    const observation = await readObservation((each) => this.#owner.getDocument(each), section.observation);
+    const [planned, expected, knowledge] = await Promise.all([
+      this.#owner.getDocument(observation.content),
+      this.#owner.getDocument(section.expectedState),
+      readKnowledge((each) => this.#owner.getDocument(each), section.profile),
+    ]);
+    return {
+      ...knowledge,
+      section,
+      schema,
+      operations: must("operations", operationsFromDocuments(schema, section.operations)),
+      planned: treeOfContent(schema, planned),
+      expected: treeOfContent(schema, expected),
+      plannedContent: observation.content,
+    };
+  }
+
+  async put(content: string): Promise<string> {
+    const [digest] = await this.#owner.putDocuments([content]);
+    if (digest === undefined) throw new RangeError("the owner answered without a digest");
+    return digest;
+  }
+
+  get(digest: string): Promise<string> {
+    return this.#owner.getDocument(digest);
+  }
+
+  #sealing(device: DeviceReference, profile: DeviceProfile) {
+    return {
+      device: device.id,
+      isSecret: (node: DataSchemaNode): boolean => isSecretLeaf(profile, node),
+      box: this.#secrets,
+    };
+  }
+}
+
+function contacted(device: DeviceReference, digest: string | undefined): string {
+  if (digest !== undefined) return digest;
+  throw new RefusedError(`${device.name} was never contacted`, [], FailureType.notImported);
+}
+
+export function announcementDigest(connection: DeviceConnection): string {
+  return digestOf(canonicalText(connection.announcement));
+}
+
+/** A device that announces something else than when its modules were fetched is not read with the old ones. */
+export function refuseOtherModules(device: DeviceReference, connection: DeviceConnection): void {
+  if (device.announcement === undefined || device.announcement === announcementDigest(connection)) return;
+  throw new RefusedError(
+    `${device.name} announces other modules or capabilities than when it was added; read them again with: tenure device set ${device.name}`,
+    [],
+    FailureType.stale,
+  );
+}

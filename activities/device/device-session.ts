@@ -1,0 +1,91 @@
+/**
+ * One activity attempt, one session. It heartbeats while it works, ends the session the moment Temporal takes the
+ * attempt away, and sends nothing after its own deadline, which is shorter than the attempt's.
+ */
+import { Context } from "@temporalio/activity";
+import type { DeviceReference } from "../../contract/device-reference.ts";
+import type { ConnectRequest, DeviceConnection, DeviceProfile, Provider } from "../../providers/capability.ts";
+import { ProviderError, ProviderErrorCode } from "../../providers/error.ts";
+import type { ProviderRegistry } from "../../providers/registry.ts";
+import { resolveCredentials } from "../../runtime/credentials.ts";
+import { withHeartbeat } from "../heartbeat.ts";
+
+/** What a session knows beyond its connection. */
+export interface OpenSession {
+  /** Name of the user who is logged in. For looking it up only: never logged, never stored. */
+  readonly user: string;
+}
+
+/** What is kept back of an attempt's time for closing the session and reporting. */
+const RESERVE_MS = 10_000;
+
+export interface SessionRequest {
+  readonly registry: ProviderRegistry;
+  readonly device: DeviceReference;
+  readonly profile: DeviceProfile;
+}
+
+/** Opens a session, works, closes. */
+export async function withDevice<T>(
+  { registry, device, profile }: SessionRequest,
+  work: (connection: DeviceConnection, session: OpenSession) => Promise<T>,
+): Promise<T> {
+  const provider = registry.get(device.provider);
+  return withAttempt(async ({ signal, deadline }) => {
+    const credentials = await resolveCredentials(device.credentials);
+    const connection = await provider.connect({
+      host: device.host,
+      port: device.port,
+      credentials,
+      hostKey: hostKeyOf(device),
+      profile,
+      signal,
+      deadline,
+    });
+    try {
+      return await work(connection, { user: credentials.username });
+    } finally {
+      await connection.close();
+    }
+  });
+}
+
+/** The profile of that name, given ones first; without a name the provider's general one. Throws InvalidArgument naming the known ones. */
+export function profileOf(
+  provider: Provider,
+  given: readonly DeviceProfile[],
+  name: string | undefined,
+): DeviceProfile {
+  if (name === undefined) return provider.profiles[0];
+  const all = [...given, ...provider.profiles];
+  const profile = all.find((each) => each.name === name);
+  if (profile !== undefined) return profile;
+  throw new ProviderError({
+    code: ProviderErrorCode.InvalidArgument,
+    message: `provider ${provider.name} has no profile ${name}`,
+    details: [{ fieldPath: "profile", description: `known: ${all.map((each) => each.name).join(", ")}` }],
+  });
+}
+
+function hostKeyOf(device: DeviceReference): ConnectRequest["hostKey"] {
+  switch (device.hostKey.kind) {
+    case "pinned":
+      return device.hostKey;
+    case "accept-new":
+      return { kind: "accept-new", onAccept: () => undefined };
+    case "unknown":
+      return { kind: "refuse-unknown" };
+  }
+}
+
+interface Attempt {
+  readonly signal: AbortSignal;
+  /** On the clock of `performance.now()`. */
+  readonly deadline: number;
+}
+
+function withAttempt<T>(work: (attempt: Attempt) => Promise<T>): Promise<T> {
+  const { cancellationSignal: signal, info } = Context.current();
+  const deadline = performance.now() + info.startToCloseTimeoutMs - RESERVE_MS;
+  return withHeartbeat(() => work({ signal, deadline }));
+}

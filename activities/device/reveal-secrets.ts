@@ -1,0 +1,42 @@
+/** Clear texts of the secrets that a change writes: fetched before the session opens, told only while it renders. */
+import type { SealedValue } from "../../model/value.ts";
+import type { Operation } from "../../plan/operation.ts";
+import { sentSecrets } from "../../plan/device/written-secrets.ts";
+import type { OwnerClient } from "../../runtime/owner-client.ts";
+import type { SecretBox } from "../../runtime/secrets.ts";
+
+export interface RevealOptions {
+  readonly device: string;
+  readonly owner: Pick<OwnerClient, "getCiphertext">;
+  readonly secrets: SecretBox;
+}
+
+export interface Revealer {
+  /** Only secrets that the operations carry can be revealed; any other asks for trouble and throws. */
+  readonly reveal: (sealed: SealedValue) => string;
+  /** Words of the device without those secrets: some devices repeat the value that they refuse. */
+  readonly conceal: (words: string) => string;
+}
+
+export async function revealer(
+  operations: readonly Operation[],
+  { device, owner, secrets }: RevealOptions,
+): Promise<Revealer> {
+  const clear = new Map<string, string>();
+  for (const { sealed, path } of sentSecrets(operations)) {
+    clear.set(nameOf(sealed), secrets.unseal(sealed, { device, path }, await owner.getCiphertext(sealed)));
+  }
+  const texts = [...new Set(clear.values())].filter((text) => text !== "").sort((a, b) => b.length - a.length);
+  return {
+    reveal: (sealed) => {
+      const text = clear.get(nameOf(sealed));
+      if (text === undefined) throw new RangeError("a secret that no operation carries");
+      return text;
+    },
+    conceal: (words) => texts.reduce((left, text) => left.replaceAll(text, "(secret)"), words),
+  };
+}
+
+function nameOf(sealed: SealedValue): string {
+  return `${sealed.keyId}:${sealed.hmac}`;
+}

@@ -1,0 +1,45 @@
+/** Secrets leave the device session sealed: every value at a secret leaf becomes a fingerprint, its ciphertext a document. */
+import { formatInstancePath } from "../../model/path.ts";
+import type { DataSchemaNode } from "../../model/schema.ts";
+import type { DataTree } from "../../model/tree.ts";
+import { sealSecrets } from "../../plan/device/seal-secrets.ts";
+import type { OwnerClient } from "../../runtime/owner-client.ts";
+import type { SecretBox } from "../../runtime/secrets.ts";
+
+export interface SealOptions {
+  readonly device: string;
+  readonly isSecret: (node: DataSchemaNode) => boolean;
+  readonly box: SecretBox;
+  readonly owner: Pick<OwnerClient, "putCiphertext">;
+}
+
+/** The tree with all secrets sealed; ciphertexts are durable at the owner when it returns. */
+export async function sealTree(tree: DataTree, options: SealOptions): Promise<DataTree> {
+  const pending: Promise<void>[] = [];
+  const sealed = sealedTree(tree, options, (name, ciphertext) =>
+    pending.push(options.owner.putCiphertext(name, ciphertext)),
+  );
+  await Promise.all(pending);
+  return sealed;
+}
+
+/** The same without storing ciphertexts: for comparing only. */
+export function fingerprintTree(tree: DataTree, options: Omit<SealOptions, "owner">): DataTree {
+  return sealedTree(tree, options, () => undefined);
+}
+
+type Keep = (
+  name: { readonly keyId: string; readonly hmac: string; readonly type: string },
+  ciphertext: Uint8Array,
+) => void;
+
+function sealedTree(tree: DataTree, { device, isSecret, box }: Omit<SealOptions, "owner">, keep: Keep): DataTree {
+  return sealSecrets(tree, {
+    isSecret,
+    seal: ({ type, text }, path) => {
+      const { sealed, ciphertext } = box.seal({ device, path: formatInstancePath(path), type, text });
+      keep(sealed, ciphertext);
+      return sealed;
+    },
+  });
+}
