@@ -113,8 +113,11 @@ export default {
     },
     row(
       "activities",
-      [...folders([...pureBesidesWorkflows, "graph", "runtime"]), "^providers/(capability|error|registry)\\.ts$"],
-      "Activities see providers through providers/{capability,error,registry}.ts only; worker/ chooses the providers.",
+      [
+        ...folders([...pureBesidesWorkflows, "graph", "runtime"]),
+        "^providers/(capability|read|write|error|registry)\\.ts$",
+      ],
+      "Activities see providers through providers/{capability,read,write,error,registry}.ts only; worker/ chooses the providers.",
     ),
     {
       name: "devices-compare-by-profile",

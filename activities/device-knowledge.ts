@@ -4,7 +4,7 @@
  */
 import type { KnownDevice } from "../plan/device/device-words.ts";
 import type { DeviceMemory } from "../plan/device/device-memory.ts";
-import type { DeviceProfile } from "../providers/capability.ts";
+import type { DeviceProfile } from "../plan/device/device-profile.ts";
 import { type ReadDocument, canonicalText, readFormat } from "./documents.ts";
 
 interface KnowledgeDocument {

@@ -3,7 +3,7 @@ import type { DeviceReference } from "../contract/device-reference.ts";
 import { digestOf } from "../graph/canonical-json.ts";
 import type { DataTree } from "../model/tree.ts";
 import { type StaleReason, checkStale } from "../plan/stale.ts";
-import type { ConfigRead } from "../providers/capability.ts";
+import type { ConfigRead } from "../providers/read.ts";
 import type { SectionBase } from "./device/device-documents.ts";
 import { contentText } from "./documents.ts";
 

@@ -1,4 +1,4 @@
-import type { TransactionTiming } from "../contract/workflows.ts";
+import type { TransactionTiming } from "../contract/workflows/transaction.ts";
 import type { SchemaCache } from "../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../graph/store.ts";
 import type { TemporalPort } from "../runtime/temporal-port.ts";

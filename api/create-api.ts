@@ -9,7 +9,7 @@ import { join } from "node:path";
 import Fastify, { type FastifyInstance } from "fastify";
 import type { Logger } from "pino";
 import type { ApiErrorBody } from "../contract/api.ts";
-import { DEFAULT_TIMING, type TransactionTiming } from "../contract/workflows.ts";
+import { DEFAULT_TIMING, type TransactionTiming } from "../contract/workflows/transaction.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { newApiToken, writeApiAccess } from "../runtime/api-access.ts";

@@ -1,12 +1,12 @@
 import type { FastifyInstance } from "fastify";
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
-import type { DeviceDetail, DeviceSettings, DeviceView, StartedDevice } from "../contract/api.ts";
+import type { DeviceDetail, DeviceSettings, DeviceView, StartedDevice } from "../contract/api/devices.ts";
 import type { DeviceReference } from "../contract/device-reference.ts";
-import type { GivenModulesDocument } from "../contract/documents.ts";
+import type { GivenModulesDocument } from "../contract/module-documents.ts";
 import { workflowId } from "../contract/workflows.ts";
 import { canonicalJson } from "../graph/canonical-json.ts";
-import type { DeviceRecord } from "../graph/journal/record.ts";
+import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import { deviceAt } from "../graph/device-at.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { badRequest, conflict } from "./api-error.ts";

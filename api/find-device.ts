@@ -1,4 +1,4 @@
-import type { DeviceRecord } from "../graph/journal/record.ts";
+import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { ApiError, notFound } from "./api-error.ts";
 

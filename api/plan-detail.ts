@@ -1,6 +1,6 @@
 import type { PlanDetail } from "../contract/api.ts";
 import { PlanState } from "../contract/plan-state.ts";
-import type { PlanRecord } from "../graph/journal/record.ts";
+import type { PlanRecord } from "../graph/journal/plan-record.ts";
 import { assertedBody, movedBasis } from "../graph/moved-basis.ts";
 import { pausedReasons } from "../graph/paused-writes.ts";
 import type { PlanView } from "../graph/reads.ts";

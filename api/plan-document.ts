@@ -5,7 +5,7 @@ import {
   parseSectionDocument,
 } from "../plan/documents/plan-document.ts";
 import { must } from "../graph/documents/typed-documents.ts";
-import type { DeviceRecord } from "../graph/journal/record.ts";
+import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { isOpen } from "./views.ts";
 

@@ -1,15 +1,8 @@
 /** From the store's records to the shapes of `contract/api.ts`. */
-import type {
-  ConditionLine,
-  DeviceView,
-  PlanApproval,
-  PlanOutcome,
-  PlanSummary,
-  ServiceView,
-  SyncState,
-} from "../contract/api.ts";
+import type { ConditionLine, PlanApproval, PlanOutcome, PlanSummary, ServiceView } from "../contract/api.ts";
+import type { DeviceView, SyncState } from "../contract/api/devices.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../contract/plan-state.ts";
-import type { DeviceRecord } from "../graph/journal/record.ts";
+import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import type { ApprovalView, ConditionView, OutcomeView, PlanView } from "../graph/reads.ts";
 import { givenApprovals } from "../graph/reads/plan-reads.ts";
 import { describeProgress } from "../plan/approval/approvals.ts";

@@ -7,10 +7,10 @@ import type { Item } from "../model/item.ts";
 import type { Value } from "../model/value.ts";
 import type { ProtocolText } from "../plan/render/protocol-form.ts";
 import type { Evidence, LinkRelation, ServiceLink, ServiceStatus, Setter } from "../services/desired-state.ts";
-import type { LockRequest, RevisionCause } from "./activities.ts";
-import type { HostKeyPolicy } from "./device-reference.ts";
+import type { LockRequest, RevisionCause } from "./activities/transaction.ts";
 import type { DevicePhase } from "./messages.ts";
 import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "./plan-state.ts";
+import type { DeviceView } from "./api/devices.ts";
 
 /** Header that names the acting person, percent-encoded, until there are users. */
 export const ACTOR_HEADER = "x-tenure-actor";
@@ -27,15 +27,9 @@ export interface ApiErrorBody {
   readonly remedy?: string | undefined;
 }
 
-/* ---------------------------------------------------------------- work that runs ---- */
-
 /** Work that was started. `run` is the Temporal workflow id, for Temporal's own UI too. */
 export interface StartedRun {
   readonly run: string;
-}
-export interface StartedDevice extends StartedRun {
-  readonly device: string;
-  readonly name: string;
 }
 /** A put, a removal, a rollback or a drift plan on its way to a plan. */
 export interface StartedSubmission extends StartedRun {
@@ -70,22 +64,6 @@ export type SubmissionView =
     }
   | { readonly kind: "failed"; readonly submission: string; readonly plan: string; readonly error: ApiErrorBody };
 
-/* ---------------------------------------------------------------- requests ---- */
-
-export interface DeviceSettings {
-  /** `HOST:PORT`, an IPv6 host in brackets; without port the protocol's own. */
-  readonly address: string;
-  readonly credentials: string;
-  readonly provider?: string | undefined;
-  readonly profile?: string | undefined;
-  readonly hostKey?: HostKeyPolicy | undefined;
-  /** Module texts, for a device that cannot give its own. */
-  readonly modules?: readonly { readonly name: string; readonly text: string }[] | undefined;
-}
-export interface AddDeviceRequest extends DeviceSettings {
-  readonly name: string;
-}
-export type SetDeviceRequest = Partial<DeviceSettings>;
 /** Names or ids; none: all managed devices. */
 export interface DevicesRequest {
   readonly devices?: readonly string[] | undefined;
@@ -131,8 +109,6 @@ export interface DecisionAnswer {
   readonly notice?: string | undefined;
 }
 
-/* ---------------------------------------------------------------- views ---- */
-
 export interface HealthView {
   readonly version: string;
   readonly pid: number;
@@ -141,39 +117,6 @@ export interface HealthView {
   readonly temporal: { readonly address: string; readonly namespace: string; readonly ui: string | undefined };
 }
 
-export type SyncState =
-  /** No import yet: there is no desired state to compare with. */
-  | { readonly kind: "not-imported" }
-  /** Desired state has changed since the device was last compared, or it never was: not known for `desired`. */
-  | {
-      readonly kind: "unchecked";
-      /** Newest revision that wrote the device. */
-      readonly desired: number;
-      /** What was found of an earlier one. */
-      readonly last:
-        | { readonly kind: "in-sync" | "drift"; readonly revision: number; readonly since: string }
-        | undefined;
-    }
-  | { readonly kind: "in-sync"; readonly revision: number; readonly since: string }
-  | { readonly kind: "drift"; readonly revision: number; readonly since: string; readonly message: string };
-
-export interface DeviceView {
-  readonly id: string;
-  readonly name: string;
-  readonly provider: string;
-  readonly address: string;
-  readonly credentials: string;
-  readonly hostKey: HostKeyPolicy;
-  readonly profile: {
-    readonly name: string | undefined;
-    readonly chosen: "named" | "announced";
-    /** The announced text that it was chosen for; undefined where none fits any profile, or it was named. */
-    readonly for?: string | undefined;
-  };
-  readonly moduleSet: string | undefined;
-  readonly state: "managed" | "paused" | "removed";
-  readonly sync: SyncState;
-}
 export interface ConditionLine {
   readonly type: string;
   readonly status: "true" | "false" | "unknown";
@@ -186,12 +129,6 @@ export interface ConditionLine {
   readonly describes: "current" | "earlier";
   readonly time: string;
 }
-export interface DeviceDetail extends DeviceView {
-  readonly conditions: readonly ConditionLine[];
-  readonly services: readonly string[];
-  readonly openPlans: readonly string[];
-}
-
 export interface LockLine {
   readonly request: LockRequest;
   readonly since: string;
@@ -391,8 +328,6 @@ export interface DiffView {
 export interface CheckView {
   readonly findings: readonly { readonly code: string; readonly place: string }[];
 }
-
-/* ---- history and backups ---- */
 
 /** What a prune dropped, or would drop. */
 export interface PruneView {

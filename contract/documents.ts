@@ -4,18 +4,6 @@ import type { Item } from "../model/item.ts";
 import type { Explanation } from "../services/explanation.ts";
 import type { DeviceWish } from "../services/propose.ts";
 
-export interface ModuleSetDocument {
-  readonly format: "tenure-module-set/1";
-  readonly modules: readonly {
-    readonly name: string;
-    readonly revision?: string | undefined;
-    readonly role: "implement" | "import" | "submodule";
-    readonly features: readonly string[];
-    /** Digest of the module's text. */
-    readonly text: string;
-  }[];
-}
-
 /** One read of a device's configuration. Only a complete one becomes a document. */
 export interface ObservationDocument {
   readonly format: "tenure-observation/1";
@@ -85,12 +73,6 @@ export interface WishDocument extends DeviceWish {
 export interface OwnersDocument {
   readonly format: "tenure-owners/1";
   readonly owners: Readonly<Record<string, readonly string[]>>;
-}
-
-/** Module texts that a person gave for a device which cannot serve its own. */
-export interface GivenModulesDocument {
-  readonly format: "tenure-given-modules/1";
-  readonly modules: readonly { readonly name: string; readonly text: string }[];
 }
 
 /** Nodes that a device made itself below what a plan created: they join desired state unowned. */

@@ -3,7 +3,8 @@
  * what the journal makes of it, and is every document there that a record or an open plan names. It runs beside the
  * writers: what looks wrong while they write is looked at again while they wait, so that only the suspects cost waiting.
  */
-import type { ConditionEntry, PlanRecord } from "./journal/record.ts";
+import type { ConditionEntry } from "./journal/record.ts";
+import type { PlanRecord } from "./journal/plan-record.ts";
 import { FINAL_PLAN_STATES, type PlanState } from "../contract/plan-state.ts";
 import { confirmSuspects, findSuspects } from "./check/compare-rows.ts";
 import { type CheckFinding, MAX_FINDINGS } from "./check/finding.ts";

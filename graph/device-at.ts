@@ -1,4 +1,4 @@
-import type { DeviceRecord } from "./journal/record.ts";
+import type { DeviceRecord } from "./journal/device-record.ts";
 
 type Address = Pick<DeviceRecord, "host" | "port">;
 

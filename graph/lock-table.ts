@@ -3,7 +3,7 @@
  * of its events, and every event is decided here. A request names all its keys at once and is granted when every one is
  * free and no earlier request overlaps; so nothing can deadlock, and nobody is overtaken for ever.
  */
-import type { LockRequest, PreparedReference } from "../contract/activities.ts";
+import type { LockRequest, PreparedReference } from "../contract/activities/transaction.ts";
 
 export type LockEvent =
   | { readonly kind: "request"; readonly request: LockRequest; readonly time: string }

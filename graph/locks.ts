@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import type { LockRequest, PreparedReference } from "../contract/activities.ts";
+import type { LockRequest, PreparedReference } from "../contract/activities/transaction.ts";
 import { type AppendLog, openAppendLog } from "./append-log.ts";
 import { type Digest, canonicalJson, digestOf } from "./canonical-json.ts";
 import { type FileOperations, replaceFile } from "./files.ts";

@@ -3,7 +3,7 @@ import type { ProposalDocument } from "../contract/documents.ts";
 import { checkBasis } from "../services/basis.ts";
 import type { RevisionBody } from "../services/desired-state.ts";
 import { readFormat } from "./documents/typed-documents.ts";
-import type { PlanRecord } from "./journal/record.ts";
+import type { PlanRecord } from "./journal/plan-record.ts";
 import type { GraphStore } from "./store.ts";
 
 /** What has moved since the revision body was computed, a reason each; none: it may become a revision. */

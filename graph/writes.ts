@@ -1,4 +1,4 @@
-import type { DecisionValue, RevisionCause } from "../contract/activities.ts";
+import type { DecisionValue, RevisionCause } from "../contract/activities/transaction.ts";
 import type { PlanState } from "../contract/plan-state.ts";
 import type { ApprovalRequirement } from "../plan/documents/plan-document.ts";
 import type { DesiredState, RevisionBasis, RevisionBody } from "../services/desired-state.ts";
@@ -9,18 +9,9 @@ import { deviceAt } from "./device-at.ts";
 import type { DocumentStore } from "./documents/document-store.ts";
 import { refuseWithoutSpace } from "./free-space.ts";
 import type { Journal } from "./journal/journal.ts";
-import type {
-  ApprovalEntry,
-  ConditionEntry,
-  DeviceRecord,
-  JournalEntry,
-  JournalRecord,
-  OutcomeEntry,
-  PlanEntry,
-  PlanRecord,
-  RefusalEntry,
-  RekeyEntry,
-} from "./journal/record.ts";
+import type { ConditionEntry, JournalEntry, JournalRecord, OutcomeEntry, RekeyEntry } from "./journal/record.ts";
+import type { ApprovalEntry, PlanEntry, PlanRecord, RefusalEntry } from "./journal/plan-record.ts";
+import type { DeviceRecord } from "./journal/device-record.ts";
 import { type Mutex, createMutex } from "./mutex.ts";
 import { mayFollow } from "./plan-transitions.ts";
 import { givenApprovals } from "./reads/plan-reads.ts";

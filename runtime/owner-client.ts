@@ -2,7 +2,7 @@
  * What device workers ask the owner of the graph: documents by digest, ciphertexts of secrets, the fence before a
  * write, and decisions. They share no disk with it; every answer comes over the owner's API.
  */
-import type { DecisionValue } from "../contract/activities.ts";
+import type { DecisionValue } from "../contract/activities/transaction.ts";
 import type { Lesson } from "../contract/documents.ts";
 import type { ApiAccess } from "./api-access.ts";
 

@@ -5,13 +5,9 @@
 import type { RetriedStep } from "../contract/api.ts";
 import type { FailureDetails } from "../contract/failure.ts";
 import type { MessageAnswer } from "../contract/messages.ts";
-import type {
-  AddDeviceInput,
-  ChangeServiceInput,
-  CheckDriftInput,
-  ImportDevicesInput,
-  PlanAndApplyInput,
-} from "../contract/workflows.ts";
+import type { ChangeServiceInput, PlanAndApplyInput } from "../contract/workflows.ts";
+import type { CheckDriftInput, ImportDevicesInput } from "../contract/workflows/observation.ts";
+import type { AddDeviceInput } from "../contract/workflows/inventory.ts";
 
 interface WorkflowInputs {
   readonly addDevice: AddDeviceInput;

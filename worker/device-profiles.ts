@@ -8,7 +8,7 @@ import type { GivenProfiles } from "../activities/device-knowledge.ts";
 import { type Diagnostic, formatDiagnostic } from "../model/diagnostic.ts";
 import type { DeviceQuirks } from "../plan/device/device-quirks.ts";
 import { type ProfileFile, profileProblem, readProfileFile } from "../plan/device/profile-file.ts";
-import type { DeviceProfile } from "../providers/capability.ts";
+import type { DeviceProfile } from "../plan/device/device-profile.ts";
 import type { ProviderRegistry } from "../providers/registry.ts";
 import { errorCode } from "../runtime/durable-folder.ts";
 import { dataPaths } from "../runtime/paths.ts";

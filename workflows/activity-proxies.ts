@@ -6,7 +6,8 @@
  * - Writes to devices have one attempt. A lost attempt is settled by reading back, never by a blind retry.
  */
 import { ActivityCancellationType, type ActivityOptions, proxyActivities } from "@temporalio/workflow";
-import type { DeviceActivities, GraphActivities, LockActivities } from "../contract/activities.ts";
+import type { DeviceActivities, GraphActivities } from "../contract/activities.ts";
+import type { LockActivities } from "../contract/activities/transaction.ts";
 import { FailureType } from "../contract/failure.ts";
 import { TaskQueue } from "../contract/task-queue.ts";
 

@@ -1,6 +1,6 @@
 /** First contact with a device: host key, capabilities, YANG modules; then the device is a record of the journal. */
 import { upsertSearchAttributes } from "@temporalio/workflow";
-import type { AddDeviceInput, AddDeviceResult } from "../contract/workflows.ts";
+import type { AddDeviceInput, AddDeviceResult } from "../contract/workflows/inventory.ts";
 import { graph, readFrom } from "./activity-proxies.ts";
 
 export async function addDevice(input: AddDeviceInput): Promise<AddDeviceResult> {

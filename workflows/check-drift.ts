@@ -1,6 +1,6 @@
 /** Drift: the meaningful difference between the goal and what the device shows. Reads only. */
 import { setCurrentDetails, upsertSearchAttributes, workflowInfo } from "@temporalio/workflow";
-import type { CheckDriftInput, CheckDriftResult, DriftOutcome } from "../contract/workflows.ts";
+import type { CheckDriftInput, CheckDriftResult, DriftOutcome } from "../contract/workflows/observation.ts";
 import { graph, readFrom } from "./activity-proxies.ts";
 import { cutText } from "./cut-outcomes.ts";
 import { failureWords } from "./failure-words.ts";

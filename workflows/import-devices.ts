@@ -1,6 +1,6 @@
 /** Import: the whole configuration of each device becomes its desired state, one revision a device. */
 import { setCurrentDetails, upsertSearchAttributes, workflowInfo } from "@temporalio/workflow";
-import type { ImportDevicesInput, ImportDevicesResult, ImportOutcome } from "../contract/workflows.ts";
+import type { ImportDevicesInput, ImportDevicesResult, ImportOutcome } from "../contract/workflows/observation.ts";
 import { graph, readFrom } from "./activity-proxies.ts";
 import { cutText } from "./cut-outcomes.ts";
 import { failureWords } from "./failure-words.ts";

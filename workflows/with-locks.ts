@@ -13,7 +13,7 @@ import type {
   LockGrant,
   LockRequest,
   PreparedReference,
-} from "../contract/activities.ts";
+} from "../contract/activities/transaction.ts";
 import { FailureType } from "../contract/failure.ts";
 import { PlanState } from "../contract/plan-state.ts";
 import { graph, locks, readFrom, waitForLocks, writeTo } from "./activity-proxies.ts";

@@ -7,7 +7,7 @@ import type { SubmissionDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
-import type { DeviceRecord } from "../../graph/journal/record.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { Diagnostic, Result } from "../../model/diagnostic.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import { CompileBudget } from "../../services/compile-budget.ts";

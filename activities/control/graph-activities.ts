@@ -4,7 +4,7 @@
  */
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { DeviceRecord } from "../../graph/journal/record.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { GraphContext, type GraphActivityOptions } from "./graph-context.ts";
 import { beating } from "../heartbeat.ts";
 import { createHostGoalActivities } from "./host-goal-activities.ts";

@@ -2,7 +2,7 @@
 import type { GraphActivities } from "../../contract/activities.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { exportedGoal, recordExport } from "../../graph/exported-goals.ts";
-import type { PlanRecord } from "../../graph/journal/record.ts";
+import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import { givenApprovals } from "../../graph/reads/plan-reads.ts";
 import { isLostDocument } from "../../graph/store-error.ts";
 import { requirementOf } from "../../plan/approval/approval-policy.ts";

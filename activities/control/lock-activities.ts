@@ -1,6 +1,6 @@
 /** Locks and decisions: short questions to the owner's store, and one long wait that heartbeats. */
 import { Context } from "@temporalio/activity";
-import type { InheritedPlan, LockActivities, LockGrant } from "../../contract/activities.ts";
+import type { InheritedPlan, LockActivities, LockGrant } from "../../contract/activities/transaction.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { translated } from "../to-application-failure.ts";
 

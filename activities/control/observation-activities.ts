@@ -1,9 +1,10 @@
 /** What observations become: imports, accepted drift, the sync state of a device. */
 import { itemsOf } from "../../codec/items.ts";
-import type { AcceptedSection, GraphActivities } from "../../contract/activities.ts";
+import type { GraphActivities } from "../../contract/activities.ts";
+import type { AcceptedSection } from "../../contract/activities/observation.ts";
 import type { WishDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
-import type { ImportOutcome } from "../../contract/workflows.ts";
+import type { ImportOutcome } from "../../contract/workflows/observation.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";

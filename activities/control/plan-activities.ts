@@ -1,9 +1,10 @@
 /** Plans in the journal: stored with their digest, approved once, followed to their end. */
 import { Context } from "@temporalio/activity";
-import type { GraphActivities, StorePlanRequest, StoredPlan } from "../../contract/activities.ts";
+import type { GraphActivities } from "../../contract/activities.ts";
+import type { StorePlanRequest, StoredPlan } from "../../contract/activities/plan.ts";
 import type { ProposalDocument } from "../../contract/documents.ts";
 import { PlanState } from "../../contract/plan-state.ts";
-import type { PlanRecord } from "../../graph/journal/record.ts";
+import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import { assertedBody, movedBasis } from "../../graph/moved-basis.ts";
 import { pausedReasons } from "../../graph/paused-writes.ts";
 import { givenApprovals } from "../../graph/reads/plan-reads.ts";

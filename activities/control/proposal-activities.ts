@@ -1,8 +1,10 @@
 /** Submissions become proposals; goals before and after one are rendered for planning. */
-import type { CompiledProposal, GraphActivities, PlanTarget } from "../../contract/activities.ts";
+import type { GraphActivities } from "../../contract/activities.ts";
+import type { CompiledProposal } from "../../contract/activities/plan.ts";
+import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { ProposalDocument, SubmissionDocument, WishDocument } from "../../contract/documents.ts";
 import type { Submission } from "../../contract/workflows.ts";
-import type { DeviceRecord } from "../../graph/journal/record.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { DesiredDevice, DesiredState, RevisionBody } from "../../services/desired-state.ts";
 import { statusesEqual } from "../../services/status.ts";

@@ -1,4 +1,4 @@
-import type { StorePlanRequest } from "../../contract/activities.ts";
+import type { StorePlanRequest } from "../../contract/activities/plan.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";

@@ -1,5 +1,6 @@
 /** Revisions: a body becomes desired state, with what devices made themselves. */
-import type { CommitRequest, CommitResult, GraphActivities } from "../../contract/activities.ts";
+import type { GraphActivities } from "../../contract/activities.ts";
+import type { CommitRequest, CommitResult } from "../../contract/activities/transaction.ts";
 import type { AdoptedDocument } from "../../contract/documents.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { Item } from "../../model/item.ts";

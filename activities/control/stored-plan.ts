@@ -1,5 +1,5 @@
-import type { StoredPlan } from "../../contract/activities.ts";
-import type { PlanRecord } from "../../graph/journal/record.ts";
+import type { StoredPlan } from "../../contract/activities/plan.ts";
+import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import { describeNeeds } from "../../plan/approval/approvals.ts";
 
 /** What the workflow of a plan has to know of its record. */

@@ -12,14 +12,9 @@ import { operationsFromDocuments } from "../../plan/documents/operation-json.ts"
 import type { Operation } from "../../plan/operation.ts";
 import { type PlanSection, parseSectionDocument } from "../../plan/documents/plan-document.ts";
 import { withoutReserved } from "../../plan/device/without-nodes.ts";
-import {
-  type ConfigRead,
-  type DeviceConnection,
-  type DeviceProfile,
-  canReadConfig,
-  capabilityMissing,
-  isSecretLeaf,
-} from "../../providers/capability.ts";
+import { type DeviceConnection, capabilityMissing } from "../../providers/capability.ts";
+import { type ConfigRead, canReadConfig } from "../../providers/read.ts";
+import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profile.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
 import type { SecretBox } from "../../runtime/secrets.ts";
 import { type DeviceKnowledge, readKnowledge } from "../device-knowledge.ts";

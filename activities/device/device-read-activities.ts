@@ -1,5 +1,6 @@
 /** First contact, observation, planning: everything that only reads from a device. */
-import type { DeviceActivities, PlannedSection, PlanTarget } from "../../contract/activities.ts";
+import type { DeviceActivities } from "../../contract/activities.ts";
+import type { PlannedSection, PlanTarget } from "../../contract/activities/observation.ts";
 import type { WishDocument } from "../../contract/documents.ts";
 import type { DevicePlanDirection } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";

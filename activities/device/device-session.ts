@@ -4,7 +4,8 @@
  */
 import { Context } from "@temporalio/activity";
 import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { ConnectRequest, DeviceConnection, DeviceProfile, Provider } from "../../providers/capability.ts";
+import type { ConnectRequest, DeviceConnection, Provider } from "../../providers/capability.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { ProviderError, ProviderErrorCode } from "../../providers/error.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import { resolveCredentials } from "../../runtime/credentials.ts";

@@ -2,27 +2,17 @@
  * The three writes of a transaction: prepare, confirm, cancel. Each is one attempt in one session. Whoever writes asks
  * the owner first: the fence before the first edit, the decision before a confirm.
  */
-import type {
-  CancelResult,
-  ConfirmResult,
-  DeviceActivities,
-  PrepareResult,
-  WriteTicket,
-} from "../../contract/activities.ts";
+import type { DeviceActivities } from "../../contract/activities.ts";
+import type { CancelResult, ConfirmResult, PrepareResult, WriteTicket } from "../../contract/activities/transaction.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { AdoptedDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { Item } from "../../model/item.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { type Lesson, type RefusedDelete, isLesson } from "../../plan/device/device-memory.ts";
-import {
-  type ConfigRead,
-  type DeviceConnection,
-  type SettleRequest,
-  type TwoPhaseWrite,
-  canWriteInTwoPhases,
-  capabilityMissing,
-} from "../../providers/capability.ts";
+import { type DeviceConnection, capabilityMissing } from "../../providers/capability.ts";
+import { type SettleRequest, type TwoPhaseWrite, canWriteInTwoPhases } from "../../providers/write.ts";
+import type { ConfigRead } from "../../providers/read.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../../providers/error.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import { CredentialsError } from "../../runtime/credentials.ts";

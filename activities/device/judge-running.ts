@@ -7,7 +7,7 @@ import { applyOperations } from "../../plan/compare/apply-operations.ts";
 import { compareSeen } from "../../plan/device/compare-device.ts";
 import type { Operation } from "../../plan/operation.ts";
 import { PathIndex } from "../../plan/path-index.ts";
-import type { ConfigRead } from "../../providers/capability.ts";
+import type { ConfigRead } from "../../providers/read.ts";
 import type { SectionBase } from "./device-documents.ts";
 import { differencesOf } from "./tree-differences.ts";
 import { isMadeBy } from "./verify-expected.ts";

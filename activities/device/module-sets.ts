@@ -1,5 +1,5 @@
 /** Module sets of devices: fetched from the device or given by a person, compiled once to prove them, kept by digest. */
-import type { GivenModulesDocument, ModuleSetDocument } from "../../contract/documents.ts";
+import type { GivenModulesDocument, ModuleSetDocument } from "../../contract/module-documents.ts";
 import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
 import { parseYangModule } from "../../model/yang/compile-yang.ts";
 import type { FetchedModule } from "../../providers/capability.ts";

@@ -3,7 +3,7 @@
  * causes, impact and findings. The goal comes rendered from the graph; the device process only compares.
  */
 import { itemsOf } from "../../codec/items.ts";
-import type { PlanTarget } from "../../contract/activities.ts";
+import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { OwnersDocument, ProposalDocument, WishDocument } from "../../contract/documents.ts";
 import type { DevicePlanDirection } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
@@ -34,7 +34,7 @@ import {
 import { type DeviceChange, changeDrift, changeTarget } from "../../plan/target.ts";
 import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../../plan/validation-findings.ts";
 import { WhenRules } from "../../plan/compare/when-rules.ts";
-import type { ConfigRead } from "../../providers/capability.ts";
+import type { ConfigRead } from "../../providers/read.ts";
 import type { Explanation } from "../../services/explanation.ts";
 import type { DeviceKnowledge } from "../device-knowledge.ts";
 import { type ReadDocument, must, readFormat } from "../documents.ts";

@@ -10,7 +10,7 @@ import { isWithin, parentPathText } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { compareSeen, isDeviceMade } from "../../plan/device/compare-device.ts";
 import { type Operation, operationPath } from "../../plan/operation.ts";
-import type { ConfigRead } from "../../providers/capability.ts";
+import type { ConfigRead } from "../../providers/read.ts";
 import type { SectionBase } from "./device-documents.ts";
 import { differenceOf, MAX_DIFFERENCES } from "./tree-differences.ts";
 

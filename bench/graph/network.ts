@@ -1,8 +1,9 @@
 /** The devices that bench `graph` imports, and the service that it puts on them. */
 import { readFileSync } from "node:fs";
-import type { ModuleSetDocument, SubmissionDocument } from "../../contract/documents.ts";
+import type { SubmissionDocument } from "../../contract/documents.ts";
+import type { ModuleSetDocument } from "../../contract/module-documents.ts";
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
-import type { DeviceRecord } from "../../graph/journal/record.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { formatDiagnostic } from "../../model/diagnostic.ts";
 import type { Item } from "../../model/item.ts";
 import type { Schema } from "../../model/schema.ts";

@@ -5,9 +5,9 @@ import type {
   DeviceView,
   SetDeviceRequest,
   StartedDevice,
-} from "../../contract/api.ts";
+} from "../../contract/api/devices.ts";
 import type { HostKeyPolicy } from "../../contract/device-reference.ts";
-import type { AddDeviceResult } from "../../contract/workflows.ts";
+import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
 import { readYangFolder } from "../yang-folder.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";

@@ -1,6 +1,12 @@
 import type { Command } from "commander";
-import type { DeviceView, ImportRequest, StartedRun } from "../../contract/api.ts";
-import type { CheckDriftResult, DriftOutcome, ImportDevicesResult, ImportOutcome } from "../../contract/workflows.ts";
+import type { ImportRequest, StartedRun } from "../../contract/api.ts";
+import type { DeviceView } from "../../contract/api/devices.ts";
+import type {
+  CheckDriftResult,
+  DriftOutcome,
+  ImportDevicesResult,
+  ImportOutcome,
+} from "../../contract/workflows/observation.ts";
 import { causeText } from "../../plan/attribute.ts";
 import { findingPaths, isUndecided } from "../../plan/finding.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";

@@ -1,6 +1,7 @@
 /** How single facts are written for people. */
-import type { ConditionLine, SyncState } from "../../contract/api.ts";
-import type { RevisionCause } from "../../contract/activities.ts";
+import type { ConditionLine } from "../../contract/api.ts";
+import type { SyncState } from "../../contract/api/devices.ts";
+import type { RevisionCause } from "../../contract/activities/transaction.ts";
 import type { HostKeyPolicy } from "../../contract/device-reference.ts";
 import type { Item } from "../../model/item.ts";
 import { type Value, displayValue } from "../../model/value.ts";

@@ -5,7 +5,8 @@
  */
 import type { Digest } from "../canonical-json.ts";
 import type { DeletedForm, DefinitionForm, ItemForm, ServiceForm, WholeDeviceForm } from "../apply/forms.ts";
-import type { ConditionEntry, DeviceRecord } from "../journal/record.ts";
+import type { ConditionEntry } from "../journal/record.ts";
+import type { DeviceRecord } from "../journal/device-record.ts";
 import type { ApprovalView, DecisionView, OutcomeView, PlanView, Recorded, RevisionView } from "../reads.ts";
 import type { Evidence, ServiceLink } from "../../services/desired-state.ts";
 

@@ -18,7 +18,9 @@ import {
 import type { EdgeName, NodeName } from "../apply/change.ts";
 import { type Digest, canonicalJsonInTurns } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
-import type { ConditionEntry, DeviceRecord, PlanRecord, RevisionEntry } from "../journal/record.ts";
+import type { ConditionEntry, RevisionEntry } from "../journal/record.ts";
+import type { PlanRecord } from "../journal/plan-record.ts";
+import type { DeviceRecord } from "../journal/device-record.ts";
 import type { ParameterRow } from "../ladybug.ts";
 import { mayChange } from "../plan-transitions.ts";
 import type { ApprovalView, DecisionView, OutcomeView, PlanView, Recorded } from "../reads.ts";

@@ -3,11 +3,11 @@
  * graph shows follows from the records and the documents they name. Members that are `undefined` are absent in the
  * stored line and read back as absent. Content beyond some 2 KB stands in a document, named by its digest.
  */
-import type { DecisionValue, RevisionCause } from "../../contract/activities.ts";
-import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "../../contract/plan-state.ts";
-import type { ApprovalRequirement } from "../../plan/documents/plan-document.ts";
+import type { DecisionValue, RevisionCause } from "../../contract/activities/transaction.ts";
+import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { Digest } from "../canonical-json.ts";
+import type { DeviceEntry } from "./device-record.ts";
+import type { PlanEntry, ApprovalEntry, RefusalEntry } from "./plan-record.ts";
 
 /** One accepted change of desired state. `body` is the digest of the canonical `RevisionBody`. */
 export interface RevisionEntry {
@@ -18,98 +18,6 @@ export interface RevisionEntry {
   readonly body: Digest;
   /** Ids of the devices that the body writes, sorted. */
   readonly devices: readonly string[];
-}
-
-/** What a person set for a device and what the first contact found. Observed facts are conditions, not part of this. */
-export interface DeviceRecord extends Omit<DeviceReference, "knowledge"> {
-  /** Names that it had before, oldest first: old revisions are still asked for by them. Absent: none. */
-  readonly formerNames?: readonly string[] | undefined;
-  /** Profile in use: the one that was named, else the one chosen by what the device announced. */
-  readonly chosenProfile: string | undefined;
-  /** The text in its announcement for which that was chosen. Absent: a person named it, or nothing announced fits any. */
-  readonly profileFor?: string | undefined;
-  /** Digest of the vendor's configuration document, passed to the provider unread. */
-  readonly providerConfig: Digest | undefined;
-  /** Digest of module texts that the user gave, for a device that cannot serve its own. */
-  readonly givenModules: Digest | undefined;
-  readonly tls: TlsSettings | undefined;
-  /** `paused` stops writes, not imports or drift checks; `removed` keeps history only and frees the name. */
-  readonly state: "managed" | "paused" | "removed";
-}
-
-export interface TlsSettings {
-  /** Digests of PEM documents. */
-  readonly authority: Digest | undefined;
-  readonly certificate: Digest | undefined;
-  readonly serverName: string | undefined;
-  /** `sha256:` and hex of the peer's certificate. */
-  readonly pin: string | undefined;
-}
-
-export interface DeviceEntry {
-  readonly device: DeviceRecord;
-  readonly actor: string;
-  readonly key: string;
-}
-
-/** A plan as it was offered for approval. */
-export interface PlanRecord {
-  readonly plan: string;
-  /** The digest that an approval binds: of the plan's header document, which names every section's digest. */
-  readonly digest: Digest;
-  readonly direction: PlanDirection;
-  readonly policy: TransactionPolicy;
-  readonly author: string;
-  /** Digest of the proposal document, or of the goal file that a host may fetch; undefined for drift plans. */
-  readonly proposal: Digest | undefined;
-  /** Digest of the revision body; undefined where desired state stays as it is. */
-  readonly body: Digest | undefined;
-  /** Digest of the document that lists sections by device, devices without one, paths and options. */
-  readonly contents: Digest;
-  readonly operations: number;
-  /** What its header asks for; absent in plans of earlier versions: one approval. */
-  readonly approval?: ApprovalRequirement | undefined;
-  /** The plan that this one follows after it went stale, or that it reverts. */
-  readonly follows: string | undefined;
-}
-
-export type PlanEntry =
-  | { readonly event: "created"; readonly plan: PlanRecord; readonly state: PlanState }
-  | {
-      readonly event: "state";
-      readonly plan: string;
-      readonly state: PlanState;
-      /** Who caused it, where a person did; what they wrote. */
-      readonly actor: string | undefined;
-      readonly comment: string | undefined;
-      readonly reason: string | undefined;
-      /** Revision that the plan became. */
-      readonly revision: number | undefined;
-    };
-
-export interface ApprovalEntry {
-  readonly plan: string;
-  readonly digest: Digest;
-  readonly approver: string;
-  readonly comment: string | undefined;
-  /** Epoch milliseconds after which nothing more is written under it. */
-  readonly expires: number | undefined;
-  readonly hold: "hold" | "start";
-  /** Groups of the approval policy that the approver is in; absent: none. */
-  readonly groups?: readonly string[] | undefined;
-  /** What the plan is with it: it waits on where more approvals are needed. Absent in earlier versions: as `hold` says. */
-  readonly state?: "waiting" | "held" | "applying" | undefined;
-  readonly key: string;
-}
-
-/** A person's or program's decision that was not accepted; `what` names it (`approve`, `reject`, ..). */
-export interface RefusalEntry {
-  readonly plan: string;
-  readonly what: string;
-  readonly actor: string;
-  readonly code: string;
-  readonly message: string;
-  readonly key: string;
 }
 
 /** The one answer to "confirm or abort?" of a transaction. */

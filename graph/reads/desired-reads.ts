@@ -14,7 +14,7 @@ import {
   type WholeDeviceForm,
   subjectKey,
 } from "../apply/forms.ts";
-import type { DeviceRecord } from "../journal/record.ts";
+import type { DeviceRecord } from "../journal/device-record.ts";
 import * as statements from "../statements/reads.ts";
 import { StoreError } from "../store-error.ts";
 import { type ConditionReads, PAUSED, saysPaused } from "./condition-reads.ts";

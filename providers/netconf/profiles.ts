@@ -1,7 +1,7 @@
 /** Profiles of NETCONF servers: how to validate, what is secret, what has to be survived. */
 import { noQuirks } from "../../plan/device/device-quirks.ts";
 import { MARKED_SECRETS } from "../../plan/device/secret-rule.ts";
-import type { DeviceProfile } from "../capability.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 
 /** A server that does what RFC 6241 says. */
 const generic: DeviceProfile = {

@@ -5,16 +5,9 @@
 import type { DataTree } from "../../model/tree.ts";
 import type { Schema } from "../../model/schema.ts";
 import { renderEditConfig } from "../../plan/render/render-edit-config.ts";
-import type {
-  Cancelled,
-  ConfigRead,
-  Confirmed,
-  DeviceProfile,
-  Prepared,
-  PrepareRequest,
-  SettleRequest,
-  TwoPhaseWrite,
-} from "../capability.ts";
+import type { Cancelled, Confirmed, Prepared, PrepareRequest, SettleRequest, TwoPhaseWrite } from "../write.ts";
+import type { ConfigRead } from "../read.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { isProviderError, ProviderError, ProviderErrorCode } from "../error.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
 import {

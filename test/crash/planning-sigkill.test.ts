@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { RevisionLine, StartedRun } from "../../contract/api.ts";
 import { PlanState } from "../../contract/plan-state.ts";
-import type { ImportDevicesResult } from "../../contract/workflows.ts";
+import type { ImportDevicesResult } from "../../contract/workflows/observation.ts";
 import { eventually } from "../support/eventually.ts";
 import { type KillPoint, type Work, killDuring } from "../support/pipeline-crash.ts";
 import {

@@ -9,17 +9,16 @@ import { fileURLToPath } from "node:url";
 import type {
   ApiErrorBody,
   ChangeOptions,
-  DeviceDetail,
   PlanDetail,
   PlanSummary,
   RunView,
   ServiceDetail,
-  StartedDevice,
   StartedRun,
   StartedSubmission,
   SubmissionView,
 } from "../../contract/api.ts";
-import type { ImportDevicesResult } from "../../contract/workflows.ts";
+import type { DeviceDetail, StartedDevice } from "../../contract/api/devices.ts";
+import type { ImportDevicesResult } from "../../contract/workflows/observation.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { type Simulator, type SimulatorOptions, startSimulator } from "../../simulator/simulator.ts";
 import { eventually } from "./eventually.ts";

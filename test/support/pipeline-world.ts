@@ -14,15 +14,16 @@ import type {
   PlanDetail,
   PlanSummary,
   RunView,
-  StartedDevice,
   StartedRun,
   StartedSubmission,
   StatusView,
   SubmissionView,
 } from "../../contract/api.ts";
+import type { StartedDevice } from "../../contract/api/devices.ts";
 import { FINAL_PLAN_STATES, type PlanState } from "../../contract/plan-state.ts";
 import { SEARCH_ATTRIBUTES } from "../../contract/task-queue.ts";
-import type { AddDeviceResult, CheckDriftResult, DriftOutcome, ImportDevicesResult } from "../../contract/workflows.ts";
+import type { CheckDriftResult, DriftOutcome, ImportDevicesResult } from "../../contract/workflows/observation.ts";
+import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
 import type { YangSource } from "../../model/yang/compile-yang.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { type DevServer, startDevServer } from "../../runtime/temporal/dev-server.ts";

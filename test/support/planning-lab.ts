@@ -25,7 +25,9 @@ import {
   parseHeaderDocument,
   parseSectionDocument,
 } from "../../plan/documents/plan-document.ts";
-import type { ConfigRead, DeviceProfile, Provider } from "../../providers/capability.ts";
+import type { Provider } from "../../providers/capability.ts";
+import type { ConfigRead } from "../../providers/read.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { ProviderRegistry } from "../../providers/registry.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
 import { openSecretBox } from "../../runtime/secrets.ts";

@@ -12,15 +12,16 @@ import { operationsFromDocuments } from "../../plan/documents/operation-json.ts"
 import {
   type ConnectRequest,
   type DeviceConnection,
-  type PrepareRequest,
   type Provider,
-  type ReadConfig,
+  canFetchSchemas,
+} from "../../providers/capability.ts";
+import {
+  type PrepareRequest,
   type SettleRequest,
   type TwoPhaseWrite,
-  canFetchSchemas,
-  canReadConfig,
   canWriteInTwoPhases,
-} from "../../providers/capability.ts";
+} from "../../providers/write.ts";
+import { type ReadConfig, canReadConfig } from "../../providers/read.ts";
 import { valueOf } from "./results.ts";
 
 export interface TwoPhaseDevice {

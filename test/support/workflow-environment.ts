@@ -6,13 +6,13 @@ import { DefaultLogger, Runtime, Worker } from "@temporalio/worker";
 import { register } from "tsx/cjs/api";
 import { SEARCH_ATTRIBUTES, TaskQueue } from "../../contract/task-queue.ts";
 import {
-  type ApplyTransactionInput,
   type PlanAndApplyInput,
   type PlanResult,
   type PlanSource,
   WorkflowName,
   workflowId,
 } from "../../contract/workflows.ts";
+import type { ApplyTransactionInput } from "../../contract/workflows/transaction.ts";
 import { Message, type PlanProgress } from "../../contract/messages.ts";
 import { workflowBundlePath } from "../../worker/build-workflow-bundle.ts";
 import { dataConverterPaths } from "../../worker/data-converter.ts";

@@ -6,16 +6,15 @@
 import { ApplicationFailure } from "@temporalio/common";
 import { CompleteAsyncError } from "@temporalio/activity";
 import { createLockActivities } from "../../activities/control/lock-activities.ts";
+import type { DeviceActivities, GraphActivities } from "../../contract/activities.ts";
 import type {
   CancelResult,
   ConfirmResult,
   DecisionValue,
-  DeviceActivities,
-  GraphActivities,
   LockActivities,
   PrepareResult,
   WriteTicket,
-} from "../../contract/activities.ts";
+} from "../../contract/activities/transaction.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { PlanState } from "../../contract/plan-state.ts";

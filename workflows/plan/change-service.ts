@@ -13,10 +13,10 @@ import { FailureType } from "../../contract/failure.ts";
 import {
   type ChangeServiceInput,
   type ChangeServiceResult,
-  DEFAULT_TIMING,
   type PlanResult,
   workflowId,
 } from "../../contract/workflows.ts";
+import { DEFAULT_TIMING } from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
 import { planAndApply } from "./plan-and-apply.ts";
 import { withLocks } from "../with-locks.ts";

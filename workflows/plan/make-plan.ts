@@ -1,8 +1,8 @@
 /** Planning: every device is read and compared with what it shall become; the plan is stored under its digest. */
 import { ApplicationFailure } from "@temporalio/workflow";
-import type { StoredPlan } from "../../contract/activities.ts";
+import type { StoredPlan } from "../../contract/activities/plan.ts";
 import { FailureType } from "../../contract/failure.ts";
-import type { TransactionDevice } from "../../contract/workflows.ts";
+import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
 import { graph, readFrom } from "../activity-proxies.ts";
 import { cutText } from "../cut-outcomes.ts";
 import { failureWords } from "../failure-words.ts";

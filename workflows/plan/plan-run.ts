@@ -1,6 +1,6 @@
 /** What `planAndApply` knows of its plan, and how it shows it: journal, query, search attribute, current details. */
 import { setCurrentDetails, upsertSearchAttributes, type ChildWorkflowHandle } from "@temporalio/workflow";
-import type { StoredPlan } from "../../contract/activities.ts";
+import type { StoredPlan } from "../../contract/activities/plan.ts";
 import type { DecisionArgs, PlanProgress } from "../../contract/messages.ts";
 import { type DeviceOutcome, type PlanDirection, PlanState } from "../../contract/plan-state.ts";
 import type { PlanAndApplyInput, PlanResult } from "../../contract/workflows.ts";

@@ -2,12 +2,12 @@
 import { ParentClosePolicy, startChild, workflowInfo } from "@temporalio/workflow";
 import { Message } from "../../contract/messages.ts";
 import { PlanState } from "../../contract/plan-state.ts";
-import {
-  type ApplyTransactionInput,
-  type ApplyTransactionResult,
-  type TransactionDevice,
-  workflowId,
-} from "../../contract/workflows.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import type {
+  ApplyTransactionInput,
+  ApplyTransactionResult,
+  TransactionDevice,
+} from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
 import { applyTransaction } from "../transaction/apply-transaction.ts";
 import { cutOutcomes } from "../cut-outcomes.ts";

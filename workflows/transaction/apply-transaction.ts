@@ -11,10 +11,10 @@ import {
   upsertSearchAttributes,
   workflowInfo,
 } from "@temporalio/workflow";
-import type { LockGrant } from "../../contract/activities.ts";
+import type { LockGrant } from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
 import { Message, type TransactionProgress } from "../../contract/messages.ts";
-import type { ApplyTransactionInput, ApplyTransactionResult } from "../../contract/workflows.ts";
+import type { ApplyTransactionInput, ApplyTransactionResult } from "../../contract/workflows/transaction.ts";
 import { graph, locks, readFrom } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";
 import { failureWords } from "../failure-words.ts";

@@ -1,6 +1,6 @@
 /** Step 1 of a transaction for one device: a confirmed commit that stands, verified, until the decision. */
 import { sleep } from "@temporalio/workflow";
-import type { WriteTicket } from "../../contract/activities.ts";
+import type { WriteTicket } from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
 import { writeTo } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";

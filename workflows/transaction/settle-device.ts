@@ -1,6 +1,6 @@
 /** Steps 4 and 5 of a transaction for one device: what was prepared is confirmed, or taken back, as decided. */
 import { sleep } from "@temporalio/workflow";
-import type { ConfirmResult, WriteTicket } from "../../contract/activities.ts";
+import type { ConfirmResult, WriteTicket } from "../../contract/activities/transaction.ts";
 import { writeTo } from "../activity-proxies.ts";
 import { settleBackoffMs } from "../backoff.ts";
 import { failureWords, isTerminalAccess } from "../failure-words.ts";

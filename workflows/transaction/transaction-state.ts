@@ -1,10 +1,14 @@
 /** What a transaction knows of its devices, and how it shows it: query, current details, outcomes. */
 import { setCurrentDetails } from "@temporalio/workflow";
-import type { WriteTicket } from "../../contract/activities.ts";
+import type { WriteTicket } from "../../contract/activities/transaction.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { DevicePhase, TransactionProgress } from "../../contract/messages.ts";
 import type { DeviceOutcome, PathDifference } from "../../contract/plan-state.ts";
-import type { ApplyTransactionInput, ApplyTransactionResult, TransactionDevice } from "../../contract/workflows.ts";
+import type {
+  ApplyTransactionInput,
+  ApplyTransactionResult,
+  TransactionDevice,
+} from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
 import { cutOutcomes, cutText } from "../cut-outcomes.ts";
 

@@ -2,7 +2,7 @@
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
-import type { BaseVerdict } from "../../../contract/activities.ts";
+import type { BaseVerdict } from "../../../contract/activities/transaction.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import type { OperationCause } from "../../../plan/operation.ts";

@@ -2,7 +2,7 @@
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
-import type { ApprovalVerdict, StoredPlan } from "../../../contract/activities.ts";
+import type { ApprovalVerdict, StoredPlan } from "../../../contract/activities/plan.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { openStore } from "../../../graph/store.ts";
 import { readApprovalPolicy } from "../../../plan/approval/approval-policy-document.ts";

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { DeviceDetail, DeviceView, StartedDevice, StatusView } from "../../../contract/api.ts";
+import type { StatusView } from "../../../contract/api.ts";
+import type { DeviceDetail, DeviceView, StartedDevice } from "../../../contract/api/devices.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { importDevice, putMtuService, putPlan } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { LockRequest } from "../../../contract/activities.ts";
+import type { LockRequest } from "../../../contract/activities/transaction.ts";
 import { OwnerError, ownerClient } from "../../../runtime/owner-client.ts";
 import { readApiAccess } from "../../../runtime/api-access.ts";
 import { sha256 } from "../../support/api-lab.ts";

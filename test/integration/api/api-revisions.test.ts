@@ -3,13 +3,13 @@ import { describe, expect, test } from "vitest";
 import type {
   BlameLine,
   DefinitionView,
-  DeviceDetail,
   DiffView,
   HistoryLine,
   ServiceDetail,
   StatusView,
 } from "../../../contract/api.ts";
-import type { ModuleSetDocument } from "../../../contract/documents.ts";
+import type { DeviceDetail } from "../../../contract/api/devices.ts";
+import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { renderGoal } from "../../../goal/device-goal.ts";

@@ -5,8 +5,10 @@
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { expect, onTestFinished, test } from "vitest";
 import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
-import type { GraphActivities, StoredPlan } from "../../../contract/activities.ts";
-import type { ModuleSetDocument, ObservationDocument } from "../../../contract/documents.ts";
+import type { GraphActivities } from "../../../contract/activities.ts";
+import type { StoredPlan } from "../../../contract/activities/plan.ts";
+import type { ObservationDocument } from "../../../contract/documents.ts";
+import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { ProviderRegistry } from "../../../providers/registry.ts";

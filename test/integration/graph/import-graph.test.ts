@@ -2,9 +2,9 @@
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
-import type { PlanTarget } from "../../../contract/activities.ts";
+import type { PlanTarget } from "../../../contract/activities/observation.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
-import type { ImportOutcome } from "../../../contract/workflows.ts";
+import type { ImportOutcome } from "../../../contract/workflows/observation.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";

@@ -2,7 +2,7 @@ import { ApplicationFailure } from "@temporalio/common";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Message } from "../../../contract/messages.ts";
 import { TaskQueue } from "../../../contract/task-queue.ts";
-import type { ApplyTransactionResult } from "../../../contract/workflows.ts";
+import type { ApplyTransactionResult } from "../../../contract/workflows/transaction.ts";
 import {
   type PlanHandle,
   WorkflowEnvironment,

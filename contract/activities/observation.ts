@@ -1,0 +1,89 @@
+/** Activities that read devices for imports, drift checks and plans. */
+import type { DeviceReference } from "../device-reference.ts";
+import type { DevicePlanDirection } from "../plan-state.ts";
+import type { PlanOptions } from "../workflows.ts";
+import type { DriftOutcome, ImportOutcome } from "../workflows/observation.ts";
+import type { CompiledProposal } from "./plan.ts";
+
+/** What the device side needs to plan one device. */
+export interface PlanTarget {
+  readonly device: DeviceReference;
+  /** Digest of the goal as it stands. */
+  readonly goalBefore: string;
+  /** Digest of the goal after the proposal; equal to goalBefore for drift plans. */
+  readonly goalAfter: string;
+  /** Digests of the WishDocument of this device and of the ProposalDocument; undefined for drift plans. */
+  readonly wish: string | undefined;
+  readonly proposal: string | undefined;
+  readonly revision: number;
+  /** Digest of the validation policy; absent where none is configured. */
+  readonly validationPolicy?: string;
+  /** Drift plans: what was wanted when the device was last seen to have all of it, by revision and digest; absent where that is wanted now. */
+  readonly earlier?: { readonly since: number; readonly goal: string };
+  /** Drift plans: digest of the OwnersDocument; absent where no service owns anything there. */
+  readonly owners?: string;
+}
+
+export type AcceptedSection = Required<Pick<PlannedSection, "section" | "observation" | "accepted">> & {
+  readonly device: string;
+};
+
+export interface ObservationControl {
+  planTarget(request: { readonly device: string; readonly proposal: string | undefined }): Promise<PlanTarget>;
+  /** Turns an observation into the write set of an import or an accept. */
+  importObservation(request: {
+    readonly submission: string;
+    readonly device: string;
+    readonly observation: string;
+    readonly actor: string;
+    readonly mode: "record" | "preview";
+    readonly empty: "refuse" | "allow";
+  }): Promise<ImportOutcome>;
+  /** Computes the revision body that takes over what the sections of an accepting plan say. */
+  compileAccept(request: {
+    readonly plan: string;
+    readonly devices: readonly AcceptedSection[];
+  }): Promise<CompiledProposal>;
+  /** The condition `Imported` of a device whose import failed: until one succeeds, plans for it are stale. */
+  recordFailedImport(request: { readonly device: string; readonly message: string }): Promise<void>;
+  /** The condition `Reachable` of a device, as the newest read found it; `code` is a FailureType when it failed. */
+  recordReach(request: {
+    readonly device: string;
+    readonly failure: { readonly code: string; readonly message: string } | undefined;
+  }): Promise<void>;
+  /** The condition `InSync` of a device as a drift check found it, on the revision it was checked against. */
+  recordSyncState(request: {
+    readonly device: string;
+    readonly inSync: "yes" | "no";
+    readonly revision: number;
+  }): Promise<void>;
+}
+
+export interface ObservationResult {
+  readonly observation: string;
+  /** Digest of the normalised content alone. */
+  readonly content: string;
+}
+
+export interface PlannedSection {
+  readonly section: string;
+  readonly operations: number;
+  /** Differences that are for somebody to decide. Absent: none. */
+  readonly undecided?: number;
+  readonly observation: string;
+  /** Paths that the plan was to be narrowed to and at which this device has nothing, desired or not. Absent: none. */
+  readonly emptyPaths?: readonly string[];
+  /** Plans that accept drift: digest of a WishDocument, which says what desired state takes over. */
+  readonly accepted?: string;
+}
+
+export interface DeviceReads {
+  observeDevice(request: { readonly device: DeviceReference }): Promise<ObservationResult>;
+  planDevice(request: {
+    readonly target: PlanTarget;
+    readonly direction: DevicePlanDirection;
+    readonly options: PlanOptions;
+    readonly paths: readonly string[];
+  }): Promise<PlannedSection>;
+  checkDriftOf(request: { readonly target: PlanTarget }): Promise<DriftOutcome>;
+}

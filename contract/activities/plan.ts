@@ -1,0 +1,90 @@
+/** Activities that compile, store and approve plans. */
+import type { DeviceOutcome, PlanDirection, PlanState } from "../plan-state.ts";
+import type { ApproveArgs, DecisionArgs } from "../messages.ts";
+import type { PlanOptions, Submission } from "../workflows.ts";
+
+export interface CompiledProposal {
+  /** Digest of the ProposalDocument (what a person reads: assertions, kept and removed items with why). */
+  readonly proposal: string;
+  /** Digest of the RevisionBody. */
+  readonly body: string;
+  /** Device ids touched. */
+  readonly devices: readonly string[];
+  readonly services: readonly string[];
+  readonly definitions: readonly string[];
+  /** True when desired state would not change at all. */
+  readonly empty: boolean;
+}
+
+export interface StorePlanRequest {
+  readonly plan: string;
+  readonly actor: string;
+  readonly direction: PlanDirection;
+  readonly options: PlanOptions;
+  readonly proposal: string | undefined;
+  readonly body: string | undefined;
+  readonly paths: readonly string[];
+  readonly sections: readonly { readonly device: string; readonly section: string; readonly operations: number }[];
+  readonly unreachable: readonly { readonly device: string; readonly message: string }[];
+}
+export interface StoredPlan {
+  readonly digest: string;
+  readonly operations: number;
+  /** True: neither operations nor a change of desired state; the plan ends at once and asks nobody. */
+  readonly nothingToDo: boolean;
+  /** Devices that could not be planned; the plan says nothing about them. */
+  readonly unreachable: number;
+  /** What it waits for, in words; absent: one approval. */
+  readonly approvals?: string;
+}
+
+export type ExportVerdict =
+  | { readonly kind: "exported" }
+  /** The plan compares with a goal file that is not the exported one any more. */
+  | { readonly kind: "stale"; readonly reason: string };
+
+export interface JournalApprovalRequest {
+  readonly plan: string;
+  readonly approve: ApproveArgs;
+}
+export type ApprovalVerdict =
+  /** It was the last one that the plan needs. `state` is absent in answers of earlier versions: as the approval says. */
+  | { readonly kind: "approved"; readonly state?: "held" | "applying" }
+  /** It counts, and the plan waits on for others; `progress` says in words for whom. */
+  | { readonly kind: "counted"; readonly progress: string }
+  | { readonly kind: "refused"; readonly code: string; readonly message: string };
+
+export interface PlanControl {
+  compileProposal(request: {
+    readonly submissionId: string;
+    readonly submission: Submission;
+    readonly actor: string;
+  }): Promise<CompiledProposal>;
+  storePlan(request: StorePlanRequest): Promise<StoredPlan>;
+  /** The same for a host: its goal file against the one that it may fetch until now. */
+  storeHostPlan(request: {
+    readonly plan: string;
+    readonly actor: string;
+    readonly host: string;
+    readonly goal: string;
+  }): Promise<StoredPlan>;
+  /** Lets the host fetch the goal file of an approved plan. Needs the lock `host/NAME`. */
+  exportHostGoal(request: { readonly plan: string }): Promise<ExportVerdict>;
+  journalApproval(request: JournalApprovalRequest): Promise<ApprovalVerdict>;
+  journalRefusal(request: {
+    readonly plan: string;
+    readonly actor: string;
+    readonly what: string;
+    readonly code: string;
+    readonly message: string;
+  }): Promise<void>;
+  /** Plan state as the journal keeps it, with outcomes when it is final. */
+  recordPlanState(request: {
+    readonly plan: string;
+    readonly state: PlanState;
+    readonly decision: DecisionArgs | undefined;
+    readonly revision: number | undefined;
+    readonly outcomes: readonly DeviceOutcome[];
+    readonly reason: string | undefined;
+  }): Promise<void>;
+}

@@ -1,0 +1,39 @@
+/** Inputs and results of transactions. */
+import type { DeviceOutcome, PlanDirection } from "../plan-state.ts";
+
+/** Milliseconds. The window is the confirm time-out of a prepared device, the reserve what is kept back to confirm in. */
+export interface TransactionTiming {
+  readonly confirmWindowMs: number;
+  readonly reserveMs: number;
+}
+export const DEFAULT_TIMING: TransactionTiming = { confirmWindowMs: 600_000, reserveMs: 120_000 };
+
+export interface TransactionDevice {
+  /** Device id. */
+  readonly device: string;
+  readonly section: string;
+  /** 0: nothing is written; the device only has to stand where the plan saw it. */
+  readonly operations: number;
+}
+export interface ApplyTransactionInput {
+  readonly transaction: string;
+  readonly plan: string;
+  readonly digest: string;
+  readonly actor: string;
+  /** What the revision is for, where there is a body. */
+  readonly direction: PlanDirection;
+  readonly devices: readonly TransactionDevice[];
+  /** Lock keys beside the devices: `instance/<name>`, `definition/<name>`. */
+  readonly keys: readonly string[];
+  /** Revision body that becomes desired state at the decision; undefined when none does. */
+  readonly body: string | undefined;
+  readonly unrelated: "refuse" | "allow";
+  readonly timing: TransactionTiming;
+}
+export interface ApplyTransactionResult {
+  readonly kind: "applied" | "partial" | "aborted" | "stale" | "cancelled";
+  readonly revision: number | undefined;
+  readonly outcomes: readonly DeviceOutcome[];
+  /** Why nothing was done, in one line, for stale, aborted and cancelled. */
+  readonly reason: string | undefined;
+}

@@ -1,0 +1,64 @@
+/** Journal records of plans and their approvals. */
+import type { PlanDirection, PlanState, TransactionPolicy } from "../../contract/plan-state.ts";
+import type { ApprovalRequirement } from "../../plan/documents/plan-document.ts";
+import type { Digest } from "../canonical-json.ts";
+
+/** A plan as it was offered for approval. */
+export interface PlanRecord {
+  readonly plan: string;
+  /** The digest that an approval binds: of the plan's header document, which names every section's digest. */
+  readonly digest: Digest;
+  readonly direction: PlanDirection;
+  readonly policy: TransactionPolicy;
+  readonly author: string;
+  /** Digest of the proposal document, or of the goal file that a host may fetch; undefined for drift plans. */
+  readonly proposal: Digest | undefined;
+  /** Digest of the revision body; undefined where desired state stays as it is. */
+  readonly body: Digest | undefined;
+  /** Digest of the document that lists sections by device, devices without one, paths and options. */
+  readonly contents: Digest;
+  readonly operations: number;
+  /** What its header asks for; absent in plans of earlier versions: one approval. */
+  readonly approval?: ApprovalRequirement | undefined;
+  /** The plan that this one follows after it went stale, or that it reverts. */
+  readonly follows: string | undefined;
+}
+
+export type PlanEntry =
+  | { readonly event: "created"; readonly plan: PlanRecord; readonly state: PlanState }
+  | {
+      readonly event: "state";
+      readonly plan: string;
+      readonly state: PlanState;
+      /** Who caused it, where a person did; what they wrote. */
+      readonly actor: string | undefined;
+      readonly comment: string | undefined;
+      readonly reason: string | undefined;
+      /** Revision that the plan became. */
+      readonly revision: number | undefined;
+    };
+
+export interface ApprovalEntry {
+  readonly plan: string;
+  readonly digest: Digest;
+  readonly approver: string;
+  readonly comment: string | undefined;
+  /** Epoch milliseconds after which nothing more is written under it. */
+  readonly expires: number | undefined;
+  readonly hold: "hold" | "start";
+  /** Groups of the approval policy that the approver is in; absent: none. */
+  readonly groups?: readonly string[] | undefined;
+  /** What the plan is with it: it waits on where more approvals are needed. Absent in earlier versions: as `hold` says. */
+  readonly state?: "waiting" | "held" | "applying" | undefined;
+  readonly key: string;
+}
+
+/** A person's or program's decision that was not accepted; `what` names it (`approve`, `reject`, ..). */
+export interface RefusalEntry {
+  readonly plan: string;
+  readonly what: string;
+  readonly actor: string;
+  readonly code: string;
+  readonly message: string;
+  readonly key: string;
+}

@@ -1,0 +1,30 @@
+/** A device profile: the behaviour of one device family, as data. */
+import type { DataSchemaNode } from "../../model/schema.ts";
+import type { DeviceQuirks } from "./device-quirks.ts";
+import { secretReturnOf } from "./secret-rule.ts";
+
+/** Data about one kind of device. Quirks are words here, never branches on a vendor's name. */
+export interface DeviceProfile {
+  readonly name: string;
+  /**
+   * Texts, such as a capability or `module=NAME`; the profile fits a device that announces one of them. None: it is chosen by name, or where
+   * no other fits.
+   */
+  readonly announces: readonly string[];
+  /** How a change is validated before it is committed; `none` where validation itself does harm. */
+  readonly validation: "validate" | "test-then-set" | "none";
+  readonly startup: "none" | "copy-after-confirm";
+  /** Instance paths that Tenure itself comes in through, beside what is found by the address and the user of the session. */
+  readonly managementPaths: readonly string[];
+  /** Schema paths of leafs that hold names of users who may log in; none where the device asks a directory alone. */
+  readonly userLeafs: readonly string[];
+  /** A node that the announced modules do not have: refuse the read, or warn and leave it out. */
+  readonly unknownNodes: "error" | "warn";
+  readonly lineFeedAfterHello: "refuse" | "ignore-one";
+  /** What the planner has to know of this kind of device. */
+  readonly quirks: DeviceQuirks;
+}
+
+export function isSecretLeaf(profile: DeviceProfile, node: DataSchemaNode): boolean {
+  return secretReturnOf(profile.quirks.secrets, node) !== undefined;
+}
