@@ -2,6 +2,7 @@
  * What a device can do, as small interfaces found at run time. A connection carries exactly the capabilities that the
  * device at its other end offers; nobody asks for a vendor or a protocol. A missing one is a condition with its name.
  */
+import type { ZodType } from "zod";
 import { ProviderError, ProviderErrorCode } from "./error.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
 
@@ -57,6 +58,8 @@ export interface Provider {
   readonly name: string;
   /** Built in; the first is the general one, in use until the device's own is known. */
   readonly profiles: readonly [DeviceProfile, ...DeviceProfile[]];
+  /** Schema of `options` in its profiles. Absent: it has none. */
+  readonly profileOptions?: ZodType;
   readonly connect: (request: ConnectRequest) => Promise<DeviceConnection>;
 }
 

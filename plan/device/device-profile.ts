@@ -1,10 +1,13 @@
 /** A device profile: the behaviour of one device family, as data. */
 import type { DataSchemaNode } from "../../model/schema.ts";
 import type { DeviceQuirks } from "./device-quirks.ts";
+import type { DiscoveryRules } from "./discovery-rules.ts";
+import type { ReadRules } from "./read-rules.ts";
+import type { WriteRules } from "./write-rules.ts";
 import { secretReturnOf } from "./secret-rule.ts";
 
 /** Data about one kind of device. Quirks are words here, never branches on a vendor's name. */
-export interface DeviceProfile {
+export interface DeviceProfile extends DiscoveryRules, ReadRules, WriteRules {
   readonly name: string;
   /**
    * Texts, such as a capability or `module=NAME`; the profile fits a device that announces one of them. None: it is chosen by name, or where
@@ -21,6 +24,8 @@ export interface DeviceProfile {
   /** A node that the announced modules do not have: refuse the read, or warn and leave it out. */
   readonly unknownNodes: "error" | "warn";
   readonly lineFeedAfterHello: "refuse" | "ignore-one";
+  /** Settings of one protocol. Only its provider reads and validates them. */
+  readonly options?: Readonly<Record<string, unknown>>;
   /** What the planner has to know of this kind of device. */
   readonly quirks: DeviceQuirks;
 }

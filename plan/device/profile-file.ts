@@ -9,6 +9,9 @@ import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "
 import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../model/schema.ts";
 import type { DeviceQuirks } from "./device-quirks.ts";
 import { type NodePattern, parseNodePattern } from "./node-patterns.ts";
+import { discoveryRules } from "./discovery-rules.ts";
+import { readRules } from "./read-rules.ts";
+import { writeRules } from "./write-rules.ts";
 import { SECRET_RETURNS, type SecretRule } from "./secret-rule.ts";
 
 const NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
@@ -78,16 +81,10 @@ const quirks = z.object({
 });
 
 const settings = z.object({
-  validation: z
-    .enum(["validate", "test-then-set", "none"])
-    .exactOptional()
-    .describe("How a change is validated before it is committed."),
-  startup: z.enum(["none", "copy-after-confirm"]).exactOptional(),
-  unknownNodes: z
-    .enum(["error", "warn"])
-    .exactOptional()
-    .describe("What a node is that the announced modules do not have."),
-  lineFeedAfterHello: z.enum(["refuse", "ignore-one"]).exactOptional(),
+  ...discoveryRules.shape,
+  ...readRules.shape,
+  ...writeRules.shape,
+  options: z.record(z.string(), z.unknown()).exactOptional().describe("Settings that only this provider has."),
   managementPaths: z
     .array(z.string().regex(/^\//, "an instance path"))
     .exactOptional()

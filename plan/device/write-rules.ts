@@ -1,0 +1,40 @@
+/** Profile fields that define how a device is locked, validated, committed and saved. */
+import { z } from "zod";
+
+export const COMMIT_CLASSES = ["two-phase", "self-guarded", "direct"] as const;
+export type CommitClass = (typeof COMMIT_CLASSES)[number];
+
+const seconds = z.number().positive().max(86_400).exactOptional();
+
+export const writeRules = z.object({
+  commitClass: z
+    .enum(COMMIT_CLASSES)
+    .exactOptional()
+    .describe("The highest commit class to use, even if the device advertises a higher one."),
+  locks: z
+    .array(z.enum(["running", "candidate"]))
+    .exactOptional()
+    .describe("Datastores to lock for a write, in order. Default: running, candidate."),
+  validation: z
+    .enum(["validate", "test-then-set", "none"])
+    .exactOptional()
+    .describe("How a change is validated before it is committed."),
+  startup: z.enum(["none", "copy-after-confirm"]).exactOptional(),
+  save: z
+    .union([
+      z.enum(["if-advertised", "copy-config", "by-commit", "none"]),
+      z.strictObject({
+        rpc: z.string().regex(/^[A-Za-z_][\w.-]*:[A-Za-z_][\w.-]*$/, "module:name"),
+        namespace: z.string().min(1),
+        input: z.record(z.string().regex(/^[A-Za-z_][\w.-]*$/), z.string()).exactOptional(),
+      }),
+    ])
+    .exactOptional()
+    .describe("How the running configuration is made to survive a reboot. Default: if-advertised."),
+  timeouts: z
+    .strictObject({ request: seconds, read: seconds, commit: seconds })
+    .exactOptional()
+    .describe("Seconds to wait for a reply: to any request, to a read, to a commit or save."),
+});
+
+export type WriteRules = Readonly<z.output<typeof writeRules>>;
