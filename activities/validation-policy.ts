@@ -9,7 +9,7 @@ import { compareText } from "../model/compare-text.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
 import type { Schema } from "../model/schema.ts";
-import type { ValidationPolicy } from "../model/validation/policy.ts";
+import { type PolicyExemption, type ValidationPolicy, withExemptions } from "../model/validation/policy.ts";
 import type { ValidationFinding } from "../model/validation/finding.ts";
 import { judgeChange, refusedBy } from "../plan/validation-findings.ts";
 import type { DesiredState, DeviceWrites } from "../services/desired-state.ts";
@@ -39,6 +39,8 @@ export interface ProposedChange {
   readonly state: DesiredState;
   readonly proposal: Proposal;
   readonly schemas: ReadonlyMap<string, Schema>;
+  /** The exemptions in the profile of a device, by device id. */
+  readonly exemptionsOf?: (device: string) => Promise<readonly PolicyExemption[] | undefined>;
 }
 
 export interface JudgedDevice {
@@ -69,7 +71,8 @@ export async function judgeProposal(
     applyWrites(after, writes);
     const tree = (items: ReadonlyMap<string, Item>) =>
       must("desired state", treeFromItems(schema, [...items.values()]));
-    const { introduced } = judgeChange(tree(before), tree(after), policy);
+    const exemptions = await change.exemptionsOf?.(writes.device);
+    const { introduced } = judgeChange(tree(before), tree(after), withExemptions(policy, exemptions));
     judged.push({ device: device.device, name: device.name, introduced });
   }
   return judged.sort((a, b) => compareText(a.name, b.name));

@@ -1,15 +1,18 @@
 /**
- * Device profiles that a person gave as files: all of the folder `profiles/` in the data folder, and those that `profiles` in `config.yaml` names.
+ * Device profile files: those in `profiles/` of the data directory, those that `config.yaml` names, and the built-in ones.
  * Read at the start of the process that owns the graph, which hands them to device workers as documents.
  */
 import { readFile, readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { z } from "zod";
 import type { GivenProfiles } from "../activities/device-knowledge.ts";
 import { type Diagnostic, formatDiagnostic } from "../model/diagnostic.ts";
-import type { DeviceQuirks } from "../plan/device/device-quirks.ts";
+import { profileCatalog } from "../plan/device/profile-catalog.ts";
+import { resolveProfiles } from "../plan/device/profile-resolution.ts";
 import { type ProfileFile, profileProblem, readProfileFile } from "../plan/device/profile-file.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
 import type { ProviderRegistry } from "../providers/registry.ts";
+import { readBuiltInProfiles } from "../runtime/built-in-profiles.ts";
 import { errorCode } from "../runtime/durable-folder.ts";
 import { dataPaths } from "../runtime/paths.ts";
 import { ConfigError, type TenureConfig } from "./config.ts";
@@ -30,15 +33,21 @@ export async function readGivenProfiles(
     if (read.kind === "ok") files.push(read.value);
     else problems.push(...read.diagnostics);
   }
-  const resolver = new ProfileResolver(files, registry);
+  problems.push(...files.flatMap((file) => providerProblems(file, files, registry)));
+  const { vendors } = profileCatalog(await readBuiltInProfiles());
+  const own = registry
+    .names()
+    .flatMap((provider) => registry.get(provider).profiles.map((profile) => ({ provider, profile })));
+  const given = resolveProfiles(files, [...own, ...vendors]);
+  if (given.kind === "error") problems.push(...given.diagnostics);
+  if (given.kind === "error" || problems.length > 0)
+    throw new ConfigError("device profiles", ["they cannot be used", ...problems.map(formatDiagnostic)].join("\n"));
   const profiles: Record<string, DeviceProfile[]> = {};
-  for (const file of files) {
-    const profile = resolver.resolve(file);
-    if (profile !== undefined) (profiles[file.provider] ??= []).push(profile);
+  for (const { provider, profile } of [...given.value, ...vendors]) {
+    const list = (profiles[provider] ??= []);
+    if (!list.some(({ name }) => name === profile.name)) list.push(profile);
   }
-  problems.push(...resolver.problems);
-  if (problems.length === 0) return profiles;
-  throw new ConfigError("device profiles", ["they cannot be used", ...problems.map(formatDiagnostic)].join("\n"));
+  return profiles;
 }
 
 async function profileFiles(
@@ -63,74 +72,23 @@ async function textOf(dataFolder: string, file: string): Promise<string> {
   }
 }
 
-/** Finds what each profile stands on. */
-class ProfileResolver {
-  readonly problems: Diagnostic[] = [];
-  readonly #files: readonly ProfileFile[];
-  readonly #registry: ProviderRegistry;
-
-  constructor(files: readonly ProfileFile[], registry: ProviderRegistry) {
-    this.#files = files;
-    this.#registry = registry;
+/** Checks that need the provider: that it exists, that the name is free, and its options. */
+function providerProblems(
+  file: ProfileFile,
+  files: readonly ProfileFile[],
+  registry: ProviderRegistry,
+): readonly Diagnostic[] {
+  const known = registry.names();
+  if (!known.includes(file.provider))
+    return [profileProblem(`no provider ${file.provider}; known: ${known.join(", ")}`, file.placeOf(["provider"]))];
+  const { profiles, profileOptions = z.strictObject({}) } = registry.get(file.provider);
+  const siblings = [...files.filter((each) => each !== file && each.provider === file.provider), ...profiles];
+  if (siblings.some(({ name }) => name === file.name)) {
+    const message = `there are two profiles ${file.name}; rename one, and use \`extends\` for shared fields`;
+    return [profileProblem(message, file.placeOf(["name"]))];
   }
-
-  /** Undefined where `problems` says why. */
-  resolve(file: ProfileFile, above: readonly ProfileFile[] = []): DeviceProfile | undefined {
-    const found = this.#extend(file, above);
-    if (!("message" in found)) return found;
-    if (above.length === 0) this.problems.push(profileProblem(found.message, file.placeOf([found.field])));
-    return undefined;
-  }
-
-  #extend(file: ProfileFile, above: readonly ProfileFile[]): DeviceProfile | Refusal {
-    const known = this.#registry.names();
-    if (!known.includes(file.provider))
-      return { field: "provider", message: `no provider ${file.provider}; known: ${known.join(", ")}` };
-    const { profiles: builtIn } = this.#registry.get(file.provider);
-    const siblings = this.#files.filter((each) => each.provider === file.provider);
-    const names = [...siblings, ...builtIn].map((each) => each.name);
-    if (names.filter((name) => name === file.name).length > 1) {
-      const message = `there are two profiles ${file.name}; take another name, and \`extends\` for what they share`;
-      return { field: "name", message };
-    }
-    const base = file.extends ?? builtIn[0].name;
-    const given = siblings.find((each) => each.name === base);
-    if (given !== undefined && [...above, file].includes(given))
-      return { field: "extends", message: `${file.name} stands on itself` };
-    const below =
-      given === undefined ? builtIn.find((each) => each.name === base) : this.resolve(given, [...above, file]);
-    if (below !== undefined) return extended(below, file);
-    const message =
-      given === undefined ? `no profile ${base}; known: ${names.join(", ")}` : `${base} cannot be used itself`;
-    return { field: "extends", message };
-  }
-}
-
-interface Refusal {
-  readonly field: string;
-  readonly message: string;
-}
-
-/** What the file says goes first, so that its rules decide where both have one. */
-function extended(below: DeviceProfile, { name, announces, settings, quirks }: ProfileFile): DeviceProfile {
-  const both = <List extends keyof DeviceQuirks>(list: List): DeviceQuirks[List] =>
-    [...(quirks[list] ?? []), ...below.quirks[list]] as unknown as DeviceQuirks[List];
-  return {
-    ...below,
-    ...settings,
-    managementPaths: [...(settings.managementPaths ?? []), ...below.managementPaths],
-    name,
-    announces,
-    quirks: {
-      secrets: both("secrets"),
-      sameValues: both("sameValues"),
-      deviceMade: both("deviceMade"),
-      undeletable: both("undeletable"),
-      reserved: both("reserved"),
-      prunedWhenEmpty: both("prunedWhenEmpty"),
-      softReferences: both("softReferences"),
-      sessionReset: both("sessionReset"),
-      wholeDevice: both("wholeDevice"),
-    },
-  };
+  return (profileOptions.safeParse(file.settings.options ?? {}).error?.issues ?? []).map(({ path, message }) => {
+    const field = ["options", ...path.filter((step) => typeof step !== "symbol")];
+    return profileProblem(`${field.join(".")}: ${message}`, file.placeOf(field));
+  });
 }

@@ -9,7 +9,7 @@ const texts = (description: string, text: z.ZodString = z.string().min(1)): z.Zo
 
 const selector = {
   codes: texts("Codes of findings, such as must-false or mandatory-missing."),
-  modules: texts("Modules whose nodes the findings are about."),
+  modules: texts("Modules whose nodes the findings are about; * matches any text."),
   schemaPaths: texts(
     "Schema nodes, and all below them: /module:name/name, a module only where it changes.",
     z.string().regex(/^\/[^/:]+:[^/:]+(\/([^/:]+:)?[^/:]+)*$/, "/module:name/name"),
@@ -19,6 +19,14 @@ const selector = {
     z.string().regex(/^\//, "/module:name/..."),
   ),
 };
+
+export const exemptionSchema = z
+  .strictObject({ ...selector, reason: z.string().min(1).describe("Why they are accepted.") })
+  .refine(
+    ({ codes, modules, schemaPaths, paths }) => (codes ?? modules ?? schemaPaths ?? paths) !== undefined,
+    "an exemption names codes, modules, schemaPaths or paths",
+  )
+  .transform(given);
 
 const policySchema = z
   .strictObject({
@@ -39,14 +47,7 @@ const policySchema = z
         "The first rule that takes a finding decides. Without one a broken constraint is a warning, data that does not fit its schema an error.",
       ),
     exemptions: z
-      .array(
-        z
-          .strictObject({ ...selector, reason: z.string().min(1).describe("Why they are accepted.") })
-          .refine(
-            ({ codes, modules, schemaPaths, paths }) => (codes ?? modules ?? schemaPaths ?? paths) !== undefined,
-            "an exemption names codes, modules, schemaPaths or paths",
-          ),
-      )
+      .array(exemptionSchema)
       .default([])
       .describe("Findings that are known and accepted; they go before the rules."),
   })
@@ -63,7 +64,7 @@ export function parseValidationPolicy(
   const read = readFields(policySchema, document, positionOf);
   if (read.kind === "error") return read;
   const { name, rules, exemptions } = read.value;
-  return ok({ name, rules: rules.map(given), exemptions: exemptions.map(given) }) as Result<
+  return ok({ name, rules: rules.map(given), exemptions }) as Result<
     ValidationPolicy,
     Diagnostic<PolicyDiagnosticCode>
   >;

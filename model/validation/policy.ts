@@ -7,6 +7,7 @@
  */
 import { type Diagnostic, type DiagnosticSeverity, formatPlace } from "../diagnostic.ts";
 import { isAtOrBelow } from "../path.ts";
+import { matchesWildcard } from "../wildcard.ts";
 import type { ValidationFinding } from "./finding.ts";
 
 /** Which findings: those that each given part takes. A part that is not given takes all. */
@@ -40,6 +41,16 @@ export interface ValidationPolicy {
 
 /** What holds where no policy is given: data that does not fit its schema is an error, a broken constraint a warning. */
 export const defaultValidationPolicy: ValidationPolicy = { name: "default", rules: [], exemptions: [] };
+
+/** The policy for one device: the site's policy plus the exemptions of the device's profile. */
+export function withExemptions(
+  policy: ValidationPolicy | undefined,
+  exemptions: readonly PolicyExemption[] = [],
+): ValidationPolicy | undefined {
+  if (exemptions.length === 0) return policy;
+  const base = policy ?? defaultValidationPolicy;
+  return { ...base, exemptions: [...base.exemptions, ...exemptions] };
+}
 
 /** A finding of validation, or a diagnostic of a reader of data. */
 export type JudgedFinding = Diagnostic & Partial<Pick<ValidationFinding, "path" | "schemaPath" | "module">>;
@@ -83,7 +94,8 @@ function matcher({ codes, modules, schemaPaths, paths }: FindingSelector): (find
   const schemas = schemaPaths?.map(qualifiedSchemaPath);
   return (finding) =>
     (codes === undefined || codes.includes(finding.code)) &&
-    (modules === undefined || (finding.module !== undefined && modules.includes(finding.module))) &&
+    (modules === undefined ||
+      modules.some((each) => finding.module !== undefined && matchesWildcard(each, finding.module))) &&
     (schemas === undefined || isBelowAny(finding.schemaPath, schemas)) &&
     (paths === undefined || isBelowAny(pathOf(finding), paths));
 }

@@ -9,6 +9,8 @@ import { secretReturnOf } from "./secret-rule.ts";
 /** Data about one kind of device. Quirks are words here, never branches on a vendor's name. */
 export interface DeviceProfile extends DiscoveryRules, ReadRules, WriteRules {
   readonly name: string;
+  /** A vendor profile that ships with Tenure. It is chosen only if none of the user's profiles matches. */
+  readonly builtIn?: true;
   /**
    * Texts, such as a capability or `module=NAME`; the profile fits a device that announces one of them. None: it is chosen by name, or where
    * no other fits.

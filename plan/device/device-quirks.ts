@@ -5,6 +5,7 @@
  * Paths are schema paths with the module at every step (`/module:name/module:name`); one that a device's modules do not have means nothing
  * there. Where a list takes node patterns, a step may name entries by some of their keys: `/module:name/module:name[id='1']`.
  */
+import type { PolicyExemption } from "../../model/validation/policy.ts";
 import type { SecretRule } from "./secret-rule.ts";
 import type { SoftReference } from "../order/schema-references.ts";
 
@@ -27,6 +28,8 @@ export interface DeviceQuirks {
   readonly sessionReset: readonly string[];
   /** Nodes whose change touches the whole device: its name, its forwarding mode. */
   readonly wholeDevice: readonly string[];
+  /** Constraints of the vendor's modules that working configurations fail. */
+  readonly exemptions?: readonly PolicyExemption[];
 }
 
 export interface SameValueRule {

@@ -7,6 +7,7 @@ import { fieldProblems } from "../../codec/yaml/document-fields.ts";
 import { jsonData, positionAt, readYaml } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../model/schema.ts";
+import { exemptionSchema } from "../../model/validation/policy-document.ts";
 import type { DeviceQuirks } from "./device-quirks.ts";
 import { type NodePattern, parseNodePattern } from "./node-patterns.ts";
 import { discoveryRules } from "./discovery-rules.ts";
@@ -40,12 +41,21 @@ const secretRule = z
     extension: identifier
       .exactOptional()
       .describe("In place of a path: all leafs that carry this extension statement."),
+    typedef: z
+      .string()
+      .regex(/^[\w.*-]+:[\w.*-]+$/, "module:name; * matches any text")
+      .exactOptional()
+      .describe("In place of a path: all leafs whose type derives from this typedef."),
+    leaf: z
+      .string()
+      .regex(/^([\w.*-]+:)?[\w.*-]+(\/([\w.*-]+:)?[\w.*-]+)*$/, "name or parent/name; * matches any text")
+      .exactOptional()
+      .describe("In place of a path: all string and binary leafs whose schema path ends in these steps."),
     returned: z.enum(SECRET_RETURNS).describe("How the device shows the secret once it was written."),
   })
-  .transform(({ path, extension, returned }, context): SecretRule => {
-    if (path !== undefined && extension === undefined) return { path, returned };
-    if (path === undefined && extension !== undefined) return { extension, returned };
-    context.addIssue("a path, or an extension");
+  .transform(({ returned, ...selector }, context): SecretRule => {
+    if (Object.keys(selector).length === 1) return { ...selector, returned } as SecretRule;
+    context.addIssue("exactly one of path, extension, typedef and leaf");
     return z.NEVER;
   });
 
@@ -77,6 +87,10 @@ const quirks = z.object({
     .exactOptional()
     .describe("Leafs whose values name others, although the schema does not say so."),
   sessionReset: z.array(schemaPath).exactOptional().describe("Nodes whose change resets sessions."),
+  exemptions: z
+    .array(exemptionSchema)
+    .exactOptional()
+    .describe("Constraints of the modules that working configurations fail."),
   wholeDevice: z.array(schemaPath).exactOptional().describe("Nodes whose change touches the whole device."),
 });
 
@@ -88,7 +102,11 @@ const settings = z.object({
   managementPaths: z
     .array(z.string().regex(/^\//, "an instance path"))
     .exactOptional()
-    .describe("What Tenure itself comes in through."),
+    .describe("Instance paths that management access depends on."),
+  userLeafs: z
+    .array(schemaPath)
+    .exactOptional()
+    .describe("Leafs that hold local user names. An empty list means that users are in a directory."),
 });
 
 const fileSchema = z

@@ -1,15 +1,41 @@
+/** `--profile NAME|FILE` of the offline commands. */
+import { existsSync } from "node:fs";
+import { basename } from "node:path";
+import type { Result } from "../../../model/diagnostic.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import { profileCatalog } from "../../../plan/device/profile-catalog.ts";
 import { type ProfileFile, readProfileFile } from "../../../plan/device/profile-file.ts";
+import { resolveProfiles } from "../../../plan/device/profile-resolution.ts";
+import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
 
-/** Reads a device profile, YAML or JSON. Throws `invalid-profile` with the place of every field that is wrong. */
-export async function loadProfileFile(path: string): Promise<ProfileFile> {
-  const { name, text } = await readTextFile(path);
-  const profile = readProfileFile(name, text);
-  if (profile.kind === "ok") return profile.value;
-  throw new CliError({
-    code: "invalid-profile",
-    message: `${name} is no device profile`,
-    diagnostics: profile.diagnostics,
-  });
+/** The complete profile, with all inherited fields. A file may extend a built-in profile. */
+export async function loadProfile(nameOrFile: string): Promise<DeviceProfile> {
+  const { generic, vendors } = profileCatalog(await readBuiltInProfiles());
+  const bases = [...generic, ...vendors];
+  const builtIn = bases.find(({ profile }) => profile.name === nameOrFile);
+  if (builtIn !== undefined) return builtIn.profile;
+  const [resolved] = valid(nameOrFile, resolveProfiles([await loadProfileFile(nameOrFile)], bases));
+  if (resolved === undefined) throw new RangeError("one file resolves to one profile");
+  return resolved.profile;
+}
+
+/** The fields that one profile file sets. Throws `invalid-profile` with the location of every invalid field. */
+export async function loadProfileFile(nameOrFile: string): Promise<ProfileFile> {
+  const builtIn = new Map((await readBuiltInProfiles()).map((file) => [basename(file.name, ".yaml"), file]));
+  if (!builtIn.has(nameOrFile) && /^[a-z][a-z0-9-]*$/u.test(nameOrFile) && !existsSync(nameOrFile)) {
+    throw new CliError({
+      code: "invalid-profile",
+      message: `No profile or file named ${nameOrFile}. Built-in profiles: ${[...builtIn.keys()].join(", ")}`,
+    });
+  }
+  const { name, text } = builtIn.get(nameOrFile) ?? (await readTextFile(nameOrFile));
+  return valid(name, readProfileFile(name, text));
+}
+
+function valid<T>(name: string, result: Result<T>): T {
+  if (result.kind === "ok") return result.value;
+  const { diagnostics } = result;
+  throw new CliError({ code: "invalid-profile", message: `Invalid device profile: ${name}`, diagnostics });
 }

@@ -28,8 +28,19 @@ async function given(files: Readonly<Record<string, string>>, config = "") {
 
 const profile = (name: string, more = ""): string => `kind: device-profile\nname: ${name}\n${more}`;
 
-test("none where there are no files", async () => {
-  expect(await given({})).toEqual({});
+test("only the built-in profiles where there are no files", async () => {
+  const { netconf = [] } = await given({});
+  expect(netconf.map(({ name }) => name)).toContain("yuma-netconfd");
+  expect(netconf.filter(({ builtIn }) => !builtIn)).toEqual([]);
+});
+
+test("a file hides the built-in profile of its name, and may extend it", async () => {
+  const { netconf = [] } = await given({
+    "profiles/a.yaml": profile("yuma-netconfd", "extends: yuma-netconfd\nlocks: [candidate]\n"),
+  });
+  const found = netconf.filter(({ name }) => name === "yuma-netconfd");
+  expect(found).toMatchObject([{ validation: "test-then-set", locks: ["candidate"] }]);
+  expect(found[0].builtIn).toBeUndefined();
 });
 
 test("a profile says what it says, and the one below it the rest; its own rules come first", async () => {
@@ -42,7 +53,7 @@ test("a profile says what it says, and the one below it the rest; its own rules 
     "profiles: [elsewhere/acme-2.yaml]\n",
   );
   const [general] = netconfProvider.profiles;
-  expect(netconf.map(({ name }) => name)).toEqual(["acme", "acme-2"]);
+  expect(netconf.filter(({ builtIn }) => !builtIn).map(({ name }) => name)).toEqual(["acme", "acme-2"]);
   expect(netconf[1]).toEqual({
     ...general,
     ...{ name: "acme-2", announces: [], validation: "none", startup: "copy-after-confirm" },
@@ -63,6 +74,11 @@ describe("everything that is wrong stops the start, with its place", () => {
       "a circle",
       { "profiles/a.yaml": profile("a", "extends: b\n"), "profiles/b.yaml": profile("b", "extends: a\n") },
       /a\.yaml:3:10: [^]*b\.yaml:3:10: /,
+    ],
+    [
+      "an option that the provider lacks",
+      { "profiles/a.yaml": profile("a", "options: {x: 1}\n") },
+      /a\.yaml:3:10: options/,
     ],
     ["a field", { "profiles/a.yaml": profile("a", "reserved: 7\n") }, /a\.yaml:3:11: /],
   ])("%s", async (_, files, message) => {
