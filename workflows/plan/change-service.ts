@@ -20,6 +20,7 @@ import { DEFAULT_TIMING } from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
 import { planAndApply } from "./plan-and-apply.ts";
 import { withLocks } from "../with-locks.ts";
+import { keywordList } from "../keyword-list.ts";
 
 export async function changeService(input: ChangeServiceInput): Promise<ChangeServiceResult> {
   upsertSearchAttributes({ TenurePlan: [input.plan], TenurePhase: ["compiling"] });
@@ -28,7 +29,10 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     submission: input.submission,
     actor: input.actor,
   });
-  upsertSearchAttributes({ TenureService: [...compiled.services], TenureDevice: [...compiled.devices] });
+  upsertSearchAttributes({
+    TenureService: keywordList(compiled.services),
+    TenureDevice: keywordList(compiled.devices),
+  });
   const keys = [
     ...compiled.services.map((name) => `instance/${name}`),
     ...compiled.definitions.map((name) => `definition/${name}`),

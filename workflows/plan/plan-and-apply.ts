@@ -9,12 +9,13 @@ import { cancelPlan, setHandlers } from "./plan-messages.ts";
 import { type PlanRun, enter, enterRecorded, isCancelRequested, newPlanRun, resultOf } from "./plan-run.ts";
 import { applyEach, applyTogether } from "./run-transactions.ts";
 import { answering, uncancellable } from "../uncancellable.ts";
+import { keywordList } from "../keyword-list.ts";
 
 export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult> {
   const run = newPlanRun(withFittingPolicy(input));
   upsertSearchAttributes({
     TenurePlan: [input.plan],
-    TenureDevice: [...input.source.devices],
+    TenureDevice: keywordList(input.source.devices),
     TenurePhase: [run.state],
   });
   setHandlers(run);
