@@ -22,11 +22,13 @@ import {
   text,
   unionOf,
 } from "./document-shape.ts";
-import { type Finding, TAKEN_ALONG, sortFindings } from "../finding.ts";
+import { type Finding, sortFindings } from "../finding.ts";
 import { countImpact } from "../impact.ts";
 import { IMPACT_CLASSES, type ImpactClass, type Operation } from "../operation.ts";
 import { type OperationDocument, operationToDocument } from "./operation-json.ts";
 import type { PlainJson } from "./plain-json.ts";
+import { findingShape, insertShape } from "./finding-shape.ts";
+import { type SectionWrite, sectionWriteShape } from "./section-write.ts";
 
 export const headerFormat = "tenure-plan/1";
 export const sectionFormat = "tenure-plan-section/1";
@@ -194,6 +196,8 @@ export interface PlanSection {
   readonly profile: Digest;
   /** The validation policy that the findings were judged by; absent where none is configured. */
   readonly validationPolicy?: Digest;
+  /** Absent in sections stored before commit classes existed: those were all two-phase over NETCONF. */
+  readonly write?: SectionWrite;
   readonly datastore: "running" | "candidate" | "startup";
   readonly defaultsMode: ServerDefaultsMode;
   readonly completeness: "complete" | "incomplete";
@@ -380,13 +384,6 @@ export const headerShape = objectOf(
   },
 );
 
-const insertShape = unionOf("where", {
-  first: objectOf({ where: text }),
-  last: objectOf({ where: text }),
-  before: objectOf({ where: text, anchor: text }),
-  after: objectOf({ where: text, anchor: text }),
-});
-
 const causeShape = unionOf("kind", {
   "service-put": objectOf({ kind: text, service: text }),
   "service-remove": objectOf({ kind: text, service: text }),
@@ -402,44 +399,6 @@ const operationShape = unionOf("op", {
   replace: objectOf({ ...operationCommon, before: anyJson, after: anyJson }, { implied }),
   delete: objectOf({ ...operationCommon, before: anyJson }, { default: anyJson, implied }),
   move: objectOf({ ...operationCommon, insert: insertShape }, { implied }),
-});
-
-const sides = oneOf(["set", "unset"]);
-const findingShape = unionOf("kind", {
-  explicitness: objectOf({ kind: text, path: text, value: anyJson, desired: sides, observed: sides }),
-  "server-default": objectOf({ kind: text, path: text, schemaDefault: anyJson, found: anyJson }),
-  "when-false": objectOf({ kind: text, path: text, when: text }),
-  "leaf-list-defaults": objectOf({ kind: text, path: text, value: anyJson, use: oneOf(["begins", "ends"]) }),
-  unverifiable: objectOf({
-    kind: text,
-    path: text,
-    reason: oneOf(["secret-key", "secret-text", "opaque-encoding", "trimmed-default"]),
-  }),
-  "left-alone": objectOf(
-    {
-      kind: text,
-      path: text,
-      reason: oneOf(["device-made", "undeletable", "delete-refused", "needed", "reserved", "secret-changed"]),
-    },
-    { found: anyJson, message: text, by: text },
-  ),
-  "reference-cycle": objectOf({ kind: text, paths: arrayOf(text) }),
-  drift: objectOf(
-    {
-      kind: text,
-      scope: oneOf(["touched", "unrelated"]),
-      op: oneOf(["create", "replace", "delete", "move"]),
-      path: text,
-    },
-    { expected: anyJson, found: anyJson, insert: insertShape, undoes: count },
-  ),
-  "taken-along": objectOf({ kind: text, path: text, reason: oneOf(TAKEN_ALONG), for: text }),
-  validation: objectOf(
-    { kind: text, code: text, path: text, message: text },
-    { errorAppTag: text, severity: oneOf(["error"]) },
-  ),
-  "management-path-unknown": objectOf({ kind: text, path: text, missing: arrayOf(oneOf(["address", "user"])) }),
-  "validation-standing": objectOf({ kind: text, path: text, count }),
 });
 
 const lineShape = unionOf("kind", {
@@ -480,5 +439,5 @@ export const sectionShape = objectOf(
     impact: objectOf({}, Object.fromEntries(IMPACT_CLASSES.map((impact) => [impact, count]))),
     findings: arrayOf(findingShape),
   },
-  { validationPolicy: described(digest, "What the findings were judged by.") },
+  { validationPolicy: described(digest, "What the findings were judged by."), write: sectionWriteShape },
 );

@@ -1,0 +1,48 @@
+/** The stored form of a section's findings. */
+import { TAKEN_ALONG } from "../finding.ts";
+import { anyJson, arrayOf, count, objectOf, oneOf, text, unionOf } from "./document-shape.ts";
+
+export const insertShape = unionOf("where", {
+  first: objectOf({ where: text }),
+  last: objectOf({ where: text }),
+  before: objectOf({ where: text, anchor: text }),
+  after: objectOf({ where: text, anchor: text }),
+});
+
+const sides = oneOf(["set", "unset"]);
+export const findingShape = unionOf("kind", {
+  explicitness: objectOf({ kind: text, path: text, value: anyJson, desired: sides, observed: sides }),
+  "server-default": objectOf({ kind: text, path: text, schemaDefault: anyJson, found: anyJson }),
+  "when-false": objectOf({ kind: text, path: text, when: text }),
+  "leaf-list-defaults": objectOf({ kind: text, path: text, value: anyJson, use: oneOf(["begins", "ends"]) }),
+  unverifiable: objectOf({
+    kind: text,
+    path: text,
+    reason: oneOf(["secret-key", "secret-text", "opaque-encoding", "trimmed-default"]),
+  }),
+  "left-alone": objectOf(
+    {
+      kind: text,
+      path: text,
+      reason: oneOf(["device-made", "undeletable", "delete-refused", "needed", "reserved", "secret-changed"]),
+    },
+    { found: anyJson, message: text, by: text },
+  ),
+  "reference-cycle": objectOf({ kind: text, paths: arrayOf(text) }),
+  drift: objectOf(
+    {
+      kind: text,
+      scope: oneOf(["touched", "unrelated"]),
+      op: oneOf(["create", "replace", "delete", "move"]),
+      path: text,
+    },
+    { expected: anyJson, found: anyJson, insert: insertShape, undoes: count },
+  ),
+  "taken-along": objectOf({ kind: text, path: text, reason: oneOf(TAKEN_ALONG), for: text }),
+  validation: objectOf(
+    { kind: text, code: text, path: text, message: text },
+    { errorAppTag: text, severity: oneOf(["error"]) },
+  ),
+  "management-path-unknown": objectOf({ kind: text, path: text, missing: arrayOf(oneOf(["address", "user"])) }),
+  "validation-standing": objectOf({ kind: text, path: text, count }),
+});

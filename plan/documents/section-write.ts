@@ -1,0 +1,19 @@
+/** How a device will be written. Part of its plan section, and so of the approved digest. */
+import { COMMIT_CLASSES, type CommitClass } from "../device/write-rules.ts";
+import { type Shape, described, objectOf, oneOf, text } from "./document-shape.ts";
+
+const SAVING = ["saved", "not-saved"] as const;
+
+export interface SectionWrite {
+  /** Provider name: `netconf`, `gnmi` or `restconf`. */
+  readonly protocol: string;
+  readonly commitClass: CommitClass;
+  /** `saved`: Tenure saves the change, or the device's commit is persistent. */
+  readonly saving: (typeof SAVING)[number];
+}
+
+export const sectionWriteShape: Shape = objectOf({
+  protocol: text,
+  commitClass: described(oneOf(COMMIT_CLASSES), "A direct device has no automatic rollback."),
+  saving: described(oneOf(SAVING), "Whether the change survives a reboot."),
+});
