@@ -46,6 +46,10 @@ export interface DeviceOutcome {
   readonly observation: string | undefined;
   /** Paths whose value on the device differs from the planned one, cut to a page. */
   readonly differences: readonly PathDifference[];
+  /** Warnings of the device, and of Tenure about it: not saved, unguarded write, out-of-band change rolled back. */
+  readonly warnings?: readonly string[] | undefined;
+  /** The transaction that has already journalled this outcome. */
+  readonly transaction?: string | undefined;
 }
 
 export interface PathDifference {

@@ -1,11 +1,117 @@
-/** The capability to write configuration. */
+/**
+ * Write primitives. A provider offers those that its device has and holds no safety logic: locking order, checks,
+ * verification and undo are in `activities/device/write/`.
+ *
+ * Every primitive is sent once. A ProviderError with code OutcomeUnknown means that the request may have taken effect,
+ * wholly or in part. Any other code promises that the running configuration did not change.
+ */
 import type { InstancePath } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import type { DataTree } from "../model/tree.ts";
 import type { SealedValue } from "../model/value.ts";
+import type { DeviceProfile } from "../plan/device/device-profile.ts";
+import type { CommitClass, SaveMethod, WriteTraits } from "../plan/device/write-rules.ts";
 import type { Operation } from "../plan/operation.ts";
-import type { ConfigRead } from "./read.ts";
 import type { DeviceConnection } from "./capability.ts";
+import type { DeviceReport } from "./error.ts";
+import type { ConfigRead } from "./read.ts";
+
+export interface Change {
+  /** Unique to this attempt. Usable as a YANG Patch id. */
+  readonly id: string;
+  /** In execution order, secrets encrypted. */
+  readonly operations: readonly Operation[];
+  /**
+   * The very object that `readConfig` of this connection just returned, with secrets as the device showed them. It
+   * supplies the schema, the untouched entries of a list that is rewritten whole, and the read that an entity-tag belongs to.
+   */
+  readonly base: ConfigRead;
+  /** Clear text of a secret in `operations`. Never store or log it. */
+  readonly reveal: (sealed: SealedValue, path: InstancePath) => string;
+}
+
+export interface WriteReply {
+  readonly warnings: readonly DeviceReport[];
+  /** Set by a `commit` that the device made conditional on `Change.base` (If-Match). */
+  readonly conditional?: boolean;
+}
+
+export interface RollbackTimer {
+  readonly seconds: number;
+  /** Lets any session confirm or cancel. Undefined: the commit is tied to this session. */
+  readonly id: string | undefined;
+}
+
+export type LockTarget = "running" | "candidate";
+
+export interface DatastoreLocks {
+  /** The datastores to lock for a write, in order. */
+  readonly targets: readonly LockTarget[];
+  readonly lock: (target: LockTarget) => Promise<void>;
+  readonly unlock: (target: LockTarget) => Promise<void>;
+}
+
+export interface Candidate {
+  readonly read: (schema: Schema) => Promise<ConfigRead>;
+  readonly edit: (change: Change) => Promise<WriteReply>;
+  readonly validate: () => Promise<WriteReply>;
+  readonly discard: () => Promise<void>;
+}
+
+export type PendingCommitReply =
+  | { readonly kind: "done"; readonly warnings: readonly DeviceReport[] }
+  /** The device states that no commit with this id is pending. Any less definite refusal is thrown. */
+  | { readonly kind: "not-pending"; readonly message: string };
+
+export interface ConfirmedCommit {
+  /** Can a pending commit carry an id, by which another session confirms or cancels it? */
+  readonly persistent: boolean;
+  readonly confirm: (id: string | undefined) => Promise<PendingCommitReply>;
+  /** Absent in NETCONF confirmed-commit 1.0. */
+  readonly cancel?: (id: string | undefined) => Promise<PendingCommitReply>;
+}
+
+export type Saving =
+  | { readonly method: Extract<SaveMethod, "by-commit" | "none"> }
+  | { readonly method: Exclude<SaveMethod, "by-commit" | "none">; readonly save: () => Promise<WriteReply> };
+
+export interface DeviceWriter {
+  readonly locks?: DatastoreLocks;
+  readonly candidate?: Candidate;
+  /** Preflight without a candidate: throws if `commit` could not express the change. Changes nothing. */
+  readonly check?: (change: Change) => void | Promise<void>;
+  /**
+   * Changes the running configuration: commits the candidate if there is one, otherwise sends `change`, in several
+   * requests if it must. `timer` is passed only to a writer that has `confirmedCommit`.
+   */
+  readonly commit: (change: Change, timer?: RollbackTimer) => Promise<WriteReply>;
+  readonly confirmedCommit?: ConfirmedCommit;
+  readonly saving: Saving;
+}
+
+export interface WriteConfig {
+  /** Sends nothing. The profile may differ from the one used to connect. Undefined: the device is read-only. */
+  readonly writer: (profile: DeviceProfile) => DeviceWriter | undefined;
+}
+
+function canWriteConfig(connection: DeviceConnection): connection is DeviceConnection & WriteConfig {
+  return "writer" in connection;
+}
+
+export function writerOf(connection: DeviceConnection, profile: DeviceProfile): DeviceWriter | undefined {
+  return canWriteConfig(connection) ? connection.writer(profile) : undefined;
+}
+
+/** Commit class and save method of a device under a profile. Undefined: the device is read-only. */
+export function writeTraits(connection: DeviceConnection, profile: DeviceProfile): WriteTraits | undefined {
+  const writer = writerOf(connection, profile);
+  return writer && { commitClass: commitClassOf(writer, profile), save: writer.saving.method };
+}
+
+export function commitClassOf({ confirmedCommit }: DeviceWriter, { commitClass: limit }: DeviceProfile): CommitClass {
+  if (confirmedCommit === undefined || limit === "direct") return "direct";
+  return confirmedCommit.persistent && limit !== "self-guarded" ? "two-phase" : "self-guarded";
+}
 
 export interface PrepareRequest {
   readonly schema: Schema;

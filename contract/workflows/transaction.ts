@@ -5,6 +5,8 @@ import type { DeviceOutcome, PlanDirection } from "../plan-state.ts";
 export interface TransactionTiming {
   readonly confirmWindowMs: number;
   readonly reserveMs: number;
+  /** Time after which a silent worker counts as dead. Default: 10 s. */
+  readonly heartbeatMs?: number | undefined;
 }
 export const DEFAULT_TIMING: TransactionTiming = { confirmWindowMs: 600_000, reserveMs: 120_000 };
 
@@ -16,6 +18,7 @@ export interface TransactionDevice {
   readonly operations: number;
 }
 export interface ApplyTransactionInput {
+  /** Never reused: a retry of a plan is a new transaction. */
   readonly transaction: string;
   readonly plan: string;
   readonly digest: string;
@@ -31,7 +34,7 @@ export interface ApplyTransactionInput {
   readonly timing: TransactionTiming;
 }
 export interface ApplyTransactionResult {
-  readonly kind: "applied" | "partial" | "aborted" | "stale" | "cancelled";
+  readonly kind: "applied" | "partial" | "aborted" | "stale" | "cancelled" | "expired";
   readonly revision: number | undefined;
   readonly outcomes: readonly DeviceOutcome[];
   /** Why nothing was done, in one line, for stale, aborted and cancelled. */

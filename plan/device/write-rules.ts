@@ -4,6 +4,15 @@ import { z } from "zod";
 export const COMMIT_CLASSES = ["two-phase", "self-guarded", "direct"] as const;
 export type CommitClass = (typeof COMMIT_CLASSES)[number];
 
+/** `by-commit`: a commit survives a reboot by itself. `none`: Tenure has no way to save on this device. */
+export const SAVE_METHODS = ["copy-config", "rpc", "by-commit", "none"] as const;
+export type SaveMethod = (typeof SAVE_METHODS)[number];
+
+export interface WriteTraits {
+  readonly commitClass: CommitClass;
+  readonly save: SaveMethod;
+}
+
 const seconds = z.number().positive().max(86_400).exactOptional();
 
 export const writeRules = z.object({
@@ -38,3 +47,22 @@ export const writeRules = z.object({
 });
 
 export type WriteRules = Readonly<z.output<typeof writeRules>>;
+
+/** Milliseconds to wait for one reply. */
+export interface ReplyTimeouts {
+  readonly requestMs: number;
+  readonly readMs: number;
+  readonly commitMs: number;
+}
+
+const DEFAULT_REQUEST_SECONDS = 60;
+
+export function replyTimeouts({ timeouts = {} }: Pick<WriteRules, "timeouts">): ReplyTimeouts {
+  const { request = DEFAULT_REQUEST_SECONDS, read = request, commit = request } = timeouts;
+  return { requestMs: request * 1000, readMs: read * 1000, commitMs: commit * 1000 };
+}
+
+/** Is a device saved after a change? One without a setting of its own follows the `startup` field of its profile. */
+export function isSavingEnabled(setting: boolean | undefined, { startup }: Pick<WriteRules, "startup">): boolean {
+  return setting ?? startup === "copy-after-confirm";
+}

@@ -176,6 +176,27 @@ export async function copyConfig(
   return acknowledge(session, body, options.target === "candidate" ? RpcEffect.None : RpcEffect.MayChange, options);
 }
 
+/** copy-config from running to startup. Needs no :startup: some devices accept it without advertising that. */
+export async function copyToStartup(session: NetconfSession, options: OperationOptions = {}): Promise<Acknowledged> {
+  const body = operation("copy-config", [named("target", "startup"), named("source", "running")]);
+  return acknowledge(session, body, RpcEffect.MayChange, options);
+}
+
+/** A vendor's RPC. Any reply without an rpc-error is a success. */
+export async function invoke(
+  session: NetconfSession,
+  body: XmlElement,
+  options: OperationOptions = {},
+): Promise<Acknowledged> {
+  const { warnings } = await session.request({
+    body,
+    effect: RpcEffect.MayChange,
+    expects: "data",
+    ...timeoutOf(options),
+  });
+  return { warnings };
+}
+
 /**
  * validate (RFC 6241, 8.6.4.1) of a datastore or of a whole configuration. Not every server survives it before a
  * commit: see its profile.
