@@ -22,6 +22,7 @@ export type DataDiagnosticCode =
   | "unexpected-element"
   | "edit-attribute"
   | "attribute-ignored"
+  | "deactivated-node"
   | "no-data"
   | "wrong-json-type"
   | "opaque-content"
@@ -59,7 +60,7 @@ export class NodePlace implements DataPlace {
   }
 }
 
-function instancePath(place: DataPlace | undefined, below: string | undefined): string {
+export function instancePath(place: DataPlace | undefined, below: string | undefined): string {
   const path: PathSegment[] = [];
   for (let at = place; at !== undefined; at = at.parent) if (at.segment !== undefined) path.push(at.segment);
   const text = formatInstancePath(path.reverse());

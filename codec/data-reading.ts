@@ -3,7 +3,6 @@
  * after another become the children of their parents.
  */
 import type { Result, SourcePosition } from "../model/diagnostic.ts";
-import type { PathSegment } from "../model/path.ts";
 import {
   type AnydataSchema,
   type DataSchemaNode,
@@ -13,8 +12,16 @@ import {
   type Schema,
   childSchemas,
 } from "../model/schema.ts";
-import { type AnydataNode, type DataNode, type DataTree, type LeafOrigin, nodeKey, segmentOf } from "../model/tree.ts";
-import type { Value } from "../model/value.ts";
+import { type AnydataNode, type DataNode, type LeafOrigin, nodeKey, segmentOf } from "../model/tree.ts";
+import type { UnmanagedReason } from "../model/unmanaged.ts";
+import { type Value, valuesEqual } from "../model/value.ts";
+import { describeType } from "../model/values/canonical-value.ts";
+import { type AnnotationRules, classifyAnnotation } from "./data-annotations.ts";
+import { mergeDuplicate } from "./data-duplicates.ts";
+import { OpenParent, REFUSED, type TextMark, isComplete, namesBelow } from "./data-parent.ts";
+import { type ReadScope, type ReadTree, ScopeLog } from "./data-scope.ts";
+import { UNREADABLE } from "./decode-text.ts";
+import type { XmlDialect } from "./xml/xml-dialect.ts";
 import { DataFindings, type DataPlace, type Problem, namePlace } from "./data-findings.ts";
 import { type GivenName, unknownNode } from "./unknown-node.ts";
 
@@ -33,71 +40,28 @@ export interface ReadDataOptions {
   /** `config` leaves `config false` nodes out without looking into them. */
   readonly nodes: "config" | "all";
   readonly defaultsMode: DefaultsMode;
+  /** Present for data from a device: faulty nodes become unmanaged. */
+  readonly scope?: ReadScope;
+  readonly encoding?: EncodingRules;
 }
 
-/**
- * Where a node stands: the reader's own measure of the text, such as an offset, put into line and column only when
- * something is wrong there.
- */
-export type TextMark = number;
+/** How one device family encodes its data. */
+export interface EncodingRules extends AnnotationRules {
+  /** Names of top-level elements or members that are not configuration. */
+  readonly ignoredNodes?: readonly string[];
+  readonly xmlDialect?: XmlDialect;
+}
+
+/** A value as it was read, with its original text. */
+export interface ParsedValue {
+  readonly result: Result<Value>;
+  readonly text: string;
+}
 
 export type Locate = (mark: TextMark) => SourcePosition | undefined;
 
-/** A key that was there and could not be read has its finding already. */
-const REFUSED = "refused";
-type ReadKey = Value | typeof REFUSED | undefined;
-
-/** A parent whose children are being read. */
-export class OpenParent implements DataPlace {
-  readonly parent: OpenParent | undefined;
-  /** Undefined for the top of the tree. */
-  readonly schema: ParentSchemaNode | undefined;
-  readonly children = new Map<string, DataNode>();
-  /** Of a list entry, by the order of the key statement. */
-  readonly keys: ReadKey[];
-  /** Of an entry of a list without keys. */
-  readonly position: number | undefined;
-  readonly mark: TextMark;
-  readonly names: NameIndex;
-  /** Of the children, in their order: two of one identity are told with both places. */
-  readonly marks: TextMark[] = [];
-  /** How many came so far, by what cannot tell them apart: keyless lists by schema node, repeated values by key. */
-  #counts: Map<string, number> | undefined;
-
-  constructor(parent: OpenParent | undefined, schema: ParentSchemaNode | undefined, names: NameIndex, mark: TextMark) {
-    this.parent = parent;
-    this.schema = schema;
-    this.names = names;
-    this.mark = mark;
-    this.keys = schema?.kind === "list" ? new Array<ReadKey>(schema.keys.length).fill(undefined) : NO_KEYS;
-    this.position = schema?.kind === "list" && schema.keys.length === 0 ? parent?.count(schema.id) : undefined;
-  }
-
-  /** The name alone as long as a key is missing. */
-  get segment(): PathSegment | undefined {
-    const { schema, keys, children, position } = this;
-    if (schema === undefined) return undefined;
-    if (schema.kind === "list" && isComplete(keys)) {
-      return segmentOf({ kind: "entry", schema, keys, children, ...(position === undefined ? {} : { position }) });
-    }
-    return { kind: "node", module: schema.module, name: schema.name };
-  }
-
-  count(what: string): number {
-    this.#counts ??= new Map();
-    const count = (this.#counts.get(what) ?? 0) + 1;
-    this.#counts.set(what, count);
-    return count;
-  }
-}
-
-const NO_KEYS: ReadKey[] = [];
-
-function isComplete(keys: readonly ReadKey[]): keys is readonly Value[] {
-  return keys.every((key) => key !== undefined && key !== REFUSED);
-}
-
 const MAX_EXPLAINED = 100;
+const MAX_SHOWN_KEY = 200;
 
 /**
  * Builds a tree from nodes in the order in which a text has them. Guarantees of the tree: every entry has all its keys,
@@ -107,6 +71,8 @@ const MAX_EXPLAINED = 100;
 export class TreeAssembler {
   readonly root: OpenParent;
   readonly #findings = new DataFindings();
+  readonly #log = new ScopeLog();
+  readonly #warnedAnnotations = new Set<string>();
   readonly #schema: Schema;
   readonly #options: ReadDataOptions;
   readonly #locate: Locate;
@@ -120,30 +86,106 @@ export class TreeAssembler {
     this.root = new OpenParent(undefined, undefined, namesBelow(schema, undefined), 0);
   }
 
-  result(): Result<DataTree> {
-    return this.#findings.result({ schema: this.#schema, roots: this.root.children });
+  result(): Result<ReadTree> {
+    const tree = { schema: this.#schema, roots: this.root.children };
+    return this.#findings.result(this.#options.scope === undefined ? tree : this.#log.finish(tree));
   }
 
-  error(problem: Problem, mark: TextMark): void {
-    this.#findings.error({ ...problem, source: this.#locate(mark) });
+  /** An error, or an unmanaged node where the scope tolerates the reason. The message must not quote a value. */
+  error(problem: Problem, mark: TextMark, reason: UnmanagedReason = "invalid-value"): void {
+    const isWholeTree = problem.place === this.root && problem.below === undefined;
+    if (this.tolerates(reason) && !isWholeTree) this.#log.unmanaged(reason, problem);
+    else this.#findings.error({ ...problem, source: this.#locate(mark) });
   }
 
-  warn(problem: Problem, mark: TextMark): void {
-    this.#findings.warn({ ...problem, source: this.#locate(mark) });
+  tolerates(reason: UnmanagedReason): boolean {
+    return this.#options.scope?.tolerated.has(reason) === true;
   }
 
   /** The value, or undefined after noting why there is none. */
   valueOf<T>(result: Result<T>, place: () => DataPlace | undefined, mark: TextMark): T | undefined {
-    return this.#findings.valueOf(result, () => ({ place: place(), source: this.#locate(mark) }));
+    if (result.kind === "ok" && this.#options.scope !== undefined) {
+      for (const { code, message } of result.warnings) this.#log.warn(code, { message, place: place() });
+      return result.value;
+    }
+    if (!this.tolerates("invalid-value")) {
+      return this.#findings.valueOf(result, () => ({ place: place(), source: this.#locate(mark) }));
+    }
+    this.#log.unmanaged("invalid-value", { message: "unreadable content", place: place() });
+    return undefined;
   }
 
-  /** Is the node left out unread? */
-  isLeftOut(schema: DataSchemaNode): boolean {
-    return this.#options.nodes === "config" && !schema.config;
+  /** `valueOf` for a leaf or leaf-list entry. An invalid key makes its whole entry unmanaged. */
+  leafValue(
+    parent: OpenParent,
+    schema: LeafSchema | LeafListSchema,
+    parsed: ParsedValue,
+    mark: TextMark,
+  ): Value | undefined {
+    const { result, text } = parsed;
+    const { scope } = this.#options;
+    let place = namePlace(parent, schema);
+    if (result.kind === "ok" || scope === undefined) return this.valueOf(result, () => place, mark);
+    const [first] = result.diagnostics;
+    const message = text.includes(UNREADABLE)
+      ? `${schema.name} contains a control character or a byte that is not UTF-8`
+      : `invalid value of ${schema.name}; expected ${first?.expected ?? describeType(schema.type)}`;
+    if (!this.tolerates("invalid-value")) {
+      const redacted = { ...result, diagnostics: result.diagnostics.map((each) => ({ ...each, message })) };
+      return this.valueOf<Value>(
+        scope.isSecret(schema) || text.includes(UNREADABLE) ? redacted : result,
+        () => place,
+        mark,
+      );
+    }
+    const value = scope.isSecret(schema) ? "?" : text.slice(0, MAX_SHOWN_KEY);
+    if (schema.kind === "leaf-list") {
+      place = { parent, segment: { kind: "leaf-list-entry", module: schema.module, name: schema.name, value } };
+    } else if (schema.isKey) {
+      (parent.invalidKeys ??= new Map()).set(schema.name, value);
+      place = parent;
+    }
+    this.#log.unmanaged("invalid-value", { message, place });
+    return undefined;
+  }
+
+  /** Is the node left out unread? One that the scope excludes is recorded as unmanaged. */
+  skips(parent: OpenParent, schema: DataSchemaNode): boolean {
+    if (!schema.config) return this.#options.nodes === "config";
+    const exclusion = this.#options.scope?.exclusionOf(schema);
+    if (exclusion === undefined) return false;
+    this.#log.unmanaged(exclusion.reason, { message: exclusion.message, place: namePlace(parent, schema) });
+    return true;
+  }
+
+  isIgnored(parent: OpenParent, name: string): boolean {
+    return parent === this.root && this.#options.encoding?.ignoredNodes?.includes(name) === true;
+  }
+
+  /** An annotation that the tree cannot hold, on the node at `place`. Each name is reported once. */
+  annotation(place: DataPlace, name: string, value: string, mark: TextMark): void {
+    const kind = classifyAnnotation(this.#options.encoding ?? {}, { name, value });
+    if (kind === "deactivates") {
+      const remedy = "activate or delete the node; desired configuration cannot contain deactivated nodes";
+      this.error(
+        { code: "deactivated-node", message: `deactivated (${name}="${value}")`, place, remedy },
+        mark,
+        "deactivated",
+      );
+    } else if (kind === "unknown") {
+      const problem = { code: "attribute-ignored", message: `annotation ${name} is ignored`, place } as const;
+      if (this.#options.scope !== undefined) this.#log.warn(problem.code, problem);
+      else if (!this.#warnedAnnotations.has(name)) this.#findings.warn({ ...problem, source: this.#locate(mark) });
+      this.#warnedAnnotations.add(name);
+    }
   }
 
   /** A node that the schema does not have; `shown` is the name as findings write it. */
   unknown(parent: OpenParent, shown: string, given: GivenName, mark: TextMark): void {
+    if (this.tolerates("unknown-node")) {
+      this.#log.unmanaged("unknown-node", { message: "not in the device's YANG modules", place: parent, below: shown });
+      return;
+    }
     const problem = {
       code: "unknown-node",
       message: `no node ${shown} in the schema`,
@@ -169,6 +211,10 @@ export class TreeAssembler {
     } else if (isComplete(keys)) {
       const entry = { kind: "entry", schema, keys, children } as const;
       this.#add(parent, position === undefined ? entry : { ...entry, position }, mark);
+    } else if (this.tolerates("invalid-value")) {
+      if (open.invalidKeys !== undefined) return;
+      open.invalidKeys = new Map();
+      this.#log.unmanaged("invalid-value", { message: "the entry lacks a readable key", place: open });
     } else {
       for (const [index, key] of keys.entries()) {
         if (key !== undefined) continue;
@@ -186,7 +232,13 @@ export class TreeAssembler {
   leaf(parent: OpenParent, schema: LeafSchema, value: Value | undefined, origin: LeafOrigin, mark: TextMark): void {
     if (schema.isKey && parent.schema?.kind === "list") {
       const index = parent.schema.keys.indexOf(schema);
-      if (parent.keys[index] !== undefined) this.duplicate(namePlace(parent, schema), schema, mark);
+      const known = parent.keys[index];
+      if (known !== undefined && this.tolerates("duplicate")) {
+        if (known !== REFUSED && value !== undefined && valuesEqual(known, value)) this.#repeated(parent);
+        else this.#conflicting(parent);
+        return;
+      }
+      if (known !== undefined) this.duplicate(namePlace(parent, schema), schema, mark);
       parent.keys[index] = value ?? REFUSED;
     } else if (value !== undefined) {
       this.#add(parent, { kind: "leaf", schema, value, origin }, mark);
@@ -238,13 +290,33 @@ export class TreeAssembler {
 
   #add(parent: OpenParent, node: DataNode, mark: TextMark): void {
     const key = nodeKey(node);
-    if (parent.children.has(key)) {
+    const known = parent.children.get(key);
+    if (known !== undefined && this.tolerates("duplicate")) {
+      const { merged, conflicts } = mergeDuplicate(known, node, parent);
+      parent.children.set(key, merged);
+      for (const each of conflicts) this.#conflicting(this.placeOf(each.parent, each.node));
+      if (conflicts.length === 0) this.#repeated(namePlace(parent, node.schema));
+    } else if (known !== undefined) {
       const first = this.#mayExplain() ? parent.marks[[...parent.children.keys()].indexOf(key)] : undefined;
-      this.duplicate({ parent, segment: segmentOf(node) }, node.schema, mark, first);
+      this.duplicate(this.placeOf(parent, node), node.schema, mark, first);
     } else {
       parent.children.set(key, node);
       parent.marks.push(mark);
     }
+  }
+
+  /** The place of a node. A secret leaf-list entry is named by its leaf-list, since its path would show the value. */
+  placeOf(parent: DataPlace, node: DataNode): DataPlace {
+    if (this.#options.scope?.isSecret(node.schema) === true) return namePlace(parent, node.schema);
+    return { parent, segment: segmentOf(node) };
+  }
+
+  #repeated(place: DataPlace): void {
+    this.#log.warn("duplicate-node", { message: "a repeated node was merged", place });
+  }
+
+  #conflicting(place: DataPlace): void {
+    this.#log.unmanaged("duplicate", { message: "occurs more than once with different content", place });
   }
 
   #mayExplain(): boolean {
@@ -268,23 +340,4 @@ export class TreeAssembler {
       other: first === undefined ? undefined : this.#locate(first),
     });
   }
-}
-
-/** Children of one parent by local name; modules may share names. */
-export type NameIndex = ReadonlyMap<string, readonly DataSchemaNode[]>;
-
-const indexes = new WeakMap<Schema | ParentSchemaNode, NameIndex>();
-
-/** Built once for each parent: a text names nodes in its own way, and joining names to an id costs more than a look. */
-function namesBelow(schema: Schema, parent: ParentSchemaNode | undefined): NameIndex {
-  const known = indexes.get(parent ?? schema);
-  if (known !== undefined) return known;
-  const index = new Map<string, DataSchemaNode[]>();
-  for (const child of childSchemas(schema, parent).values()) {
-    const same = index.get(child.name);
-    if (same === undefined) index.set(child.name, [child]);
-    else same.push(child);
-  }
-  indexes.set(parent ?? schema, index);
-  return index;
 }

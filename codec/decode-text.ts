@@ -28,6 +28,25 @@ export function decodeText(bytes: Uint8Array, source: string): Result<string> {
   }
 }
 
+/** Stands for a byte or character that could not be decoded. XML allows this noncharacter; no YANG value does. */
+export const UNREADABLE = "\uFDD0";
+
+/** Decodes a device's reply, with `UNREADABLE` for each byte that is not UTF-8. */
+export function decodeLossy(bytes: Uint8Array): string {
+  const text = new TextDecoder().decode(bytes);
+  if (!text.includes("\uFFFD")) return text;
+  // The reply may also contain real replacement characters (EF BF BD), which are valid.
+  const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+  const parts: string[] = [];
+  let start = 0;
+  for (let at = 0; at <= bytes.length; at += 1) {
+    if (at < bytes.length && !(bytes[at] === 0xef && bytes[at + 1] === 0xbf && bytes[at + 2] === 0xbd)) continue;
+    parts.push(decoder.decode(bytes.subarray(start, at)).replaceAll("\uFFFD", UNREADABLE));
+    start = at + 3;
+  }
+  return parts.join("\uFFFD").replace(/^\uFEFF/, "");
+}
+
 function tooLong(octets: number, source: string): Result<never, Diagnostic<DecodeDiagnosticCode>> {
   const message = `a text of ${String(octets)} octets is too long to be held`;
   const places = [{ kind: "source", position: { source, line: 1, column: 1 } }] as const;

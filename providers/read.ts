@@ -1,10 +1,19 @@
 /** The capability to read configuration. */
 import type { Schema } from "../model/schema.ts";
-import type { DataTree } from "../model/tree.ts";
+import type { ReadTree } from "../codec/data-scope.ts";
+import { dataFromJson, dataFromJsonText } from "../codec/json/data-from-json.ts";
+import type { JsonValue } from "../codec/json/json-value.ts";
+import type { JsonQuirk } from "../codec/json/value-from-json.ts";
+import { type Result, formatDiagnostic, formatPlace } from "../model/diagnostic.ts";
+import type { DeviceProfile } from "../plan/device/device-profile.ts";
+import { deviceReadOptions } from "../plan/device/managed-scope.ts";
+import type { ScopedRead } from "../plan/device/scope-report.ts";
+import { ProviderError, ProviderErrorCode } from "./error.ts";
 import type { DeviceConnection } from "./capability.ts";
 
-export interface ConfigRead {
-  readonly tree: DataTree;
+export interface ConfigRead extends ScopedRead {
+  /** Entity-tag of the datastore (RFC 8040, 3.4.1.2), if the protocol has one. */
+  readonly entityTag?: string;
   readonly datastore: string;
   readonly defaultsMode: "explicit" | "trim" | "report-all" | "report-all-tagged";
   /** The server's own basic mode (RFC 6243), which decides what absence means. */
@@ -12,10 +21,53 @@ export interface ConfigRead {
 }
 
 export interface ReadConfig {
-  /** The whole running configuration. An incomplete read throws; it never returns less. */
+  /** The running configuration in the managed scope. An incomplete read throws; it never returns less. */
   readonly readConfig: (schema: Schema) => Promise<ConfigRead>;
 }
 
 export function canReadConfig(connection: DeviceConnection): connection is DeviceConnection & ReadConfig {
   return "readConfig" in connection;
+}
+
+/** For protocols that do not tell a default from a configured value: a leaf at its default is then never a difference. */
+export const UNKNOWN_EXPLICITNESS = { defaultsMode: "report-all", basicMode: "report-all" } as const;
+
+export interface ReadContext extends Omit<ConfigRead, keyof ScopedRead> {
+  /** The device's address, for errors. */
+  readonly target: string;
+  readonly profile: DeviceProfile;
+}
+
+/** Completes a read made with `deviceReadOptions`. Throws ProtocolError if the reader returned no tree. */
+export function configRead(read: Result<ReadTree>, { target, profile, ...facts }: ReadContext): ConfigRead {
+  if (read.kind === "ok") {
+    const { schema, roots, unmanaged = [], readWarnings: warnings = [] } = read.value;
+    return { ...facts, tree: { schema, roots }, unmanaged, warnings };
+  }
+  const strict = (["unknownNodes", "invalidValues"] as const).filter((field) => profile[field] === "error");
+  const remedy =
+    strict.length === 0
+      ? ""
+      : `\nTo list such nodes as unmanaged, set ${strict.map((field) => `${field}: warn`).join(" and ")} in profile ${profile.name} and run: tenure device set DEVICE`;
+  const problems = read.diagnostics.slice(0, 3).map(formatDiagnostic).join("; ");
+  throw new ProviderError({
+    code: ProviderErrorCode.ProtocolError,
+    message: `the ${facts.datastore} configuration of ${target} does not fit the modules it advertises: ${problems}${remedy}`,
+    details: read.diagnostics
+      .slice(0, 50)
+      .map((each) => ({ fieldPath: each.places.map(formatPlace).join(", "), description: each.message })),
+  });
+}
+
+/** Reads an RFC 7951 object of top-level nodes. Decode reply bytes with `decodeLossy`. Throws as `configRead`. */
+export function configFromJson(
+  schema: Schema,
+  json: JsonValue | string,
+  { quirks = ["stringly", "loose-identity"], ...context }: ReadContext & { readonly quirks?: readonly JsonQuirk[] },
+): ConfigRead {
+  const options = { ...deviceReadOptions(context.profile, context.defaultsMode), quirks, source: "reply" };
+  return configRead(
+    typeof json === "string" ? dataFromJsonText(schema, json, options) : dataFromJson(schema, json, options),
+    context,
+  );
 }

@@ -2,14 +2,16 @@
 import { simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { type Result, ok } from "../../model/diagnostic.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
-import type { AnydataNode, DataTree, LeafOrigin } from "../../model/tree.ts";
+import type { AnydataNode, LeafOrigin } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
 import { type DataPlace, namePlace } from "../data-findings.ts";
-import { type Locate, type OpenParent, type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
+import { type Locate, type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
+import type { OpenParent } from "../data-parent.ts";
+import type { ReadTree } from "../data-scope.ts";
 import { type JsonCursor, JsonValueCursor } from "./json-cursor.ts";
 import { type JsonValue, formatJson, memberOf } from "./json-value.ts";
 import { type JsonLimits, readJson } from "./parse-json.ts";
-import { builtInTypes, opaqueFromJson, originFromJson, sealedFromJson } from "./tenure-form.ts";
+import { builtInTypes, opaqueFromJson, originAnnotation, originFromJson, sealedFromJson } from "./tenure-form.ts";
 import { type JsonQuirk, JsonValueReader, describeKind } from "./value-from-json.ts";
 
 export interface DataFromJsonOptions extends ReadDataOptions {
@@ -27,10 +29,10 @@ export interface DataFromJsonTextOptions extends DataFromJsonOptions {
 /**
  * Reads an object whose members are top-level data nodes, all named with their module (section 4). Guarantees of a tree
  * that is returned: as `dataFromXml`. `[]` is a list without entries; null is never data. A name that is qualified
- * without need is accepted. Metadata (RFC 7952) is ignored, except `default` of RFC 8040 section 4.8.9, the origin in
+ * without need is accepted. Metadata (RFC 7952) is reported, except `default` of RFC 8040 section 4.8.9, the origin in
  * our own dialect, and what makes a node an edit, which is an error.
  */
-export function dataFromJson(schema: Schema, json: JsonValue, options: DataFromJsonOptions): Result<DataTree> {
+export function dataFromJson(schema: Schema, json: JsonValue, options: DataFromJsonOptions): Result<ReadTree> {
   return new JsonDataReader(schema, options, () => undefined).read(new JsonValueCursor(json));
 }
 
@@ -38,7 +40,7 @@ export function dataFromJson(schema: Schema, json: JsonValue, options: DataFromJ
  * `dataFromJson` of a text, which is read while it goes by; findings point into it too. What is no JSON gives the errors
  * of `parseJson` alone.
  */
-export function dataFromJsonText(schema: Schema, text: string, options: DataFromJsonTextOptions): Result<DataTree> {
+export function dataFromJsonText(schema: Schema, text: string, options: DataFromJsonTextOptions): Result<ReadTree> {
   return readJson(text, options, (cursor, lines) =>
     new JsonDataReader(schema, options, (offset) => lines.positionOf(offset)).read(cursor),
   );
@@ -58,7 +60,7 @@ class JsonDataReader {
     this.#dialect = options.dialect ?? "rfc7951";
   }
 
-  read(cursor: JsonCursor): Result<DataTree> {
+  read(cursor: JsonCursor): Result<ReadTree> {
     this.#object(cursor, this.#assembler.root);
     return this.#assembler.result();
   }
@@ -78,12 +80,12 @@ class JsonDataReader {
         continue;
       }
       const schema = this.#schemaOf(cursor, parent, name);
-      if (schema === undefined || this.#assembler.isLeftOut(schema)) {
+      if (schema === undefined || this.#assembler.skips(parent, schema)) {
         cursor.value();
         continue;
       }
       // A leaf that stands twice is found among the children.
-      if (schema.kind !== "leaf") {
+      if (schema.kind !== "leaf" && !this.#assembler.tolerates("duplicate")) {
         seen ??= new Set();
         if (seen.has(schema)) {
           this.#assembler.duplicate(namePlace(parent, schema), schema, cursor.nameMark());
@@ -98,11 +100,22 @@ class JsonDataReader {
   }
 
   #schemaOf(cursor: JsonCursor, parent: OpenParent, name: string): DataSchemaNode | undefined {
+    if (this.#assembler.isIgnored(parent, name)) return undefined;
     const colon = name.indexOf(":");
     const module = colon < 0 ? parent.schema?.module : name.slice(0, colon);
     if (module === undefined) {
       const message = `the top-level name ${name} lacks its module`;
       const roots = parent.names.get(name)?.map((each) => each.id) ?? [];
+      // The data of a known node must not pass for absent.
+      if (roots.length > 0 && this.#assembler.tolerates("unknown-node")) {
+        for (const below of roots)
+          this.#assembler.error(
+            { code: "unqualified-node", message, place: parent, below },
+            cursor.nameMark(),
+            "unknown-node",
+          );
+        return undefined;
+      }
       const remedy = roots.length === 0 ? undefined : `write ${roots.join(" or ")}`;
       const problem = {
         code: "unqualified-node",
@@ -112,7 +125,7 @@ class JsonDataReader {
         expected: "MODULE:NAME",
         remedy,
       } as const;
-      this.#assembler.error(problem, cursor.nameMark());
+      this.#assembler.error(problem, cursor.nameMark(), "unknown-node");
       return undefined;
     }
     const local = colon < 0 ? name : name.slice(colon + 1);
@@ -190,7 +203,7 @@ class JsonDataReader {
         ? sealedFromJson(json, builtInTypes(simpleTypesOf(schema.type)))
         : this.#values.read(schema, json);
     if (result.kind === "ok" && result.warnings.length === 0) return result.value;
-    return this.#assembler.valueOf(result, () => namePlace(parent, schema), mark);
+    return this.#assembler.leafValue(parent, schema, { result, text: scalarText(json) }, mark);
   }
 
   /** RFC 7952 section 5.2: `@` is about the object itself, `@name` about its member, wherever the two stand. */
@@ -222,6 +235,8 @@ class JsonDataReader {
   #annotate(parent: OpenParent, annotations: Annotations): void {
     for (const [about, { json, mark }] of annotations) {
       const schema = parent.names.get(about.slice(about.indexOf(":") + 1))?.find((each) => each.id === about);
+      if (about === "") this.#report(parent, json, mark);
+      else if (schema !== undefined) this.#reportMember(parent, schema, json, mark);
       if (schema?.kind === "leaf") {
         const origin = this.#assembler.valueOf(this.#originIn(json), () => namePlace(parent, schema), mark);
         if (origin !== undefined) this.#assembler.setOrigin(parent, schema, origin);
@@ -230,6 +245,29 @@ class JsonDataReader {
         const { items } = json;
         this.#assembler.dropEntries(parent, schema, (index) => isTaggedDefault(items[index]));
       }
+    }
+  }
+
+  #reportMember(parent: OpenParent, schema: DataSchemaNode, json: JsonValue, mark: number): void {
+    const whole = schema.kind === "leaf" && schema.isKey ? parent : namePlace(parent, schema);
+    if (json.kind !== "array") {
+      this.#report(whole, json, mark);
+      return;
+    }
+    const entries = [...parent.children.values()].filter((node) => node.schema === schema);
+    for (const [index, item] of json.items.entries()) {
+      // Positions are reliable only if every entry was read.
+      const entry = entries.length === json.items.length ? entries[index] : undefined;
+      this.#report(entry === undefined ? whole : this.#assembler.placeOf(parent, entry), item, mark);
+    }
+  }
+
+  /** Passes on the annotations that this reader does not interpret. */
+  #report(place: DataPlace, json: JsonValue, mark: number): void {
+    if (json.kind !== "object") return;
+    for (const { name, value } of json.members) {
+      if (editAnnotation.test(name) || name === defaultAnnotation || name === originAnnotation) continue;
+      this.#assembler.annotation(place, name.slice(name.indexOf(":") + 1), scalarText(value), mark);
     }
   }
 
@@ -246,6 +284,13 @@ class JsonDataReader {
   }
 }
 
+const defaultAnnotation = "ietf-netconf-with-defaults:default";
+
+function scalarText(json: JsonValue): string {
+  if (json.kind === "string") return json.value;
+  return json.kind === "object" || json.kind === "array" ? "?" : formatJson(json, { layout: "compact" });
+}
+
 /** What libyang and others name the attributes of RFC 6241 section 7.2 and RFC 7950 section 7.8.6 in JSON. */
 const editAnnotation = /^(?:ietf-netconf|yang):/;
 
@@ -257,6 +302,6 @@ function isMetadata(json: JsonValue): boolean {
 
 /** RFC 8040 section 4.8.9: the annotation `default` of module ietf-netconf-with-defaults. */
 function isTaggedDefault(annotations: JsonValue | undefined): boolean {
-  const tag = annotations?.kind === "object" ? memberOf(annotations, "ietf-netconf-with-defaults:default") : undefined;
+  const tag = annotations?.kind === "object" ? memberOf(annotations, defaultAnnotation) : undefined;
   return tag?.kind === "boolean" && tag.value;
 }

@@ -1,7 +1,7 @@
 /** Whole XML documents that carry data, read while they go by. */
 import { type Result, failure } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
-import type { DataTree } from "../../model/tree.ts";
+import type { ReadTree } from "../data-scope.ts";
 import type { ReadDataOptions } from "../data-reading.ts";
 import { TextLines } from "../text-lines.ts";
 import { XmlDataReader } from "./data-from-xml.ts";
@@ -31,7 +31,7 @@ const wrappers: ReadonlySet<string> = new Set([
  * start tag of its element; what is no XML at all, or not all of it, gives that one error alone; `no-data` where a
  * reply carries no data.
  */
-export function dataFromXmlText(schema: Schema, text: string, options: DataFromXmlTextOptions): Result<DataTree> {
+export function dataFromXmlText(schema: Schema, text: string, options: DataFromXmlTextOptions): Result<ReadTree> {
   const lines = new TextLines(text, options.source);
   const locate = (end: number): ReturnType<TextLines["positionOf"]> => lines.positionOf(startOfTag(text, end));
   const reader = new DocumentReader(new XmlDataReader(schema, { ...options, locate }));

@@ -2,12 +2,16 @@
 import { type ValueContext, parseValue } from "../../model/values/canonical-value.ts";
 import type { Result, SourcePosition } from "../../model/diagnostic.ts";
 import type { AnydataSchema, DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
-import type { DataTree } from "../../model/tree.ts";
-import { namePlace } from "../data-findings.ts";
-import { type OpenParent, type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
+import { type Value, plainValue } from "../../model/value.ts";
+import { type DataPlace, namePlace } from "../data-findings.ts";
+import type { OpenParent } from "../data-parent.ts";
+import type { ReadTree } from "../data-scope.ts";
+import { UNREADABLE } from "../decode-text.ts";
+import { type DialectUse, type XmlDialect, keywordKeysOf } from "./xml-dialect.ts";
+import { type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
 import { formatOpaqueXml } from "./data-opaque.ts";
 import { type XmlElementStart, type XmlHandler, XmlTreeBuilder } from "./read-xml.ts";
-import type { XmlElement, XmlScope } from "./xml-element.ts";
+import type { XmlAttribute, XmlElement, XmlScope } from "./xml-element.ts";
 
 /** Namespace of the attribute `default` (RFC 6243 section 6). */
 export const withDefaultsNamespace = "urn:ietf:params:xml:ns:netconf:default:1.0";
@@ -26,10 +30,11 @@ const editNamespaces: ReadonlySet<string> = new Set([
  * elements are ignored. With `nodes: "all"`, entries of lists without keys and repeated values of state data stand in
  * the order of the text, each with its position.
  *
- * Any finding of severity error, all reported with instance paths, means no tree: a partial reading is never returned.
+ * Any finding of severity error, all reported with instance paths, means no tree: a partial reading is never returned,
+ * except with a `scope`, which lists every node that it leaves out.
  * anydata and anyxml are kept as self-contained XML. Attributes are metadata (RFC 7952) and ignored, except the `default`
  * of RFC 6243 and those of an edit, which are an error, be it without its namespace: `operation="delete"` must never be
- * read as data. Other attributes without namespace are no metadata (RFC 7952 section 5.1): a warning. An entry of a
+ * read as data. A deactivation mark is an error too; other attributes give one warning for each name. An entry of a
  * configured leaf-list that is tagged as default is left out, since it is not part of the configuration.
  * Whether the data is valid as a whole (mandatory, must, choices, ...) is not decided here.
  */
@@ -37,7 +42,7 @@ export function dataFromXml(
   schema: Schema,
   elements: readonly XmlElement[],
   options: ReadDataOptions,
-): Result<DataTree> {
+): Result<ReadTree> {
   const reader = new XmlDataReader(schema, options);
   for (const element of elements) replay(element, reader);
   return reader.result();
@@ -78,6 +83,8 @@ interface OpenOpaque {
  * text but the tree. After an error of the XML itself the reader must be thrown away.
  */
 export class XmlDataReader implements XmlHandler {
+  readonly dialectUse: DialectUse = {};
+  readonly #dialect: XmlDialect | undefined;
   readonly #schema: Schema;
   readonly #assembler: TreeAssembler;
   #parent: OpenParent;
@@ -95,6 +102,7 @@ export class XmlDataReader implements XmlHandler {
   constructor(schema: Schema, options: XmlDataReaderOptions) {
     const { locate } = options;
     this.#schema = schema;
+    this.#dialect = options.encoding?.xmlDialect;
     this.#assembler = new TreeAssembler(schema, options, (end) => locate?.(end));
     this.#parent = this.#assembler.root;
   }
@@ -110,7 +118,7 @@ export class XmlDataReader implements XmlHandler {
   }
 
   /** Needs every element closed. */
-  result(): Result<DataTree> {
+  result(): Result<ReadTree> {
     return this.#assembler.result();
   }
 
@@ -122,15 +130,17 @@ export class XmlDataReader implements XmlHandler {
     } else if (this.#leaf !== undefined) {
       this.#refuseElement(this.#leaf);
       this.#passedOver = 1;
-    } else {
+    } else if (!this.#openKeyword(start, end)) {
       const schema = this.#schemaOf(start);
-      if (schema === undefined) {
+      if (schema === undefined && !this.#assembler.isIgnored(this.#parent, start.name)) {
         const { name, namespace } = start;
         const given = { name, qualifier: { kind: "namespace", uri: namespace } } as const;
         this.#assembler.unknown(this.#parent, this.#nameOf(start), given, end);
       }
-      if (start.attributes.length > 0) this.#checkAttributes(start, end);
-      if (schema === undefined || this.#assembler.isLeftOut(schema)) this.#passedOver = 1;
+      if (start.attributes.length > 0 && !this.#assembler.tolerates("invalid-value")) {
+        this.#refuseEdit(start, { place: this.#parent, below: this.#nameOf(start) }, end);
+      }
+      if (schema === undefined || this.#assembler.skips(this.#parent, schema)) this.#passedOver = 1;
       else this.#openNode(schema, start, end);
     }
   }
@@ -146,7 +156,8 @@ export class XmlDataReader implements XmlHandler {
       this.#wrongText = parent;
       const what = parent.schema === undefined ? "the top" : `${parent.schema.kind} ${parent.schema.name}`;
       const message = `${what} holds text, where only elements can stand`;
-      this.#assembler.error({ code: "unexpected-text", message, place: parent }, parent.mark);
+      const below = this.#assembler.tolerates("invalid-value") && parent.schema !== undefined ? "text()" : undefined;
+      this.#assembler.error({ code: "unexpected-text", message, place: parent, below }, parent.mark);
     }
   }
 
@@ -170,7 +181,21 @@ export class XmlDataReader implements XmlHandler {
     if (named === undefined) return undefined;
     const module = this.#moduleOf(namespace);
     for (const schema of named) if (schema.module === module) return schema;
-    return undefined;
+    if (this.#dialect?.namespaces?.includes(namespace) !== true) return undefined;
+    this.dialectUse.namespace ??= namespace;
+    return named.length === 1 ? named[0] : named.find((each) => each.module === this.#parent.schema?.module);
+  }
+
+  /** Opens an element that encodes two keys of the current entry; false if it is not one. */
+  #openKeyword(start: XmlElementStart, end: number): boolean {
+    if (this.#dialect?.keywordKeys === undefined) return false;
+    const parent = this.#parent;
+    const keys = keywordKeysOf(this.#dialect, parent.schema, start.name);
+    if (keys === undefined || parent.names.has(start.name)) return false;
+    this.dialectUse.keywordKeys = this.#dialect.keywordKeys;
+    this.#assembler.leaf(parent, keys.keyword, plainValue("enumeration", start.name), "set", end);
+    this.#openNode(keys.value, start, end);
+    return true;
   }
 
   /** Elements that stand together are mostly of one namespace. */
@@ -183,6 +208,7 @@ export class XmlDataReader implements XmlHandler {
   }
 
   #nameOf({ name, namespace }: XmlElementStart): string {
+    if (this.#dialect?.namespaces?.includes(namespace) === true) return name;
     const module = this.#moduleOf(namespace);
     return module === undefined ? `{${namespace}}${name}` : `${module}:${name}`;
   }
@@ -192,6 +218,7 @@ export class XmlDataReader implements XmlHandler {
       case "container":
       case "list":
         this.#parent = this.#assembler.open(this.#parent, schema, end);
+        this.#annotate(start, this.#parent, end);
         return;
       case "leaf":
       case "leaf-list":
@@ -199,6 +226,7 @@ export class XmlDataReader implements XmlHandler {
         return;
       case "anydata":
       case "anyxml":
+        this.#annotate(start, namePlace(this.#parent, schema), end);
         this.#opaque = { schema, builder: new XmlTreeBuilder(), end };
         this.#opaque.builder.open(start);
     }
@@ -213,8 +241,9 @@ export class XmlDataReader implements XmlHandler {
       value =
         result.kind === "ok" && result.warnings.length === 0
           ? result.value
-          : this.#assembler.valueOf(result, () => namePlace(parent, schema), end);
+          : this.#assembler.leafValue(parent, schema, { result, text }, end);
     }
+    if (start.attributes.length > 0) this.#annotate(start, this.#leafPlace(schema, value), end);
     const tag = start.attributes.length > 0 && isTaggedDefault(start) ? "default" : "none";
     if (schema.kind === "leaf") {
       this.#assembler.leaf(parent, schema, value, this.#assembler.originOf(schema, value, tag), end);
@@ -233,7 +262,12 @@ export class XmlDataReader implements XmlHandler {
       return;
     }
     const content = this.#assembler.valueOf(formatOpaqueXml(element), () => namePlace(parent, schema), end);
-    if (content !== undefined) this.#assembler.opaque(parent, schema, { encoding: "xml", content }, end);
+    if (content?.includes(UNREADABLE) === true) {
+      const message = `${schema.name} contains a control character or a byte that is not UTF-8`;
+      this.#assembler.error({ code: "opaque-content", message, place: namePlace(parent, schema) }, end);
+    } else if (content !== undefined) {
+      this.#assembler.opaque(parent, schema, { encoding: "xml", content }, end);
+    }
   }
 
   /** Elements share their scopes, and so do the values in them. */
@@ -256,18 +290,32 @@ export class XmlDataReader implements XmlHandler {
     this.#assembler.error({ code: "unexpected-element", message, place }, end);
   }
 
-  #checkAttributes(start: XmlElementStart, end: number): void {
-    const at = { place: this.#parent, below: this.#nameOf(start) };
-    for (const { namespace, name } of start.attributes) {
-      if (editNamespaces.has(namespace) || (namespace === "" && name === "operation")) {
-        const message = `${start.name} has the attribute ${name} of an edit, and no edit is read here`;
-        this.#assembler.error({ code: "edit-attribute", message, ...at }, end);
-      } else if (namespace === "") {
-        const message = `the attribute ${name} of ${start.name} has no namespace, so that nothing is known about it: it is left out`;
-        this.#assembler.warn({ code: "attribute-ignored", message, ...at }, end);
-      }
+  /** An annotation on a key applies to its entry. */
+  #leafPlace(schema: LeafSchema | LeafListSchema, value: Value | undefined): DataPlace {
+    if (schema.kind === "leaf" && schema.isKey) return this.#parent;
+    if (schema.kind === "leaf" || value === undefined) return namePlace(this.#parent, schema);
+    return this.#assembler.placeOf(this.#parent, { kind: "leaf-list-entry", schema, value });
+  }
+
+  #annotate(start: XmlElementStart, place: DataPlace, end: number): void {
+    if (start.attributes.length === 0) return;
+    if (this.#assembler.tolerates("invalid-value")) this.#refuseEdit(start, { place }, end);
+    for (const attribute of start.attributes) {
+      if (isEditAttribute(attribute) || attribute.namespace === withDefaultsNamespace) continue;
+      this.#assembler.annotation(place, attribute.name, attribute.value, end);
     }
   }
+
+  #refuseEdit(start: XmlElementStart, at: { readonly place: DataPlace; readonly below?: string }, end: number): void {
+    for (const { name } of start.attributes.filter(isEditAttribute)) {
+      const message = `${start.name} has the attribute ${name} of an edit, and no edit is read here`;
+      this.#assembler.error({ code: "edit-attribute", message, ...at }, end);
+    }
+  }
+}
+
+function isEditAttribute({ namespace, name }: XmlAttribute): boolean {
+  return editNamespaces.has(namespace) || (namespace === "" && name === "operation");
 }
 
 function isBlank(text: string): boolean {

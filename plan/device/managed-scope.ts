@@ -1,0 +1,64 @@
+/** The part of a schema that a profile manages, and the reader options that follow from it. */
+import type { DefaultsMode, ReadDataOptions } from "../../codec/data-reading.ts";
+import type { ReadScope } from "../../codec/data-scope.ts";
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import { UNMANAGED_REASONS } from "../../model/unmanaged.ts";
+import { type DeviceProfile, isSecretLeaf } from "./device-profile.ts";
+import type { ReadRules } from "./read-rules.ts";
+
+function matcher(patterns: readonly string[]): RegExp {
+  return new RegExp(`^(?:${patterns.map((each) => each.replaceAll(".", "\\.").replace(/\*+/g, ".*")).join("|")})$`);
+}
+
+function moduleTest({ managedModules = ["*"], unmanagedModules = [] }: ReadRules): (module: string) => boolean {
+  const [included, excluded] = [matcher(managedModules), matcher(unmanagedModules)];
+  return (module) => included.test(module) && !excluded.test(module);
+}
+
+/** The top-level configuration nodes of the profile's model family. */
+export function managedRoots(schema: Schema, rules: ReadRules): readonly DataSchemaNode[] {
+  const isManaged = moduleTest(rules);
+  return [...schema.roots.values()].filter((root) => root.config && isManaged(root.module));
+}
+
+/** The top-level configuration nodes outside the model family. */
+export function excludedRoots(schema: Schema, rules: ReadRules): readonly DataSchemaNode[] {
+  const isManaged = moduleTest(rules);
+  return [...schema.roots.values()].filter((root) => root.config && !isManaged(root.module));
+}
+
+/** Tests whether a schema node is unmanaged whatever the device returns. */
+export function exclusionsOf(profile: DeviceProfile): ReadScope["exclusionOf"] {
+  const isManaged = moduleTest(profile);
+  const exclusion: ReadScope["exclusionOf"] = (node) => {
+    if (node.parent === undefined && !isManaged(node.module)) {
+      return { reason: "other-model", message: "outside the model family of the profile (managedModules)" };
+    }
+    if (node.kind !== "list" || profile.secretKeys === "clear") return undefined;
+    const key = node.keys.find((each) => isSecretLeaf(profile, each));
+    return key && { reason: "secret-key", message: `the list key ${key.name} is a secret (secretKeys)` };
+  };
+  const known = new Map<DataSchemaNode, ReturnType<typeof exclusion>>();
+  return (node) => {
+    if (node.parent !== undefined && node.kind !== "list") return undefined;
+    if (!known.has(node)) known.set(node, exclusion(node));
+    return known.get(node);
+  };
+}
+
+/** Options for the XML and JSON readers when the data comes from a device. */
+export function deviceReadOptions(profile: DeviceProfile, defaultsMode: DefaultsMode): ReadDataOptions {
+  const tolerated = new Set(UNMANAGED_REASONS);
+  if (profile.unknownNodes === "error") tolerated.delete("unknown-node");
+  if (profile.invalidValues === "error") {
+    tolerated.delete("invalid-value");
+    tolerated.delete("duplicate");
+  }
+  return {
+    unknown: "error",
+    nodes: "config",
+    defaultsMode,
+    encoding: profile,
+    scope: { tolerated, exclusionOf: exclusionsOf(profile), isSecret: (node) => isSecretLeaf(profile, node) },
+  };
+}
