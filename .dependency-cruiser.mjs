@@ -65,8 +65,8 @@ export default {
     row("proto", [], "proto/ is generated and stands alone."),
     row(
       "runtime",
-      folders(["contract"]),
-      "runtime/ is machine matters that every process shares; it knows contract/ at most.",
+      folders(["contract", "model"]),
+      "runtime/ is machine matters that every process shares; it knows contract/, and model/ for the schema cache.",
     ),
     row(
       "graph",

@@ -122,6 +122,10 @@ const fileSchema = z
       .describe(
         "Texts, such as a capability or module=NAME; a device that announces one gets this profile. The longest text wins.",
       ),
+    modulePrefixes: z
+      .array(z.string().regex(new RegExp(`^${NAME}$`), "the start of a module name"))
+      .default([])
+      .describe("For modules that are named by platform: path lists written with the first prefix hold for all."),
     ...settings.shape,
     ...quirks.shape,
   })
@@ -133,6 +137,7 @@ export interface ProfileFile {
   /** Undefined: the general profile of the provider. */
   readonly extends: string | undefined;
   readonly announces: readonly string[];
+  readonly modulePrefixes: readonly string[];
   readonly settings: z.output<typeof settings>;
   readonly quirks: Partial<DeviceQuirks>;
   /** Where a field stands in the text. */
@@ -156,12 +161,13 @@ export function readProfileFile(source: string, text: string): Result<ProfileFil
     return failure(
       fieldProblems(document, read.error).map(({ message, position }) => profileProblem(message, position)),
     );
-  const { name: own, provider, extends: base, announces } = read.data;
+  const { name: own, provider, extends: base, announces, modulePrefixes } = read.data;
   return ok({
     name: own,
     provider,
     extends: base,
     announces,
+    modulePrefixes,
     settings: settings.parse(read.data),
     quirks: quirks.parse(read.data),
     placeOf: (field) => positionAt(document, field),

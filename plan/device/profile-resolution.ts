@@ -65,9 +65,17 @@ function modelFields(profile: DeviceProfile): Partial<DeviceProfile> {
 /** The file's rules come first, so they win where both have one. */
 function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): DeviceProfile {
   const { name, announces, settings } = file;
+  const [first, ...others] = file.modulePrefixes;
+  const variants = (path: string): readonly string[] =>
+    first !== undefined && path.includes(`/${first}`)
+      ? [path, ...others.map((prefix) => path.replaceAll(`/${first}`, `/${prefix}`))]
+      : [path];
   const lists = Object.entries(file.quirks).map(([list, rules]): [string, readonly unknown[]] => [
     list,
-    [...rules, ...(base.quirks[list as keyof DeviceQuirks] ?? [])],
+    [
+      ...rules.flatMap((rule): unknown => (typeof rule === "string" ? variants(rule) : rule)),
+      ...(base.quirks[list as keyof DeviceQuirks] ?? []),
+    ],
   ]);
   return {
     ...base,
@@ -76,8 +84,9 @@ function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): De
     ...(settings.options && { options: { ...base.options, ...settings.options } }),
     name,
     announces,
-    managementPaths: [...(settings.managementPaths ?? []), ...base.managementPaths],
-    userLeafs: settings.userLeafs?.length === 0 ? [] : [...(settings.userLeafs ?? []), ...base.userLeafs],
+    managementPaths: [...(settings.managementPaths ?? []).flatMap(variants), ...base.managementPaths],
+    userLeafs:
+      settings.userLeafs?.length === 0 ? [] : [...(settings.userLeafs ?? []).flatMap(variants), ...base.userLeafs],
     quirks: { ...base.quirks, ...Object.fromEntries(lists) },
   };
 }

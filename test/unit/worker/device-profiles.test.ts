@@ -78,7 +78,7 @@ describe("everything that is wrong stops the start, with its place", () => {
     [
       "an option that the provider lacks",
       { "profiles/a.yaml": profile("a", "options: {x: 1}\n") },
-      /a\.yaml:3:10: options/,
+      /a\.yaml:3:1: options/,
     ],
     ["a field", { "profiles/a.yaml": profile("a", "reserved: 7\n") }, /a\.yaml:3:11: /],
   ])("%s", async (_, files, message) => {

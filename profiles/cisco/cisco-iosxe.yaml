@@ -1,0 +1,63 @@
+kind: device-profile
+name: cisco-iosxe
+description: Cisco IOS-XE, native model
+announces: ["http://cisco.com/ns/yang/Cisco-IOS-XE-", module=Cisco-IOS-XE-]
+
+# The IETF and OpenConfig models are other views of the same configuration.
+managedModules: [Cisco-IOS-XE-*]
+reserved: ["/Cisco-IOS-XE-native:native/version"]
+
+locks: [running, candidate]
+validation: validate
+save: { rpc: "cisco-ia:save-config", namespace: "http://cisco.com/yang/cisco-ia" }
+timeouts: { read: 180, commit: 180 }
+advice:
+  - unlessAdvertised: ":confirmed-commit:"
+    text: Configure "netconf-yang feature candidate-datastore" to get confirmed commits where the release has them.
+
+userLeafs: ["/Cisco-IOS-XE-native:native/username/name"]
+managementPaths:
+  - /Cisco-IOS-XE-native:native/aaa
+  - /Cisco-IOS-XE-native:native/ip/ssh
+  - /Cisco-IOS-XE-native:native/line
+wholeDevice: ["/Cisco-IOS-XE-native:native/hostname"]
+
+secrets:
+  - { leaf: "*password", returned: encoded-once }
+  - { leaf: "*password1", returned: encoded-once }
+  - { leaf: "*password-string", returned: encoded-once }
+  - { leaf: passwd, returned: encoded-once }
+  - { leaf: passphrase, returned: encoded-once }
+  - { leaf: "*secret", returned: encoded-once }
+  - { leaf: password/text, returned: encoded-once }
+  - { leaf: password/word, returned: encoded-once }
+  - { leaf: password/clear, returned: encoded-once }
+  - { leaf: password/encrypted, returned: encoded-once }
+  - { leaf: shared-secret/zero, returned: encoded-once }
+  - { leaf: shared-secret/six, returned: encoded-once }
+  - { leaf: key-string, returned: encoded-once }
+  - { leaf: "key-string/*", returned: encoded-once }
+  - { leaf: key/key, returned: encoded-once }
+  - { leaf: key/key-value, returned: encoded-once }
+  - { leaf: key/hex, returned: encoded-once }
+  - { leaf: host/key, returned: encoded-once }
+  - { leaf: authentication/key, returned: encoded-once }
+  - { leaf: "api*key/key", returned: encoded-once }
+  - { leaf: "*pre-shared-key/key", returned: encoded-once }
+  - { leaf: "*pre-shared-key/hex", returned: encoded-once }
+  - { leaf: local-option/key, returned: encoded-once }
+  - { leaf: remote-option/key, returned: encoded-once }
+  - { leaf: server-key/string, returned: encoded-once }
+  - { leaf: auth-key, returned: encoded-once }
+  - { leaf: clear-key, returned: encoded-once }
+  - { leaf: secret-key, returned: encoded-once }
+  - { leaf: unencryt-key, returned: encoded-once }
+  - { leaf: api-key, returned: encoded-once }
+  - { leaf: join-key, returned: encoded-once }
+  - { leaf: md5, returned: encoded-once }
+  - { leaf: hex-string, returned: encoded-once }
+  - { leaf: psk, returned: encoded-once }
+  - { leaf: token, returned: encoded-once }
+  - { leaf: snmp-community-string, returned: stable }
+  - { leaf: "snmp-server/community*/name", returned: stable }
+  - { leaf: community-or-user, returned: stable }

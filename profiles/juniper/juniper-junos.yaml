@@ -1,0 +1,39 @@
+kind: device-profile
+name: juniper-junos
+description: Juniper Junos, native models
+announces: ["http://xml.juniper.net/netconf/junos/1.0"]
+
+managedModules: [junos-*, configuration]
+
+locks: [candidate]
+validation: validate
+save: by-commit
+timeouts: { read: 180, commit: 300 }
+advice:
+  - text: Configure "rfc-compliant" and "yang-compliant" under "system services netconf".
+
+modulePrefixes: [junos-conf-, junos-qfx-conf-, junos-ex-conf-, junos-es-conf-, junos-nfx-conf-]
+reserved: ["/junos-conf-root:configuration/version"]
+deviceMade: ["/junos-conf-root:configuration/junos-conf-system:system/login/user/uid"]
+userLeafs: ["/junos-conf-root:configuration/junos-conf-system:system/login/user/name"]
+managementPaths:
+  - /junos-conf-root:configuration/junos-conf-system:system/services/ssh
+  - /junos-conf-root:configuration/junos-conf-system:system/services/netconf
+  - /junos-conf-root:configuration/junos-conf-system:system/authentication-order
+  - /junos-conf-root:configuration/junos-conf-system:system/root-authentication
+wholeDevice: ["/junos-conf-root:configuration/junos-conf-system:system/host-name"]
+
+secrets:
+  - { typedef: "junos*:unreadable", returned: encoded-once }
+  - { leaf: "*password", returned: encoded-once }
+  - { leaf: plain-text-password-value, returned: encoded-once }
+  - { leaf: "*secret", returned: encoded-once }
+  - { leaf: "*authentication-key", returned: encoded-once }
+  - { leaf: shared-key, returned: encoded-once }
+  - { leaf: "*key/ascii-text", returned: encoded-once }
+  - { leaf: "*key/hexadecimal", returned: encoded-once }
+  - { leaf: security-association/key, returned: encoded-once }
+  - { leaf: secrets/key, returned: encoded-once }
+  - { leaf: cak, returned: encoded-once }
+  - { leaf: token, returned: encoded-once }
+  - { leaf: snmp/community/name, returned: stable }

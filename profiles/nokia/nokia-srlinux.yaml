@@ -1,0 +1,34 @@
+kind: device-profile
+name: nokia-srlinux
+description: Nokia SR Linux, native models
+# The namespaces changed between releases 23 and 24.
+announces: ["urn:nokia.com:srlinux:", "urn:srl_nokia/", module=srl_nokia-]
+
+managedModules: [srl_nokia-*]
+
+locks: [candidate]
+validation: validate
+save: copy-config
+timeouts: { read: 180, commit: 180 }
+
+userLeafs: ["/srl_nokia-system:system/srl_nokia-aaa:aaa/authentication/user/username"]
+managementPaths:
+  - /srl_nokia-interfaces:interface[name='mgmt0']
+  - /srl_nokia-network-instance:network-instance[name='mgmt']
+  - /srl_nokia-system:system/srl_nokia-aaa:aaa/authentication/admin-user
+  - /srl_nokia-system:system/srl_nokia-ssh:ssh-server
+  - /srl_nokia-system:system/srl_nokia-netconf-server:netconf-server
+  - /srl_nokia-system:system/srl_nokia-grpc:grpc-server
+  - /srl_nokia-system:system/srl_nokia-gnmi-server:gnmi-server
+  - /srl_nokia-system:system/srl_nokia-tls:tls
+
+secrets:
+  - { typedef: "srl_nokia-*:*-password", returned: encoded-once }
+  - { leaf: "*password", returned: encoded-once }
+  - { leaf: private-key, returned: encoded-once }
+  - { leaf: server-profile/key, returned: encoded-once }
+
+exemptions:
+  - modules: [srl_nokia-*]
+    codes: [must-false]
+    reason: SR Linux evaluates must differently from XPath 1.0; the device validates each change itself
