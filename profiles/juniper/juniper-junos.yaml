@@ -4,6 +4,13 @@ description: Juniper Junos, native models
 announces: ["http://xml.juniper.net/netconf/junos/1.0"]
 
 managedModules: [junos-*, configuration]
+# The namespace of <configuration> depends on the device's settings, so a filter could miss it.
+readFilter: none
+ignoredAnnotations: [changed-seconds, changed-localtime, commit-seconds, commit-localtime, commit-user, key]
+xmlDialect:
+  namespaces: ["http://xml.juniper.net/xnm/1.1/xnm", ""]
+  keywordKeys: { keyword: choice-ident, value: choice-value }
+  hint: set system services netconf rfc-compliant and yang-compliant
 
 locks: [candidate]
 validation: validate

@@ -5,6 +5,7 @@ description: Nokia SR Linux, native models
 announces: ["urn:nokia.com:srlinux:", "urn:srl_nokia/", module=srl_nokia-]
 
 managedModules: [srl_nokia-*]
+ignoredNodes: [_preamble]
 
 locks: [candidate]
 validation: validate

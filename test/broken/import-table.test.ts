@@ -32,7 +32,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   contract: ["model", "plan", "services", "resources", "goal"],
   workflows: ["contract", "plan", "model"],
   proto: [],
-  runtime: ["contract"],
+  runtime: ["contract", "model"],
   graph: [...pure, "runtime"],
   "providers/capability.ts": ["model", "codec", "plan", "resources", ...sharedProvider],
   "providers/error.ts": ["model", "codec", "plan", "resources", ...sharedProvider],
