@@ -10,13 +10,7 @@ export interface ControlServer {
 }
 
 /**
- * The back door of a device that runs as a process of its own, on a free loopback port:
- *
- * - `GET /rpcs`, `DELETE /rpcs`: the operations received; `GET /sessions`
- * - `GET /faults`, `PUT /faults` (a JSON list that replaces all), `GET /faults/ID` (how many operations it holds), `POST /faults/ID/release`
- * - `GET /running`, `/candidate`, `/startup`: XML
- * - `POST /edit` (XML; `?locks=ignored`): somebody changes running without NETCONF
- * - `PUT /network` (`"reachable"` or `"unreachable"`), `POST /reboot`
+ * Controls a simulator that runs as a process of its own, on a free loopback port. docs/simulator.md lists the routes.
  *
  * Answers JSON but for the datastores; 400 with `message` for what the simulator cannot do, 409 with `message` and `errors` for what the device
  * refuses, 404 for other paths.
@@ -65,21 +59,27 @@ function failureAnswer(error: unknown): Answer {
   return json(400, { message: error instanceof Error ? error.message : String(error) });
 }
 
+const views = new Map<string, (simulator: Simulator) => unknown>([
+  ["GET /rpcs", ({ rpcs }) => rpcs()],
+  ["GET /edits", ({ edits }) => edits()],
+  ["GET /events", ({ events }) => events()],
+  ["GET /state", ({ state }) => state()],
+  ["GET /sessions", ({ sessions }) => sessions()],
+  ["GET /faults", ({ faults }) => faults()],
+  ["GET /client-certificate", ({ tls }) => tls.client],
+]);
+
 async function answerTo(simulator: Simulator, request: IncomingMessage): Promise<Answer> {
   const url = new URL(request.url ?? "/", "http://127.0.0.1");
   const [, first = "", id = "", action = ""] = url.pathname.split("/").map(decodeURIComponent);
   const what = `${request.method ?? ""} /${[first, id === "" ? "" : "ID", action].filter((part) => part !== "").join("/")}`;
   const done = json(200, {});
+  const view = views.get(what);
+  if (view !== undefined) return json(200, view(simulator));
   switch (what) {
-    case "GET /rpcs":
-      return json(200, simulator.rpcs());
     case "DELETE /rpcs":
       simulator.clearRpcs();
       return done;
-    case "GET /sessions":
-      return json(200, simulator.sessions());
-    case "GET /faults":
-      return json(200, simulator.faults());
     case "PUT /faults":
       simulator.setFaults(faultListSchema.parse(JSON.parse(await bodyOf(request))));
       return done;
@@ -94,7 +94,8 @@ async function answerTo(simulator: Simulator, request: IncomingMessage): Promise
       return { kind: "xml", text: simulator.configXml(first as "running" | "candidate" | "startup") };
     case "POST /edit": {
       const locks = url.searchParams.get("locks") === "ignored" ? "ignored" : "respected";
-      simulator.edit(await bodyOf(request), { locks });
+      const datastore = url.searchParams.get("datastore") === "candidate" ? "candidate" : "running";
+      simulator.edit(await bodyOf(request), { locks, datastore });
       return done;
     }
     case "PUT /network": {
@@ -103,6 +104,9 @@ async function answerTo(simulator: Simulator, request: IncomingMessage): Promise
       await simulator.setNetwork(state);
       return done;
     }
+    case "POST /fire-timer":
+      simulator.fireTimer();
+      return done;
     case "POST /reboot":
       simulator.reboot();
       return done;

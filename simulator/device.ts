@@ -1,45 +1,40 @@
-import { type XmlElement, xmlElement, xmlTextElement } from "../codec/xml/xml-element.ts";
-import { formatInstancePath, isAncestorPath, type InstancePath } from "../model/path.ts";
-import { parseCanonicalPath } from "../model/values/canonical-value.ts";
+import type { XmlElement } from "../codec/xml/xml-element.ts";
+import { formatInstancePath } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import { type DataTree, emptyTree } from "../model/tree.ts";
-import { applyEdit } from "./datastore/apply-edit.ts";
+import { type ApplyOptions, applyEdit } from "./datastore/apply-edit.ts";
 import { checkTree } from "./datastore/check-tree.ts";
 import {
+  type CommitInput,
   type DatastoreName,
   type DatastoreRules,
   type Datastores,
   type EditResult,
-  type Quirk,
   type Transition,
   cancelCommit,
   changeDatastore,
-  changeRunningOutside,
+  changeOutOfBand,
   commit,
-  deleteStartup,
-  discardChanges,
+  confirmWrite,
   endSession,
   expire,
   initialDatastores,
-  lock,
   reboot,
-  unlock,
-  validateDatastore,
+  writeRunning,
 } from "./datastore/datastores.ts";
-import { type SessionInfo, deviceState } from "./device-state.ts";
-import type { EditNode } from "./datastore/edit.ts";
-import { type Fault, actionsOf } from "./faults/faults.ts";
-import { type ModuleLibrary, findModuleText } from "./datastore/module-library.ts";
-import { baseNamespace, monitoringNamespace, type SessionId } from "./protocols/netconf/netconf-names.ts";
-import { type DeviceOffer, capabilityUris } from "./protocols/netconf/offer.ts";
-import { finishByFaults, showByFaults } from "./faults/device-faults.ts";
-import type { ConfigSource, ProtocolRequest } from "./protocols/netconf/protocol-request.ts";
-import { readEdit } from "./protocols/netconf/read-edit.ts";
-import { reportXml } from "./report.ts";
-import { type RpcError, applicationError, protocolError } from "./rpc-error.ts";
-import { filterSubtree } from "./protocols/netconf/subtree-filter.ts";
+import { type EditNode, type EditOperation, effectiveEdits } from "./datastore/edit.ts";
+import type { ModuleLibrary } from "./datastore/module-library.ts";
+import type { Quirk } from "./datastore/quirks.ts";
 import { deleteWhereWhenFails } from "./datastore/when-deletion.ts";
 import { kept } from "./datastore/with-defaults.ts";
+import type { DeviceEvent, DeviceEventKind } from "./device-event.ts";
+import type { SessionInfo } from "./device-state.ts";
+import { finishByFaults, refusedEdits, showByFaults } from "./faults/device-faults.ts";
+import type { Fault } from "./faults/faults.ts";
+import type { SessionId } from "./protocols/netconf/netconf-names.ts";
+import { type DeviceOffer, capabilityUris } from "./protocols/netconf/offer.ts";
+import { readEdit } from "./protocols/netconf/read-edit.ts";
+import { type RpcError, protocolError } from "./rpc-error.ts";
 
 /** The time of the device. `schedule` calls back once after about that many milliseconds (below 2^31), unless what it returns is called. */
 export interface Clock {
@@ -50,11 +45,33 @@ export interface Clock {
 /** Timers cannot wait longer; a confirm-timeout can. */
 const maxTimerMs = 2 ** 31 - 1;
 
-/** What is left after an operation: the content of its reply, without warnings. */
-export type Reply =
-  | { readonly kind: "ok" }
-  | { readonly kind: "data"; readonly content: readonly XmlElement[] }
-  | { readonly kind: "errors"; readonly errors: readonly RpcError[] };
+/** One data node that a client asked to change, whether or not the device accepted it. */
+export interface ReceivedEdit {
+  readonly datastore: DatastoreName;
+  readonly operation: EditOperation;
+  readonly path: string;
+  readonly value: string | undefined;
+}
+
+interface Change {
+  readonly session: SessionId;
+  readonly target: DatastoreName;
+  readonly test: "test-then-set" | "set" | "test-only";
+}
+
+export interface WriteRequest {
+  /** Applied in order, all or nothing. */
+  readonly edits: readonly EditNode[];
+  /** Roll back after the time-out unless `confirm` is called with this id. */
+  readonly confirmed?: { readonly id: string; readonly timeoutMs: number };
+}
+
+export interface OutsideEditOptions {
+  /** Default: running. */
+  readonly datastore?: "running" | "candidate";
+  /** Default: respected. */
+  readonly locks?: "respected" | "ignored";
+}
 
 /** A session as the device sees it. `end` closes its transport. */
 export interface DeviceSession extends SessionInfo {
@@ -67,18 +84,21 @@ export interface DeviceOptions {
   readonly offer: DeviceOffer;
   readonly quirks: readonly Quirk[];
   readonly clock: Clock;
+  readonly onEdit: (edit: ReceivedEdit) => void;
 }
 
 /**
  * One simulated device: its datastores, its sessions and its clock. Operations are carried out one at a time and at once; whatever takes time
- * on the wire is the sessions' business.
+ * on the wire is the sessions' business. Operations return their errors; none means success.
  */
 export class Device {
   readonly schema: Schema;
   readonly offer: DeviceOffer;
   readonly capabilities: readonly string[];
-  readonly #library: ModuleLibrary;
-  readonly #rules: DatastoreRules;
+  readonly library: ModuleLibrary;
+  readonly rules: DatastoreRules;
+  readonly #listeners = new Set<(event: DeviceEvent) => void>();
+  readonly #onEdit: (edit: ReceivedEdit) => void;
   readonly #clock: Clock;
   readonly #sessions = new Map<SessionId, DeviceSession>();
   #lastSession: SessionId = 0;
@@ -89,23 +109,24 @@ export class Device {
   constructor(options: DeviceOptions) {
     this.schema = options.schema;
     this.offer = options.offer;
-    this.#library = options.library;
+    this.library = options.library;
+    this.#onEdit = options.onEdit;
     this.#clock = options.clock;
-    this.#rules = { quirks: new Set(options.quirks), check: checkTree };
+    this.rules = { quirks: new Set(options.quirks), check: checkTree };
     this.capabilities = capabilityUris(options.offer, options.library.modules, options.library.setId);
     this.#state = initialDatastores(emptyTree(options.schema), options.offer);
   }
 
   /** Gives the device its first configuration, in all its datastores. Returns what is wrong with it; then nothing is stored. */
   load(config: readonly XmlElement[]): readonly RpcError[] {
-    const { tree, errors } = this.#treeOf(config);
+    const { tree, errors } = this.treeOf(config);
     const all = errors.length > 0 ? errors : checkTree(tree);
     if (all.length === 0) this.#state = initialDatastores(tree, this.offer);
     return all;
   }
 
   get datastores(): Datastores {
-    this.#becomes(expire(this.#state, this.#clock.now()));
+    this.#expire(this.#clock.now());
     return this.#state;
   }
 
@@ -122,90 +143,109 @@ export class Device {
 
   /** Has to be called for every session that was opened, however it ended; more than once does no harm. */
   close(session: SessionId): void {
-    if (this.#sessions.delete(session)) this.#becomes(endSession(this.datastores, this.#rules, session));
+    if (!this.#sessions.delete(session)) return;
+    const before = this.datastores;
+    this.#becomes(endSession(before, this.rules, session));
+    if (before.pending !== undefined && this.#state.pending === undefined) this.#emit("session-end", session);
   }
 
-  /** Carries out an operation of a session. `faults` are those that change what the datastores do. */
-  execute(session: SessionId, request: ProtocolRequest, faults: readonly Fault[] = []): Reply {
-    const state = this.datastores;
-    switch (request.kind) {
-      case "get-config": {
-        const tree = this.#shown(state[request.source] ?? emptyTree(this.schema), faults);
-        return this.#data(reportXml(tree, request.report), request.filter);
-      }
-      case "get": {
-        const own = deviceState({ ...this.#announced(), datastores: state, sessions: this.sessions() });
-        return this.#data([...reportXml(this.#shown(state.running, faults), request.report), ...own], request.filter);
-      }
-      case "get-schema": {
-        const found = findModuleText(this.#library, request.identifier, request.version);
-        if (found.kind === "error") return { kind: "errors", errors: [found.error] };
-        const data = xmlTextElement({ namespace: monitoringNamespace, name: "data" }, found.text);
-        return { kind: "data", content: [data] };
-      }
-      case "edit-config": {
-        const { edits, errors } = readEdit(this.schema, request.config, request.defaultOperation);
-        const refused = errors.length > 0 ? errors : this.#refusedEdits(edits, faults);
-        if (refused.length > 0) return { kind: "errors", errors: refused };
-        const edit = (tree: DataTree): EditResult => this.#applied(tree, edits, request.errorOption);
-        return this.#change(session, request.target, request.testOption, edit, faults);
-      }
-      case "copy-config": {
-        const source = this.#sourceTree(request.source);
-        if (source.errors.length > 0) return { kind: "errors", errors: source.errors };
-        const same = request.source.kind === "datastore" && request.source.name === request.target;
-        if (same) return { kind: "errors", errors: [protocolError("invalid-value", "source and target are the same")] };
-        return this.#change(session, request.target, "set", () => source, faults);
-      }
-      case "delete-config":
-        return this.#take(deleteStartup(state, { session }));
-      case "validate": {
-        if (request.source.kind === "datastore") {
-          return this.#take(validateDatastore(state, this.#rules, request.source.name));
-        }
-        const { tree, errors } = this.#treeOf(request.source.config);
-        return this.#take({ state, errors: errors.length > 0 ? errors : checkTree(tree) });
-      }
-      case "commit": {
-        const finish = (tree: DataTree): DataTree => this.#finished(tree, faults);
-        const { mode, persistId } = request;
-        return this.#take(commit(state, this.#rules, { session, now: this.#clock.now(), mode, persistId, finish }));
-      }
-      case "cancel-commit":
-        return this.#take(cancelCommit(state, this.#rules, { session, persistId: request.persistId }));
-      case "discard-changes":
-        return this.#take(discardChanges(state, { session }));
-      case "lock":
-        return this.#take(lock(state, this.#rules, { session, target: request.target }));
-      case "unlock":
-        return this.#take(unlock(state, this.#rules, { session, target: request.target }));
-      case "close-session":
-        this.close(session);
-        return { kind: "ok" };
-      case "kill-session":
-        return this.#kill(session, request.session);
+  kill(session: SessionId, victim: SessionId): readonly RpcError[] {
+    const target = this.#sessions.get(victim);
+    if (target === undefined || victim === session) {
+      const info = [{ name: "bad-element", text: "session-id" }];
+      return [protocolError("invalid-value", `there is no other session ${String(victim)}`, { info })];
     }
+    this.close(victim);
+    target.end();
+    return [];
   }
 
-  /** Somebody changes running without NETCONF, with an edit-config's `<config>` content. */
-  editOutside(
-    config: readonly XmlElement[],
-    options: { readonly locks: "respected" | "ignored" },
+  /** Calls the listener after each event, until the returned function is called. */
+  subscribe(listener: (event: DeviceEvent) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** A datastore as a client sees it, without defaults. */
+  read(datastore: DatastoreName, faults: readonly Fault[]): DataTree {
+    this.#reads += 1;
+    return showByFaults(this.datastores[datastore] ?? emptyTree(this.schema), faults, this.#reads);
+  }
+
+  edit(
+    request: Change & Pick<ApplyOptions, "errorOption"> & Pick<WriteRequest, "edits">,
+    faults: readonly Fault[],
   ): readonly RpcError[] {
-    const { edits, errors } = readEdit(this.schema, config, "merge");
+    const refused = this.#receive(request.target, request.edits, faults);
+    if (refused.length > 0) return refused;
+    return this.#change(request, (tree) => this.applied(tree, request.edits, request.errorOption), faults);
+  }
+
+  replace(request: Omit<Change, "test"> & { readonly tree: DataTree }, faults: readonly Fault[]): readonly RpcError[] {
+    return this.#change({ ...request, test: "set" }, () => ({ tree: request.tree, errors: [] }), faults);
+  }
+
+  commit(request: Pick<CommitInput, "session" | "mode" | "persistId">, faults: readonly Fault[]): readonly RpcError[] {
+    const before = this.datastores;
+    const finish = (tree: DataTree): DataTree => this.#finished(tree, faults);
+    const errors = this.take(commit(before, this.rules, { ...request, now: this.#clock.now(), finish }));
     if (errors.length > 0) return errors;
-    const changed = changeRunningOutside(this.datastores, this.#rules, {
-      ...options,
-      edit: (tree) => this.#applied(tree, edits, "rollback-on-error"),
-    });
-    this.#becomes(changed.state);
-    return changed.errors;
+    if (request.mode.kind === "confirmed") this.#emit("confirmed-commit", request.session);
+    else if (before.pending !== undefined) this.#emit("confirm", request.session);
+    else if (before.running !== this.#state.running) this.#emit("commit", request.session);
+    return [];
+  }
+
+  /** Writes running without a session, as gNMI and RESTCONF do. Fails with in-use during a lock or a confirmed commit. */
+  write({ edits, confirmed }: WriteRequest, faults: readonly Fault[]): readonly RpcError[] {
+    const refused = this.#receive("running", edits, faults);
+    if (refused.length > 0) return refused;
+    const timer = confirmed && { persist: confirmed.id, deadline: this.#clock.now() + confirmed.timeoutMs };
+    const edit = (tree: DataTree): EditResult => this.#finishedEdit(this.applied(tree, edits), faults);
+    const errors = this.take(writeRunning(this.datastores, this.rules, { edit, timer }));
+    if (errors.length === 0) this.#emit(confirmed === undefined ? "commit" : "confirmed-commit");
+    return errors;
+  }
+
+  /** Confirms a `write`. Like `cancel`, fails with operation-failed if nothing is pending, invalid-value for another id. */
+  confirm(id: string): readonly RpcError[] {
+    const errors = this.take(confirmWrite(this.datastores, this.rules, id));
+    if (errors.length === 0) this.#emit("confirm");
+    return errors;
+  }
+
+  cancel(persistId: string | undefined, session: SessionId = 0): readonly RpcError[] {
+    const errors = this.take(cancelCommit(this.datastores, this.rules, { session, persistId }));
+    if (errors.length === 0) this.#emit("cancel", session);
+    return errors;
+  }
+
+  /** Copies running to startup. */
+  save(session: SessionId = 0): readonly RpcError[] {
+    return this.replace({ session, target: "startup", tree: this.datastores.running }, []);
+  }
+
+  /** An out-of-band change, given as the content of an edit-config's `<config>`. */
+  editOutside(config: readonly XmlElement[], options: OutsideEditOptions): readonly RpcError[] {
+    const { datastore = "running", locks = "respected" } = options;
+    const read = readEdit(this.schema, config, "merge");
+    if (read.errors.length > 0) return read.errors;
+    const edit = (tree: DataTree): EditResult => this.applied(tree, read.edits);
+    const errors = this.take(changeOutOfBand(this.datastores, this.rules, { target: datastore, locks, edit }));
+    if (errors.length === 0 && datastore === "running") this.#emit("out-of-band");
+    return errors;
+  }
+
+  /** Rolls back a pending confirmed commit as if its time were over. */
+  fireTimer(): void {
+    this.#expire(Number.POSITIVE_INFINITY);
   }
 
   /** Restarts: all sessions end, and what was neither confirmed nor saved is gone. */
   reboot(): void {
-    this.#endSessions();
     this.#becomes(reboot(this.#state, this.offer));
+    this.#endSessions();
+    this.#emit("reboot");
   }
 
   /** Ends all sessions and the timer. */
@@ -216,93 +256,68 @@ export class Device {
   }
 
   /** The configuration that the children of a `<config>` element describe by themselves. */
-  #treeOf(config: readonly XmlElement[]): EditResult {
+  treeOf(config: readonly XmlElement[]): EditResult {
     const { edits, errors } = readEdit(this.schema, config, "merge");
     if (errors.length > 0) return { tree: emptyTree(this.schema), errors };
-    return this.#applied(emptyTree(this.schema), edits, "rollback-on-error");
+    return this.applied(emptyTree(this.schema), edits);
   }
 
-  #applied(
+  /** The result of edits on a tree; stores nothing. */
+  applied(
     tree: DataTree,
     edits: readonly EditNode[],
-    errorOption: "stop-on-error" | "continue-on-error" | "rollback-on-error",
+    errorOption: ApplyOptions["errorOption"] = "rollback-on-error",
   ): EditResult {
     const { basicMode } = this.offer.withDefaults;
-    const { tree: edited, errors } = applyEdit(tree, edits, { errorOption, basicMode });
-    const settled = errors.length === 0 ? deleteWhereWhenFails(tree, edited, edits) : edited;
-    return { errors, tree: kept(settled, basicMode) };
+    const { quirks } = this.rules;
+    const { tree: edited, errors } = applyEdit(tree, edits, { errorOption, basicMode, quirks });
+    const deletes = errors.length === 0 && !quirks.has("no-implicit-deletes");
+    return { errors, tree: kept(deletes ? deleteWhereWhenFails(tree, edited, edits) : edited, basicMode) };
   }
 
-  #shown(tree: DataTree, faults: readonly Fault[]): DataTree {
-    this.#reads += 1;
-    return showByFaults(tree, faults, this.#reads);
+  /** Stores the result of a transition of `datastores`. */
+  take({ state, errors }: Transition): readonly RpcError[] {
+    this.#becomes(state);
+    return errors;
+  }
+
+  #receive(datastore: DatastoreName, edits: readonly EditNode[], faults: readonly Fault[]): readonly RpcError[] {
+    const effective = edits.flatMap(effectiveEdits);
+    for (const edit of effective) {
+      const value = "value" in edit ? edit.value?.text : undefined;
+      this.#onEdit({ datastore, operation: edit.operation, path: formatInstancePath(edit.path), value });
+    }
+    return refusedEdits(this.schema, effective, faults);
   }
 
   #finished(tree: DataTree, faults: readonly Fault[]): DataTree {
     return kept(finishByFaults(tree, faults), this.offer.withDefaults.basicMode);
   }
 
-  #refusedEdits(edits: readonly EditNode[], faults: readonly Fault[]): readonly RpcError[] {
-    return actionsOf(faults, "refuse-edit").flatMap(({ path, tag, message }) => {
-      const resolved = parseCanonicalPath(this.schema, path);
-      if (resolved.kind === "error") return [];
-      const touched = edits.flatMap(touchedPaths).find((each) => isAtOrBelow(resolved.value.path, each));
-      return touched === undefined ? [] : [applicationError(tag, message, { path: resolved.value.path })];
-    });
+  #finishedEdit(edited: EditResult, faults: readonly Fault[]): EditResult {
+    return edited.errors.length > 0 ? edited : { errors: [], tree: this.#finished(edited.tree, faults) };
   }
 
-  #change(
-    session: SessionId,
-    target: DatastoreName,
-    test: "test-then-set" | "set" | "test-only",
-    edit: (tree: DataTree) => EditResult,
-    faults: readonly Fault[],
-  ): Reply {
-    const finished = (tree: DataTree): EditResult => {
-      const edited = edit(tree);
-      return target === "running" ? { ...edited, tree: this.#finished(edited.tree, faults) } : edited;
-    };
-    return this.#take(changeDatastore(this.#state, this.#rules, { session, target, test, edit: finished }));
+  #change(change: Change, apply: (tree: DataTree) => EditResult, faults: readonly Fault[]): readonly RpcError[] {
+    const before = this.datastores;
+    const edit = (tree: DataTree): EditResult =>
+      change.target === "running" ? this.#finishedEdit(apply(tree), faults) : apply(tree);
+    const errors = this.take(changeDatastore(before, this.rules, { ...change, edit }));
+    if (before.running !== this.#state.running) this.#emit("commit", change.session);
+    if (change.target === "startup" && errors.length === 0) this.#emit("save", change.session);
+    return errors;
   }
 
-  #sourceTree(source: ConfigSource): EditResult {
-    if (source.kind === "inline") return this.#treeOf(source.config);
-    const tree = this.#state[source.name];
-    if (tree !== undefined) return { tree, errors: [] };
-    const error = protocolError("data-missing", `${source.name} does not exist`);
-    return { tree: emptyTree(this.schema), errors: [error] };
+  #expire(now: number): void {
+    const next = expire(this.#state, now);
+    if (next === this.#state) return;
+    this.#becomes(next);
+    this.#emit("timeout");
   }
 
-  #kill(session: SessionId, victim: SessionId): Reply {
-    const target = this.#sessions.get(victim);
-    if (target === undefined || victim === session) {
-      const info = [{ name: "bad-element", text: "session-id" }];
-      return {
-        kind: "errors",
-        errors: [protocolError("invalid-value", `there is no other session ${String(victim)}`, { info })],
-      };
-    }
-    this.close(victim);
-    target.end();
-    return { kind: "ok" };
-  }
-
-  #data(content: readonly XmlElement[], filter: readonly XmlElement[] | undefined): Reply {
-    const children = filter === undefined ? content : filterSubtree(this.schema, content, filter);
-    return { kind: "data", content: [xmlElement({ namespace: baseNamespace, name: "data", children })] };
-  }
-
-  #announced(): {
-    readonly offer: DeviceOffer;
-    readonly capabilities: readonly string[];
-    readonly library: ModuleLibrary;
-  } {
-    return { offer: this.offer, capabilities: this.capabilities, library: this.#library };
-  }
-
-  #take({ state, errors }: Transition): Reply {
-    this.#becomes(state);
-    return errors.length === 0 ? { kind: "ok" } : { kind: "errors", errors };
+  #emit(kind: DeviceEventKind, session: SessionId = 0): void {
+    const event = { kind, session, at: this.#clock.now(), running: this.#state.running };
+    for (const listener of this.#listeners) listener(event);
   }
 
   /** Takes the next state and sets the timer of what is pending in it. */
@@ -319,7 +334,7 @@ export class Device {
     if (pending === undefined) return;
     const wait = Math.min(maxTimerMs, Math.max(0, pending.deadline - this.#clock.now()));
     this.#cancelTimer = this.#clock.schedule(wait, () => {
-      this.#becomes(expire(this.#state, this.#clock.now()));
+      this.#expire(this.#clock.now());
       // A timer may end a little early, or at its longest before the time is over.
       this.#setTimer();
     });
@@ -331,13 +346,4 @@ export class Device {
       end();
     }
   }
-}
-
-function touchedPaths(edit: EditNode): readonly InstancePath[] {
-  const below = "children" in edit ? edit.children.flatMap(touchedPaths) : [];
-  return edit.operation === "none" || (below.length > 0 && edit.operation === "merge") ? below : [edit.path, ...below];
-}
-
-function isAtOrBelow(path: InstancePath, touched: InstancePath): boolean {
-  return formatInstancePath(path) === formatInstancePath(touched) || isAncestorPath(path, touched);
 }

@@ -1,6 +1,6 @@
 /**
  * A simulated device as a process: `main CONFIG.json`. Prints one line of JSON on standard output when it listens, with `name`, `host`, `port`,
- * `fingerprint`, `hostPublicKey` and the `control` address; problems go to standard error, exit code 1. It ends at SIGTERM and SIGINT, and
+ * `ports`, `ca`, `fingerprint`, `hostPublicKey` and the `control` address; problems go to standard error, exit code 1. It ends at SIGTERM and SIGINT, and
  * when its standard input is a pipe that ends, so that it never outlives whoever holds the other end.
  */
 import { fstatSync } from "node:fs";
@@ -21,8 +21,8 @@ async function main(file: string | undefined): Promise<void> {
     process.stdin.once("error", resolve);
     process.stdin.resume();
   });
-  const { name, host, port, fingerprint, hostPublicKey } = simulator;
-  const ready = { name, host, port, fingerprint, hostPublicKey, control: control.url };
+  const { name, host, port, ports, fingerprint, hostPublicKey, tls } = simulator;
+  const ready = { name, host, port, ports, fingerprint, hostPublicKey, ca: tls.ca, control: control.url };
   process.stdout.write(`${JSON.stringify(ready)}\n`);
   await stopped;
   process.stdin.destroy();

@@ -3,13 +3,22 @@ import type { SessionId } from "./protocols/netconf/netconf-names.ts";
 /** What became of an operation. `dropped`: its session ended without a reply; `pending`: it is being worked on or held. */
 export type RpcOutcome = "pending" | "ok" | "error" | "dropped";
 
+/** The purpose of a request in any protocol. `write` changes running, with or without a rollback timer. */
+export type RequestRole = "discover" | "read" | "write" | "confirm" | "cancel" | "save";
+
+export type ReceivedRequest = Pick<RpcRecord, "protocol" | "operation" | "role"> &
+  Partial<Pick<RpcRecord, "session" | "datastore" | "persist" | "persistId">>;
+
 /** One operation as it was received. */
 export interface RpcRecord {
   /** From 1, in the order of receipt over all sessions; never reused. */
   readonly number: number;
+  readonly protocol: "netconf" | "gnmi" | "restconf";
+  /** 0 for gNMI and RESTCONF. */
   readonly session: SessionId;
-  /** Local name of the operation element. */
+  /** NETCONF operation, gNMI RPC or HTTP method. */
   readonly operation: string;
+  readonly role: RequestRole | undefined;
   /** Datastore that it names as target or source. */
   readonly datastore: string | undefined;
   readonly persist: string | undefined;
@@ -33,10 +42,16 @@ export class RpcLog {
     this.#now = now;
   }
 
-  received(what: Pick<RpcRecord, "session" | "operation" | "datastore" | "persist" | "persistId">): number {
+  received({ protocol, session = 0, operation, role, datastore, persist, persistId }: ReceivedRequest): number {
     this.#last += 1;
     this.#records.set(this.#last, {
-      ...what,
+      protocol,
+      session,
+      operation,
+      role,
+      datastore,
+      persist,
+      persistId,
       number: this.#last,
       receivedAt: this.#time(),
       answeredAt: undefined,

@@ -1,20 +1,26 @@
 import { readFile } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { z } from "zod";
-import { quirks } from "./datastore/datastores.ts";
+import { quirks } from "./datastore/quirks.ts";
+import { frontEndOptionsSchema } from "./protocols/front-ends.ts";
 import { faultListSchema } from "./faults/fault-schema.ts";
 import { type SimulatorOptions, SimulatorError } from "./simulator.ts";
 import { reportModes, withDefaultsModes } from "./datastore/with-defaults.ts";
 
 const offered = z.enum(["offered", "none"]).exactOptional();
 
-const configSchema = z.strictObject({
+const configSchema = frontEndOptionsSchema.extend({
   name: z.string().min(1),
   /** YANG files; like all files, relative to the configuration file. */
   modules: z.array(z.string()).min(1),
   users: z
     .array(
-      z.strictObject({ name: z.string(), password: z.string().exactOptional(), publicKey: z.string().exactOptional() }),
+      z.strictObject({
+        name: z.string(),
+        password: z.string().exactOptional(),
+        publicKey: z.string().exactOptional(),
+        token: z.string().exactOptional(),
+      }),
     )
     .min(1),
   port: z.int().min(0).max(65_535).default(0),
@@ -29,7 +35,15 @@ const configSchema = z.strictObject({
         .exactOptional(),
       candidate: offered,
       writableRunning: offered,
-      startup: offered,
+      startup: z.enum(["offered", "none", "copy-only", "unadvertised", "hidden"]).exactOptional(),
+      saveRpc: z
+        .strictObject({
+          namespace: z.string(),
+          name: z.string(),
+          parameter: z.string().exactOptional(),
+          result: z.string().exactOptional(),
+        })
+        .exactOptional(),
       confirmedCommit: z.enum(["1.1", "1.0", "none"]).exactOptional(),
       validate: z.enum(["1.1", "1.0", "none"]).exactOptional(),
       rollbackOnError: offered,

@@ -3,7 +3,8 @@ import type { LeafSchema, ParentSchemaNode } from "../../model/schema.ts";
 import type { Children, DataNode, DataTree } from "../../model/tree.ts";
 import { choicesBelow, excludeEachOther, isInUse } from "./choice.ts";
 import type { EditResult } from "./datastores.ts";
-import type { EditNode, InsertPoint } from "./edit.ts";
+import { type EditNode, type InsertPoint, removes } from "./edit.ts";
+import type { Quirk } from "./quirks.ts";
 import { applicationError, type RpcError } from "../rpc-error.ts";
 import type { WithDefaultsMode } from "./with-defaults.ts";
 
@@ -11,6 +12,7 @@ export interface ApplyOptions {
   readonly errorOption: "stop-on-error" | "continue-on-error" | "rollback-on-error";
   /** Decides whether a default that nobody set counts as existing data (RFC 6243, section 2). */
   readonly basicMode: WithDefaultsMode;
+  readonly quirks?: ReadonlySet<Quirk>;
 }
 
 /**
@@ -42,11 +44,18 @@ class EditApplication {
 
   applyTo(parent: ParentSchemaNode | undefined, children: Children, edits: readonly EditNode[]): Children {
     const work = new Siblings(children);
+    if (this.#has("case-switch-in-one-edit-fails") && switchesCase(edits)) {
+      this.errors.push(applicationError("operation-failed", "internal error while changing the case of a choice"));
+    }
     for (const edit of edits) {
       if (this.errors.length > 0 && this.#options.errorOption !== "continue-on-error") break;
       this.#applyOne(parent, work, edit);
     }
     return work.result();
+  }
+
+  #has(quirk: Quirk): boolean {
+    return this.#options.quirks?.has(quirk) === true;
   }
 
   #applyOne(parent: ParentSchemaNode | undefined, work: Siblings, edit: EditNode): void {
@@ -101,12 +110,12 @@ class EditApplication {
       );
       return;
     }
-    const node = this.#build(edit, base);
+    const node = this.#build(edit, insert !== undefined && this.#has("insert-replaces-entry") ? undefined : base);
     if (node === undefined) {
       work.delete(key);
       return;
     }
-    if (node.schema.cases.length > 0) {
+    if (node.schema.cases.length > 0 && !this.#has("no-implicit-deletes")) {
       for (const [other, sibling] of work.nodes) {
         if (excludeEachOther(sibling.schema, node.schema)) work.delete(other);
       }
@@ -207,6 +216,13 @@ function position(order: readonly (readonly [string, DataNode])[], node: DataNod
     case "after":
       return order.findIndex(([key]) => key === insert.anchor) + 1;
   }
+}
+
+function switchesCase(edits: readonly EditNode[]): boolean {
+  const removed = edits.filter((edit) => removes(edit.operation) && edit.schema.cases.length > 0);
+  return removed.some((old) =>
+    edits.some((edit) => !removes(edit.operation) && excludeEachOther(old.schema, edit.schema)),
+  );
 }
 
 function hasDefault(schema: LeafSchema): boolean {

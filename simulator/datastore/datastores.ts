@@ -5,24 +5,11 @@
  */
 import type { DataTree } from "../../model/tree.ts";
 import type { SessionId } from "../protocols/netconf/netconf-names.ts";
+import type { DeviceOffer } from "../protocols/netconf/offer.ts";
 import { lockDenied, protocolError, type RpcError } from "../rpc-error.ts";
+import type { Quirk } from "./quirks.ts";
 
 export type DatastoreName = "running" | "candidate" | "startup";
-
-/** Ways in which real servers depart from the RFC in these matters. None is on unless it is asked for. */
-export const quirks = [
-  /** Changes stay in the candidate when its lock goes, explicitly or with the session. */
-  "unlock-keeps-candidate",
-  /** A lock of the candidate is granted although it holds uncommitted changes. */
-  "lock-ignores-dirty-candidate",
-  /** A confirmed commit may be confirmed or cancelled by anyone, with any persist-id or none. */
-  "anyone-confirms",
-  /** A confirmed commit that fails still arms its timer. */
-  "failed-commit-arms-rollback",
-  /** Edit, validate, commit answers ok everywhere and commits nothing. */
-  "validate-empties-commit",
-] as const;
-export type Quirk = (typeof quirks)[number];
 
 export interface PendingCommit {
   /** Who sent the newest confirmed commit of the series. */
@@ -60,20 +47,16 @@ export interface Transition {
 }
 
 /** A device that has just started: all datastores hold `tree`, nothing is locked or pending. */
-export function initialDatastores(tree: DataTree, { startup }: { readonly startup: "offered" | "none" }): Datastores {
+export function initialDatastores(tree: DataTree, { startup }: Pick<DeviceOffer, "startup">): Datastores {
   return {
     running: tree,
     candidate: tree,
     candidateChangedBy: undefined,
     candidateValidated: "no",
-    startup: startup === "offered" ? tree : undefined,
+    startup: startup === "none" ? undefined : tree,
     locks: new Map(),
     pending: undefined,
   };
-}
-
-export function datastoreTree(state: Datastores, name: DatastoreName): DataTree | undefined {
-  return state[name];
 }
 
 /** RFC 6241, section 7.5, with 8.3.5.2 for the candidate and the running lock that a confirmed commit of another session bars. */
@@ -82,16 +65,22 @@ export function lock(
   rules: DatastoreRules,
   { session, target }: { readonly session: SessionId; readonly target: DatastoreName },
 ): Transition {
-  const holder = state.locks.get(target);
+  if (target === "running" && rules.quirks.has("no-running-lock")) {
+    return refused(state, protocolError("operation-not-supported", "running cannot be locked"));
+  }
+  const holder = rules.quirks.has("one-lock-at-a-time") ? [...state.locks.values()][0] : state.locks.get(target);
   if (holder !== undefined) {
     return refused(state, lockDenied(holder, `the lock of ${target} is already held`));
   }
-  if (target === "running" && state.pending !== undefined && state.pending.session !== session) {
+  const guardsPending = target === "running" && !rules.quirks.has("lock-ignores-pending-commit");
+  if (guardsPending && state.pending !== undefined && state.pending.session !== session) {
     return refused(state, lockDenied(state.pending.session, "a confirmed commit of another session is pending"));
   }
   const dirty = state.candidateChangedBy;
   if (target === "candidate" && dirty !== undefined && !rules.quirks.has("lock-ignores-dirty-candidate")) {
-    return refused(state, lockDenied(dirty, "the candidate holds changes that are not committed"));
+    const message = "the candidate holds changes that are not committed";
+    const fails = rules.quirks.has("dirty-candidate-lock-fails");
+    return refused(state, fails ? protocolError("operation-failed", message) : lockDenied(dirty, message));
   }
   return done({ ...state, locks: new Map(state.locks).set(target, session) });
 }
@@ -128,11 +117,13 @@ export function changeDatastore(
   },
 ): Transition {
   const { session, target } = input;
-  const locked = lockedByOther(state, session, [target]);
+  const guarded = rules.quirks.has("one-lock-at-a-time") ? [...state.locks.keys()] : [target];
+  const locked = lockedByOther(state, session, guarded);
   if (locked !== undefined) return refused(state, locked);
   const before = state[target] ?? { ...state.running, roots: new Map() };
   const edited = input.edit(before);
-  if (edited.errors.length === 0 && (input.test !== "set" || target === "running")) {
+  const tests = rules.quirks.has("candidate-checked-late") ? input.test === "test-only" : input.test !== "set";
+  if (edited.errors.length === 0 && (tests || target === "running")) {
     const errors = rules.check(edited.tree);
     if (errors.length > 0) return { state, errors };
   }
@@ -145,20 +136,48 @@ export function changeDatastore(
 }
 
 /** Change by somebody who does not use NETCONF: neither a pending confirmed commit nor, where asked, a lock keeps them out. */
-export function changeRunningOutside(
+export function changeOutOfBand(
   state: Datastores,
   rules: DatastoreRules,
-  input: { readonly locks: "respected" | "ignored"; readonly edit: (tree: DataTree) => EditResult },
+  input: {
+    readonly target?: DatastoreName;
+    readonly locks: "respected" | "ignored";
+    readonly edit: (tree: DataTree) => EditResult;
+  },
 ): Transition {
   const locks = input.locks === "ignored" ? new Map<DatastoreName, SessionId>() : state.locks;
   const changed = changeDatastore({ ...state, locks }, rules, {
     session: 0,
-    target: "running",
+    target: input.target ?? "running",
     test: "set",
     edit: input.edit,
   });
   return { errors: changed.errors, state: { ...changed.state, locks: state.locks } };
 }
+
+/** An atomic write of running by a protocol without sessions or a candidate, optionally with a rollback timer. */
+export function writeRunning(
+  state: Datastores,
+  rules: DatastoreRules,
+  input: {
+    readonly edit: (tree: DataTree) => EditResult;
+    readonly timer: Pick<PendingCommit, "persist" | "deadline"> | undefined;
+  },
+): Transition {
+  if (state.pending !== undefined) return refused(state, protocolError("in-use", "a confirmed commit is pending"));
+  const changed = changeOutOfBand(state, rules, { locks: "respected", edit: input.edit });
+  if (changed.errors.length > 0 || input.timer === undefined) return changed;
+  return done({ ...changed.state, pending: { ...input.timer, session: 0, fallback: state.running } });
+}
+
+/** Stops the timer of `writeRunning`; unlike a confirming commit, it does not commit the candidate. */
+export function confirmWrite(state: Datastores, rules: DatastoreRules, persistId: string): Transition {
+  if (state.pending === undefined) return refused(state, nothingPending);
+  const refusal = mayFollow(state.pending, rules, { session: 0, persistId });
+  return refusal === undefined ? done({ ...state, pending: undefined }) : refused(state, refusal);
+}
+
+const nothingPending = protocolError("operation-failed", "no confirmed commit is pending");
 
 export interface CommitInput {
   readonly session: SessionId;
@@ -205,11 +224,11 @@ export function cancelCommit(
   rules: DatastoreRules,
   input: { readonly session: SessionId; readonly persistId: string | undefined },
 ): Transition {
-  if (state.pending === undefined) {
-    return refused(state, protocolError("operation-failed", "no confirmed commit is pending"));
-  }
+  if (state.pending === undefined) return refused(state, nothingPending);
   const refusal = lockedByOther(state, input.session, ["running"]) ?? mayFollow(state.pending, rules, input);
-  return refusal === undefined ? done(revert(state, state.pending)) : refused(state, refusal);
+  if (refusal !== undefined) return refused(state, refusal);
+  const leaves = rules.quirks.has("cancel-leaves-candidate");
+  return done(revert(leaves ? { ...state, candidateChangedBy: input.session } : state, state.pending));
 }
 
 /** RFC 6241, section 8.3.4.2. */
@@ -246,7 +265,7 @@ export function endSession(state: Datastores, rules: DatastoreRules, session: Se
   if (next.pending !== undefined && next.pending.session === session) {
     // A persistent one lives on, but no session is left that could be named as its owner.
     next =
-      next.pending.persist === undefined
+      next.pending.persist === undefined && !rules.quirks.has("commit-survives-session")
         ? revert(next, next.pending)
         : { ...next, pending: { ...next.pending, session: 0 } };
   }
@@ -254,10 +273,10 @@ export function endSession(state: Datastores, rules: DatastoreRules, session: Se
 }
 
 /** A restart: what was not confirmed, committed or, with a startup datastore, saved is gone, and so are all locks. */
-export function reboot(state: Datastores, { startup }: { readonly startup: "offered" | "none" }): Datastores {
+export function reboot(state: Datastores, { startup }: Pick<DeviceOffer, "startup">): Datastores {
   const kept = state.pending?.fallback ?? state.running;
   const saved = state.startup ?? { ...kept, roots: new Map() };
-  return { ...initialDatastores(startup === "offered" ? saved : kept, { startup }), startup: state.startup };
+  return { ...initialDatastores(startup === "none" ? kept : saved, { startup }), startup: state.startup };
 }
 
 function armed(state: Datastores, { mode, session, now }: CommitInput): PendingCommit | undefined {
@@ -288,7 +307,7 @@ function mayFollow(
   if (pending.persist !== undefined) {
     return protocolError("in-use", "a confirmed commit is pending and needs its persist-id");
   }
-  return pending.session === session
+  return pending.session === session || rules.quirks.has("commit-survives-session")
     ? undefined
     : protocolError("in-use", "a confirmed commit of another session is pending");
 }

@@ -46,3 +46,9 @@ export type EditNode =
 export function removes(operation: EditOperation): operation is "delete" | "remove" {
   return operation === "delete" || operation === "remove";
 }
+
+/** The nodes that an edit changes, without those that only lead to them. */
+export function effectiveEdits(edit: EditNode): readonly EditNode[] {
+  const below = "children" in edit ? edit.children.flatMap(effectiveEdits) : [];
+  return edit.operation === "none" || (below.length > 0 && edit.operation === "merge") ? below : [edit, ...below];
+}

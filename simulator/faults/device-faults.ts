@@ -2,11 +2,13 @@ import { childElements, type XmlElement } from "../../codec/xml/xml-element.ts";
 import { parseXml } from "../../codec/xml/read-xml.ts";
 import { describeXmlError } from "../../codec/xml/xml-result.ts";
 import { parseCanonicalPath, parseValue } from "../../model/values/canonical-value.ts";
-import { type PathSegment, segmentKey } from "../../model/path.ts";
+import { type PathSegment, formatInstancePath, isAncestorPath, segmentKey } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
-import { type Children, type DataTree, hasChildren } from "../../model/tree.ts";
+import { type Children, type DataTree, findNode, hasChildren, pathText } from "../../model/tree.ts";
 import type { PlainValue } from "../../model/value.ts";
 import { applyEdit } from "../datastore/apply-edit.ts";
+import type { EditNode } from "../datastore/edit.ts";
+import { type RpcError, applicationError } from "../rpc-error.ts";
 import { type Fault, actionsOf } from "./faults.ts";
 import { readEdit } from "../protocols/netconf/read-edit.ts";
 
@@ -25,7 +27,17 @@ export function readConfigText(text: string): ReadConfig {
 }
 
 /** What is wrong with a fault for a device of that schema; undefined when it can be installed. */
-export function faultProblem(schema: Schema, { id, action }: Fault): string | undefined {
+export function faultProblem(schema: Schema, fault: Fault): string | undefined {
+  if (fault.while !== undefined && parseCanonicalPath(schema, fault.while.path).kind === "error") {
+    return `fault ${fault.id}: ${fault.while.path} is not a path of this device`;
+  }
+  if (fault.operation === "login" && !["fail", "drop-session"].includes(fault.action.kind)) {
+    return `fault ${fault.id}: a login takes only the actions fail and drop-session`;
+  }
+  return actionProblem(schema, fault);
+}
+
+function actionProblem(schema: Schema, { id, action }: Fault): string | undefined {
   switch (action.kind) {
     case "rewrite":
       return rewriteOf(schema, action.path, action.value) === undefined
@@ -39,6 +51,7 @@ export function faultProblem(schema: Schema, { id, action }: Fault): string | un
       const resolved = parseCanonicalPath(schema, action.path);
       return resolved.kind === "ok" ? undefined : `fault ${id}: ${resolved.diagnostics[0]?.message ?? "no path"}`;
     }
+    case "edit":
     case "add": {
       const read = readConfigText(action.config);
       if (read.kind === "error") return `fault ${id}: ${read.message}`;
@@ -48,6 +61,32 @@ export function faultProblem(schema: Schema, { id, action }: Fault): string | un
     default:
       return undefined;
   }
+}
+
+/** Whether the fault's `while` is true of running. */
+export function conditionHolds({ while: condition }: Fault, running: DataTree): boolean {
+  if (condition === undefined) return true;
+  const resolved = parseCanonicalPath(running.schema, condition.path);
+  const node = resolved.kind === "ok" ? findNode(running, resolved.value.path) : undefined;
+  if (node === undefined) return condition.value === null;
+  return condition.value === undefined || (node.kind === "leaf" && pathText(node.value) === condition.value);
+}
+
+/** The errors of the `refuse-edit` faults that these `effectiveEdits` trigger. */
+export function refusedEdits(
+  schema: Schema,
+  edits: readonly EditNode[],
+  faults: readonly Fault[],
+): readonly RpcError[] {
+  return actionsOf(faults, "refuse-edit").flatMap((action) => {
+    const resolved = parseCanonicalPath(schema, action.path);
+    if (resolved.kind === "error") return [];
+    const { path } = resolved.value;
+    const touched = edits.some(
+      (edit) => formatInstancePath(edit.path) === formatInstancePath(path) || isAncestorPath(path, edit.path),
+    );
+    return touched ? [applicationError(action.tag, action.message, { path })] : [];
+  });
 }
 
 /** A configuration on its way to running, as the device's own ideas change it. Needs faults without a `faultProblem`. */

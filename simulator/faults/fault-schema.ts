@@ -8,6 +8,10 @@ const tag = z.enum(errorTags);
 const action = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("drop-session"), when }),
   z.strictObject({ kind: z.literal("delay"), milliseconds: z.int().nonnegative() }),
+  z.strictObject({ kind: z.literal("lose-reply") }),
+  z.strictObject({ kind: z.literal("reboot"), when }),
+  z.strictObject({ kind: z.literal("fire-timer"), when }),
+  z.strictObject({ kind: z.literal("edit"), when, datastore: z.enum(["running", "candidate"]), config: z.string() }),
   z.strictObject({ kind: z.literal("hold"), when }),
   z.strictObject({ kind: z.literal("deny-lock"), session: z.int().nonnegative() }),
   z.strictObject({ kind: z.literal("fail"), tag, message: z.string() }),
@@ -24,6 +28,8 @@ export const faultListSchema: z.ZodType<readonly Fault[]> = z.array(
   z.strictObject({
     id: z.string().min(1),
     operation: z.string().min(1),
+    datastore: z.enum(["running", "candidate", "startup"]).exactOptional(),
+    while: z.strictObject({ path: z.string(), value: z.string().nullable().exactOptional() }).exactOptional(),
     occurrence: z.union([z.int().positive(), z.literal("every")]),
     action,
   }),

@@ -2,6 +2,7 @@
  * Misbehaviour on request. A fault is addressed by the name of an operation and by which of its occurrences it hits, counted from the moment
  * it was installed, over all sessions. Everything else about a device (its quirks) is fixed when it starts.
  */
+import type { DatastoreName } from "../datastore/datastores.ts";
 import type { ErrorTag } from "../rpc-error.ts";
 
 export type FaultAction =
@@ -9,6 +10,18 @@ export type FaultAction =
   | { readonly kind: "drop-session"; readonly when: "before" | "after" }
   /** The operation is carried out at once, its reply comes late. */
   | { readonly kind: "delay"; readonly milliseconds: number }
+  /** The operation is carried out and never answered; the session stays open. */
+  | { readonly kind: "lose-reply" }
+  | { readonly kind: "reboot"; readonly when: "before" | "after" }
+  /** A pending confirmed commit times out. */
+  | { readonly kind: "fire-timer"; readonly when: "before" | "after" }
+  /** Another user merges this XML into a datastore, regardless of locks. */
+  | {
+      readonly kind: "edit";
+      readonly when: "before" | "after";
+      readonly datastore: "running" | "candidate";
+      readonly config: string;
+    }
   /** Nothing happens until the fault is released: before the operation is carried out, or between that and the reply. */
   | { readonly kind: "hold"; readonly when: "before" | "after" }
   /** The lock is refused in the name of that session; 0: of somebody who does not use NETCONF. */
@@ -31,8 +44,12 @@ export type FaultAction =
 export interface Fault {
   /** A name of the caller's, unique among the faults; a hold is released by it. */
   readonly id: string;
-  /** Local name of the operation, such as `commit`; `*` for every one. */
+  /** An operation such as `commit`, a `RequestRole`, `*` for every request, or `login` (with `fail` or `drop-session`). */
   readonly operation: string;
+  /** Only requests that name this datastore. */
+  readonly datastore?: DatastoreName;
+  /** Only while running has this node: with this value if one is given. `null`: while it lacks the node. */
+  readonly while?: { readonly path: string; readonly value?: string | null };
   /** From 1. */
   readonly occurrence: number | "every";
   readonly action: FaultAction;
@@ -58,9 +75,9 @@ export class FaultTable {
   }
 
   /** The faults that hit this occurrence of an operation. Counts it: call once for each operation received. */
-  take(operation: string): readonly Fault[] {
+  take(applies: (fault: Fault) => boolean): readonly Fault[] {
     return this.#faults.filter((fault) => {
-      if (fault.operation !== "*" && fault.operation !== operation) return false;
+      if (!applies(fault)) return false;
       const count = (this.#counts.get(fault.id) ?? 0) + 1;
       this.#counts.set(fault.id, count);
       return fault.occurrence === "every" || fault.occurrence === count;

@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { type FrameResult, type Framing, FrameDecoder, encodeMessage } from "../../../codec/netconf/framing.ts";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { decodeUtf8, parseXml } from "../../../codec/xml/read-xml.ts";
@@ -12,12 +11,12 @@ import {
   xmlElement,
   xmlTextElement,
 } from "../../../codec/xml/xml-element.ts";
-import type { Device, Reply } from "../../device.ts";
-import { type Fault, type FaultTable, actionsOf } from "../../faults/faults.ts";
+import type { Device } from "../../device.ts";
+import type { Handled, RequestGate } from "../../faults/request-gate.ts";
+import { executeRequest, roleOf } from "./execute-request.ts";
 import { baseCapability, baseNamespace, type SessionId } from "./netconf-names.ts";
-import { type ProtocolRequest, readRequest } from "./protocol-request.ts";
-import { type RpcError, applicationError, lockDenied, protocolError, rpcErrorToXml } from "../../rpc-error.ts";
-import type { RpcLog } from "../../rpc-log.ts";
+import { readRequest } from "./protocol-request.ts";
+import { type RpcError, applicationError, protocolError, rpcErrorToXml } from "../../rpc-error.ts";
 
 /** The transport below a session. */
 export interface SessionWire {
@@ -30,24 +29,16 @@ export interface SessionWire {
 
 export interface SessionOptions {
   readonly device: Device;
-  readonly faults: FaultTable;
-  readonly log: RpcLog;
+  readonly requests: RequestGate;
   readonly wire: SessionWire;
   readonly user: string;
   /** Cuts replies into chunks of at most so many octets, where chunks are used. */
   readonly maxChunkBytes: number | undefined;
 }
 
-/** What an operation is addressed by in the log and by faults, found without understanding the whole of it. */
-interface Addressed {
-  readonly operation: XmlElement;
-  readonly number: number;
-  readonly faults: readonly Fault[];
-}
-
 /**
  * The server's side of one NETCONF session: hellos, framing, replies with the attributes of their request (RFC 6241, sections 4 and 8.1),
- * one operation after the other. Faults are worked into what the client sees here.
+ * one operation after the other.
  */
 export class NetconfServerSession {
   readonly #options: SessionOptions;
@@ -138,86 +129,42 @@ export class NetconfServerSession {
     const problem = envelopeProblem(rpc, operation, second);
     if (operation === undefined || problem !== undefined) {
       const error = problem ?? protocolError("missing-element", "the rpc has no operation");
-      this.#reply(rpc, [], { kind: "errors", errors: [error] });
+      this.#reply(rpc, [], { errors: [error] });
       return;
     }
     await this.#answer(rpc, operation);
   }
 
   async #answer(rpc: XmlElement, operation: XmlElement): Promise<void> {
-    const { faults: table, log } = this.#options;
-    const number = log.received({ session: this.#id, operation: operation.name, ...addressOf(operation) });
-    const addressed: Addressed = { operation, number, faults: table.take(operation.name) };
-    const drop = actionsOf(addressed.faults, "drop-session")[0]?.when;
-    try {
-      await this.#hold(addressed, "before");
-      if (drop === "before") this.#end("drop");
-      this.#mustLive();
-      const { reply, closes } = this.#carryOut(addressed);
-      if (drop === "after") this.#end("drop");
-      for (const { milliseconds } of actionsOf(addressed.faults, "delay")) {
-        await delay(milliseconds, undefined, { signal: this.#closed.signal }).catch(() => undefined);
-      }
-      await this.#hold(addressed, "after");
-      this.#mustLive();
-      this.#reply(rpc, addressed.faults, reply);
-      const errorTags = reply.kind === "errors" ? reply.errors.map(({ tag }) => tag) : [];
-      log.ended(number, { outcome: errorTags.length > 0 ? "error" : "ok", errorTags });
-      if (closes === "yes") this.#end("end");
-    } catch (error) {
-      if (!(error instanceof SessionGone)) throw error;
-      log.ended(number, { outcome: "dropped", errorTags: [] });
-    }
-  }
-
-  #mustLive(): void {
-    if (this.#closed.signal.aborted) throw new SessionGone();
-  }
-
-  #carryOut({ operation, number, faults }: Addressed): { readonly reply: Reply; readonly closes: "yes" | "no" } {
-    const { device, log } = this.#options;
+    const { device, requests } = this.#options;
     const read = readRequest(operation, device.offer);
-    if (read.kind === "refused") return { reply: { kind: "errors", errors: [read.error] }, closes: "no" };
-    const forced = forcedReply(read.request, faults);
-    if (forced !== undefined) return { reply: forced, closes: "no" };
-    log.carriedOut(number);
-    const closes = read.request.kind === "close-session" ? "yes" : "no";
-    try {
-      return { reply: device.execute(this.#id, read.request, faults), closes };
-    } catch (error) {
-      const message = `the device failed: ${error instanceof Error ? error.message : String(error)}`;
-      return { reply: { kind: "errors", errors: [applicationError("operation-failed", message)] }, closes };
-    }
-  }
-
-  async #hold({ faults }: Addressed, when: "before" | "after"): Promise<void> {
-    const { signal } = this.#closed;
-    for (const hold of actionsOf(faults, "hold")) {
-      if (hold.when !== when || signal.aborted) continue;
-      const gone = new Promise<void>((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
-      await Promise.race([this.#options.faults.hold(hold.id), gone]);
-    }
-  }
-
-  #reply(rpc: XmlElement, faults: readonly Fault[], reply: Reply): void {
-    const { schema } = this.#options.device;
-    const warnings = actionsOf(faults, "warn").map(
-      ({ message }): RpcError => ({ ...applicationError("operation-failed", message), severity: "warning" }),
+    const served = await requests.serve(
+      {
+        protocol: "netconf",
+        session: this.#id,
+        operation: operation.name,
+        role: read.kind === "request" ? roleOf(device, read.request) : undefined,
+        ...addressOf(operation),
+        refusal: read.kind === "refused" ? read.error : undefined,
+        signal: this.#closed.signal,
+      },
+      (faults) =>
+        read.kind === "request" ? executeRequest(device, this.#id, read.request, faults) : { errors: [read.error] },
     );
-    const before = warnings.map((warning) => rpcErrorToXml(schema, warning));
-    switch (reply.kind) {
-      case "ok":
-        this.#send(replyElement(rpc.attributes, [...before, xmlElement({ namespace: baseNamespace, name: "ok" })]));
-        return;
-      case "data":
-        this.#send(replyElement(rpc.attributes, [...before, ...reply.content]));
-        return;
-      case "errors": {
-        const errors = reply.errors.map((error) => rpcErrorToXml(schema, error));
-        this.#send(replyElement(rpc.attributes, [...before, ...errors]));
-        return;
-      }
-    }
+    if (served.kind === "drop") this.#end("drop");
+    if (served.kind !== "reply") return;
+    this.#reply(rpc, served.warnings, served);
+    if (operation.name === "close-session" && served.errors.length === 0) this.#end("end");
+  }
+
+  #reply(rpc: XmlElement, warnings: readonly string[], { errors, value }: Handled<XmlElement>): void {
+    const { schema } = this.#options.device;
+    const all = [
+      ...warnings.map((text) => applicationError("operation-failed", text, { severity: "warning" })),
+      ...errors,
+    ];
+    const content = errors.length > 0 ? [] : [value ?? xmlElement({ namespace: baseNamespace, name: "ok" })];
+    this.#send(replyElement(rpc.attributes, [...all.map((error) => rpcErrorToXml(schema, error)), ...content]));
   }
 
   #send(element: XmlElement): void {
@@ -240,21 +187,6 @@ export class NetconfServerSession {
     this.#options.device.close(this.#id);
     this.#options.wire[how]();
   }
-}
-
-/** Leaves the answering of an operation whose session is over; never leaves this file. */
-class SessionGone extends Error {}
-
-/** The reply that a fault dictates without anything being carried out, if one does. */
-function forcedReply(request: ProtocolRequest, faults: readonly Fault[]): Reply | undefined {
-  const [fail] = actionsOf(faults, "fail");
-  if (fail !== undefined) return { kind: "errors", errors: [applicationError(fail.tag, fail.message)] };
-  const [deny] = actionsOf(faults, "deny-lock");
-  if (deny !== undefined && (request.kind === "lock" || request.kind === "unlock")) {
-    return { kind: "errors", errors: [lockDenied(deny.session, "somebody else holds the lock")] };
-  }
-  const reads = request.kind === "get" || request.kind === "get-config" || request.kind === "get-schema";
-  return actionsOf(faults, "ignore").length > 0 && !reads ? { kind: "ok" } : undefined;
 }
 
 function envelopeProblem(

@@ -9,7 +9,19 @@ export interface DeviceOffer {
   readonly bases: readonly ("1.0" | "1.1")[];
   readonly candidate: Offered;
   readonly writableRunning: Offered;
-  readonly startup: Offered;
+  /**
+   * `none`: running survives a reboot. Otherwise a reboot loads startup, which is a full datastore (`offered`), advertised
+   * but only for copy-config and delete-config (`copy-only`), the same without the capability (`unadvertised`), or
+   * reached by `saveRpc` alone (`hidden`).
+   */
+  readonly startup: Offered | "copy-only" | "unadvertised" | "hidden";
+  /** A vendor RPC that copies running to startup. It needs the child `parameter` and answers with `<result>`, if given. */
+  readonly saveRpc?: {
+    readonly namespace: string;
+    readonly name: string;
+    readonly parameter?: string;
+    readonly result?: string;
+  };
   readonly confirmedCommit: "1.1" | "1.0" | "none";
   readonly validate: "1.1" | "1.0" | "none";
   readonly rollbackOnError: Offered;
@@ -59,7 +71,7 @@ export function capabilityUris(
   if (offer.confirmedCommit !== "none") uris.push(`${standard}confirmed-commit:${offer.confirmedCommit}`);
   if (offer.rollbackOnError === "offered") uris.push(`${standard}rollback-on-error:1.0`);
   if (offer.validate !== "none") uris.push(`${standard}validate:${offer.validate}`);
-  if (offer.startup === "offered") uris.push(`${standard}startup:1.0`);
+  if (offer.startup === "offered" || offer.startup === "copy-only") uris.push(`${standard}startup:1.0`);
   const { basicMode, alsoSupported, capability } = offer.withDefaults;
   if (capability === "offered") {
     const also = alsoSupported.length === 0 ? "" : `&also-supported=${alsoSupported.join(",")}`;

@@ -32,6 +32,7 @@ export type ProtocolRequest =
   | { readonly kind: "validate"; readonly source: ConfigSource }
   | { readonly kind: "commit"; readonly mode: CommitInput["mode"]; readonly persistId: string | undefined }
   | { readonly kind: "cancel-commit"; readonly persistId: string | undefined }
+  | { readonly kind: "save" }
   | { readonly kind: "discard-changes" }
   | { readonly kind: "lock"; readonly target: DatastoreName }
   | { readonly kind: "unlock"; readonly target: DatastoreName }
@@ -70,7 +71,16 @@ class RequestReader {
     if (namespace === monitoringNamespace && name === "get-schema" && this.#offer.monitoring === "offered") {
       return this.#getSchema();
     }
+    const { saveRpc } = this.#offer;
+    if (namespace === saveRpc?.namespace && name === saveRpc.name) {
+      if (saveRpc.parameter !== undefined) this.#needed(saveRpc.parameter);
+      return { kind: "save" };
+    }
     if (namespace !== baseNamespace) throw this.#notSupported();
+    return this.#baseOperation(name);
+  }
+
+  #baseOperation(name: string): ProtocolRequest {
     switch (name) {
       case "get-config":
         this.#knows("source", "filter", "with-defaults");
@@ -207,10 +217,16 @@ class RequestReader {
     const [choice, ...others] = childElements(element);
     if (choice === undefined) throw refuse(missing("running", `${parameter} names no datastore`));
     const name = (["running", "candidate", "startup"] as const).find((each) => each === choice.name);
-    const offered = name === "running" || (name !== undefined && this.#offer[name] === "offered");
-    if (choice.namespace !== baseNamespace || name === undefined || !offered) throw refuse(unknown(choice.name));
+    if (choice.namespace !== baseNamespace || name === undefined || !this.#reaches(name))
+      throw refuse(unknown(choice.name));
     if (others.length > 0) throw refuse(bad(others[0]?.name ?? "", `${parameter} names two datastores`));
     return name;
+  }
+
+  #reaches(datastore: DatastoreName): boolean {
+    if (datastore === "running" || this.#offer[datastore] === "offered") return true;
+    const copies = ["copy-config", "delete-config"].includes(this.#operation.name);
+    return copies && ["copy-only", "unadvertised"].includes(this.#offer[datastore]);
   }
 
   #mustBeWritable(target: DatastoreName): void {

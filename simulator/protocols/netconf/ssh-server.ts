@@ -1,14 +1,9 @@
-import { createHash, timingSafeEqual } from "node:crypto";
-import { type AddressInfo, type Server, type Socket, createServer } from "node:net";
+import { createHash } from "node:crypto";
 import ssh2, { type AuthContext, type Connection, type ParsedKey, type ServerChannel } from "ssh2";
+import type { FrontEnd } from "../front-end.ts";
+import type { Credentials, Logins } from "../logins.ts";
+import { LoopbackListener } from "../loopback-listener.ts";
 import type { SessionWire } from "./netconf-session.ts";
-
-export interface SimulatorUser {
-  readonly name: string;
-  readonly password?: string;
-  /** OpenSSH public key, as in an authorized_keys file. */
-  readonly publicKey?: string;
-}
 
 export interface SshSessionHandler {
   readonly receive: (bytes: Uint8Array) => void;
@@ -20,12 +15,11 @@ export interface SshServerOptions {
   readonly port: number;
   /** Private key in OpenSSH or PEM form. */
   readonly hostKey: string;
-  readonly users: readonly SimulatorUser[];
+  readonly logins: Logins;
+  readonly passwordMethod: "password" | "keyboard-interactive";
   /** Called for each `netconf` subsystem. */
   readonly onSession: (wire: SessionWire, user: string) => SshSessionHandler;
 }
-
-const host = "127.0.0.1";
 
 /** A new host key in OpenSSH form. */
 export function generateHostKey(): string {
@@ -33,38 +27,28 @@ export function generateHostKey(): string {
   return ssh2.utils.generateKeyPairSync("ecdsa", { bits: 256 }).private;
 }
 
-/**
- * NETCONF over SSH (RFC 6242) on the loopback interface. The sockets are its own, so that it can cut a connection off, and stop and start
- * listening on the same port.
- */
-export class SshServer {
+/** NETCONF over SSH (RFC 6242) on the loopback interface. */
+export class SshServer implements FrontEnd {
   readonly #options: SshServerOptions;
   readonly #key: ParsedKey;
-  readonly #users: ReadonlyMap<string, { readonly user: SimulatorUser; readonly key: ParsedKey | undefined }>;
-  readonly #ssh: ssh2.Server;
-  /** By the client's port: ssh2 tells that of a connection, and not its socket. */
-  readonly #sockets = new Map<number, Socket>();
-  #listener: Server | undefined;
-  #port: number;
+  readonly #userKeys = new Map<string, ParsedKey>();
+  readonly #listener: LoopbackListener;
 
   /** Throws on a key that cannot be read. Does not listen yet. */
   constructor(options: SshServerOptions) {
     this.#options = options;
-    this.#port = options.port;
     this.#key = readKey(options.hostKey, "host key");
-    this.#users = new Map(
-      options.users.map((user) => {
-        const key = user.publicKey === undefined ? undefined : readKey(user.publicKey, `key of ${user.name}`);
-        return [user.name, { user, key }];
-      }),
-    );
-    this.#ssh = new ssh2.Server({ hostKeys: [options.hostKey] }, (connection, { port }) =>
+    for (const { name, publicKey } of options.logins.users) {
+      if (publicKey !== undefined) this.#userKeys.set(name, readKey(publicKey, `key of ${name}`));
+    }
+    const ssh = new ssh2.Server({ hostKeys: [options.hostKey] }, (connection, { port }) =>
       this.#serve(connection, port),
     );
+    this.#listener = new LoopbackListener(options.port, (socket) => ssh.injectSocket(socket));
   }
 
   get port(): number {
-    return this.#port;
+    return this.#listener.port;
   }
 
   /** `SHA256:...`, as ssh-keygen prints it. */
@@ -78,32 +62,12 @@ export class SshServer {
     return this.#key.getPublicSSH().toString("base64");
   }
 
-  /** Listens, on the same port as before where it did. Rejects when the port is taken. */
-  async listen(): Promise<void> {
-    if (this.#listener !== undefined) return;
-    const listener = createServer((socket) => {
-      const { remotePort } = socket;
-      if (remotePort === undefined) return;
-      this.#sockets.set(remotePort, socket);
-      socket.once("close", () => this.#sockets.delete(remotePort));
-      this.#ssh.injectSocket(socket);
-    });
-    await new Promise<void>((resolve, reject) => {
-      listener.once("error", reject);
-      listener.listen(this.#port, host, resolve);
-    });
-    this.#listener = listener;
-    this.#port = (listener.address() as AddressInfo).port;
+  listen(): Promise<void> {
+    return this.#listener.listen();
   }
 
-  /** Cuts all connections off and frees the port. */
-  async close(): Promise<void> {
-    const listener = this.#listener;
-    this.#listener = undefined;
-    if (listener === undefined) return;
-    const closed = new Promise((resolve) => listener.close(resolve));
-    for (const socket of this.#sockets.values()) socket.resetAndDestroy();
-    await closed;
+  close(): Promise<void> {
+    return this.#listener.close();
   }
 
   #serve(connection: Connection, port: number): void {
@@ -112,8 +76,7 @@ export class SshServer {
     connection.on("error", () => undefined);
     connection.on("authentication", (context) => {
       user = context.username;
-      if (this.#admits(context)) context.accept();
-      else context.reject(["password", "publickey"]);
+      this.#authenticate(context, port);
     });
     connection.on("session", (accept) => {
       const session = accept();
@@ -141,7 +104,7 @@ export class SshServer {
           connection.end();
         });
       },
-      drop: () => this.#sockets.get(port)?.resetAndDestroy(),
+      drop: () => this.#listener.reset(port),
     };
     const handler = this.#options.onSession(wire, user);
     channel.on("data", (bytes: Buffer) => handler.receive(bytes));
@@ -150,20 +113,29 @@ export class SshServer {
     connection.on("close", () => handler.transportClosed());
   }
 
-  #admits(context: AuthContext): boolean {
-    const known = this.#users.get(context.username);
-    switch (context.method) {
-      case "password":
-        return known?.user.password !== undefined && sameText(known.user.password, context.password);
-      case "publickey": {
-        const key = known?.key;
-        if (key === undefined || !key.getPublicSSH().equals(context.key.data)) return false;
-        // Without a signature the client only asks whether the key would do.
-        if (context.signature === undefined || context.blob === undefined) return true;
-        return key.verify(context.blob, context.signature, context.hashAlgo);
-      }
-      default:
-        return false;
+  #authenticate(context: AuthContext, port: number): void {
+    const { logins, passwordMethod } = this.#options;
+    const user = context.username;
+    const reject = (): void => context.reject([passwordMethod, "publickey"]);
+    const attempt = (credentials: Credentials): void => {
+      const { kind } = logins.attempt(credentials);
+      if (kind === "accepted") context.accept();
+      else if (kind === "rejected") reject();
+      else this.#listener.reset(port);
+    };
+    if (context.method === "publickey") {
+      const key = this.#userKeys.get(user);
+      if (key?.getPublicSSH().equals(context.key.data) !== true) reject();
+      // Without a signature the client only asks whether the key would do.
+      else if (context.signature === undefined || context.blob === undefined) context.accept();
+      else if (key.verify(context.blob, context.signature, context.hashAlgo)) attempt({ kind: "verified", user });
+      else reject();
+    } else if (context.method !== passwordMethod) reject();
+    else if (context.method === "password") attempt({ kind: "password", user, password: context.password });
+    else {
+      context.prompt([{ prompt: "Password: ", echo: false }], (answers) => {
+        attempt({ kind: "password", user, password: answers[0] ?? "" });
+      });
     }
   }
 }
@@ -172,10 +144,4 @@ function readKey(text: string, what: string): ParsedKey {
   const key = ssh2.utils.parseKey(text);
   if (key instanceof Error) throw new RangeError(`the ${what} cannot be read: ${key.message}`);
   return key;
-}
-
-/** Compared by digest, so that neither length nor common start shows in the time it takes. */
-function sameText(a: string, b: string): boolean {
-  const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
-  return timingSafeEqual(digest(a), digest(b));
 }

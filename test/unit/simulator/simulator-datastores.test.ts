@@ -5,11 +5,10 @@ import {
   type CommitInput,
   type DatastoreRules,
   type Datastores,
-  type Quirk,
   type Transition,
   cancelCommit,
   changeDatastore,
-  changeRunningOutside,
+  changeOutOfBand,
   commit,
   deleteStartup,
   discardChanges,
@@ -21,6 +20,7 @@ import {
   unlock,
   validateDatastore,
 } from "../../../simulator/datastore/datastores.ts";
+import type { Quirk } from "../../../simulator/datastore/quirks.ts";
 import { applicationError } from "../../../simulator/rpc-error.ts";
 
 /** Rules of datastores look at trees as wholes only: empty ones that differ in a name are enough. */
@@ -195,9 +195,9 @@ describe("edits", () => {
 
   test("an unmodified candidate follows running, a modified one does not", () => {
     const outside = { locks: "respected", edit: () => ({ tree: foreign, errors: [] }) } as const;
-    expect(succeeds(changeRunningOutside(start(), rfc, outside))).toMatchObject({ candidateChangedBy: undefined });
-    expect(succeeds(changeRunningOutside(start(), rfc, outside)).candidate).toBe(foreign);
-    const dirty = succeeds(changeRunningOutside(edited(start(), second), rfc, outside));
+    expect(succeeds(changeOutOfBand(start(), rfc, outside))).toMatchObject({ candidateChangedBy: undefined });
+    expect(succeeds(changeOutOfBand(start(), rfc, outside)).candidate).toBe(foreign);
+    const dirty = succeeds(changeOutOfBand(edited(start(), second), rfc, outside));
     expect([dirty.running, dirty.candidate]).toEqual([foreign, second]);
     expect(dirty.candidate).toBe(second);
   });
@@ -205,7 +205,7 @@ describe("edits", () => {
   test("a change from outside respects locks unless it is told not to, and keeps them", () => {
     const locked = succeeds(lock(start(), rfc, { session: alice, target: "running" }));
     const change = (locks: "respected" | "ignored"): Transition =>
-      changeRunningOutside(locked, rfc, { locks, edit: () => ({ tree: foreign, errors: [] }) });
+      changeOutOfBand(locked, rfc, { locks, edit: () => ({ tree: foreign, errors: [] }) });
     expect(tagOf(change("respected"))).toBe("in-use");
     expect(succeeds(change("ignored")).running).toBe(foreign);
     expect(succeeds(change("ignored")).locks).toEqual(new Map([["running", alice]]));
@@ -311,7 +311,7 @@ describe("confirmed commit", () => {
     expect(failed(rfc).pending).toBeUndefined();
     const armed = failed(rules("failed-commit-arms-rollback"));
     const outside = { locks: "respected", edit: () => ({ tree: foreign, errors: [] }) } as const;
-    const changed = succeeds(changeRunningOutside(armed, rfc, outside));
+    const changed = succeeds(changeOutOfBand(armed, rfc, outside));
     expect(changed.running).toBe(foreign);
     expect(expire(changed, 10_000).running).toBe(first);
   });
@@ -323,7 +323,7 @@ describe("confirmed commit", () => {
 
   test("a change from outside while it is pending is undone by the rollback, and kept by a confirm that leaves it in the candidate", () => {
     const changed = succeeds(
-      changeRunningOutside(pending("p"), rfc, { locks: "respected", edit: () => ({ tree: foreign, errors: [] }) }),
+      changeOutOfBand(pending("p"), rfc, { locks: "respected", edit: () => ({ tree: foreign, errors: [] }) }),
     );
     expect(expire(changed, 10_000).running).toBe(first);
     expect(succeeds(commit(changed, rfc, final({ session: bob, persistId: "p" }))).running).toBe(foreign);
