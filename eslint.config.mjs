@@ -44,7 +44,9 @@ export default tseslint.config(
     },
   },
   {
-    files: ["test/**/*.ts", "bench/**/*.ts"],
+    // Only the source is type-checked.
+    files: ["test/**/*.ts", "bench/**/*.ts", "vitest.config.ts"],
+    extends: [tseslint.configs.disableTypeChecked],
     rules: { "@typescript-eslint/no-non-null-assertion": "off" },
   },
   {

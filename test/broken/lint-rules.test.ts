@@ -49,14 +49,15 @@ test("an I/O folder may read the clock, and still names its exports", async () =
   expect(await rulesAgainst("runtime", 'export * from "./other.ts";\n')).toEqual(["no-restricted-syntax"]);
 });
 
-test.each(["model/path.ts", "runtime/probe.ts", "test/unit/probe.test.ts"])(
-  "typed rules are on for %s",
-  async (file) => {
-    const { rules } = (await new ESLint({ cwd: root }).calculateConfigForFile(join(root, file))) as {
-      rules: Record<string, readonly unknown[]>;
-    };
-    for (const rule of ["no-floating-promises", "switch-exhaustiveness-check", "no-explicit-any"]) {
-      expect(rules[`@typescript-eslint/${rule}`]?.[0]).toBe(2);
-    }
-  },
-);
+test.each(["model/path.ts", "runtime/probe.ts"])("typed rules are on for %s", async (file) => {
+  const { rules } = (await new ESLint({ cwd: root }).calculateConfigForFile(join(root, file))) as {
+    rules: Record<string, readonly unknown[]>;
+  };
+  for (const rule of ["no-floating-promises", "switch-exhaustiveness-check", "no-explicit-any"]) {
+    expect(rules[`@typescript-eslint/${rule}`]?.[0]).toBe(2);
+  }
+});
+
+test("tests are linted too", async () => {
+  expect(await rulesAgainst("test/unit", "export let probe: any;\n")).toEqual(["@typescript-eslint/no-explicit-any"]);
+});
