@@ -22,6 +22,7 @@ const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [
   --strict     exit 1 when a goal is missed or could not be judged
 
 ${BENCHES.map(describe).join("\n")}
+limits: growth and latency limits on the inputs of the tests; takes no options
 `;
 
 function describe({ name, about, parts, sizes }: Bench): string {

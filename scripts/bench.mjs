@@ -1,4 +1,5 @@
 // `npm run bench`: how fast, beside programs that others made. Without a name it lists the benches.
+import { readFileSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
@@ -6,6 +7,7 @@ import { yangSets } from "./lib/yang-sets.mjs";
 
 await runCommand(async () => {
   const args = process.argv.slice(2);
+  if (args[0] === "limits") return checkLimits();
   await setUp(["packages"]);
   const inputs = [
     ...(asksFor(args, "model", "compile") ? await fetched(publicModules) : []),
@@ -14,6 +16,15 @@ await runCommand(async () => {
   const command = ["--import", "tsx", join(root, "bench", "main.ts"), ...args, ...inputs];
   return (await run(process.execPath, command, { cwd: root })).code;
 });
+
+/** Runs the test files that state growth or latency limits, one at a time and with measuring on. */
+async function checkLimits() {
+  const files = readdirSync(join(root, "test"), { recursive: true })
+    .map((file) => join(root, "test", file))
+    .filter((file) => file.endsWith(".test.ts") && readFileSync(file, "utf8").includes("/cpu-time.ts"));
+  const command = [join(root, "scripts", "test.mjs"), ...files, "--maxWorkers=1"];
+  return (await run(process.execPath, command, { env: { ...process.env, TENURE_BENCH_LIMITS: "1" } })).code;
+}
 
 /** Parts that are not asked for need nothing fetched. */
 function asksFor(args, bench, part) {

@@ -1,5 +1,10 @@
-/** How work grows with its input, measured in processor time: unlike the clock on the wall it does not run while another process has the processor. */
+/**
+ * Speed limits on the inputs of tests. Only `npm run bench -- limits` measures and checks them; a test run does the
+ * work once, for the assertions in it, and reads no clock.
+ */
 import { expect } from "vitest";
+
+const MEASURING = process.env["TENURE_BENCH_LIMITS"] !== undefined;
 
 export interface Growth {
   /** Makes an input of this size, and gives the work on it. Only the work is measured. */
@@ -18,6 +23,7 @@ const SMALL_RUNS = 4;
  * compiler at work or a busy machine only add to a measurement, so both are taken again, on fresh inputs, until it holds.
  */
 export function expectGrowth({ work, sizes: [small, large], below }: Growth): void {
+  if (!MEASURING) return work(large)();
   let least = Math.min(...Array.from({ length: SMALL_RUNS }, () => cpuTimeMs(work(small))));
   let most = Number.POSITIVE_INFINITY;
   for (let round = 0; round < ROUNDS; round += 1) {
@@ -29,9 +35,16 @@ export function expectGrowth({ work, sizes: [small, large], below }: Growth): vo
 }
 
 /** Processor time that this work takes, in milliseconds. */
-export function cpuTimeMs(work: () => void): number {
+function cpuTimeMs(work: () => void): number {
   const start = process.cpuUsage();
   work();
   const { user, system } = process.cpuUsage(start);
   return (user + system) / 1000;
+}
+
+/** Starts a stopwatch. The result checks that less than `limitMs` has passed. */
+export function benchLimit(limitMs: number): () => void {
+  if (!MEASURING) return () => undefined;
+  const start = performance.now();
+  return () => expect(performance.now() - start).toBeLessThan(limitMs);
 }

@@ -14,6 +14,7 @@ import { TemporalUnavailableError, type UpdateRequest } from "../../../runtime/t
 import type { ApprovalRequirement } from "../../../plan/documents/plan-document.ts";
 import { importDevice, putPlan, sha256 } from "../../support/api-lab.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
+import { benchLimit } from "../../support/cpu-time.ts";
 
 const R1 = { id: "d-aaaaaaaa", name: "r1" };
 const PLAN = "p-bbbbbbbb";
@@ -61,7 +62,7 @@ describe("submissions", () => {
     expect(await view()).toEqual({ kind: "running", submission, plan, retrying: [] });
 
     // Asked to wait, it answers as soon as the plan is open, not before and not at the end of the time.
-    const start = performance.now();
+    const checkLimit = benchLimit(10_000);
     const waited = api.get<SubmissionView>(`/v1/submissions/${body.submission}?wait=20`);
     const moduleSet = await importDevice(api.store, R1);
     await putPlan(api.store, { id: body.plan, device: R1, moduleSet, state: States.planning });
@@ -75,7 +76,7 @@ describe("submissions", () => {
       revision: undefined,
     });
     expect((await waited).body).toMatchObject({ kind: "planned", plan: { plan: body.plan, state: "waiting" } });
-    expect(performance.now() - start).toBeLessThan(10_000);
+    checkLimit();
   });
 
   test("what is wrong with the text itself is said at once with file:line:column; nothing is stored or started", async () => {
@@ -341,7 +342,7 @@ describe("reading", () => {
   test("watching answers when the plan has left the state, and outcomes carry names", async () => {
     const api = await openTestApi();
     await waitingPlan(api);
-    const start = performance.now();
+    const checkLimit = benchLimit(10_000);
     const left = api.get<PlanDetail>(`/v1/plans/${PLAN}?after=waiting&wait=20`);
     const outcome = {
       kind: "not-applied",
@@ -357,7 +358,7 @@ describe("reading", () => {
       sections: { r1: expect.any(String) as unknown },
       outcomes: [{ name: "r1", kind: "not-applied", differences: outcome.differences }],
     });
-    expect(performance.now() - start).toBeLessThan(10_000);
+    checkLimit();
   });
 
   test("closing the server answers whoever waits, and does not wait for kept-alive connections", async () => {
@@ -375,10 +376,10 @@ describe("reading", () => {
     };
     const waiter = api.get<RunView<unknown>>("/v1/runs/import/i-aaaaaaaa?wait=25");
     await isWaiting;
-    const start = performance.now();
+    const checkLimit = benchLimit(5000);
     await api.close();
     expect((await waiter).body.kind).toBe("running");
-    expect(performance.now() - start).toBeLessThan(5000);
+    checkLimit();
   });
 
   test("progress names the devices of the running transactions, and is empty when nobody answers", async () => {

@@ -4,7 +4,7 @@ import { compareValues } from "../../../model/values/canonical-order.ts";
 import { formatInstancePath } from "../../../model/path.ts";
 import type { TypeSchema } from "../../../model/schema.ts";
 import { plainValue, valuesEqual } from "../../../model/value.ts";
-import { cpuTimeMs } from "../../support/cpu-time.ts";
+import { benchLimit } from "../../support/cpu-time.ts";
 import { buildSchema, types } from "../../support/schema-builder.ts";
 import { problemsOf, valueOf, warningsOf } from "../../support/results.ts";
 import { compiled, leafAt, yangModule } from "./yang-fixture.ts";
@@ -207,8 +207,9 @@ describe("strings", () => {
       [types.union(types.integer("int8"), types.string({ patterns: ["x*y"] })), `${" ".repeat(long)}x`],
     ];
     for (const [type, lexical] of hostile) {
-      const time = cpuTimeMs(() => parseValue(type, lexical, { schema, form: xml }));
-      expect([type.kind, time < 1000]).toEqual([type.kind, true]);
+      const checkLimit = benchLimit(1000);
+      expect(() => parseValue(type, lexical, { schema, form: xml }), type.kind).not.toThrow();
+      checkLimit();
     }
   });
 

@@ -16,19 +16,16 @@ test("--version is that of package.json", () => {
   expect(tenure(["--version"])).toMatchObject({ status: 0, stdout: `${version}\n`, stderr: "" });
 });
 
-test("--help goes to stdout and is quick", () => {
-  const times: number[] = [];
-  for (let round = 0; round < 5; round += 1) {
-    const start = performance.now();
-    const { status, stdout } = tenure(["--help"]);
-    times.push(performance.now() - start);
-    expect(status).toBe(0);
-    expect(stdout).toContain("Usage: tenure");
-  }
-  // About 0.1 s on an idle machine; a module loaded too early (the Temporal client: 0.2 s more) shows on a busy one too.
-  const bare = performance.now();
-  spawnSync(process.execPath, ["--eval", ""]);
-  expect(Math.min(...times)).toBeLessThan((performance.now() - bare) * 2 + 150);
+test("--help goes to stdout and loads no server library", () => {
+  const env = { ...process.env, NODE_DEBUG: "esm" };
+  const launcher = join(packageRoot, "bin", "tenure");
+  const options = { encoding: "utf8", env, maxBuffer: 2 ** 28 } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, [launcher, "--help"], options);
+  expect(status).toBe(0);
+  expect(stdout).toContain("Usage: tenure");
+  const loaded = new Set(stderr.match(/(?<=node_modules\/)[@\w-]+/gu));
+  expect(loaded).toContain("commander");
+  expect(["@temporalio", "@grpc", "lbug", "fastify", "ssh2", "undici"].filter((name) => loaded.has(name))).toEqual([]);
 });
 
 test("a reader who has seen enough ends nothing", async () => {
