@@ -1,39 +1,44 @@
 import { availableParallelism } from "node:os";
-import { defineConfig } from "vitest/config";
+import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
+import { builtImports } from "./test/support/built-imports.ts";
+import { PATIENCE_MS } from "./test/support/eventually.ts";
 
-const bundle = ["./test/support/global-setup.ts"];
-const PATIENCE_MS = 240_000;
-const reporters = ["default", "./test/support/counts-reporter.ts"];
+/** Set by `scripts/test.mjs`, which builds first. A direct `npx vitest` imports the sources. */
+const built = process.env["TENURE_TEST_BUILT"] !== undefined;
 
-/** One project for each kind of test, so that a command can run one kind: `npx vitest run --project unit`. */
-function project(name: string, folders: readonly string[], globalSetup: string[] = []) {
-  return {
-    extends: true as const,
-    test: {
-      name,
-      globalSetup,
-      include: folders.map((folder) => `test/${folder}/**/*.test.ts`),
-    },
-  };
+/** Temporal's runtime is process-wide, so these projects keep the default of one process a file. */
+const withWorkflows = { globalSetup: ["./test/support/global-setup.ts"] };
+
+function project(
+  name: string,
+  folders: readonly string[],
+  options: TestProjectInlineConfiguration["test"] = {},
+): TestProjectInlineConfiguration {
+  const include = folders.map((folder) => `test/${folder}/**/*.test.ts`);
+  return { extends: true, test: { name, include, ...options } };
 }
 
 export default defineConfig({
+  plugins: built ? [builtImports(import.meta.dirname)] : [],
   test: {
-    // Temporal's core and LadybugDB are native and keep process-wide state: one process a test file.
     pool: "forks",
-    // One less is the default, which leaves half of a machine with two cores idle.
-    maxWorkers: availableParallelism(),
-    reporters,
-    // For what never ends. A busy machine takes many times longer than a free one, so short limits find no faults, only noise.
-    testTimeout: PATIENCE_MS,
-    hookTimeout: PATIENCE_MS,
-    expect: { poll: { timeout: PATIENCE_MS / 2, interval: 50 } },
+    // Pipeline tests spend much of their time waiting for timers.
+    maxWorkers: availableParallelism() + 1,
+    reporters: ["default", "./test/support/counts-reporter.ts"],
+    setupFiles: ["./test/support/file-setup.ts"],
+    server: { deps: { external: [/\/dist\/.*\.js$/u] } },
+    testTimeout: PATIENCE_MS * 2,
+    hookTimeout: PATIENCE_MS * 2,
+    expect: { poll: { timeout: PATIENCE_MS, interval: 50 } },
     projects: [
-      project("unit", ["unit", "property", "golden"]),
-      project("integration", ["integration", "conformance", "replay"], bundle),
-      project("peers", ["peers"], bundle),
+      project("unit", ["unit", "property", "golden"], { isolate: false }),
+      project("integration", ["integration", "conformance", "replay"], withWorkflows),
+      project("compat", ["compat"], withWorkflows),
+      project("vendors", ["vendors"], withWorkflows),
+      project("faults", ["faults"], withWorkflows),
+      project("peers", ["peers"], withWorkflows),
+      project("crash", ["crash"], withWorkflows),
       project("site", ["site"]),
-      project("crash", ["crash"], bundle),
       project("broken", ["broken"]),
     ],
   },

@@ -1,19 +1,21 @@
-// The test commands. Prepares the clone, runs vitest, and ends with `N passed, N failed, N skipped`.
+// The test commands; CONTRIBUTING.md describes them. Prepares the clone, runs vitest on the built code, and ends with
+// `N passed, N failed, N skipped`.
 //
-//   npm test              all that this machine can run      npm test -- FILE..   only these files
-//   npm run test:quick    pure code and small units           npm run test:peers   against real servers
-//   npm run test:site     the site compiler; with TENDCF_DIR against the programs and schemas of the tendcf contract
-//   npm run test:crash    kill -9 at every point, power cuts, full disks; `npm test` takes a few of them
+//   node scripts/test.mjs [KIND] [FILE..] [--seed N|random] [--long] [VITEST OPTION..]
 //
-// Where only files with native programs in them failed, and few, these are run once more, alone: the end says so.
+// A file is run a second time, with the same seed, only after a recognised hang of a third-party program.
+import { randomInt } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "./lib/run.mjs";
-import { root, runCommand, setUp } from "./lib/setup.mjs";
+import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
 
 const kinds = {
-  all: { projects: ["unit", "integration", "crash", "peers"], needs: ["temporal", "tests", "yang"] },
+  all: {
+    projects: ["unit", "integration", "compat", "vendors", "faults", "crash", "peers"],
+    needs: ["temporal", "tests", "yang"],
+  },
   quick: { projects: ["unit"], needs: [] },
   peers: { projects: ["peers"], needs: ["temporal", "tests", "yang"] },
   site: {
@@ -27,34 +29,50 @@ const kinds = {
     ],
     needs: ["site"],
   },
+  compat: { projects: ["compat"], needs: ["temporal"] },
+  vendors: { projects: ["vendors"], needs: ["temporal"] },
+  faults: { projects: ["faults"], needs: ["temporal"], env: { TENURE_FAULTS: "all" } },
   crash: { projects: ["crash"], needs: ["temporal"], env: { TENURE_CRASH_POINTS: "all" } },
 };
 
-const [first, ...others] = process.argv.slice(2);
-const named = Object.hasOwn(kinds, first ?? "");
-const kind = kinds[named ? first : "all"];
-const given = named || first === undefined ? others : [first, ...others];
-const vitestArgs = [...(kind.files ?? []), ...given];
+/** Separates our options, which reach the tests as environment variables, from vitest's arguments. */
+function readArguments(args) {
+  const kind = kinds[Object.hasOwn(kinds, args[0] ?? "") ? args.shift() : "all"];
+  const given = [];
+  const settings = {};
+  for (let arg = args.shift(); arg !== undefined; arg = args.shift()) {
+    if (arg === "--long") settings.TENURE_TEST_LONG = "1";
+    else if (/^--seed(=|$)/.test(arg)) settings.TENURE_SEED = seedOf(arg.split("=")[1] ?? args.shift());
+    else given.push(arg);
+  }
+  return { kind, given, settings };
+}
+
+function seedOf(text = "") {
+  if (text === "random") return String(randomInt(1, 1_000_000));
+  if (/^\d+$/.test(text)) return text;
+  throw new SetupError(`--seed takes a whole number or "random", not "${text}".`);
+}
 
 await runCommand(async () => {
+  const { kind, given, settings } = readArguments(process.argv.slice(2));
+  if (settings.TENURE_SEED !== undefined) console.log(`To repeat this run: --seed ${settings.TENURE_SEED}`);
   await setUp(["packages", "build", ...kind.needs]);
   const vitest = join(root, "node_modules", "vitest", "vitest.mjs");
   const projects = kind.projects.flatMap((project) => ["--project", project]);
   const folder = mkdtempSync(join(tmpdir(), "tenure-test-"));
   const results = join(folder, "results.json");
-  const env = { ...kind.env, ...process.env, TENURE_TEST_RESULTS: results };
+  const env = { ...kind.env, ...process.env, ...settings, TENURE_TEST_BUILT: "1", TENURE_TEST_RESULTS: results };
   const test = (args) => run(process.execPath, [vitest, "run", ...projects, ...args], { cwd: root, env });
-  // What test/support/counts-reporter.ts keeps there; nothing where vitest did not get that far.
-  const kept = () => (existsSync(results) ? JSON.parse(readFileSync(results, "utf8")) : { tries: 0, repeat: [] });
   const firstOption = given.findIndex((each) => each.startsWith("-"));
   const options = firstOption === -1 ? [] : given.slice(firstOption);
   try {
-    let { code } = await test(vitestArgs);
-    for (let last = 0, now = kept(); now.tries > last && now.repeat.length > 0; last = now.tries, now = kept()) {
-      console.log(`\nonce more, alone: ${now.repeat.join(" ")}\n`);
-      ({ code } = await test([...now.repeat, ...options, "--maxWorkers=1"]));
-    }
-    return code;
+    const { code } = await test([...(kind.files ?? []), ...given]);
+    // Written by test/support/counts-reporter.ts, unless vitest failed earlier.
+    const repeat = existsSync(results) ? JSON.parse(readFileSync(results, "utf8")).repeat : [];
+    if (repeat.length === 0) return code;
+    console.log(`\nA third-party program hung. Running again: ${repeat.join(" ")}\n`);
+    return (await test([...repeat, ...options])).code;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

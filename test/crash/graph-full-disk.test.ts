@@ -3,15 +3,15 @@
  * under test sees it, and a ballast file takes all that is left at the moment that the test names.
  */
 import { spawnSync } from "node:child_process";
-import { createRequire } from "node:module";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { testFolder } from "../support/graph-bodies.ts";
 import type { FullDiskReport, RecoveryReport } from "../support/graph-full-disk-program.ts";
 import type { Phase } from "../support/graph-phases.ts";
 import { describePeer } from "../support/peer-suite.ts";
+import { testSeed } from "../support/seed.ts";
+import { builtProgram } from "../support/built-program.ts";
 
-const SEED = Number(process.env["TENURE_CRASH_SEED"] ?? (Date.now() % 1_000_000) + 1);
+const SEED = testSeed("TENURE_CRASH_SEED");
 /** In a namespace of its own: nobody else sees the mount, and it goes with its process. */
 const NAMESPACE = ["--user", "--map-root-user", "--mount"];
 /** Arguments: the mount point, then a command that is run twice. The last line is how it ended the first time. */
@@ -33,10 +33,9 @@ interface SmallDiskRun {
 }
 
 function runOnSmallDisk(phase: Phase): SmallDiskRun {
-  const loader = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-  const program = fileURLToPath(new URL("../support/graph-full-disk-program.ts", import.meta.url));
+  const program = builtProgram("test/support/graph-full-disk-program.ts");
   const mount = testFolder();
-  const command = [process.execPath, "--import", loader, program, mount, testFolder(), phase, String(SEED)];
+  const command = [process.execPath, program, mount, testFolder(), phase, String(SEED)];
   const run = spawnSync("unshare", [...NAMESPACE, "sh", "-c", SCRIPT, "sh", mount, ...command], {
     encoding: "utf8",
     timeout: 150_000,

@@ -13,8 +13,9 @@ import { textOfState } from "../support/graph-oracle.ts";
 import type { Phase } from "../support/graph-phases.ts";
 import { randomFrom } from "../support/graph-random-ops.ts";
 import type { Moment } from "../support/graph-writer-task.ts";
+import { testSeed } from "../support/seed.ts";
 
-const SEED = Number(process.env["TENURE_CRASH_SEED"] ?? (Date.now() % 1_000_000) + 1);
+const SEED = testSeed("TENURE_CRASH_SEED");
 const ALL = process.env["TENURE_CRASH_POINTS"] === "all";
 const ITEMS = 50_000;
 const READERS = 4;

@@ -8,9 +8,10 @@ import { expect, test } from "vitest";
 import { testFolder } from "../support/graph-bodies.ts";
 import { describeRounds, runKillRounds } from "../support/graph-kill-rounds.ts";
 import { PHASES } from "../support/graph-phases.ts";
+import { testSeed } from "../support/seed.ts";
 
 const ALL = process.env["TENURE_CRASH_POINTS"] === "all";
-const SEED = Number(process.env["TENURE_CRASH_SEED"] ?? (Date.now() % 1_000_000) + 1);
+const SEED = testSeed("TENURE_CRASH_SEED");
 /** Where not all is asked for, each phase is hit by the integration test, and some random moments are enough here. */
 const ROUNDS = Number(process.env["TENURE_CRASH_ROUNDS"] ?? (ALL ? 100 : 5));
 const AIMED = ALL ? Math.floor(ROUNDS / 2) : 0;

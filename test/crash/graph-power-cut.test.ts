@@ -14,8 +14,9 @@ import { openAgain } from "../support/graph-kill-rounds.ts";
 import { type Op, type OpContent, perform } from "../support/graph-ops.ts";
 import { OP_KINDS, type Random, firstImport, randomFrom, randomOp } from "../support/graph-random-ops.ts";
 import { type Survivors, type VolatileFiles, volatileFiles } from "../support/graph-volatile-files.ts";
+import { testSeed } from "../support/seed.ts";
 
-const SEED = Number(process.env["TENURE_CRASH_SEED"] ?? (Date.now() % 1_000_000) + 1);
+const SEED = testSeed("TENURE_CRASH_SEED");
 const ALL = process.env["TENURE_CRASH_POINTS"] === "all";
 const RUNS = ALL ? 2 : 1;
 const OPS = ALL ? 30 : 15;

@@ -1,10 +1,8 @@
 /** The order of durable steps as the system saw it. SIGKILL proves nothing of it: the system's memory survives that. */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import {
   type SystemCall,
@@ -17,6 +15,7 @@ import {
   readTrace,
 } from "../support/graph-system-calls.ts";
 import { describePeer } from "../support/peer-suite.ts";
+import { builtProgram } from "../support/built-program.ts";
 
 const strace = spawnSync("strace", ["-V"]);
 const missing = strace.status === 0 ? undefined : "needs strace to look at system calls";
@@ -27,9 +26,8 @@ function trace(): { readonly folder: string; readonly calls: readonly SystemCall
   try {
     const folder = join(base, "data");
     const out = join(base, "trace");
-    const loader = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-    const program = fileURLToPath(new URL("../support/graph-traced-program.ts", import.meta.url));
-    const command = [process.execPath, "--import", loader, program, folder];
+    const program = builtProgram("test/support/graph-traced-program.ts");
+    const command = [process.execPath, program, folder];
     const run = spawnSync("strace", ["-f", "-y", "-s", "300", "-e", `trace=${TRACED}`, "-o", out, ...command], {
       encoding: "utf8",
       timeout: 100_000,

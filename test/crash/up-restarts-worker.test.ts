@@ -1,10 +1,8 @@
 /** `tenure up` keeps a worker running: one that is killed is replaced, and what was under way goes on. */
 import { spawn } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { createApiClient } from "../../client/api-client.ts";
 import type { HealthView, RunView } from "../../contract/api.ts";
@@ -13,6 +11,7 @@ import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
 import { startSimulator } from "../../simulator/simulator.ts";
 import { eventually } from "../support/eventually.ts";
 import { CREDENTIALS, CREDENTIALS_ENV, USER, demoModules } from "../support/pipeline-world.ts";
+import { builtProgram } from "../support/built-program.ts";
 
 test("a killed worker is replaced, and the first contact that it was in goes on", { timeout: 180_000 }, async () => {
   const folder = await mkdtemp(join(tmpdir(), "tenure-up-"));
@@ -20,15 +19,10 @@ test("a killed worker is replaced, and the first contact that it was in goes on"
   const device = await startSimulator({ name: "r1", modules: await demoModules(), users: [USER] });
   onTestFinished(() => device.stop());
 
-  const loader = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-  const up = spawn(
-    process.execPath,
-    ["--import", loader, fileURLToPath(new URL("../../worker/up.ts", import.meta.url))],
-    {
-      stdio: ["ignore", "ignore", "pipe"],
-      env: { ...process.env, ...CREDENTIALS_ENV, TENURE_HOME: folder, TENURE_LOG: "error", TEMPORAL_ADDRESS: "" },
-    },
-  );
+  const up = spawn(process.execPath, [builtProgram("worker/up.ts")], {
+    stdio: ["ignore", "ignore", "pipe"],
+    env: { ...process.env, ...CREDENTIALS_ENV, TENURE_HOME: folder, TENURE_LOG: "error", TEMPORAL_ADDRESS: "" },
+  });
   let said = "";
   up.stderr.setEncoding("utf8").on("data", (text: string) => (said += text));
   const ended = new Promise<number | null>((resolve) => up.once("exit", resolve));

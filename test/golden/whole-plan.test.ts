@@ -33,8 +33,7 @@ interface Story {
   };
 }
 
-// The real store takes part, whose database can stand still once in thousands of tests.
-describe("plan of", { retry: 1 }, () => {
+describe("plan of", () => {
   it.each(readdirSync(root).sort())("%s", async (name) => {
     const folder = new GoldenFolder(join(root, name));
     const [desired, observed] = [folder.input("01-input-desired.xml"), folder.input("02-input-observed.json")];

@@ -1,9 +1,13 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import type { Reporter, TestModule } from "vitest/node";
-import { type FileResult, type TestResults, filesToRepeat, summaryOf, withRepeated } from "./test-results.ts";
-
-/** The projects of vitest.config.ts whose tests need native programs. */
-const NATIVE: ReadonlySet<string> = new Set(["integration", "peers", "crash"]);
+import {
+  type FileResult,
+  type TestResults,
+  excusingHang,
+  filesToRepeat,
+  summaryOf,
+  withRepeated,
+} from "./test-results.ts";
 
 /** How vitest words it that the process of a test file died; the file is the one that never ended. */
 const DIED = "[vitest-pool]";
@@ -31,7 +35,7 @@ interface KeptResults {
   readonly repeat: readonly string[];
 }
 
-const MOST_TRIES = 3;
+const MOST_TRIES = 2;
 
 /** Undefined as long as files are to be run once more. */
 function keep(file: string, now: TestResults): TestResults | undefined {
@@ -55,7 +59,7 @@ function fileResult(module: TestModule): FileResult {
     `${file}: ${test.fullName}: ${firstLine(test.result().errors?.[0])}`;
   return {
     file,
-    native: NATIVE.has(module.project.name),
+    hang: excusingHang([...outside, ...ended.flatMap((test) => test.result().errors ?? [])]),
     passed: ended.filter((test) => test.result().state === "passed").length,
     failures: [
       // Neither has a test to carry it.
@@ -64,7 +68,7 @@ function fileResult(module: TestModule): FileResult {
       ...ended.filter((test) => test.result().state === "failed").map(told),
     ],
     skipped: ended.filter((test) => test.result().state === "skipped").map((test) => `${file}: ${test.fullName}`),
-    earlier: ended.filter((test) => test.diagnostic()?.flaky === true).map(told),
+    earlier: [],
   };
 }
 

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 
 const PAUSE_MS = 50;
 /** For what never comes. A busy machine takes many times longer than a free one, so a short limit finds no faults, only noise. */
-export const PATIENCE_MS = 120_000;
+export const PATIENCE_MS = Number(process.env["TENURE_TEST_TIMEOUT"] ?? 120) * 1000;
 
 /**
  * Asks again and again until there is an answer (anything but undefined) and returns it. A question that throws is one

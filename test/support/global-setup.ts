@@ -1,15 +1,28 @@
-import { existsSync } from "node:fs";
-import { buildWorkflowBundle, defaultWorkflowsPath } from "../../worker/build-workflow-bundle.ts";
+import { readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
 
-/** Kept on the process, because vitest loads this file once for each project that names it. */
-const shared = globalThis as { tenureWorkflowBundle?: Promise<string> };
+const ROOT = join(import.meta.dirname, "..", "..");
+const BUNDLE = join(ROOT, "dist", "workflow-bundle.js");
 
 /**
- * Builds the workflow bundle once for all test files. It happens here, in the runner's own process, because a process
- * that has loaded LadybugDB can no longer load the compiler that the bundler uses.
+ * Rebuilds the workflow bundle if one of its sources changed. This runs in vitest's own process, because a process
+ * that has loaded LadybugDB cannot load the bundler's compiler.
  */
 export async function setup(): Promise<void> {
-  if (!existsSync(defaultWorkflowsPath)) return;
-  shared.tenureWorkflowBundle ??= buildWorkflowBundle();
-  await shared.tenureWorkflowBundle;
+  if (bundleIsCurrent()) return;
+  const { buildWorkflowBundle } = await import("../../worker/build-workflow-bundle.ts");
+  await buildWorkflowBundle();
+}
+
+function bundleIsCurrent(): boolean {
+  const built = modified(BUNDLE);
+  if (built === undefined) return false;
+  // Webpack puts the path of each module before its code.
+  const modules = readFileSync(BUNDLE, "utf8").matchAll(/^\/\*{3}\/ "\.\/(?!node_modules)(?:dist\/)?(.+)\.[jt]s"/gmu);
+  const sources = [...modules].map(([, name = ""]) => join(ROOT, `${name}.ts`));
+  return sources.length > 0 && sources.every((source) => (modified(source) ?? Infinity) < built);
+}
+
+function modified(file: string): number | undefined {
+  return statSync(file, { throwIfNoEntry: false })?.mtimeMs;
 }

@@ -1,6 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { createRequire } from "node:module";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { builtProgram } from "./built-program.ts";
 
 export interface GraphChild {
   readonly process: ChildProcess;
@@ -15,9 +14,8 @@ export interface GraphChild {
 
 /** Starts a program of `test/support/` in a process of its own. */
 export function startGraphChild(program: string, args: readonly string[]): GraphChild {
-  const loader = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-  const file = fileURLToPath(new URL(program, import.meta.url));
-  const child = spawn(process.execPath, ["--import", loader, file, ...args], { stdio: ["ignore", "pipe", "pipe"] });
+  const file = builtProgram(`test/support/${program}`);
+  const child = spawn(process.execPath, [file, ...args], { stdio: ["ignore", "pipe", "pipe"] });
   const lines: string[] = [];
   const waiting = new Set<() => void>();
   let rest = "";

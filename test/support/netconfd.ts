@@ -18,6 +18,7 @@ import { fileURLToPath } from "node:url";
 import ssh2 from "ssh2";
 import { freePort, readHello } from "./netconfd-probe.ts";
 import { descendantsOf, endProcesses, identify, type ProcessIdentity } from "./netconfd-processes.ts";
+import { hangMessage } from "./foreign-hang.ts";
 
 const NETCONFD = "/usr/sbin/netconfd";
 const SUBSYSTEM = "/usr/sbin/netconf-subsystem";
@@ -162,7 +163,7 @@ async function start({ folder, options, started, stop }: Start): Promise<Netconf
     started.push(netconfd);
     while (!existsSync(socket)) {
       if (hasEnded(netconfd)) throw new Error("netconfd ended by itself");
-      if (Date.now() > deadline) throw new Error(`netconfd opened no socket in ${START_LIMIT_MS} ms`);
+      if (Date.now() > deadline) throw new Error(hangMessage("netconfd", `opened no socket in ${START_LIMIT_MS} ms`));
       await delay(POLL_MS);
     }
 
@@ -326,7 +327,10 @@ async function waitForHello({ port, user, privateKey, netconfd, sshd, deadline }
     }
     await delay(POLL_MS);
   }
-  return { kind: "failed", reason: `no hello in ${START_LIMIT_MS} ms; last attempt: ${last}` };
+  return {
+    kind: "failed",
+    reason: hangMessage("netconfd", `sent no hello in ${START_LIMIT_MS} ms; last attempt: ${last}`),
+  };
 }
 
 async function endStarted(started: readonly ChildProcess[]): Promise<void> {

@@ -8,9 +8,10 @@
  */
 import type { KillPoint } from "./pipeline-crash.ts";
 import type { CrashWorld } from "./pipeline-crash-world.ts";
+import { testSeed } from "./seed.ts";
 
 const POINTS = process.env["TENURE_CRASH_POINTS"] ?? "6";
-export const SEED = Number(process.env["TENURE_CRASH_SEED"] ?? (Date.now() % 1_000_000) + 1);
+export const SEED = testSeed("TENURE_CRASH_SEED");
 export const WORLDS = Number(process.env["TENURE_CRASH_WORLDS"] ?? (POINTS === "all" ? 6 : 3));
 
 export interface PointRun {

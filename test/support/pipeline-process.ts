@@ -1,7 +1,6 @@
 import { type ChildProcess, fork } from "node:child_process";
-import { createRequire } from "node:module";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import type { AppendedFile, CrashPoint, FromWorker, ToWorker } from "./pipeline-messages.ts";
+import { builtProgram } from "./built-program.ts";
 
 /** One life of the worker process. */
 export interface WorkerProcess {
@@ -29,10 +28,9 @@ export async function startWorkerProcess(options: {
   readonly temporal: string;
   readonly env: Readonly<Record<string, string>>;
 }): Promise<WorkerProcess> {
-  const loader = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-  const program = fileURLToPath(new URL("pipeline-worker.ts", import.meta.url));
+  const program = builtProgram("test/support/pipeline-worker.ts");
   const child = fork(program, ["--folder", options.folder, "--temporal", options.temporal], {
-    execArgv: ["--import", loader],
+    execArgv: [],
     stdio: ["ignore", "ignore", "pipe", "ipc"],
     env: { ...process.env, TENURE_LOG: "warn", ...options.env },
   });

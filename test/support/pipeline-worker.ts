@@ -6,12 +6,14 @@ import { parseArgs } from "node:util";
 import { runWorker } from "../../worker/run-worker.ts";
 import { crashingFiles } from "./pipeline-crashing-files.ts";
 import type { FromWorker, ToWorker } from "./pipeline-messages.ts";
+import { watchDatabase } from "./foreign-hang.ts";
 
 const { values } = parseArgs({ options: { folder: { type: "string" }, temporal: { type: "string" } } });
 const { folder, temporal } = values;
 if (folder === undefined || temporal === undefined)
   throw new Error("usage: pipeline-worker --folder F --temporal HOST:PORT");
 
+watchDatabase((message) => process.stderr.write(`${message}\n`));
 const files = crashingFiles();
 const worker = await runWorker({
   role: "all",

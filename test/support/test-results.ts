@@ -1,14 +1,15 @@
 /** What became of test files, in one run of vitest or in several that belong together. Plain data: it is kept between them as JSON. */
+import { hangIn } from "./foreign-hang.ts";
 
 export interface FileResult {
   readonly file: string;
-  /** Native programs take part: the database, Temporal, servers of others. They can stand still or die once in thousands of tests. */
-  readonly native: boolean;
+  /** A recognised hang of a third-party program, in a file without a failed assertion. */
+  readonly hang: string | undefined;
   readonly passed: number;
   /** A line for each test that failed, and one for a file that could not be run to its end. */
   readonly failures: readonly string[];
   readonly skipped: readonly string[];
-  /** What went wrong in tries before the one that counts. */
+  /** The hang for which the file was run again. */
   readonly earlier: readonly string[];
 }
 
@@ -18,13 +19,18 @@ export interface TestResults {
   readonly outside: readonly string[];
 }
 
-/** More files than these do not fail by chance. */
-const MOST_BY_CHANCE = 3;
+/** The hang that explains the errors of a file. A failed assertion is never excused. */
+export function excusingHang(
+  errors: readonly { readonly name?: string; readonly message: string }[],
+): string | undefined {
+  if (errors.some(({ name }) => name === "AssertionError")) return undefined;
+  return errors.map(({ message }) => hangIn(message)).find((hang) => hang !== undefined);
+}
 
-/** Files whose failure may be chance, to be run once more as a whole, in a new process and with nothing beside them. */
+/** The files to run once more. None if anything else failed: the run fails anyway. */
 export function filesToRepeat({ files, outside }: TestResults): readonly string[] {
   const failed = files.filter(({ failures }) => failures.length > 0);
-  if (outside.length > 0 || failed.length > MOST_BY_CHANCE || failed.some(({ native }) => !native)) return [];
+  if (outside.length > 0 || failed.some(({ hang }) => hang === undefined)) return [];
   return failed.map(({ file }) => file);
 }
 
@@ -34,7 +40,7 @@ export function withRepeated(first: TestResults, repeated: TestResults): TestRes
   return {
     files: first.files.map((before) => {
       const now = again.get(before.file);
-      return now === undefined ? before : { ...now, earlier: [...before.earlier, ...before.failures, ...now.earlier] };
+      return now === undefined ? before : { ...now, earlier: [`${before.file}: ${String(before.hang)}`] };
     }),
     outside: [...first.outside, ...repeated.outside],
   };
@@ -53,9 +59,7 @@ export function summaryOf({ files, outside }: TestResults): string {
   const more = skipped.length - MOST_NAMED;
   return [
     ...failures.map((line) => `failed: ${line}`),
-    ...files
-      .flatMap(({ earlier, failures: last }) => earlier.filter((line) => !last.includes(line)))
-      .map((line) => `passed at another try only: ${line}`),
+    ...files.flatMap(({ earlier }) => earlier).map((line) => `run again after a hang: ${line}`),
     ...skipped.slice(0, MOST_NAMED).map((name) => `skipped: ${name}`),
     ...(more > 0 ? [`skipped: ${String(more)} more`] : []),
     "",

@@ -11,6 +11,7 @@ import { BEFORE, MTU_PATH, importDevice, labTree, putMtuService, putPlan, sha256
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
 import type { CliOutcome } from "../../support/run-cli.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
+import { builtProgram } from "../../support/built-program.ts";
 
 const R1 = { id: "d-aaaaaaaa", name: "r1" };
 const PLAN = "p-bbbbbbbb";
@@ -538,8 +539,8 @@ test("maintenance programs are refused while the folder is owned, and do their w
 /** From the sources, so that the test needs no build. */
 function runProgram(name: string, folder: string): Promise<CliOutcome> {
   return new Promise((resolve, reject) => {
-    const file = join(import.meta.dirname, "..", "..", "..", "worker", `${name}.ts`);
-    const child = spawn(process.execPath, ["--import", "tsx", file, "--json"], {
+    const file = builtProgram(`worker/${name}.ts`);
+    const child = spawn(process.execPath, [file, "--json"], {
       env: { ...process.env, TENURE_HOME: folder },
     });
     let out = "";

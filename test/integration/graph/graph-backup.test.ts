@@ -1,8 +1,6 @@
 import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { BackupManifest } from "../../../graph/backup/backup-files.ts";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
@@ -14,6 +12,7 @@ import { openSecretBox } from "../../../runtime/secrets.ts";
 import { commit, importBody, mtuPath, testFolder } from "../../support/graph-bodies.ts";
 import { type TestClock, dayStart, fillAged, openAged, tellsFrom, testClock } from "../../support/graph-aged-store.ts";
 import { Died, dyingFiles } from "../../support/graph-dying-files.ts";
+import { builtProgram } from "../../support/built-program.ts";
 
 async function agedStore(): Promise<{
   readonly folder: string;
@@ -254,9 +253,8 @@ describe("a restore", () => {
 
 /** Runs `worker/<name>.ts` on a data folder. */
 async function program(name: string, home: string, ...args: readonly string[]) {
-  const loader = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-  const file = fileURLToPath(new URL(`../../../worker/${name}.ts`, import.meta.url));
-  const child = spawn(process.execPath, ["--import", loader, file, ...args], {
+  const file = builtProgram(`worker/${name}.ts`);
+  const child = spawn(process.execPath, [file, ...args], {
     env: { ...process.env, TENURE_HOME: home },
     stdio: ["ignore", "pipe", "pipe"],
   });

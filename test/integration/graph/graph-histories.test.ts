@@ -12,10 +12,11 @@ import { isStoreError } from "../../../graph/store-error.ts";
 import { GraphHistory, type Outcome, timeless } from "../../support/graph-histories.ts";
 import { at } from "../../support/ownership-network.ts";
 import { type HistoryStep, historySteps } from "../../support/random-histories.ts";
+import { testSeed } from "../../support/seed.ts";
 
 const DEVICES = ["r1", "r2"];
 const RUNS = Number(process.env["TENURE_HISTORY_RUNS"] ?? 20);
-const SEED = Number(process.env["TENURE_HISTORY_SEED"] ?? Date.now() % 2 ** 31);
+const SEED = testSeed("TENURE_HISTORY_SEED");
 
 type Devices = readonly string[] | "all";
 type Step =

@@ -7,8 +7,9 @@ import { expect, test } from "vitest";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { describeRounds, runKillRounds } from "../../support/graph-kill-rounds.ts";
 import { PHASES } from "../../support/graph-phases.ts";
+import { testSeed } from "../../support/seed.ts";
 
-const SEED = Number(process.env["TENURE_CRASH_SEED"] ?? (Date.now() % 1_000_000) + 1);
+const SEED = testSeed("TENURE_CRASH_SEED");
 
 test(`kill -9 in each phase, seed ${String(SEED)}: nothing acknowledged is lost, nothing half there`, {
   timeout: 600_000,

@@ -1,7 +1,5 @@
 /** Bad input: a clear error that names the place, nothing written, nothing lost. */
 import { spawn } from "node:child_process";
-import { createRequire } from "node:module";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import ssh2 from "ssh2";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { formatPlace } from "../../../model/diagnostic.ts";
@@ -9,6 +7,7 @@ import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server
 import { freePort } from "../../support/netconfd-probe.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 import { type Site, failureOf, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
+import { builtProgram } from "../../support/built-program.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -265,9 +264,8 @@ describe.concurrent("an import", () => {
 });
 
 test("a second process on the data folder is refused and names the owner, which goes on", async () => {
-  const loader = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-  const program = fileURLToPath(new URL("../../../worker/main.ts", import.meta.url));
-  const child = spawn(process.execPath, ["--import", loader, program, "--role", "graph"], {
+  const program = builtProgram("worker/main.ts");
+  const child = spawn(process.execPath, [program, "--role", "graph"], {
     stdio: ["ignore", "ignore", "pipe"],
     env: { ...process.env, TENURE_HOME: site.folder, TENURE_TEMPORAL_ADDRESS: site.temporal.address },
   });

@@ -11,6 +11,7 @@ import { startDevServer } from "../../../runtime/temporal/dev-server.ts";
 import { probeTemporal } from "../../../runtime/temporal/probe-temporal.ts";
 import { resolveTemporal, resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
 import { createLocalTemporal, createTimeSkippingTemporal } from "../../support/temporal.ts";
+import { builtProgram } from "../../support/built-program.ts";
 
 let folder: string;
 let program: string;
@@ -159,11 +160,9 @@ describe("the dev server", () => {
 
   test.each(["SIGKILL", "SIGTERM", "SIGINT"] as const)("ends when its owner ends by %s", async (signal) => {
     const path = join(folder, `${signal}.db`);
-    const owner = spawn(
-      process.execPath,
-      ["--import", "tsx", join(import.meta.dirname, "..", "..", "support", "dev-server-owner.ts"), program, path],
-      { stdio: ["ignore", "pipe", "inherit"] },
-    );
+    const owner = spawn(process.execPath, [builtProgram("test/support/dev-server-owner.ts"), program, path], {
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     const ended = new Promise((resolve) => owner.once("exit", resolve));
     let text = "";
     owner.stdout.setEncoding("utf8").on("data", (piece: string) => {
@@ -182,11 +181,9 @@ describe("the dev server", () => {
   });
 
   test("ends with a killed owner also when nobody starts another", async () => {
-    const owner = spawn(
-      process.execPath,
-      ["--import", "tsx", join(import.meta.dirname, "..", "..", "support", "dev-server-owner.ts"), program],
-      { stdio: ["ignore", "pipe", "inherit"] },
-    );
+    const owner = spawn(process.execPath, [builtProgram("test/support/dev-server-owner.ts"), program], {
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     let text = "";
     owner.stdout.setEncoding("utf8").on("data", (piece: string) => {
       text += piece;

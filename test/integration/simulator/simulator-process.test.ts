@@ -5,13 +5,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type NetconfSession, openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";
 import { commit, discardChanges, getConfig } from "../../../providers/netconf/client/operations.ts";
 import type { RpcRecord } from "../../../simulator/rpc-log.ts";
+import { builtProgram } from "../../support/built-program.ts";
 
-const main = fileURLToPath(new URL("../../../simulator/main.ts", import.meta.url));
+const main = builtProgram("simulator/main.ts");
 const module = `module doors { namespace "urn:doors"; prefix d;
   container doors { list door { key name; leaf name { type string; } } leaf bell { type leafref { path "../door/name"; } } } }`;
 
@@ -31,7 +31,7 @@ let ready: Ready;
 const sessions: NetconfSession[] = [];
 
 function run(config: string): Process {
-  return spawn(process.execPath, ["--import", "tsx", main, config], { stdio: ["pipe", "pipe", "pipe"] });
+  return spawn(process.execPath, [main, config], { stdio: ["pipe", "pipe", "pipe"] });
 }
 
 async function configFile(name: string, config: unknown): Promise<string> {

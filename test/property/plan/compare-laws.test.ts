@@ -7,9 +7,10 @@ import { compare } from "../../../plan/compare/compare.ts";
 import type { Planner } from "../../support/compare/laws.ts";
 import { Reach } from "../../support/compare/reach.ts";
 import { brokenLaw, explain, randomScenarios, randomSchemas } from "../../support/compare/scenarios.ts";
+import { testSeed } from "../../support/seed.ts";
 
 const RUNS = Number(process.env["TENURE_COMPARE_RUNS"] ?? 6000);
-const SEED = Number(process.env["TENURE_COMPARE_SEED"] ?? Date.now() % 2 ** 31);
+const SEED = testSeed("TENURE_COMPARE_SEED");
 const SCHEMAS = 60;
 
 it(`a plan keeps what it promises (seed ${String(SEED)})`, { timeout: 600_000 }, () => {

@@ -1,0 +1,20 @@
+/** Runs before each test file. */
+import fc from "fast-check";
+import { afterAll, afterEach } from "vitest";
+import { watchDatabase } from "./foreign-hang.ts";
+import { testSeed } from "./seed.ts";
+
+fc.configureGlobal({ seed: testSeed() });
+
+const hangs: string[] = [];
+const stopWatching = watchDatabase((message) => hangs.push(message));
+
+function reportHangs(): void {
+  if (hangs.length > 0) throw new Error(hangs.splice(0).join("\n"));
+}
+
+afterEach(reportHangs);
+afterAll(() => {
+  stopWatching();
+  reportHangs();
+});
