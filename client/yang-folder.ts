@@ -1,8 +1,11 @@
-import { readdir, stat } from "node:fs/promises";
+import { isUtf8 } from "node:buffer";
+import { readFile, readdir, stat } from "node:fs/promises";
 import { join, relative } from "node:path";
 import type { YangSource } from "../model/yang/compile-yang.ts";
 import { usageError } from "./cli-error.ts";
 import { readTextFile, unreadable } from "./text-file.ts";
+
+type Mode = "strict" | "tolerant";
 
 export interface YangFile {
   /** Below the folder, without `.yang`. */
@@ -14,11 +17,11 @@ export interface YangFile {
 /**
  * Every `.yang` file of a folder and of the folders in it, sorted by path; names that begin with a dot are passed over.
  * A link to a file counts as the file; a link to a folder is not followed, so that no circle is. What a file holds and
- * not what it is called decides which module and revision it is. Throws `unreadable`, `not-utf8`, and a usage error for
- * a folder without any module.
+ * not what it is called decides which module and revision it is. Throws `unreadable`, and a usage error for a folder
+ * without any module. `strict` also throws for a broken link and, as `not-utf8`, for another encoding.
  */
-export async function readYangFolder(folder: string): Promise<readonly YangFile[]> {
-  const paths = await yangFilesOf(folder);
+export async function readYangFolder(folder: string, mode: Mode = "tolerant"): Promise<readonly YangFile[]> {
+  const paths = await yangFilesOf(folder, mode);
   if (paths.length === 0) throw usageError(`${folder} holds no .yang file`);
   const files: YangFile[] = [];
   // A few at a time: a vendor's set has a thousand files, and a process may not open so many at once.
@@ -28,7 +31,10 @@ export async function readYangFolder(folder: string): Promise<readonly YangFile[
       ...(await Promise.all(
         some.map(async (path) => ({
           name: relative(folder, path).replace(/\.yang$/, ""),
-          source: { name: path, text: (await readTextFile(path)).text },
+          source: {
+            name: path,
+            text: mode === "strict" ? (await readTextFile(path)).text : await readAnyEncoding(path),
+          },
         })),
       )),
     );
@@ -38,7 +44,17 @@ export async function readYangFolder(folder: string): Promise<readonly YangFile[
 
 const FILES_AT_ONCE = 64;
 
-async function yangFilesOf(folder: string): Promise<readonly string[]> {
+/** Published modules have Latin-1 octets in descriptions, and Windows tools save UTF-16 with a byte order mark. */
+async function readAnyEncoding(path: string): Promise<string> {
+  const bytes = await readFile(path).catch((error: unknown) => {
+    throw unreadable(path, error);
+  });
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder("utf-16be").decode(bytes);
+  return bytes.toString(isUtf8(bytes) ? "utf8" : "latin1").replace(/^(\uFEFF|\xEF\xBB\xBF)/, "");
+}
+
+async function yangFilesOf(folder: string, mode: Mode): Promise<readonly string[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
     throw unreadable(folder, error);
   });
@@ -46,16 +62,17 @@ async function yangFilesOf(folder: string): Promise<readonly string[]> {
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     if (entry.name.startsWith(".")) continue;
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) found.push(...(await yangFilesOf(path)));
-    else if (entry.name.endsWith(".yang") && (entry.isFile() || (await isLinkToFile(path)))) found.push(path);
+    if (entry.isDirectory()) found.push(...(await yangFilesOf(path, mode)));
+    else if (entry.name.endsWith(".yang") && (entry.isFile() || (await isLinkToFile(path, mode)))) found.push(path);
   }
   return found;
 }
 
-async function isLinkToFile(path: string): Promise<boolean> {
+async function isLinkToFile(path: string, mode: Mode): Promise<boolean> {
   try {
     return (await stat(path)).isFile();
   } catch (error) {
+    if (mode === "tolerant") return false;
     throw unreadable(path, error);
   }
 }

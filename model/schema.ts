@@ -303,6 +303,22 @@ export interface UnionType extends TypeBase {
   readonly members: readonly TypeSchema[];
 }
 
+/** A module or submodule that a tolerant compile could not use. Its data is unknown to the schema. */
+export interface SetAsideModule {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly reason: string;
+}
+
+/** Why a node that a module defines is not in the schema. */
+export interface Absence {
+  readonly kind: "feature" | "deviation" | "invalid" | "set-aside";
+  /** Printable; includes the location of the statement. */
+  readonly reason: string;
+  /** For offline commands, where options select modules and features. */
+  readonly remedy?: string;
+}
+
 /** One compiled module set. Immutable. */
 export interface Schema {
   readonly modules: ReadonlyMap<string, SchemaModule>;
@@ -317,6 +333,9 @@ export interface Schema {
   readonly identities: ReadonlyMap<string, Identity>;
   /** namespace -> module name. */
   readonly namespaces: ReadonlyMap<string, string>;
+  readonly setAside?: readonly SetAsideModule[];
+  /** Removed nodes by the schema path of their parent ("" at the top), then by id. Read through `whyAbsent`. */
+  readonly absent?: ReadonlyMap<string, ReadonlyMap<string, Absence>>;
 }
 
 export function isParentSchema(node: DataSchemaNode): node is ParentSchemaNode {

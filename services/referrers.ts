@@ -12,6 +12,7 @@ import {
   type TypeSchema,
   isParentSchema,
 } from "../model/schema.ts";
+import { hasReference } from "../model/subtree-summary.ts";
 import type { Value } from "../model/value.ts";
 import { itemValue } from "./assert-yields.ts";
 import type { DeviceDraft } from "./device-draft.ts";
@@ -39,9 +40,10 @@ function referringNodes(schema: Schema): Referring {
   if (known !== undefined) return known;
   const found = new Map<LeafLike, readonly Target[]>();
   const visit = (node: DataSchemaNode): void => {
+    if (!hasReference(node)) return;
     if (node.kind === "leaf" || node.kind === "leaf-list") {
       const targets = leafrefTargets(node.type);
-      if (targets.length > 0 && node.config) found.set(node, targets);
+      if (targets.length > 0) found.set(node, targets);
     } else if (isParentSchema(node)) for (const child of node.children.values()) visit(child);
   };
   for (const root of schema.roots.values()) visit(root);

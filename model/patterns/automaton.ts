@@ -9,8 +9,8 @@
 import type { CharacterSet } from "./characters.ts";
 import type { PatternNode } from "./syntax.ts";
 
-/** Five times what the largest pattern of the public modules takes. */
-const MAX_INSTRUCTIONS = 20_000;
+/** The largest published patterns, lists of 256 AS numbers, take about 50,000. */
+const MAX_INSTRUCTIONS = 500_000;
 /** Different characters and classes in one pattern. */
 const MAX_SETS = 2_000;
 /** What an automaton may remember, in numbers: the places of its states, their transitions, what it knows of characters. */

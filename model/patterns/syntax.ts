@@ -34,7 +34,8 @@ export interface PatternError {
 
 export type ParsedPattern =
   | { readonly kind: "pattern"; readonly node: PatternNode }
-  | ({ readonly kind: "error" } & PatternError);
+  /** `limit`: the pattern may be valid, but exceeds a limit of this implementation. */
+  | ({ readonly kind: "error" | "limit" } & PatternError);
 
 /** Ten times the longest pattern of the public modules; a character new to a matcher costs as much as the classes are long. */
 const MAX_LENGTH = 10_000;
@@ -53,12 +54,13 @@ const SINGLE_ESCAPES: ReadonlyMap<string, string> = new Map([
 /** Never throws; takes time linear in the length of the pattern. */
 export function parsePattern(pattern: string): ParsedPattern {
   if (pattern.length > MAX_LENGTH)
-    return { kind: "error", offset: MAX_LENGTH, reason: `longer than ${String(MAX_LENGTH)} characters` };
+    return { kind: "limit", offset: MAX_LENGTH, reason: `longer than ${String(MAX_LENGTH)} characters` };
   const reader = new PatternReader(pattern);
   try {
     return { kind: "pattern", node: reader.read() };
   } catch (error) {
-    if (error instanceof Stop) return { kind: "error", offset: error.offset, reason: error.reason };
+    if (error instanceof Stop)
+      return { kind: error instanceof LimitStop ? "limit" : "error", offset: error.offset, reason: error.reason };
     throw error;
   }
 }
@@ -78,6 +80,8 @@ class Stop extends Error {
     this.reason = reason;
   }
 }
+
+class LimitStop extends Stop {}
 
 class PatternReader {
   readonly #text: string;
@@ -119,7 +123,7 @@ class PatternReader {
 
   #deeper(): void {
     this.#depth += 1;
-    if (this.#depth > MAX_DEPTH) throw this.#stop(`nested deeper than ${String(MAX_DEPTH)} levels`);
+    if (this.#depth > MAX_DEPTH) throw new LimitStop(this.#at, `nested deeper than ${String(MAX_DEPTH)} levels`);
   }
 
   #alternatives(): PatternNode {
@@ -205,7 +209,7 @@ class PatternReader {
     let count = 0;
     for (let digit = this.#peek(); digit !== undefined && digit >= "0" && digit <= "9"; digit = this.#peek()) {
       count = count * 10 + Number(digit);
-      if (count > MAX_COUNT) throw this.#stop(`a count of more than ${String(MAX_COUNT)}`, start);
+      if (count > MAX_COUNT) throw new LimitStop(start, `a count of more than ${String(MAX_COUNT)}`);
       this.#at += 1;
     }
     if (this.#at === start) throw this.#stop("a number has to stand here");

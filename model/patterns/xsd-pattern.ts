@@ -7,7 +7,7 @@
  * to twice as fast, but tries one way after the other: `(a+)+b` takes it 0.8 s for 28 letters and an hour for forty.
  */
 import { automatonOf, isTooLarge } from "./automaton.ts";
-import { type PatternError, type PatternNode, parsePattern } from "./syntax.ts";
+import { type ParsedPattern, type PatternError, type PatternNode, parsePattern } from "./syntax.ts";
 
 export type { PatternError };
 
@@ -17,12 +17,17 @@ export type PatternMatcher = (text: string) => boolean;
 /**
  * What is wrong with a pattern: where (in UTF-16 units) and why. Undefined: it is an expression of the language, and
  * `patternMatcher` has a matcher for it. The one restriction of ours is on size: 10,000 UTF-16 units, nesting of 200
- * levels, 2,000 different characters and classes, and 20,000 of them after counts are multiplied out.
+ * levels, 2,000 different characters and classes, and 500,000 of them after counts are multiplied out.
  */
 export function checkXsdPattern(pattern: string): PatternError | undefined {
   if (matchers.get(pattern) !== undefined) return undefined;
   const read = readPattern(pattern);
-  return read.kind === "error" ? { offset: read.offset, reason: read.reason } : undefined;
+  return read.kind === "pattern" ? undefined : { offset: read.offset, reason: read.reason };
+}
+
+/** Whether a pattern has no matcher because of its size and not because of a mistake. */
+export function exceedsPatternLimits(pattern: string): boolean {
+  return readPattern(pattern).kind === "limit";
 }
 
 const MAX_KEPT = 5_000;
@@ -32,7 +37,7 @@ const matchers = new Map<string, PatternMatcher | undefined>();
 export function patternMatcher(pattern: string): PatternMatcher | undefined {
   if (matchers.has(pattern)) return matchers.get(pattern);
   const read = readPattern(pattern);
-  const matcher = read.kind === "error" ? undefined : madeWhenUsed(read.node);
+  const matcher = read.kind === "pattern" ? madeWhenUsed(read.node) : undefined;
   if (matchers.size >= MAX_KEPT) matchers.clear();
   matchers.set(pattern, matcher);
   return matcher;
@@ -47,13 +52,9 @@ function madeWhenUsed(node: PatternNode): PatternMatcher {
   };
 }
 
-type ReadPattern =
-  | { readonly kind: "pattern"; readonly node: PatternNode }
-  | ({ readonly kind: "error" } & PatternError);
-
-function readPattern(pattern: string): ReadPattern {
+function readPattern(pattern: string): ParsedPattern {
   const read = parsePattern(pattern);
   return read.kind === "pattern" && isTooLarge(read.node)
-    ? { kind: "error", offset: 0, reason: "the pattern is too large once its counts are multiplied out" }
+    ? { kind: "limit", offset: 0, reason: "the pattern is too large once its counts are multiplied out" }
     : read;
 }

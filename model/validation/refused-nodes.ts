@@ -3,7 +3,8 @@
  * (RFC 7950 section 8.2), and refuses an edit that writes one (section 8.3.1).
  */
 import type { InstancePath } from "../path.ts";
-import { type DataSchemaNode, type WhenConstraint, isParentSchema } from "../schema.ts";
+import type { DataSchemaNode, WhenConstraint } from "../schema.ts";
+import { hasWhen } from "../subtree-summary.ts";
 import { type Children, type DataNode, type DataTree, hasChildren } from "../tree.ts";
 import { Conditions } from "./conditions.ts";
 import { Findings } from "./finding.ts";
@@ -66,18 +67,4 @@ function settle(
   if (children === node.children) return node;
   const isEmpty = children.size === 0 && node.kind === "container" && !node.schema.presence;
   return isEmpty ? undefined : { ...node, children };
-}
-
-const known = new WeakMap<DataSchemaNode, boolean>();
-
-/** Has the node or anything below it a `when`? Most have none, and then nothing need be looked at. */
-export function hasWhen(schema: DataSchemaNode): boolean {
-  let has = known.get(schema);
-  if (has === undefined) {
-    has =
-      schema.config &&
-      (schema.whens.length > 0 || (isParentSchema(schema) && [...schema.children.values()].some(hasWhen)));
-    known.set(schema, has);
-  }
-  return has;
 }

@@ -39,7 +39,7 @@ export function applyAugments(
       others.push(augment);
       continue;
     }
-    const context = { scope: unit.scope, module: unit.module, enabled: true };
+    const context = { scope: unit.scope, module: unit.module };
     const here = waiting.get(way.node);
     const ready = expander.expandAugment(statement, way.node, context).flatMap(({ id }) => {
       const augments = here?.get(id) ?? [];

@@ -1,5 +1,6 @@
 /** Deviations: what an implementation says it does differently (RFC 7950 section 7.20.3). */
 import { type DraftRoots, followAbsolutePath } from "./apply-augments.ts";
+import { keyNames } from "./check-list.ts";
 import { type DraftNode, checkApplies, isRepeatable, propertiesOf } from "./draft-node.ts";
 import type { LinkedModule, SourceUnit } from "./linked-module.ts";
 import { type YangStatement, argumentOf, describe, findChildren, isExtensionStatement } from "./statement.ts";
@@ -59,6 +60,7 @@ function applyDeviate(deviate: YangStatement, node: DraftNode, unit: SourceUnit,
   const replaced = new Set<string>();
   for (const statement of deviate.children) {
     if (!isExtensionStatement(statement) && !checkApplies(node, statement, "deviation-conflict", report)) continue;
+    if (!checkKeyType(statement, node, report)) continue;
     if (action === "add") addProperty(statement, node, unit, report);
     else if (action === "delete") deleteProperty(statement, node, report);
     else {
@@ -68,6 +70,18 @@ function applyDeviate(deviate: YangStatement, node: DraftNode, unit: SourceUnit,
       node.properties = [...node.properties, { statement, scope: unit.scope }];
     }
   }
+}
+
+/** RFC 6020 section 7.8.2. Checked here so that the finding names the deviation and the key keeps its type. */
+function checkKeyType(statement: YangStatement, node: DraftNode, report: YangReport): boolean {
+  if (statement.keyword !== "type" || statement.argument !== "empty") return true;
+  const isKey = node.parent !== undefined && keyNames(node.parent).has(node.id);
+  if (!isKey || node.scope.unit.parsed.yangVersion === "1.1") return true;
+  report.error("key-invalid", `key ${node.name} must not be of type empty in YANG 1`, [
+    statement.position,
+    node.statement.position,
+  ]);
+  return false;
 }
 
 function addProperty(statement: YangStatement, node: DraftNode, unit: SourceUnit, report: YangReport): void {
@@ -80,7 +94,8 @@ function addProperty(statement: YangStatement, node: DraftNode, unit: SourceUnit
       [statement.position, existing.statement.position],
       { remedy: "deviate replace" },
     );
-    return;
+    // The deviation still says what the device does.
+    node.properties = node.properties.filter((each) => each !== existing);
   }
   node.properties = [...node.properties, { statement, scope: unit.scope }];
 }

@@ -24,6 +24,8 @@ interface Binding {
   readonly path: { module: string } & SchemaExpression;
   readonly requireInstance: boolean;
   target: LeafSchema | LeafListSchema | undefined;
+  /** After a mistake: the leafref becomes a string, or keeps its type and does not require an instance. */
+  fallback: "string" | "unchecked" | undefined;
 }
 
 /** Longest way over leafrefs that point at leafrefs, and of `deref()` within `deref()`. */
@@ -33,6 +35,7 @@ export class LeafrefBinder {
   readonly #around: LeafrefSurroundings;
   readonly #bindings: Binding[] = [];
   readonly #byLeaf = new Map<DraftNode, Binding>();
+  readonly #byType = new Map<TypeSchema, Binding>();
   readonly #paths = new Map<string, LeafrefPath | undefined>();
 
   constructor(around: LeafrefSurroundings) {
@@ -69,10 +72,26 @@ export class LeafrefBinder {
       );
     }
     for (const binding of this.#bindings) {
-      this.#checkCircle(binding);
+      const before = this.#around.report.errorCount;
+      const resolves = this.#checkCircle(binding);
       this.#checkConfig(binding);
       this.#checkPredicates(binding);
+      if (!resolves) binding.fallback = "string";
+      else if (this.#around.report.errorCount > before) binding.fallback = "unchecked";
     }
+    for (const { leaf, fallback } of this.#bindings) {
+      const node: { type: TypeSchema } | undefined = fallback && this.#around.leafOf(leaf);
+      if (node !== undefined) node.type = this.#withFallbacks(node.type);
+    }
+  }
+
+  #withFallbacks(type: TypeSchema): TypeSchema {
+    if (type.kind === "union") return { ...type, members: type.members.map((each) => this.#withFallbacks(each)) };
+    const fallback = this.#byType.get(type)?.fallback;
+    if (type.kind !== "leafref" || fallback === undefined) return type;
+    return fallback === "unchecked"
+      ? { ...type, requireInstance: false }
+      : { kind: "string", typedefs: type.typedefs, lengths: [], patterns: [] };
   }
 
   /** RFC 7950 section 7.21.2: within a module, what is current refers to nothing obsolete. */
@@ -80,7 +99,7 @@ export class LeafrefBinder {
     if (target.module !== leaf.module || leaf.module.name !== path.definedIn) return;
     let age = 0;
     for (let at: DraftNode | undefined = leaf; at !== undefined; at = at.parent)
-      age = Math.max(age, ageOf(at.statement));
+      age = Math.max(age, ageOf(at.statement), at.outerAge);
     if (ageOf(target.statement) <= age) return;
     const status = propertyText(target, "status") ?? "";
     this.#around.report.error(
@@ -110,10 +129,11 @@ export class LeafrefBinder {
       path,
       requireInstance: type.requireInstance,
       target: undefined,
+      fallback: undefined,
     };
     this.#bindings.push(binding);
     if (!this.#byLeaf.has(leaf)) this.#byLeaf.set(leaf, binding);
-    return {
+    const tied: LeafrefType = {
       ...type,
       path,
       target: () => {
@@ -121,6 +141,8 @@ export class LeafrefBinder {
         return binding.target;
       },
     };
+    this.#byType.set(tied, binding);
+    return tied;
   }
 
   /**
@@ -218,9 +240,9 @@ export class LeafrefBinder {
   }
 
   /** Follows leafrefs to leafrefs, level by level, so that neither a circle nor a long chain is followed for ever. */
-  #checkCircle({ leaf, path, target }: Binding): void {
+  #checkCircle({ leaf, path, target }: Binding): boolean {
     const start = target && this.#around.leafOf(leaf);
-    if (target === undefined || start === undefined) return;
+    if (target === undefined || start === undefined) return false;
     /** Each leaf on the way with the one that points at it. */
     const pointers = new Map<LeafSchema | LeafListSchema, LeafSchema | LeafListSchema>([[target, start]]);
     let level: readonly (LeafSchema | LeafListSchema)[] = [target];
@@ -231,12 +253,12 @@ export class LeafrefBinder {
           places.unshift(at.position);
         const message = `leaf ${leaf.name}: ${path.text} leads back to itself`;
         this.#around.report.error("circular-leafref", message, [path.position, ...places]);
-        return;
+        return false;
       }
       if (depth >= MAX_CHAIN) {
         const message = `leaf ${leaf.name}: ${path.text} leads over more than ${String(MAX_CHAIN)} leafrefs`;
         this.#around.report.error("nesting-too-deep", message, path.position);
-        return;
+        return false;
       }
       const next: (LeafSchema | LeafListSchema)[] = [];
       for (const from of level) {
@@ -250,6 +272,7 @@ export class LeafrefBinder {
       }
       level = next;
     }
+    return true;
   }
 }
 

@@ -14,8 +14,9 @@ import type {
   ParentSchemaNode,
   WhenConstraint,
 } from "../schema.ts";
+import { AbsentNodes } from "./absent-nodes.ts";
 import type { LeafrefBinder } from "./bind-leafrefs.ts";
-import { checkList, keyNames } from "./check-list.ts";
+import { checkList, isAddressable, keyNames, restoreKeys } from "./check-list.ts";
 import { type DraftNode, propertiesOf, propertyOf, propertyText, stepId } from "./draft-node.ts";
 import type { Definition } from "./linked-module.ts";
 import { extensionsOf, mustsOf, nodeCommon, statusOf, whensOf } from "./node-properties.ts";
@@ -63,7 +64,7 @@ const TOP = {
 export class SchemaBuilder {
   readonly #types: TypeResolver;
   readonly #report: YangReport;
-  readonly #built = new Map<DraftNode, DataSchemaNode>();
+  readonly absent = new AbsentNodes();
   readonly openDefaults: OpenDefault[] = [];
   /** Set once, before anything is built: binder and builder need each other. */
   binder: LeafrefBinder | undefined;
@@ -81,7 +82,7 @@ export class SchemaBuilder {
   /** The built leaf of a draft. One that is switched off or only imported is built apart, for its type alone. */
   leafOf(draft: DraftNode, from?: SourcePosition): LeafSchema | LeafListSchema | undefined {
     if (draft.keyword !== "leaf" && draft.keyword !== "leaf-list") return undefined;
-    let node = this.#built.get(draft);
+    let node = draft.built;
     if (node === undefined) {
       this.#report.warning(
         "leafref-target-not-found",
@@ -96,7 +97,10 @@ export class SchemaBuilder {
   #children(draft: DraftNode, choices: Map<string, ChoiceSchema>, around: Surroundings): readonly string[] {
     const ids: string[] = [];
     for (const child of draft.children.values()) {
-      if (!child.enabled) continue;
+      if (!child.enabled) {
+        this.absent.add(around.path, child);
+        continue;
+      }
       if (child.keyword === "choice") {
         const choice = this.#choice(child, around);
         choices.set(choice.id, choice);
@@ -108,14 +112,19 @@ export class SchemaBuilder {
         continue;
       }
       const node = this.#node(child, around);
-      if (node === undefined) continue;
+      if (node === undefined) {
+        this.absent.add(around.path, child);
+        continue;
+      }
       const twin = around.into.children.get(node.id);
-      if (twin !== undefined)
+      if (twin !== undefined) {
         // RFC 7950 section 7.9.2: unique over all cases, since the data tree does not show them.
         this.#report.error("duplicate-node", `${node.id} exists twice below one parent`, [
           node.position,
           twin.position,
         ]);
+        continue;
+      }
       around.into.children.set(node.id, node);
       ids.push(node.id);
     }
@@ -190,7 +199,10 @@ export class SchemaBuilder {
     const whens = whensOf(draft, "parent", around.whens);
     const cases: CaseSchema[] = [];
     for (const child of draft.children.values()) {
-      if (!child.enabled) continue;
+      if (!child.enabled) {
+        this.absent.add(around.path, child);
+        continue;
+      }
       const nested = new Map<string, ChoiceSchema>();
       const nodes = this.#children(child, nested, {
         ...around,
@@ -224,8 +236,7 @@ export class SchemaBuilder {
         [property.statement.position, draft.statement.position],
         { expected: [...draft.children.values()].map((each) => each.name).join(", ") },
       );
-    this.#checkMandatory(draft, property);
-    return target?.enabled === true ? id : undefined;
+    return this.#checkMandatory(draft, property) && target?.enabled === true ? id : undefined;
   }
 
   #config(draft: DraftNode, around: Surroundings): Surroundings["config"] {
@@ -244,13 +255,11 @@ export class SchemaBuilder {
   }
 
   #node(draft: DraftNode, around: Surroundings): DataSchemaNode | undefined {
-    const node = this.#unlisted(draft, around);
-    if (node !== undefined) this.#built.set(draft, node);
-    return node;
+    draft.built = this.#build(draft, around);
+    return draft.built;
   }
 
-  /** Not yet among `#built`. */
-  #unlisted(draft: DraftNode, around: Surroundings): DataSchemaNode | undefined {
+  #build(draft: DraftNode, around: Surroundings): DataSchemaNode | undefined {
     const config = this.#config(draft, around);
     const { parent, path, cases, whens } = around;
     const common = nodeCommon(draft, { parent, path, config: config.value, cases, whens });
@@ -302,11 +311,12 @@ export class SchemaBuilder {
         const uniques: (readonly string[])[] = [];
         const contents = { children, choices, actions, notifications };
         const list = listNode(common, { keys, uniques, orderedBy, minElements, maxElements, ...contents });
+        restoreKeys(draft, this.#report);
         this.#contents(draft, list, { config, into, around });
         const found = checkList(draft, list, this.#report);
         keys.push(...found.keys);
         uniques.push(...found.uniques);
-        return list;
+        return isAddressable(draft, list) ? list : undefined;
       }
       default:
         return undefined;
@@ -349,7 +359,8 @@ export class SchemaBuilder {
     const minElements = min === undefined ? 0 : Number(argumentOf(min.statement));
     const limit = max === undefined ? "unbounded" : argumentOf(max.statement);
     const maxElements = limit === "unbounded" ? undefined : Number(limit);
-    if (min !== undefined && max !== undefined && maxElements !== undefined && minElements > maxElements)
+    const conflict = maxElements !== undefined && minElements > maxElements;
+    if (min !== undefined && max !== undefined && conflict)
       this.#report.error(
         "min-above-max",
         `${draft.keyword} ${draft.name} needs ${String(minElements)} entries and allows ${String(maxElements)}`,
@@ -358,13 +369,13 @@ export class SchemaBuilder {
     // RFC 7950 section 7.7.7: ordered-by is ignored for state, output and notifications.
     const userOrder = config.value || around.place === "input";
     const orderedBy = userOrder && propertyText(draft, "ordered-by") === "user" ? "user" : "system";
-    return { minElements, maxElements, orderedBy };
+    return conflict ? { minElements: 0, maxElements: undefined, orderedBy } : { minElements, maxElements, orderedBy };
   }
 
   #openDefault(draft: DraftNode, node: Mutable<LeafSchema> | Mutable<LeafListSchema>, resolved: ResolvedType): void {
     const own = propertiesOf(draft, "default");
     const [first] = own;
-    if (first !== undefined) this.#checkMandatory(draft, first);
+    if (first !== undefined && !this.#checkMandatory(draft, first)) return;
     const needed = node.kind === "leaf" ? node.mandatory : node.minElements > 0;
     // A default of the type counts only where none is written and the node may be absent; key leafs have none at all
     // (RFC 7950 sections 7.6.1, 7.7.2, 7.8.2), and YANG 1 leaf-lists neither.
@@ -378,14 +389,15 @@ export class SchemaBuilder {
     this.openDefaults.push({ node, values, typedAt });
   }
 
-  #checkMandatory(draft: DraftNode, value: Definition): void {
+  #checkMandatory(draft: DraftNode, value: Definition): boolean {
     const need = draft.keyword === "leaf-list" ? propertyOf(draft, "min-elements") : propertyOf(draft, "mandatory");
-    if (need === undefined || argumentOf(need.statement) === "false" || argumentOf(need.statement) === "0") return;
+    if (need === undefined || argumentOf(need.statement) === "false" || argumentOf(need.statement) === "0") return true;
     this.#report.error(
       "mandatory-with-default",
       `${draft.keyword} ${draft.name} has ${describe(need.statement)} and a default`,
       [value.statement.position, need.statement.position],
     );
+    return false;
   }
 }
 

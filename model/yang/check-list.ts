@@ -5,6 +5,8 @@ import type { Definition } from "./linked-module.ts";
 import { argumentOf } from "./statement.ts";
 import type { YangReport } from "./yang-report.ts";
 
+const NO_KEYS: ReadonlySet<string> = new Set();
+
 function words(property: Definition): readonly string[] {
   return argumentOf(property.statement)
     .split(/[ \t\r\n]+/)
@@ -14,7 +16,7 @@ function words(property: Definition): readonly string[] {
 /** Ids of the key leafs as `key` names them, in its order; empty for other nodes. */
 export function keyNames(draft: DraftNode): ReadonlySet<string> {
   const property = propertyOf(draft, "key");
-  if (draft.keyword !== "list" || property === undefined) return new Set();
+  if (draft.keyword !== "list" || property === undefined) return NO_KEYS;
   return new Set(words(property).map((word) => stepId(word, { scope: property.scope, module: draft.module })));
 }
 
@@ -26,8 +28,33 @@ export function checkList(
 ): Pick<ListSchema, "keys" | "uniques"> {
   return {
     keys: checkKeys(draft, list, report),
-    uniques: propertiesOf(draft, "unique").map((property) => checkUnique(draft, list, property, report)),
+    uniques: propertiesOf(draft, "unique").flatMap((property) => {
+      const before = report.errorCount;
+      const paths = checkUnique(draft, list, property, report);
+      return report.errorCount === before ? [paths] : [];
+    }),
   };
+}
+
+/** Entries cannot be addressed without their keys, so a feature or deviation that removes one is reported and ignored. */
+export function restoreKeys(draft: DraftNode, report: YangReport): void {
+  const { statement } = propertyOf(draft, "key") ?? draft;
+  for (const name of keyNames(draft)) {
+    const key = draft.children.get(name);
+    if (key?.removedBy === undefined) continue;
+    report.error("key-invalid", `key ${key.name} of list ${draft.name} is switched off`, [
+      statement.position,
+      key.removedBy.position,
+    ]);
+    key.enabled = true;
+    key.removedBy = undefined;
+  }
+}
+
+/** Whether the list has all the keys that it needs. */
+export function isAddressable(draft: DraftNode, list: ListSchema): boolean {
+  if (list.keys.length < keyNames(draft).size) return false;
+  return !list.config || (list.keys.length > 0 && list.keys.every((key) => key.config));
 }
 
 function checkKeys(draft: DraftNode, list: ListSchema, report: YangReport): readonly LeafSchema[] {
@@ -47,13 +74,7 @@ function checkKeys(draft: DraftNode, list: ListSchema, report: YangReport): read
   const keys: LeafSchema[] = [];
   for (const name of names) {
     const leaf = list.children.get(name);
-    const off = draft.children.get(name);
-    if (off?.enabled === false)
-      problem(
-        `key ${off.name} of list ${list.name} is switched off`,
-        (off.removedBy ?? off.ifFeatures[0] ?? off.statement).position,
-      );
-    else if (leaf?.kind !== "leaf" || leaf.cases.length > 0)
+    if (leaf?.kind !== "leaf" || leaf.cases.length > 0)
       problem(`list ${list.name} has no leaf ${name} to be its key`, leaf?.position ?? list.position);
     else {
       if (leaf.config !== list.config)

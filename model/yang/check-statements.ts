@@ -5,7 +5,7 @@
  */
 import type { SourcePosition } from "../diagnostic.ts";
 import { parseXPath } from "../xpath/parse-xpath.ts";
-import { patternMatcher } from "../patterns/xsd-pattern.ts";
+import { exceedsPatternLimits, patternMatcher } from "../patterns/xsd-pattern.ts";
 import { parseLeafrefPath } from "./leafref-path.ts";
 import {
   type Definition,
@@ -146,6 +146,7 @@ class StatementChecker {
     if (this.#read.has(text)) return;
     const parsed = parseXPath(text, { prefixes: this.#unit.prefixes });
     if (parsed.kind === "ok" && parsed.warnings.length === 0) this.#read.add(text);
+    if (parsed.kind === "error") this.#unit.ignored.add(statement);
     for (const { code, severity, message, offset, expected } of parsed.kind === "ok"
       ? parsed.warnings
       : parsed.diagnostics) {
@@ -177,7 +178,15 @@ class StatementChecker {
       const message = "this pattern, and others of the module, are POSIX expressions: ^ and $ are read as anchors";
       this.#report.warning("pattern-anchored", message, statement.position);
     }
-    if (patternMatcher(text) === undefined)
+    if (patternMatcher(text) !== undefined) return;
+    this.#unit.ignored.add(statement);
+    if (exceedsPatternLimits(text))
+      this.#report.warning(
+        "pattern-too-large",
+        `${describe(statement)} is too large and is not checked`,
+        statement.position,
+      );
+    else
       this.#report.error("pattern-invalid", `${describe(statement)} is no regular expression`, statement.position, {
         expected: "a regular expression of XML Schema, part 2, appendix F",
       });
@@ -198,6 +207,8 @@ class StatementChecker {
     const { prefix, name } = splitName(statement.keyword);
     const module = moduleOf(this.#unit, prefix);
     if (module === undefined) {
+      // A missing import is reported once, at the import.
+      if (this.#unit.prefixNames.has(prefix ?? "")) return;
       this.#report.error(
         "unknown-prefix",
         `prefix ${prefix ?? ""} of ${statement.keyword} is not declared`,
@@ -237,7 +248,7 @@ class StatementChecker {
       const definition = lookUpDefinition(kind, splitName(name), outer.scope);
       if (definition === undefined || definition.scope.unit.module !== this.#unit.module) continue;
       const age = ageOf(definition.statement);
-      if (age > outer.age)
+      if (age > Math.max(outer.age, ageOf(statement)))
         this.#report.error(
           "status-conflict",
           `${describe(statement)} refers to ${childArgument(definition.statement, "status") ?? ""} ${describe(definition.statement)}`,

@@ -1,6 +1,6 @@
 /**
- * Where mandatory nodes must not be (RFC 7950 sections 7.9.3 and 7.17), found in the draft tree once augments and
- * deviations are in.
+ * Where mandatory nodes must not be (RFC 7950 sections 7.9.3 and 7.17), found in the draft tree once augments are in.
+ * The rules bind the author of a module, so deviations, which describe a device, are not applied yet.
  */
 import { type DraftNode, propertyOf, propertyText, stepId } from "./draft-node.ts";
 import { argumentOf } from "./statement.ts";

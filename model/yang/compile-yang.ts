@@ -4,10 +4,12 @@
  * The problem it owns: a device announces modules, revisions, features and deviations, and every codec, comparison and
  * validation needs the one tree they make together. The stages, a file each: lexer -> parse-statements ->
  * check-grammar (together parse-yang-module) -> module-catalogue -> link-modules -> check-statements ->
- * resolve-identities -> expand-tree -> apply-augments -> apply-deviations -> check-tree -> build-schema ->
+ * resolve-identities -> expand-tree -> apply-augments -> check-tree -> apply-deviations -> build-schema ->
  * bind-leafrefs -> finish-defaults. Each stage reports all it finds, and the next one runs only when nothing was found
  * that would make it find more; what check-statements finds is of that kind nowhere. Nothing here reads files or throws
  * on input, whatever the input is. A compiled schema can be kept as a text: schema-document.
+ *
+ * A tolerant compile runs every stage: each leaves out what it found wrong, so that the next one can build on the rest.
  */
 import { compareText } from "../compare-text.ts";
 import type { Result } from "../diagnostic.ts";
@@ -19,7 +21,7 @@ import { SchemaBuilder } from "./build-schema.ts";
 import { checkStatements } from "./check-statements.ts";
 import { checkTree } from "./check-tree.ts";
 import type { DraftNode } from "./draft-node.ts";
-import { DEFAULT_MAX_NODES, TreeExpander } from "./expand-tree.ts";
+import { TreeExpander } from "./expand-tree.ts";
 import { FeatureSet, type FeatureSelection } from "./feature-set.ts";
 import { finishDefaults } from "./finish-defaults.ts";
 import { type Implement, type ModuleSelector, linkModules } from "./link-modules.ts";
@@ -29,20 +31,29 @@ import {
   type ModuleCatalogue,
   catalogueModules,
   missingModules as missingInCatalogue,
+  setAsideUnusable,
 } from "./module-catalogue.ts";
+import { DEFAULT_MAX_NODES } from "./node-budget.ts";
 import { moduleExtensions } from "./node-properties.ts";
-import { type ModuleReference, type YangModule, parseYangModule } from "./parse-yang-module.ts";
+import {
+  type ModuleHeader,
+  type ModuleReference,
+  type YangModule,
+  parseYangModule,
+  readModuleHeader,
+} from "./parse-yang-module.ts";
 import { resolveIdentities } from "./resolve-identities.ts";
 import { TypeResolver } from "./resolve-type.ts";
 import { emptyBlock } from "./schema-block.ts";
 import type { YangSource, YangStatement } from "./statement.ts";
-import { type YangDiagnostic, type YangDiagnosticCode, YangReport } from "./yang-report.ts";
+import { type Tolerance, type YangDiagnostic, type YangDiagnosticCode, YangReport } from "./yang-report.ts";
 
-export { parseYangModule };
+export { parseYangModule, readModuleHeader };
 export type {
   FeatureSelection,
   Implement,
   MissingModule,
+  ModuleHeader,
   ModuleReference,
   ModuleSelector,
   YangDiagnostic,
@@ -52,14 +63,14 @@ export type {
   YangStatement,
 };
 
-export interface CompileOptions {
+export interface CompileOptions extends Tolerance {
   /** Modules whose data nodes exist; what they import is linked besides. `all`: the newest revision of each source. */
   readonly implement: Implement;
   /** Supported features by module (a module not named supports none), or all of every module. */
   readonly features: FeatureSelection;
   /** Modules implemented for their deviations, besides those of `implement`. */
   readonly deviations?: readonly ModuleSelector[];
-  /** More schema nodes than this are an error; 1,000,000 when absent (a large router's whole set has 354,000). */
+  /** More schema nodes than this are an error; `DEFAULT_MAX_NODES` when absent. */
   readonly maxNodes?: number;
 }
 
@@ -86,13 +97,13 @@ export interface YangModuleSetEntry {
  * stand in schema order; equal input gives an equal schema. `modules` is by name; a second revision that is only
  * imported stands under `name@revision`.
  * Errors: all that the stage which failed could find, each with `file:line:column`, both places for conflicts.
+ * A tolerant compile fails only if no module is usable or `maxNodes` is exceeded.
  */
 export function compileYang(sources: readonly YangSource[], options: CompileOptions): Result<Schema, YangDiagnostic> {
-  const report = new YangReport();
+  const report = new YangReport(options);
   const modules = linkSources(sources, options, report);
-  const schema = report.errorCount === 0 ? compileLinked(modules, options, report) : undefined;
-  if (schema === undefined || report.errorCount > 0) return { kind: "error", diagnostics: report.diagnostics };
-  return { kind: "ok", value: schema, warnings: report.diagnostics };
+  const unusable = report.hasFailed() || (modules.length === 0 && report.errorCount > 0);
+  return report.result(unusable ? undefined : compileLinked(modules, options, report));
 }
 
 /**
@@ -111,7 +122,7 @@ export function schemaModuleSet(
   sources: readonly YangSource[],
   options: CompileOptions,
 ): Result<YangModuleSet, YangDiagnostic> {
-  const report = new YangReport();
+  const report = new YangReport(options);
   const linked = linkSources(sources, options, report);
   const features = new FeatureSet(options.features, report);
   const modules = linked.map(
@@ -127,9 +138,8 @@ export function schemaModuleSet(
       features: features.enabled(module),
     }),
   );
-  if (report.errorCount > 0) return { kind: "error", diagnostics: report.diagnostics };
   modules.sort((a, b) => compareText(a.name, b.name) || compareText(a.revision ?? "", b.revision ?? ""));
-  return { kind: "ok", value: { modules }, warnings: report.diagnostics };
+  return report.result({ modules });
 }
 
 /** Of one name the implemented revision first, then the newest. */
@@ -155,6 +165,7 @@ function linkSources(
 function reportUnreadable(catalogue: ModuleCatalogue, implement: Implement, report: YangReport): void {
   const reported = new Set(report.diagnostics);
   for (const each of catalogue.unreadable) {
+    if (implement === "all") setAsideUnusable(catalogue, each.name, report);
     if (each.diagnostics.some((diagnostic) => reported.has(diagnostic))) continue;
     report.absorb(each.diagnostics, { severity: implement === "all" ? "kept" : "warning" });
   }
@@ -183,11 +194,11 @@ function compileLinked(
   applyAugments(units, drafts, expander, report);
   // Groupings that nothing uses are part of the module, and can be wrong as well.
   for (const grouping of found.groupings)
-    if (grouping.scope.unit.module.implemented) expander.expandUnusedGrouping(grouping);
-  if (report.errorCount > before) return undefined;
-  const deviatedBy = applyDeviations(modules, drafts, report);
+    if (!report.tolerant && grouping.scope.unit.module.implemented) expander.expandUnusedGrouping(grouping);
+  if (report.hasFailed(before)) return undefined;
   for (const root of drafts.values()) checkTree(root, report);
-  if (report.errorCount > before) return undefined;
+  const deviatedBy = applyDeviations(modules, drafts, report);
+  if (report.hasFailed(before)) return undefined;
 
   const builder = new SchemaBuilder(types, report);
   const binder = new LeafrefBinder({
@@ -208,7 +219,7 @@ function compileLinked(
   }
   binder.resolveAll();
   // Reading defaults takes every leafref's target.
-  if (report.errorCount > 0) return undefined;
+  if (report.hasFailed()) return undefined;
   const schemaModules = new Map<string, SchemaModule>();
   // Implemented revisions first, so that they get the plain names.
   for (const module of [...implemented, ...modules.filter((each) => !each.implemented)]) {
@@ -225,7 +236,7 @@ function compileLinked(
       extensions: moduleExtensions(module),
     });
   }
-  const namespaces = new Map(modules.map((module) => [module.namespace, module.name]));
+  const namespaces = new Map([...modules, ...implemented].map((module) => [module.namespace, module.name]));
   const schema: Schema = {
     modules: schemaModules,
     roots: top.children,
@@ -234,6 +245,8 @@ function compileLinked(
     notifications: top.notifications,
     identities,
     namespaces,
+    setAside: report.setAsideModules,
+    absent: builder.absent.byParent,
   };
   finishDefaults(builder.openDefaults, found.typedefs, { schema, modules, types, report });
   return schema;

@@ -6,6 +6,7 @@
  * Nodes switched off by `if-feature` or `deviate not-supported` stay, marked, so that what refers to them still
  * resolves (RFC 7950 section 7.20.2: the modules are valid whichever features are on).
  */
+import type { DataSchemaNode } from "../schema.ts";
 import type { Definition, LinkedModule, Scope } from "./linked-module.ts";
 import { type YangStatement, argumentOf, describe, splitName } from "./statement.ts";
 import type { YangReport } from "./yang-report.ts";
@@ -25,6 +26,26 @@ export type DraftKeyword =
   | "input"
   | "output"
   | "notification";
+
+const NODE_KEYWORDS: ReadonlySet<string> = new Set<DraftKeyword>([
+  "container",
+  "list",
+  "leaf",
+  "leaf-list",
+  "anydata",
+  "anyxml",
+  "choice",
+  "case",
+  "rpc",
+  "action",
+  "input",
+  "output",
+  "notification",
+]);
+
+export function isNodeKeyword(keyword: string): keyword is DraftKeyword {
+  return NODE_KEYWORDS.has(keyword);
+}
 
 /** A `when` of the `uses` or `augment` that brought a node; its context is the node's data parent. */
 export interface OuterWhen {
@@ -52,8 +73,12 @@ export interface DraftNode {
   augment: YangStatement | undefined;
   properties: readonly Definition[];
   enabled: boolean;
-  /** The `deviate not-supported` that switched it off. */
+  /** The `if-feature` or `deviate not-supported` that switched it off. */
   removedBy: YangStatement | undefined;
+  /** The greatest status age of the `uses` and `augment` statements that brought the node. */
+  readonly outerAge: number;
+  /** Set by the schema builder. */
+  built: DataSchemaNode | undefined;
 }
 
 const NO_PROPERTIES: readonly Definition[] = [];

@@ -9,6 +9,7 @@ import {
   type StepContext,
   checkApplies,
   followSchemaPath,
+  isNodeKeyword,
   isRepeatable,
   isShorthandCase,
 } from "./draft-node.ts";
@@ -29,49 +30,37 @@ import {
   findChildren,
   isExtensionStatement,
 } from "./statement.ts";
+import { NodeBudget } from "./node-budget.ts";
+import { ageOf } from "./statement-status.ts";
 import type { YangReport } from "./yang-report.ts";
 
 /** Bounds on what a few lines of nested groupings could otherwise make of the stack. */
 const MAX_TREE_DEPTH = 300;
 const MAX_NESTED_USES = 100;
 
-/** A large router's whole set has 354,000. */
-export const DEFAULT_MAX_NODES = 1_000_000;
-
-const NODE_KEYWORDS: ReadonlySet<string> = new Set<DraftKeyword>([
-  "container",
-  "list",
-  "leaf",
-  "leaf-list",
-  "anydata",
-  "anyxml",
-  "choice",
-  "case",
-  "rpc",
-  "action",
-  "input",
-  "output",
-  "notification",
-]);
-
 /** Substatements that are neither nodes nor properties of the node they stand in. */
 const NOT_PROPERTIES: ReadonlySet<string> = new Set(["uses", "typedef", "grouping", "augment", "if-feature"]);
 
-function isNodeKeyword(keyword: string): keyword is DraftKeyword {
-  return NODE_KEYWORDS.has(keyword);
-}
-
 /** How the statements of one block become nodes of one parent. */
 interface Expansion extends StepContext {
-  readonly enabled: boolean;
+  /** The `if-feature` of a surrounding `uses` or `augment` that does not hold. */
+  readonly unmet: YangStatement | undefined;
   readonly whens: readonly OuterWhen[];
+  readonly age: number;
+}
+
+const NONE: readonly never[] = [];
+
+/** Outside any `uses` or `augment`. */
+function unconditional(module: LinkedModule, scope: Scope): Expansion {
+  return { module, scope, unmet: undefined, whens: NONE, age: 0 };
 }
 
 interface StatementReading {
   readonly scope: Scope;
   readonly properties: readonly Definition[];
   readonly ifFeatures: readonly YangStatement[];
-  readonly enabled: boolean;
+  readonly unmet: YangStatement | undefined;
 }
 
 const CHILDLESS: ReadonlySet<DraftKeyword> = new Set<DraftKeyword>(["leaf", "leaf-list", "anydata", "anyxml"]);
@@ -86,12 +75,12 @@ export class TreeExpander {
   readonly #open: Definition[] = [];
   readonly #used = new Set<YangStatement>();
   readonly #readings = new Map<YangStatement, StatementReading>();
-  readonly #maxNodes: number;
-  #count = 0;
+  readonly #ids = new Map<LinkedModule, Map<string, string>>();
+  readonly #budget: NodeBudget;
 
   /** `maxNodes` bounds what a few lines of nested groupings could otherwise make of the memory. */
   constructor(features: FeatureSet, scopes: ScopeTable, report: YangReport, options: { readonly maxNodes: number }) {
-    this.#maxNodes = options.maxNodes;
+    this.#budget = new NodeBudget(options.maxNodes, scopes, report);
     this.#features = features;
     this.#scopes = scopes;
     this.#report = report;
@@ -104,14 +93,8 @@ export class TreeExpander {
   expandModule(module: LinkedModule, units: readonly SourceUnit[] = module.units): DraftNode {
     const [main] = module.units;
     if (main === undefined) throw new TypeError("a linked module has at least its own unit");
-    const root = this.#node("module", main.parsed.statement, undefined, {
-      module,
-      scope: main.scope,
-      enabled: true,
-      whens: [],
-    });
-    for (const unit of units)
-      this.#expandBlock(unit.parsed.statement, root, { module, scope: unit.scope, enabled: true, whens: [] });
+    const root = this.#node("module", main.parsed.statement, undefined, unconditional(module, main.scope));
+    for (const unit of units) this.#expandBlock(unit.parsed.statement, root, unconditional(module, unit.scope));
     return root;
   }
 
@@ -120,18 +103,14 @@ export class TreeExpander {
     const { statement, scope } = definition;
     if (this.#used.has(statement)) return;
     const { module } = scope.unit;
-    const holder = this.#node("container", statement, undefined, { module, scope, enabled: true, whens: [] });
+    const holder = this.#node("container", statement, undefined, unconditional(module, scope));
     this.#open.push(definition);
-    this.#expandBlock(statement, holder, { module, scope: holder.scope, enabled: true, whens: [] });
+    this.#expandBlock(statement, holder, unconditional(module, holder.scope));
     this.#open.pop();
   }
 
   /** Adds the nodes of an `augment` to its target (RFC 7950 section 7.17); returns them, in order. */
-  expandAugment(
-    augment: YangStatement,
-    target: DraftNode,
-    context: StepContext & { readonly enabled: boolean },
-  ): readonly DraftNode[] {
+  expandAugment(augment: YangStatement, target: DraftNode, context: StepContext): readonly DraftNode[] {
     const open: readonly DraftKeyword[] = ["container", "list", "choice", "case", "input", "output", "notification"];
     if (!open.includes(target.keyword)) {
       this.#report.error("augment-not-allowed", `${target.keyword} ${target.name} cannot be augmented`, [
@@ -149,12 +128,13 @@ export class TreeExpander {
         [uses.position, target.statement.position],
         { remedy: "put it in a case" },
       );
-      return [];
+      if (!this.#report.tolerant) return [];
     }
     const added = this.#expandBlock(augment, target, {
       module: context.module,
       scope: context.scope,
-      enabled: this.#features.allows(augment, context.scope) && context.enabled,
+      unmet: this.#features.unmet(augment, context.scope),
+      age: ageOf(augment),
       whens: this.#whens(augment, context),
     });
     for (const node of added) {
@@ -166,7 +146,9 @@ export class TreeExpander {
 
   #whens(statement: YangStatement, context: StepContext): readonly OuterWhen[] {
     const when = findChild(statement, "when");
-    return when === undefined ? [] : [{ property: { statement: when, scope: context.scope }, module: context.module }];
+    return when === undefined
+      ? NONE
+      : [{ property: { statement: when, scope: context.scope }, module: context.module }];
   }
 
   /** Adds what `block` holds to `parent`; returns the nodes added, in order. */
@@ -174,7 +156,7 @@ export class TreeExpander {
     const added: DraftNode[] = [];
     for (const statement of block.children) {
       const { keyword } = statement;
-      if (keyword === "uses") added.push(...this.#expandUses(statement, parent, expansion));
+      if (keyword === "uses") for (const node of this.#expandUses(statement, parent, expansion)) added.push(node);
       else if (isNodeKeyword(keyword)) {
         const node = this.#expandNode(keyword, statement, parent, expansion);
         if (node !== undefined) added.push(node);
@@ -193,7 +175,7 @@ export class TreeExpander {
       this.#report.error("nesting-too-deep", `more than ${String(MAX_TREE_DEPTH)} levels of nodes`, statement.position);
       return undefined;
     }
-    if (!this.#withinBounds(statement)) return undefined;
+    if (!this.#budget.take(statement)) return undefined;
     if ((keyword === "case") !== (above.keyword === "choice")) {
       if (keyword === "case") {
         this.#report.error("augment-not-allowed", `case ${argumentOf(statement)} can be added to a choice only`, [
@@ -204,10 +186,11 @@ export class TreeExpander {
       }
       // RFC 7950 section 7.9.2: a node that stands in a choice by itself is the only one of a case of its name; its
       // features are not those of the case.
-      const wrapper = this.#node("case", statement, above, { ...expansion, whens: [], enabled: true });
+      const wrapper = this.#node("case", statement, above, unconditional(expansion.module, expansion.scope));
       wrapper.properties = [];
       wrapper.ifFeatures = [];
       wrapper.enabled = true;
+      wrapper.removedBy = undefined;
       if (!this.#attach(wrapper)) return undefined;
       this.#expandNode(keyword, statement, wrapper, expansion);
       return wrapper;
@@ -215,16 +198,8 @@ export class TreeExpander {
     const node = this.#node(keyword, statement, above, expansion);
     if (!this.#attach(node)) return undefined;
     if (keyword === "rpc" || keyword === "action") this.#addImplicitBodies(node);
-    this.#expandBlock(statement, node, { module: node.module, scope: node.scope, enabled: true, whens: [] });
+    this.#expandBlock(statement, node, unconditional(node.module, node.scope));
     return node;
-  }
-
-  /** Counts nodes and uses alike: groupings that only use others would take for ever without making a node. */
-  #withinBounds(statement: YangStatement): boolean {
-    this.#count += 1;
-    if (this.#count === this.#maxNodes + 1)
-      this.#report.error("schema-too-large", `more than ${String(this.#maxNodes)} nodes and uses`, statement.position);
-    return this.#count <= this.#maxNodes;
   }
 
   /** RFC 7950 section 7.14: input and output exist even where they are not written; augments may name them. */
@@ -232,7 +207,7 @@ export class TreeExpander {
     for (const keyword of ["input", "output"] as const) {
       if (findChild(operation.statement, keyword) !== undefined) continue;
       const statement = { keyword, argument: undefined, position: operation.statement.position, children: [] };
-      const node = this.#node(keyword, statement, operation, { ...operation, whens: [], enabled: true });
+      const node = this.#node(keyword, statement, operation, unconditional(operation.module, operation.scope));
       operation.children.set(node.id, node);
     }
   }
@@ -245,15 +220,15 @@ export class TreeExpander {
   ): DraftNode {
     const name = keyword === "input" || keyword === "output" ? keyword : argumentOf(statement);
     // A module's own definitions are found through the module, not through a block scope.
-    const { scope, properties, ifFeatures, enabled } =
+    const { scope, properties, ifFeatures, unmet } =
       keyword === "module"
-        ? { scope: expansion.scope, properties: [], ifFeatures: [], enabled: true }
+        ? { scope: expansion.scope, properties: [], ifFeatures: [], unmet: undefined }
         : this.#readStatement(statement, expansion.scope);
     return {
       keyword,
       module: expansion.module,
       name,
-      id: `${expansion.module.name}:${name}`,
+      id: this.#idOf(expansion.module, name),
       statement,
       scope,
       parent,
@@ -263,9 +238,20 @@ export class TreeExpander {
       ifFeatures,
       augment: undefined,
       properties,
-      enabled: enabled && expansion.enabled,
-      removedBy: undefined,
+      enabled: (unmet ?? expansion.unmet) === undefined,
+      removedBy: unmet ?? expansion.unmet,
+      outerAge: expansion.age,
+      built: undefined,
     };
+  }
+
+  /** One string for all nodes of a name, which saves much of a large schema's memory. */
+  #idOf(module: LinkedModule, name: string): string {
+    let ids = this.#ids.get(module);
+    if (ids === undefined) this.#ids.set(module, (ids = new Map<string, string>()));
+    let id = ids.get(name);
+    if (id === undefined) ids.set(name, (id = `${module.name}:${name}`));
+    return id;
   }
 
   /** What all nodes made of one statement have in common; a grouping's statements are read once for all its uses. */
@@ -277,7 +263,7 @@ export class TreeExpander {
       .filter((child) => !isNode(child))
       .map((child) => ({ statement: child, scope }));
     const ifFeatures = findChildren(statement, "if-feature");
-    const reading = { scope, properties, ifFeatures, enabled: this.#features.allows(statement, scope) };
+    const reading = { scope, properties, ifFeatures, unmet: this.#features.unmet(statement, scope) };
     this.#readings.set(statement, reading);
     return reading;
   }
@@ -300,7 +286,7 @@ export class TreeExpander {
   #expandUses(uses: YangStatement, parent: DraftNode, expansion: Expansion): readonly DraftNode[] {
     const { scope, module } = expansion;
     const definition = findDefinition("grouping", argumentOf(uses), scope, uses, this.#report);
-    if (definition === undefined || !this.#withinBounds(uses)) return [];
+    if (definition === undefined || !this.#budget.take(uses, definition)) return [];
     const grouping = definition.statement;
     const start = this.#open.findIndex((each) => each.statement === grouping);
     if (start >= 0) {
@@ -315,13 +301,15 @@ export class TreeExpander {
       return [];
     }
     this.#used.add(grouping);
-    const enabled = this.#features.allows(uses, scope) && expansion.enabled;
+    const unmet = this.#features.unmet(uses, scope) ?? expansion.unmet;
+    const whens = this.#whens(uses, expansion);
     this.#open.push(definition);
     const added = this.#expandBlock(grouping, parent, {
       module,
       scope: this.#scopes.within(grouping, definition.scope),
-      enabled,
-      whens: [...expansion.whens, ...this.#whens(uses, expansion)],
+      unmet,
+      whens: whens.length === 0 ? expansion.whens : [...expansion.whens, ...whens],
+      age: Math.max(expansion.age, ageOf(uses)),
     });
     this.#open.pop();
     const ifFeatures = findChildren(uses, "if-feature");
@@ -343,7 +331,7 @@ export class TreeExpander {
       this.#report.error("augment-target-not-found", `no node ${argumentOf(augment)} to augment`, augment.position, {
         expected: "a path that begins at a node of the grouping",
       });
-    else this.expandAugment(augment, target, { ...context, enabled: true });
+    else this.expandAugment(augment, target, context);
   }
 
   #refine(refine: YangStatement, targets: ReadonlyMap<string, DraftNode>, context: StepContext): void {
@@ -371,10 +359,13 @@ export class TreeExpander {
       }
       node.properties = [...node.properties, { statement, scope: context.scope }];
     }
-    if (!this.#features.allows(refine, context.scope)) node.enabled = false;
+    const unmet = this.#features.unmet(refine, context.scope);
+    if (unmet === undefined) return;
+    node.enabled = false;
+    node.removedBy ??= unmet;
   }
 }
 
 function isNode(statement: YangStatement): boolean {
-  return NODE_KEYWORDS.has(statement.keyword) || NOT_PROPERTIES.has(statement.keyword);
+  return isNodeKeyword(statement.keyword) || NOT_PROPERTIES.has(statement.keyword);
 }

@@ -3,8 +3,10 @@ import { type Definition, type LinkedModule, type Scope, findDefinition } from "
 import { type YangStatement, argumentOf, findChildren } from "./statement.ts";
 import type { YangReport } from "./yang-report.ts";
 
-/** Supported features by module name; a module that is not named supports none. */
-export type FeatureSelection = ReadonlyMap<string, ReadonlySet<string>> | "all";
+/** Supported features by module name; a module that is not named supports none, or with `allExcept` all. */
+export type FeatureSelection = FeaturesByModule | { readonly allExcept: FeaturesByModule } | "all";
+
+type FeaturesByModule = ReadonlyMap<string, ReadonlySet<string>>;
 
 const TOKEN = /\s*([()]|[^\s()]+)/y;
 const MAX_PARENTHESES = 50;
@@ -24,12 +26,17 @@ export class FeatureSet {
 
   /** Do all `if-feature` substatements of `statement` hold? Mistakes are reported and count as holding. */
   allows(statement: YangStatement, scope: Scope): boolean {
-    let allowed = true;
+    return this.unmet(statement, scope) === undefined;
+  }
+
+  /** The first `if-feature` substatement that does not hold. */
+  unmet(statement: YangStatement, scope: Scope): YangStatement | undefined {
+    let unmet: YangStatement | undefined;
     // No short cut: every expression is looked at, so that every mistake is found.
     for (const condition of findChildren(statement, "if-feature")) {
-      if (!this.#evaluate(condition, scope)) allowed = false;
+      if (!this.#evaluate(condition, scope)) unmet ??= condition;
     }
-    return allowed;
+    return unmet;
   }
 
   /** Names of the module's features that hold, sorted. */
@@ -58,8 +65,7 @@ export class FeatureSet {
     }
     this.#open.push(definition);
     const module = definition.scope.unit.module.name;
-    const selected =
-      this.#selection === "all" || this.#selection.get(module)?.has(argumentOf(definition.statement)) === true;
+    const selected = isSelected(this.#selection, module, argumentOf(definition.statement));
     // RFC 7950 section 7.20.2: a feature with if-feature holds only where that holds.
     const holds = this.allows(definition.statement, definition.scope) && selected;
     this.#open.pop();
@@ -76,18 +82,24 @@ export class FeatureSet {
       const definition = findDefinition("feature", name, scope, condition, this.#report);
       return definition === undefined || this.#holds(definition);
     });
-    const value = scope.unit.parsed.yangVersion === "1" && tokens.length > 1 ? undefined : parser.value();
-    if (value === undefined) {
+    const tooNew = scope.unit.parsed.yangVersion === "1" && tokens.length > 1;
+    const value = tooNew && !this.#report.tolerant ? undefined : parser.value();
+    if (tooNew || value === undefined) {
       this.#report.error("invalid-if-feature", `cannot read the feature expression ${text}`, condition.position, {
         expected:
           scope.unit.parsed.yangVersion === "1"
             ? "one feature name (YANG 1)"
             : "features joined by 'and' and 'or', 'not' before a factor, parentheses",
       });
-      return true;
     }
-    return value;
+    return value ?? true;
   }
+}
+
+function isSelected(selection: FeatureSelection, module: string, feature: string): boolean {
+  if (selection === "all") return true;
+  if ("allExcept" in selection) return selection.allExcept.get(module)?.has(feature) ?? true;
+  return selection.get(module)?.has(feature) ?? false;
 }
 
 /** if-feature-expr of RFC 7950 section 14: `not` binds closest, then `and`, then `or`. */

@@ -49,7 +49,7 @@ export function finishDefaults(
     );
     if (node.kind === "leaf") node.defaultText = texts[0];
     else {
-      node.defaultTexts = texts;
+      node.defaultTexts = node.config ? [...new Set(texts)] : texts;
       const twice = texts.findIndex((text, index) => texts.indexOf(text) < index);
       const [first, second] = [values[texts.indexOf(texts[twice] ?? "")], values[twice]];
       // RFC 7950 section 7.7: the values of configuration are unique.
@@ -83,7 +83,9 @@ function readDefault(value: Definition, reader: DefaultReader, around: DefaultSu
       `${describe(statement)} is no value of ${reader.what}: ${reason ?? "not accepted"}`,
       [statement.position, reader.position],
     );
-    return undefined;
+    const argument = argumentOf(statement).trim();
+    if (!report.tolerant || argument === statement.argument) return undefined;
+    return readDefault({ statement: { ...statement, argument }, scope }, reader, around);
   }
   const conditional = findConditional(reader.type, read.value.text, around);
   if (conditional !== undefined)

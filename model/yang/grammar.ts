@@ -198,3 +198,7 @@ const SECTION_OF: ReadonlyMap<string, number> = new Map(
 export function sectionOf(keyword: string): number {
   return SECTION_OF.get(keyword) ?? SECTIONS.length;
 }
+
+export function isBodyKeyword(keyword: string): boolean {
+  return !SECTION_OF.has(keyword);
+}

@@ -126,7 +126,7 @@ export class YangLexer {
     this.#at = end;
     if (!QUOTE_OR_SLASH.test(text)) return text;
     if (/\/\/|\/\*|\*\//.test(text)) {
-      this.#report.error(
+      this.#report[this.#report.tolerant ? "warning" : "error"](
         "statement-syntax",
         `an unquoted string cannot hold a comment mark: ${text}`,
         this.positionOf(start),

@@ -1,4 +1,5 @@
 /** From texts to linked modules: imports and includes by revision, prefixes, circles (RFC 7950 sections 5.1, 5.6.5). */
+import { checkInclude } from "./check-include.ts";
 import {
   type Definition,
   type Definitions,
@@ -6,7 +7,7 @@ import {
   SourceUnit,
   gatherDefinitions,
 } from "./linked-module.ts";
-import { type ModuleCatalogue, findModule } from "./module-catalogue.ts";
+import { type ModuleCatalogue, findModule, setAsideUnusable } from "./module-catalogue.ts";
 import type { ModuleReference, YangModule } from "./parse-yang-module.ts";
 import { type YangStatement, argumentOf, findChildren, splitName } from "./statement.ts";
 import type { YangReport } from "./yang-report.ts";
@@ -20,7 +21,7 @@ export interface ModuleSelector {
 /** The modules to implement: these, or the newest revision of every module among the sources. */
 export type Implement = readonly ModuleSelector[] | "all";
 
-/** Imports or includes in a chain, more than any in use; linking recurses along them. */
+/** Imports in a chain, more than any in use; linking recurses along them. */
 const MAX_CHAIN = 500;
 
 interface MutableModule extends LinkedModule {
@@ -75,7 +76,7 @@ class Linker {
           parsed.statement.position,
           other.statement.position,
         ]);
-      this.#chosen.set(parsed.name, parsed);
+      if (other === undefined || isNewer(parsed, other)) this.#chosen.set(parsed.name, parsed);
     }
     for (const parsed of this.#chosen.values()) this.#linkModule(parsed).implemented = true;
     this.#implementTargets();
@@ -98,7 +99,7 @@ class Linker {
     if (found === undefined) {
       const unreadable = this.#catalogue.unreadable.filter((each) => each.name === wanted.name);
       for (const each of unreadable) this.#report.absorb(each.diagnostics, { severity: "kept" });
-      if (unreadable.length > 0) return undefined;
+      if (unreadable.length > 0) return this.#substitute(wanted.name, "module");
       const label = `${wanted.name}${wanted.revision === undefined ? "" : `@${wanted.revision}`}`;
       const others = this.#catalogue.modules.get(wanted.name) ?? [];
       this.#report.error(
@@ -111,13 +112,23 @@ class Linker {
               remedy: `provide ${label}; there is ${others.map((each) => each.revision ?? "one without revision").join(", ")}`,
             },
       );
-      return undefined;
+      return this.#substitute(wanted.name, "module");
     }
     if (found.kind === "module") return found;
+    // Some devices advertise their submodules as modules.
+    if (this.#report.tolerant && wanted.position === undefined) return undefined;
     this.#report.error("missing-module", `${wanted.name} is a submodule`, [...positions, found.statement.position], {
       expected: `the module it belongs to, ${found.belongsTo ?? ""}`,
     });
     return undefined;
+  }
+
+  /** In a tolerant compile, another revision replaces a missing one. */
+  #substitute(name: string, kind: YangModule["kind"]): YangModule | undefined {
+    if (!this.#report.tolerant) return undefined;
+    setAsideUnusable(this.#catalogue, name, this.#report);
+    const other = this.#chosen.get(name) ?? findModule(this.#catalogue, name, undefined);
+    return other?.kind === kind ? other : undefined;
   }
 
   #linkModule(parsed: YangModule): MutableModule {
@@ -145,6 +156,7 @@ class Linker {
   }
 
   #linkUnit(parsed: YangModule, module: MutableModule): SourceUnit {
+    this.#report.absorb(this.#catalogue.mistakes.get(parsed) ?? [], { severity: "kept" });
     const prefixes = new Map<string, LinkedModule>([[parsed.prefix, module]]);
     const revisions = new Map<string, { readonly imported: YangModule; readonly wanted: ModuleReference }>();
     for (const wanted of parsed.imports) {
@@ -186,7 +198,7 @@ class Linker {
         this.#report.error("nesting-too-deep", `more than ${String(MAX_CHAIN)} imports in a chain`, wanted.position);
         continue;
       }
-      prefixes.set(prefix, this.#linkModule(imported));
+      if (!prefixes.has(prefix)) prefixes.set(prefix, this.#linkModule(imported));
     }
     return new SourceUnit(parsed, module, prefixes);
   }
@@ -194,75 +206,42 @@ class Linker {
   /** All submodules that a module includes, also through its submodules (which YANG 1 leaves to them). */
   #submodules(parsed: YangModule): readonly YangModule[] {
     const found = new Map<string, YangModule>();
-    const visit = (including: YangModule, above: readonly string[]): void => {
-      for (const wanted of including.includes) {
-        const submodule = findModule(this.#catalogue, wanted.name, wanted.revision);
-        if (submodule?.kind !== "submodule") {
-          this.#reportMissingSubmodule(wanted, submodule);
-          continue;
-        }
-        if (submodule.belongsTo !== parsed.name)
-          this.#report.error(
-            "wrong-belongs-to",
-            `${submodule.name} belongs to ${submodule.belongsTo ?? ""}, not to ${parsed.name}`,
-            [wanted.position, submodule.statement.position],
-          );
-        if (submodule.yangVersion !== parsed.yangVersion)
-          // RFC 7950 section 12.
-          this.#report.error(
-            "version-mismatch",
-            `${parsed.name} is YANG ${parsed.yangVersion} and includes ${submodule.name}, which is YANG ${submodule.yangVersion}`,
-            [wanted.position, submodule.statement.position],
-          );
-        if (parsed.yangVersion === "1.1" && !parsed.includes.some((each) => each.name === submodule.name))
-          // RFC 7950 section 5.1.
-          this.#report.warning(
-            "include-incomplete",
-            `${including.name} includes ${submodule.name}, which module ${parsed.name} does not include`,
-            [wanted.position, parsed.statement.position],
-            { remedy: `include ${submodule.name} in module ${parsed.name}` },
-          );
-        if (above.includes(submodule.name)) {
-          this.#report.error("circular-include", `include in a circle: ${[...above, submodule.name].join(" -> ")}`, [
-            wanted.position,
-            submodule.statement.position,
-          ]);
-          continue;
-        }
-        const other = found.get(submodule.name);
-        if (other !== undefined && other !== submodule)
-          // RFC 7950 section 7.1.6.
-          this.#report.error(
-            "duplicate-module",
-            `two revisions of submodule ${submodule.name} cannot both be included in ${parsed.name}`,
-            [wanted.position, other.statement.position],
-          );
-        if (other !== undefined) continue;
-        if (above.length >= MAX_CHAIN) {
-          this.#report.error("nesting-too-deep", `more than ${String(MAX_CHAIN)} includes in a chain`, wanted.position);
-          continue;
-        }
-        found.set(submodule.name, submodule);
-        visit(submodule, [...above, submodule.name]);
+    // Depth first, without recursion: submodules of YANG 1.1 may include each other in a chain of any length.
+    const open = [{ including: parsed, next: 0 }];
+    for (let top = open.at(-1); top !== undefined; top = open.at(-1)) {
+      const wanted = top.including.includes[top.next++];
+      if (wanted === undefined) {
+        open.pop();
+        continue;
       }
-    };
-    visit(parsed, []);
+      const submodule = this.#findSubmodule(wanted);
+      if (submodule === undefined) continue;
+      const other = found.get(submodule.name);
+      const chain = open.slice(1).map(({ including }) => including.name);
+      checkInclude({ module: parsed, chain, wanted, submodule, other }, this.#report);
+      if (other !== undefined) continue;
+      found.set(submodule.name, submodule);
+      open.push({ including: submodule, next: 0 });
+    }
     return [...found.values()];
   }
 
-  #reportMissingSubmodule(wanted: ModuleReference, other: YangModule | undefined): void {
+  #findSubmodule(wanted: ModuleReference): YangModule | undefined {
+    const found = findModule(this.#catalogue, wanted.name, wanted.revision);
+    if (found?.kind === "submodule") return found;
     const unreadable = this.#catalogue.unreadable.filter((each) => each.name === wanted.name);
     for (const each of unreadable) this.#report.absorb(each.diagnostics, { severity: "kept" });
-    if (unreadable.length > 0) return;
     const label = `${wanted.name}${wanted.revision === undefined ? "" : `@${wanted.revision}`}`;
-    this.#report.error(
-      "missing-submodule",
-      other === undefined
-        ? `submodule ${label} is not among the sources`
-        : `${wanted.name} is a module, not a submodule`,
-      other === undefined ? wanted.position : [wanted.position, other.statement.position],
-      { remedy: `provide ${label}` },
-    );
+    if (unreadable.length === 0)
+      this.#report.error(
+        "missing-submodule",
+        found === undefined
+          ? `submodule ${label} is not among the sources`
+          : `${wanted.name} is a module, not a submodule`,
+        found === undefined ? wanted.position : [wanted.position, found.statement.position],
+        { remedy: `provide ${label}` },
+      );
+    return this.#substitute(wanted.name, "submodule");
   }
 
   #implementTargets(): void {
@@ -302,17 +281,23 @@ class Linker {
     for (const module of this.#ordered) {
       const owner = owners.get(module.namespace);
       if (owner === undefined) owners.set(module.namespace, module);
-      else if (owner.name !== module.name)
+      else if (owner.name !== module.name) {
         this.#report.error(
           "duplicate-namespace",
           `${module.name} and ${owner.name} have the same namespace ${module.namespace}`,
           [module.parsed.statement.position, owner.parsed.statement.position],
         );
+        if (!owner.implemented) owners.set(module.namespace, module);
+        else if (module.implemented) {
+          module.implemented = false;
+          this.#report.setAside({ name: module.name, reason: `it has the namespace of ${owner.name}` });
+        }
+      }
     }
   }
 }
 
-function isNewer(a: LinkedModule, b: LinkedModule): boolean {
+function isNewer(a: Pick<YangModule, "revision">, b: Pick<YangModule, "revision">): boolean {
   return (a.revision ?? "") > (b.revision ?? "");
 }
 

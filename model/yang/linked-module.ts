@@ -3,7 +3,7 @@
  * scopes in which typedefs and groupings are found (RFC 7950 sections 5.1, 5.5, 6.2.1).
  */
 import { nearNames } from "../near-names.ts";
-import { type PrefixedName, type YangStatement, argumentOf, findChildren, splitName } from "./statement.ts";
+import { type PrefixedName, type YangStatement, argumentOf, describe, findChildren, splitName } from "./statement.ts";
 import type { YangModule } from "./parse-yang-module.ts";
 import type { YangReport } from "./yang-report.ts";
 
@@ -16,12 +16,17 @@ export class SourceUnit {
   /** prefix -> module name, for expressions that are evaluated later. */
   readonly prefixNames: ReadonlyMap<string, string>;
   readonly scope: Scope;
+  /** The `must`, `when` and `pattern` statements that cannot be evaluated and are left out of the schema. */
+  readonly ignored = new Set<YangStatement>();
 
   constructor(parsed: YangModule, module: LinkedModule, prefixes: ReadonlyMap<string, LinkedModule>) {
     this.parsed = parsed;
     this.module = module;
     this.prefixes = prefixes;
-    this.prefixNames = new Map([...prefixes].map(([prefix, each]) => [prefix, each.name]));
+    const names = new Map([...prefixes].map(([prefix, each]) => [prefix, each.name]));
+    // An extension such as nacm:default-deny-all keeps its meaning when its module is missing.
+    for (const { prefix = "", name } of parsed.imports) if (!names.has(prefix)) names.set(prefix, name);
+    this.prefixNames = names;
     this.scope = { unit: this, outer: undefined, own: { typedef: new Map(), grouping: new Map() } };
   }
 }
@@ -143,7 +148,10 @@ export function resolvePrefix(
   report: YangReport,
 ): LinkedModule | undefined {
   const module = moduleOf(unit, name.prefix);
-  if (module === undefined)
+  const imported = unit.prefixNames.get(name.prefix ?? "");
+  if (module === undefined && imported !== undefined)
+    report.error("missing-module", `${describe(at)} needs module ${imported}, which is set aside`, at.position);
+  else if (module === undefined)
     report.error("unknown-prefix", `prefix ${name.prefix ?? ""} is not declared`, at.position, {
       expected: `one of ${[...unit.prefixes.keys()].join(", ")}`,
     });

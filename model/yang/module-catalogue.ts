@@ -1,5 +1,6 @@
 /** The texts at hand, by name and revision, and what is still missing among them. */
-import { type ModuleReference, type YangModule, parseYangModule } from "./parse-yang-module.ts";
+import { formatPlace } from "../diagnostic.ts";
+import { type ModuleReference, type YangModule, parseYangModule, readModuleHeader } from "./parse-yang-module.ts";
 import type { YangSource } from "./statement.ts";
 import type { YangDiagnostic, YangReport } from "./yang-report.ts";
 
@@ -8,6 +9,8 @@ export interface ModuleCatalogue {
   readonly modules: ReadonlyMap<string, readonly YangModule[]>;
   /** Texts that could not be read, with the reasons. The name is what can be told from the text or the source's name. */
   readonly unreadable: readonly UnreadableSource[];
+  /** Tolerated mistakes of a text. They are reported only if the text is used. */
+  readonly mistakes: ReadonlyMap<YangModule, readonly YangDiagnostic[]>;
 }
 
 export interface UnreadableSource {
@@ -32,13 +35,15 @@ export interface MissingModule {
 export function catalogueModules(sources: readonly YangSource[], report: YangReport): ModuleCatalogue {
   const modules = new Map<string, YangModule[]>();
   const unreadable: UnreadableSource[] = [];
-  for (const source of sources) {
-    const parsed = parseYangModule(source);
+  const mistakes = new Map<YangModule, readonly YangDiagnostic[]>();
+  for (const source of report.tolerant ? shallowestFirst(sources) : sources) {
+    const parsed = parseYangModule(source, report);
     if (parsed.kind === "error") {
       unreadable.push({ name: guessName(source), source, diagnostics: parsed.diagnostics });
       continue;
     }
     const module = parsed.value;
+    if (parsed.warnings.length > 0) mistakes.set(module, parsed.warnings);
     const known = modules.get(module.name) ?? [];
     modules.set(module.name, known);
     const twin = known.find((each) => each.revision === module.revision);
@@ -51,7 +56,25 @@ export function catalogueModules(sources: readonly YangSource[], report: YangRep
       );
   }
   for (const revisions of modules.values()) revisions.sort(newestFirst);
-  return { modules, unreadable };
+  return { modules, unreadable, mistakes };
+}
+
+/** The first of two duplicates is used, and vendors keep platform variants in subfolders. */
+function shallowestFirst(sources: readonly YangSource[]): readonly YangSource[] {
+  return [...sources].sort((a, b) => a.name.split("/").length - b.name.split("/").length);
+}
+
+/** Records that no text of a module or submodule can be used, unless another revision can. */
+export function setAsideUnusable(catalogue: ModuleCatalogue, name: string, report: YangReport): void {
+  if (catalogue.modules.has(name)) return;
+  const broken = catalogue.unreadable.find((each) => each.name === name && each.source.text !== "");
+  const error = broken?.diagnostics.find(({ severity }) => severity === "error");
+  const namespace = broken && readModuleHeader(broken.source)?.namespace;
+  const reason =
+    error === undefined
+      ? "its text is not available"
+      : `${error.message} (${error.places.map(formatPlace).join(", ")})`;
+  report.setAside({ name, ...(namespace === undefined ? {} : { namespace }), reason });
 }
 
 function newestFirst(a: YangModule, b: YangModule): number {
@@ -61,7 +84,9 @@ function newestFirst(a: YangModule, b: YangModule): number {
 
 function guessName(source: YangSource): string {
   const inText = /(?:^|[\s;}/])(?:sub)?module\s+["']?([A-Za-z_][A-Za-z0-9_.-]*)/.exec(source.text)?.[1];
-  return inText ?? source.name.replace(/^.*[/\\]/, "").replace(/(@.*)?(\.yang)?$/, "");
+  return (
+    readModuleHeader(source)?.name ?? inText ?? source.name.replace(/^.*[/\\]/, "").replace(/(@.*)?(\.yang)?$/, "")
+  );
 }
 
 /** The text for a reference: the asked revision, or the newest. */

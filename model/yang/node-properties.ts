@@ -15,10 +15,18 @@ function expressionOf(property: Definition, module: LinkedModule): SchemaExpress
   };
 }
 
+function isEvaluable({ statement, scope }: Definition): boolean {
+  return !scope.unit.ignored.has(statement);
+}
+
+function evaluable(properties: readonly Definition[]): readonly Definition[] {
+  return properties.length === 0 ? properties : properties.filter(isEvaluable);
+}
+
 const NO_MUSTS: readonly MustConstraint[] = [];
 
 export function mustsOf(node: DraftNode): readonly MustConstraint[] {
-  const written = propertiesOf(node, "must");
+  const written = evaluable(propertiesOf(node, "must"));
   if (written.length === 0) return NO_MUSTS;
   return written.map((property) => ({
     expression: expressionOf(property, node.module),
@@ -36,13 +44,15 @@ export function whensOf(
   own: WhenConstraint["context"],
   around: readonly WhenConstraint[],
 ): readonly WhenConstraint[] {
-  const written = propertiesOf(node, "when");
+  const written = evaluable(propertiesOf(node, "when"));
   if (written.length === 0 && node.outerWhens.length === 0) return around;
   return [
     ...around,
-    ...node.outerWhens.map(
-      ({ property, module }): WhenConstraint => ({ expression: expressionOf(property, module), context: "parent" }),
-    ),
+    ...node.outerWhens
+      .filter(({ property }) => isEvaluable(property))
+      .map(
+        ({ property, module }): WhenConstraint => ({ expression: expressionOf(property, module), context: "parent" }),
+      ),
     ...written.map((property) => ({ expression: expressionOf(property, node.module), context: own })),
   ];
 }

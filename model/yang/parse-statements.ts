@@ -2,7 +2,7 @@
  * Tokens to the statement tree (RFC 7950 section 6.3). Goes on after an error at the next place where a statement can
  * begin, so that one run shows them all; an explicit stack instead of recursion, so that depth costs no call stack.
  */
-import { internedKeyword } from "./grammar.ts";
+import { internedKeyword, isBodyKeyword } from "./grammar.ts";
 import { YangLexer, type Token } from "./lexer.ts";
 import type { YangSource, YangStatement } from "./statement.ts";
 import type { YangReport } from "./yang-report.ts";
@@ -30,8 +30,9 @@ const NO_CHILDREN: readonly YangStatement[] = [];
 export function parseStatements(
   source: YangSource,
   report: YangReport,
+  extent: "all" | "header" = "all",
 ): { readonly statements: readonly YangStatement[]; readonly quirks: YangLexer["onlyVersion1"] } {
-  checkCharacters(source, report);
+  if (extent === "all") checkCharacters(source, report);
   const lexer = new YangLexer(source, report);
   const top: YangStatement[] = [];
   const open: OpenStatement[] = [];
@@ -58,6 +59,7 @@ export function parseStatements(
     const keyword = token;
     const position = lexer.positionOf(keyword.at);
     const known = keyword.form === "quoted" ? undefined : internedKeyword(keyword.text);
+    if (extent === "header" && open.length === 1 && known !== undefined && isBodyKeyword(known)) break;
     if (keyword.form === "quoted" || (known === undefined && !KEYWORD.test(keyword.text)))
       fail(`${JSON.stringify(keyword.text.slice(0, 40))} is no keyword`, keyword, "a keyword or prefix:keyword");
     token = lexer.next();
@@ -106,9 +108,13 @@ function checkCharacters(source: YangSource, report: YangReport): void {
   if (found === null) return;
   const before = source.text.slice(0, found.index);
   const code = (found[0].codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0");
-  report.error("illegal-character", `U+${code} must not stand in a YANG text (only the first is named)`, {
-    source: source.name,
-    line: before.split("\n").length,
-    column: found.index - before.lastIndexOf("\n"),
-  });
+  report[report.tolerant ? "warning" : "error"](
+    "illegal-character",
+    `U+${code} must not stand in a YANG text (only the first is named)`,
+    {
+      source: source.name,
+      line: before.split("\n").length,
+      column: found.index - before.lastIndexOf("\n"),
+    },
+  );
 }

@@ -12,7 +12,8 @@ import {
   findChild,
   findChildren,
 } from "./statement.ts";
-import { type YangDiagnostic, YangReport } from "./yang-report.ts";
+import { repairGrammar } from "./repair-grammar.ts";
+import { type Tolerance, type YangDiagnostic, YangReport } from "./yang-report.ts";
 
 /** An `import` or `include` statement. `prefix` is undefined for an include. */
 export interface ModuleReference {
@@ -22,7 +23,7 @@ export interface ModuleReference {
   readonly position: SourcePosition;
 }
 
-export interface YangModule {
+export interface ModuleHeader {
   readonly kind: "module" | "submodule";
   readonly name: string;
   /** The newest revision statement; undefined when there is none. */
@@ -36,6 +37,9 @@ export interface YangModule {
   readonly belongsTo: string | undefined;
   readonly imports: readonly ModuleReference[];
   readonly includes: readonly ModuleReference[];
+}
+
+export interface YangModule extends ModuleHeader {
   readonly statement: YangStatement;
   readonly source: YangSource;
 }
@@ -43,10 +47,10 @@ export interface YangModule {
 /**
  * Reads one text and checks its grammar by itself, without looking at other modules. Guarantees of a value: as
  * `checkGrammar` says. Every error of the text is in the diagnostics, except that grammar is looked at only when the
- * text could be read as statements. Never throws.
+ * text could be read as statements. A tolerant parse removes the statements that break the grammar. Never throws.
  */
-export function parseYangModule(source: YangSource): Result<YangModule, YangDiagnostic> {
-  const report = new YangReport();
+export function parseYangModule(source: YangSource, options: Tolerance = {}): Result<YangModule, YangDiagnostic> {
+  const report = new YangReport(options);
   const { statements, quirks } = parseStatements(source, report);
   const [root, extra] = statements;
   if (report.errorCount === 0) {
@@ -61,27 +65,39 @@ export function parseYangModule(source: YangSource): Result<YangModule, YangDiag
       ]);
   }
   if (root === undefined || report.errorCount > 0) return failure(report.diagnostics);
-  const yangVersion = childArgument(root, "yang-version") === "1.1" ? "1.1" : "1";
+  const yangVersion = versionOf(root);
   checkGrammar(root, yangVersion, report);
   if (yangVersion === "1.1") {
     for (const { message, position } of quirks) report.error("illegal-escape", message, position);
   }
-  if (report.errorCount > 0) return failure(report.diagnostics);
+  const statement = report.tolerant && report.errorCount > 0 ? repairGrammar(root) : root;
+  return report.result(statement && { ...headerOf(statement), statement, source });
+}
+
+/** Reads a text up to its first definition, without checking it. Undefined if it does not begin like a module. */
+export function readModuleHeader(source: YangSource): ModuleHeader | undefined {
+  const [root] = parseStatements(source, new YangReport({ tolerant: true }), "header").statements;
+  const isModule = root?.keyword === "module" || root?.keyword === "submodule";
+  return isModule && root.argument !== undefined ? headerOf(root) : undefined;
+}
+
+function versionOf(root: YangStatement): YangVersion {
+  return childArgument(root, "yang-version") === "1.1" ? "1.1" : "1";
+}
+
+function headerOf(root: YangStatement): ModuleHeader {
   const belongsTo = findChild(root, "belongs-to");
-  const module: YangModule = {
+  return {
     kind: root.keyword === "submodule" ? "submodule" : "module",
     name: argumentOf(root),
     revision: findChildren(root, "revision").map(argumentOf).sort().at(-1),
-    yangVersion,
+    yangVersion: versionOf(root),
     namespace: childArgument(root, "namespace"),
     prefix: childArgument(belongsTo ?? root, "prefix") ?? "",
     belongsTo: belongsTo?.argument,
     imports: findChildren(root, "import").map(reference),
     includes: findChildren(root, "include").map(reference),
-    statement: root,
-    source,
   };
-  return { kind: "ok", value: module, warnings: [] };
 }
 
 function reference(statement: YangStatement): ModuleReference {

@@ -223,6 +223,7 @@ export class TypeResolver {
         const bases = findChildren(statement, "base").map((base) =>
           findDefinition("identity", argumentOf(base), scope, base, this.#report),
         );
+        if (bases.includes(undefined)) return undefined;
         return { kind, typedefs: [], bases: bases.flatMap((base) => (base === undefined ? [] : [identityId(base)])) };
       }
       case "leafref":
@@ -258,7 +259,9 @@ export class TypeResolver {
           lengths: this.#lengths(base.lengths, statement),
           patterns: [
             ...base.patterns,
-            ...findChildren(statement, "pattern").map((each) => patternOf(each, scope.unit)),
+            ...findChildren(statement, "pattern")
+              .filter((each) => !scope.unit.ignored.has(each))
+              .map((each) => patternOf(each, scope.unit)),
           ],
         };
       case "binary":

@@ -5,7 +5,7 @@
  * most programs ask for a small part of it. So the text is compact (names, expressions and types stand once, in
  * tables), and reading builds the nodes of a container or list when somebody first looks into it.
  *
- *     {"format":"tenure-schema","version":2,"checksum":N}
+ *     {"format":"tenure-schema","version":3,"checksum":N}
  *     {..}
  *
  * Two lines, each JSON. The second is what `schema-writer` writes and `schema-reader` reads. The checksum guards against a damaged store, not
@@ -19,7 +19,7 @@ import { writeSchema } from "./schema-writer.ts";
 
 const FORMAT = "tenure-schema";
 /** To be raised whenever the body, or what `schema.ts` says of a schema, changes. */
-const VERSION = 2;
+const VERSION = 3;
 /** Longer than any header; a text without line breaks is not read as one. */
 const MAX_HEADER = 200;
 
@@ -27,11 +27,11 @@ export type SchemaDocumentCode = "schema-document-damaged" | "schema-document-ve
 export type SchemaDocumentDiagnostic = Diagnostic<SchemaDocumentCode>;
 
 /**
- * The document of a schema. Guarantee: the same schema gives the same text, and `schemaFromDocument`
+ * The document of a schema and the warnings of its compile. Guarantee: the same schema gives the same text, and `schemaFromDocument`
  * gives a schema of it that no reader can tell from the first one.
  */
-export function schemaToDocument(schema: Schema): string {
-  const body = JSON.stringify(writeSchema(schema));
+export function schemaToDocument(schema: Schema, warnings: readonly Diagnostic[] = []): string {
+  const body = JSON.stringify({ ...writeSchema(schema), warnings });
   return `${JSON.stringify({ format: FORMAT, version: VERSION, checksum: checksum(body) })}\n${body}`;
 }
 
@@ -39,7 +39,7 @@ export function schemaToDocument(schema: Schema): string {
  * The schema of a document. Needs: the text is one that `schemaToDocument` of the same version made; anything else,
  * a byte changed or cut off included, is an error that says so, and the remedy is to compile again. Never throws.
  */
-export function schemaFromDocument(text: string): Result<Schema, SchemaDocumentDiagnostic> {
+export function schemaFromDocument(text: string): Result<Schema> {
   const end = text.indexOf("\n");
   const header = parseHeader(text.slice(0, Math.max(0, Math.min(end, MAX_HEADER))));
   if (header === undefined) return refuse("schema-document-damaged", "the text is no schema document");
@@ -48,7 +48,8 @@ export function schemaFromDocument(text: string): Result<Schema, SchemaDocumentD
   const body = text.slice(end + 1);
   if (checksum(body) !== header["checksum"])
     return refuse("schema-document-damaged", "the schema document is not as it was written");
-  return { kind: "ok", value: readSchema(JSON.parse(body) as SchemaBody), warnings: [] };
+  const parsed = JSON.parse(body) as SchemaBody & { readonly warnings: readonly Diagnostic[] };
+  return { kind: "ok", value: readSchema(parsed), warnings: parsed.warnings };
 }
 
 function parseHeader(line: string): Readonly<Record<string, unknown>> | undefined {

@@ -3,6 +3,7 @@
  * then kept, so a node is always the same object, however one comes to it.
  */
 import type {
+  Absence,
   ChoiceSchema,
   DataSchemaNode,
   LeafListSchema,
@@ -15,18 +16,22 @@ import type {
   Schema,
   TypeSchema,
 } from "../schema.ts";
+import { restoreSummary } from "../subtree-summary.ts";
 import {
   type Packed,
+  type Rows,
   type SchemaBody,
   FLAG,
   LazyTable,
   NODE_KINDS,
   STATUSES,
+  STATUS_MASK,
   STATUS_SHIFT,
+  SUMMARY_SHIFT,
   array,
-  held,
   number,
   pairs,
+  unpack,
 } from "./schema-body.ts";
 import { type NodeCommon, anydataNode, leafListNode, leafNode } from "./schema-node.ts";
 import { nodeAtSchemaPath } from "./schema-path.ts";
@@ -55,6 +60,7 @@ const TOP: Above = { parent: undefined, path: "" };
 class SchemaReader {
   readonly schema: Schema;
   readonly #tables: SchemaTables;
+  readonly #blocks: Rows;
   readonly #types: LazyTable<TypeSchema>;
   readonly #apart: LazyTable<DataSchemaNode>;
 
@@ -62,6 +68,8 @@ class SchemaReader {
     this.#tables = new SchemaTables(body);
     this.#types = new LazyTable(body.types, (row) => this.#type(row));
     this.#apart = new LazyTable(body.apart, (row) => this.#node(row, TOP));
+    this.#blocks = body.blocks;
+    const absent = once(() => this.#absent(unpack(body.absent)));
     const top = this.#block(body.top, TOP);
     this.schema = {
       modules: new Map(body.modules),
@@ -71,7 +79,26 @@ class SchemaReader {
       notifications: top.notifications,
       identities: new Map(body.identities.map(([id, each]) => [id, { ...each, derived: new Set(each.derived) }])),
       namespaces: new Map(body.namespaces),
+      setAside: body.setAside,
+      get absent() {
+        return absent();
+      },
     };
+  }
+
+  #absent(parents: Packed): NonNullable<Schema["absent"]> {
+    const tables = this.#tables;
+    const entry = ([id, kind, reason, remedy]: Packed): [string, Absence] => [
+      tables.text(id),
+      {
+        kind: tables.text(kind) as Absence["kind"],
+        reason: tables.text(reason),
+        ...(remedy === 0 ? {} : { remedy: tables.text(remedy) }),
+      },
+    ];
+    return new Map(
+      parents.map(array).map(([path, ...nodes]) => [tables.text(path), new Map(nodes.map(array).map(entry))]),
+    );
   }
 
   #node(row: Packed, above: Above): DataSchemaNode {
@@ -92,7 +119,7 @@ class SchemaReader {
       cases: this.#tables.cases(row[9]),
       whens: this.#tables.whens(row[10]),
       musts: this.#tables.musts(row[11]),
-      status: STATUSES[flags >> STATUS_SHIFT] ?? "current",
+      status: STATUSES[(flags >> STATUS_SHIFT) & STATUS_MASK] ?? "current",
       description: this.#tables.optional(row[8]),
       extensions: this.#tables.extensions(row[12]),
       position: this.#tables.position(row, 5),
@@ -119,7 +146,9 @@ class SchemaReader {
         });
       case "container":
       case "list": {
-        const block = once(() => this.#block(held(row[13]), { parent: node, path: schemaPath }));
+        const block = once(() =>
+          this.#block(unpack(this.#blocks[number(row[13]) - 1]), { parent: node, path: schemaPath }),
+        );
         const node: ParentSchemaNode =
           kind === "container"
             ? {
@@ -140,6 +169,7 @@ class SchemaReader {
                 },
               }
             : this.#list(row, common, block);
+        restoreSummary(node, flags >> SUMMARY_SHIFT);
         return node;
       }
     }

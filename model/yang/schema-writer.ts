@@ -1,6 +1,6 @@
 /**
  * Schema to the body of a schema document. Everything that stands often stands once, in a table, and is named by its
- * place there; a node is an array of numbers. What hangs below a top-level node is a text within the text, so that only
+ * place there; a node is an array of numbers. Each row of a table is a text within the text, so that only
  * the parts in use are ever parsed.
  */
 import type {
@@ -20,30 +20,40 @@ import type {
   TypeSchema,
   WhenConstraint,
 } from "../schema.ts";
-import { FLAG, NODE_KINDS, type Packed, STATUSES, STATUS_SHIFT, type SchemaBody } from "./schema-body.ts";
+import { summaryOf } from "../subtree-summary.ts";
+import {
+  FLAG,
+  NODE_KINDS,
+  type Packed,
+  STATUSES,
+  STATUS_SHIFT,
+  SUMMARY_SHIFT,
+  type SchemaBody,
+} from "./schema-body.ts";
 import { nodeAtSchemaPath } from "./schema-path.ts";
 
 export function writeSchema(schema: Schema): SchemaBody {
   return new SchemaWriter(schema).body();
 }
 
-class Table<T> {
-  readonly rows: Packed[] = [];
-  readonly #known = new Map<T, number>();
+/** Equal rows are stored once. */
+class Table {
+  readonly rows: string[] = [];
+  readonly #byText = new Map<string, number>();
+  readonly #byItem = new Map<object, number>();
 
-  /** Its place, from 1; `pack` is asked for it the first time. */
-  place(item: T, pack: () => Packed): number {
-    const known = this.#known.get(item);
-    if (known !== undefined) return known;
-    const place = this.reserve(item);
-    this.rows[place - 1] = pack();
+  /** The place of a row, from 1. */
+  add(row: Packed): number {
+    const text = JSON.stringify(row);
+    let place = this.#byText.get(text);
+    if (place === undefined) this.#byText.set(text, (place = this.rows.push(text)));
     return place;
   }
 
-  /** Before packing, since a type may lead back to itself over leafrefs. */
-  reserve(item: T): number {
-    const place = this.rows.push([]);
-    this.#known.set(item, place);
+  /** As `add`, for an item that many nodes share and that is packed once. */
+  place(item: object, pack: () => Packed): number {
+    let place = this.#byItem.get(item);
+    if (place === undefined) this.#byItem.set(item, (place = this.add(pack())));
     return place;
   }
 }
@@ -52,13 +62,13 @@ class SchemaWriter {
   readonly #schema: Schema;
   readonly #strings: string[] = [];
   readonly #stringPlaces = new Map<string, number>();
-  readonly #prefixes = new Table<ReadonlyMap<string, string>>();
-  readonly #expressions = new Table<SchemaExpression>();
-  readonly #types = new Table<TypeSchema>();
-  /** Lists are equal when their packed texts are. */
-  readonly #lists = new Table<string>();
-  readonly #extensions = new Table<string>();
-  readonly #apart = new Table<LeafSchema | LeafListSchema>();
+  readonly #prefixes = new Table();
+  readonly #expressions = new Table();
+  readonly #types = new Table();
+  readonly #lists = new Table();
+  readonly #extensions = new Table();
+  readonly #apart = new Table();
+  readonly #blocks = new Table();
 
   constructor(schema: Schema) {
     this.#schema = schema;
@@ -67,7 +77,7 @@ class SchemaWriter {
   body(): SchemaBody {
     const { modules, identities, namespaces, roots, rootChoices, operations, notifications } = this.#schema;
     const top = [
-      Array.from(roots.values(), (node) => this.#node(node, { below: "text" })),
+      Array.from(roots.values(), (node) => this.#node(node)),
       Array.from(rootChoices.values(), (choice) => this.#choice(choice)),
       Array.from(operations.values(), (operation) => this.#operation(operation)),
       Array.from(notifications.values(), (notification) => this.#notification(notification)),
@@ -83,8 +93,20 @@ class SchemaWriter {
       identities: Array.from(identities, ([id, identity]) => [id, { ...identity, derived: [...identity.derived] }]),
       namespaces: [...namespaces],
       apart: this.#apart.rows,
+      blocks: this.#blocks.rows,
+      setAside: this.#schema.setAside ?? [],
+      absent: JSON.stringify(this.#absent()),
       top,
     };
+  }
+
+  #absent(): Packed {
+    return Array.from(this.#schema.absent ?? [], ([parent, nodes]) => [
+      this.#string(parent),
+      ...Array.from(nodes, ([id, { kind, reason, remedy }]) =>
+        [id, kind, reason, remedy].map((each) => this.#string(each)),
+      ),
+    ]);
   }
 
   #string(text: string | undefined): number {
@@ -97,7 +119,7 @@ class SchemaWriter {
   }
 
   #list(packed: Packed): number {
-    return packed.length === 0 ? 0 : this.#lists.place(JSON.stringify(packed), () => packed);
+    return packed.length === 0 ? 0 : this.#lists.add(packed);
   }
 
   #texts(texts: readonly string[]): number {
@@ -105,7 +127,7 @@ class SchemaWriter {
   }
 
   #expression(expression: SchemaExpression): number {
-    return this.#expressions.place(expression, () => [
+    return this.#expressions.add([
       this.#string(expression.text),
       this.#prefixes.place(expression.prefixes, () =>
         [...expression.prefixes].flat().map((each) => this.#string(each)),
@@ -143,7 +165,7 @@ class SchemaWriter {
   #extensionList(extensions: readonly SchemaExtension[]): number {
     if (extensions.length === 0) return 0;
     const packed = extensions.map((each) => this.#extension(each));
-    return this.#extensions.place(JSON.stringify(packed), () => packed);
+    return this.#extensions.add(packed);
   }
 
   #extension({ module, name, argument, children }: SchemaExtension): Packed {
@@ -155,8 +177,7 @@ class SchemaWriter {
     ];
   }
 
-  /** `below`: how what a container or list holds is written. */
-  #node(node: DataSchemaNode, { below }: { readonly below: "text" | "inline" }): Packed {
+  #node(node: DataSchemaNode): Packed {
     const flag = (condition: boolean, bit: number): number => (condition ? bit : 0);
     const flags =
       flag(node.config, FLAG.config) |
@@ -164,7 +185,8 @@ class SchemaWriter {
       flag(node.kind === "container" && node.presence, FLAG.presence) |
       flag(node.kind === "leaf" && node.isKey, FLAG.key) |
       flag("orderedBy" in node && node.orderedBy === "user", FLAG.userOrder) |
-      (STATUSES.indexOf(node.status) << STATUS_SHIFT);
+      (STATUSES.indexOf(node.status) << STATUS_SHIFT) |
+      (summaryOf(node) << SUMMARY_SHIFT);
     const common = [
       NODE_KINDS.indexOf(node.kind),
       flags,
@@ -196,12 +218,12 @@ class SchemaWriter {
       case "container":
       case "list": {
         const block = [
-          Array.from(node.children.values(), (child) => this.#node(child, { below: "inline" })),
+          Array.from(node.children.values(), (child) => this.#node(child)),
           Array.from(node.choices.values(), (choice) => this.#choice(choice)),
           Array.from(node.actions.values(), (action) => this.#operation(action)),
           Array.from(node.notifications.values(), (notification) => this.#notification(notification)),
         ];
-        const held = below === "text" ? JSON.stringify(block) : block;
+        const held = this.#blocks.add(block);
         if (node.kind === "container") return [...common, held];
         return [
           ...common,
@@ -260,7 +282,7 @@ class SchemaWriter {
     return [
       this.#string(body.schemaPath),
       this.#musts(body.musts),
-      Array.from(body.children.values(), (child) => this.#node(child, { below: "inline" })),
+      Array.from(body.children.values(), (child) => this.#node(child)),
       Array.from(body.choices.values(), (choice) => this.#choice(choice)),
       ...this.#position(body),
     ];
@@ -321,6 +343,6 @@ class SchemaWriter {
   /** The schema path of a node of the tree, or below zero the place of one that stands apart. */
   #target(target: LeafSchema | LeafListSchema): number {
     if (nodeAtSchemaPath(this.#schema, target.schemaPath) === target) return this.#string(target.schemaPath);
-    return -this.#apart.place(target, () => this.#node(target, { below: "inline" }));
+    return -this.#apart.place(target, () => this.#node(target));
   }
 }

@@ -9,22 +9,23 @@ import type { Result } from "../diagnostic.ts";
 import { applyAugments, followAbsolutePath } from "./apply-augments.ts";
 import { applyDeviations } from "./apply-deviations.ts";
 import { type DraftNode, isShorthandCase } from "./draft-node.ts";
-import { DEFAULT_MAX_NODES, TreeExpander } from "./expand-tree.ts";
+import { TreeExpander } from "./expand-tree.ts";
 import { FeatureSet, type FeatureSelection } from "./feature-set.ts";
 import { type ModuleSelector, linkModules } from "./link-modules.ts";
 import { type LinkedModule, ScopeTable, type SourceUnit } from "./linked-module.ts";
 import { type ModuleCatalogue, catalogueModules, findModule } from "./module-catalogue.ts";
+import { DEFAULT_MAX_NODES } from "./node-budget.ts";
 import type { YangModule } from "./parse-yang-module.ts";
 import { type YangSource, type YangStatement, argumentOf, findChildren } from "./statement.ts";
 import { type DiagramPlace, configOf, drawNodes, shownChildren } from "./tree-diagram-nodes.ts";
-import { type YangDiagnostic, YangReport } from "./yang-report.ts";
+import { type Tolerance, type YangDiagnostic, YangReport } from "./yang-report.ts";
 
 export interface TreeDiagramOptions {
   /** Modules or submodules to draw, in this order; the newest revision where none is named. */
   readonly modules: readonly ModuleSelector[];
   /** Features that are supported, all where absent. Nodes without support are left out. */
   readonly features?: FeatureSelection;
-  /** More schema nodes than this are an error; 1,000,000 when absent. */
+  /** More schema nodes than this are an error; `DEFAULT_MAX_NODES` when absent. */
   readonly maxNodes?: number;
 }
 
@@ -48,23 +49,22 @@ const DATA_KEYWORDS: ReadonlySet<string> = new Set([
  */
 export function formatTreeDiagram(
   sources: readonly YangSource[],
-  options: TreeDiagramOptions,
+  options: TreeDiagramOptions & Tolerance,
 ): Result<string, YangDiagnostic> {
-  return treeDiagramsOf(sources)(options);
+  return treeDiagramsOf(sources, options)(options);
 }
 
 /** As `formatTreeDiagram`, for several diagrams of the same sources, which are read once. */
 export function treeDiagramsOf(
   sources: readonly YangSource[],
+  tolerance: Tolerance = {},
 ): (options: TreeDiagramOptions) => Result<string, YangDiagnostic> {
-  const reading = new YangReport();
+  const reading = new YangReport(tolerance);
   const catalogue = catalogueModules(sources, reading);
   return (options) => {
-    const report = new YangReport();
+    const report = new YangReport(tolerance);
     report.absorb(reading.diagnostics, { severity: "kept" });
-    const drawing = drawModules(catalogue, options, report);
-    if (report.errorCount > 0) return { kind: "error", diagnostics: report.diagnostics };
-    return { kind: "ok", value: drawing, warnings: report.diagnostics };
+    return report.result(drawModules(catalogue, options, report));
   };
 }
 
@@ -80,7 +80,7 @@ interface World {
   readonly roots: ReadonlyMap<string, DraftNode>;
 }
 
-function drawModules(catalogue: ModuleCatalogue, options: TreeDiagramOptions, report: YangReport): string {
+function drawModules(catalogue: ModuleCatalogue, options: TreeDiagramOptions, report: YangReport): string | undefined {
   const chosen = options.modules.map((selector) => ({
     selector,
     text: findModule(catalogue, selector.name, selector.revision),
@@ -94,7 +94,7 @@ function drawModules(catalogue: ModuleCatalogue, options: TreeDiagramOptions, re
     const module = world?.modules.find((each) => each.units[0]?.parsed.statement === text.statement);
     if (world !== undefined && module !== undefined) drawn.push({ text, module, world });
   }
-  if (report.errorCount > 0) return "";
+  if (report.hasFailed() || chosen.some(({ text }) => text === undefined)) return undefined;
   const shown = new Set(drawn.map(({ module }) => module.name));
   let lines: string[] = [];
   let drawing = "";
@@ -114,7 +114,7 @@ function buildWorld(
   report: YangReport,
 ): World | undefined {
   const modules = linkModules(catalogue, selectors, report);
-  if (report.errorCount > 0) return undefined;
+  if (report.hasFailed()) return undefined;
   const features = new FeatureSet(options.features ?? "all", report);
   const expander = new TreeExpander(features, new ScopeTable(report), report, {
     maxNodes: options.maxNodes ?? DEFAULT_MAX_NODES,

@@ -5,7 +5,7 @@
 import { formatInstancePath } from "../../model/path.ts";
 import { type DataSchemaNode, type Schema, childSchemas } from "../../model/schema.ts";
 import { type DataNode, hasChildren } from "../../model/tree.ts";
-import { hasWhen } from "../../model/validation/refused-nodes.ts";
+import { hasWhen } from "../../model/subtree-summary.ts";
 import { type LookedAt, lookedAt } from "../../model/xpath/looked-at.ts";
 import type { Operation } from "../operation.ts";
 import { schemaAlong } from "../schema-along.ts";

@@ -11,6 +11,7 @@ import type {
   Schema,
   TypeSchema,
 } from "../../model/schema.ts";
+import { hasReference } from "../../model/subtree-summary.ts";
 import { childSchemas, isParentSchema } from "../../model/schema.ts";
 import { type LeafrefName, type LeafrefPath, parseLeafrefPath } from "../../model/yang/leafref-path.ts";
 
@@ -112,6 +113,7 @@ export class SchemaReferences {
 
   #read(node: DataSchemaNode, soft: ReadonlyMap<string, readonly string[]>): void {
     if (!node.config) return;
+    if (!hasReference(node) && ![...soft.keys()].some((from) => from.startsWith(node.schemaPath))) return;
     if (isParentSchema(node)) for (const child of node.children.values()) this.#read(child, soft);
     if (node.kind !== "leaf" && node.kind !== "leaf-list") return;
     const targets = new Map<string, ReferenceStrength>();

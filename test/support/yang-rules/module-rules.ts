@@ -103,23 +103,23 @@ export const MODULE_RULES: readonly YangRule[] = [
     { m: moduleText("m", "include s;"), s: submoduleText("s", "m", "") },
   ),
   rule(
-    "5.1",
+    "6020 5.1",
     "submodules do not include in a circle",
     {
-      m: moduleText("m", "include s; include t;"),
-      s: submoduleText("s", "m", "include t;"),
-      t: submoduleText("t", "m", "include s;"),
+      m: moduleText("m", "include s; include t;", "1"),
+      s: submoduleText("s", "m", "include t;", "1"),
+      t: submoduleText("t", "m", "include s;", "1"),
     },
     "circular-include t.yang:2:1 s.yang:1:1",
     {
-      m: moduleText("m", "include s; include t;"),
-      s: submoduleText("s", "m", "include t;"),
-      t: submoduleText("t", "m", ""),
+      m: moduleText("m", "include s; include t;", "1"),
+      s: submoduleText("s", "m", "include t;", "1"),
+      t: submoduleText("t", "m", "", "1"),
     },
     {
       yanglint: {
         accepts: "wrong",
-        because: "RFC 7950 section 5.1 forbids it; libyang passes over includes of submodules",
+        because: "RFC 6020 section 5.1 forbids it; libyang passes over includes of submodules",
       },
     },
   ),

@@ -1,0 +1,27 @@
+/** Explains why a schema lacks a node or module that the module set defines. */
+import type { Absence, ParentSchemaNode, Schema, SetAsideModule } from "./schema.ts";
+
+export type { Absence, SetAsideModule };
+
+/** XML names a node by namespace, JSON by module. With neither, the node is in the module of its parent. */
+export interface NodeName {
+  readonly name: string;
+  readonly module?: string | undefined;
+  readonly namespace?: string | undefined;
+}
+
+export function setAsideModules(schema: Schema): readonly SetAsideModule[] {
+  return schema.setAside ?? [];
+}
+
+/** For a child that `parent` does not have. Undefined if no module of the set is known to define it. */
+export function whyAbsent(schema: Schema, parent: ParentSchemaNode | undefined, node: NodeName): Absence | undefined {
+  const { name, namespace } = node;
+  const module = node.module ?? (namespace === undefined ? parent?.module : schema.namespaces.get(namespace));
+  const removed = schema.absent?.get(parent?.schemaPath ?? "")?.get(`${module ?? ""}:${name}`);
+  if (removed !== undefined) return removed;
+  const unusable = setAsideModules(schema).find((each) =>
+    module === undefined ? namespace !== undefined && each.namespace === namespace : each.name === module,
+  );
+  return unusable && { kind: "set-aside", reason: `module ${unusable.name} is set aside: ${unusable.reason}` };
+}
