@@ -6,6 +6,7 @@ export {
   canonicalText,
   compileModuleSet,
   contentText,
+  loadModuleSet,
   must,
   readFormat,
   readObservation,

@@ -13,6 +13,9 @@ import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { compileYang } from "../../model/yang/compile-yang.ts";
+import type { CompileJob } from "../../runtime/schema/compile-thread.ts";
+import { schemaLoader } from "../../runtime/schema/schema-loader.ts";
+import { digestOf } from "../canonical-json.ts";
 
 /** Reads a document's text by digest. */
 export type ReadDocument = (digest: string) => Promise<string>;
@@ -69,43 +72,59 @@ export function must<T>(what: string, result: Result<T>): T {
   throw new DocumentError(what, result.diagnostics.map(formatDiagnostic).join("; "));
 }
 
-/** Compiled schemas by module-set digest. A module set never changes, so an entry is good for the life of the process. */
+/** A vendor's set has over a thousand texts, more than a process may open at once. */
+const TEXTS_AT_ONCE = 32;
+
+/** Compiled schemas of stored module sets, by digest. All instances share the cache of the process. */
 export class SchemaCache {
-  readonly #schemas = new Map<string, Promise<Schema>>();
   readonly #read: ReadDocument;
 
   constructor(read: ReadDocument) {
     this.#read = read;
   }
 
-  get(moduleSet: string): Promise<Schema> {
-    const known = this.#schemas.get(moduleSet);
-    if (known !== undefined) return known;
-    const loading = this.#load(moduleSet);
-    this.#schemas.set(moduleSet, loading);
-    loading.catch(() => this.#schemas.delete(moduleSet));
-    return loading;
+  async get(moduleSet: string): Promise<Schema> {
+    return must("module set", await this.load(moduleSet));
   }
 
-  async #load(moduleSet: string): Promise<Schema> {
-    const document = await readFormat<ModuleSetDocument>(this.#read, moduleSet, "tenure-module-set/1");
-    const texts = await Promise.all(document.modules.map((module) => this.#read(module.text)));
-    return must("module set", compileModuleSet(document, texts));
+  /** The schema with the warnings of its compile. */
+  load(moduleSet: string): Promise<Result<Schema>> {
+    return schemaLoader.load(moduleSet, async () => {
+      const document = await readFormat<ModuleSetDocument>(this.#read, moduleSet, "tenure-module-set/1");
+      const texts: string[] = [];
+      while (texts.length < document.modules.length) {
+        const next = document.modules.slice(texts.length, texts.length + TEXTS_AT_ONCE);
+        texts.push(...(await Promise.all(next.map((module) => this.#read(module.text)))));
+      }
+      return compileJobOf(document, texts);
+    });
   }
 }
 
+/**
+ * The schema of a module set that need not be stored yet; `texts` are in the order of its modules. It is cached under
+ * the digest that the stored set will have.
+ */
+export function loadModuleSet(document: ModuleSetDocument, texts: readonly string[]): Promise<Result<Schema>> {
+  const modules = document.modules.map((module, index) => ({ ...module, text: digestOf(texts[index] ?? "") }));
+  return schemaLoader.load(digestOf(canonicalText({ ...document, modules })), () => compileJobOf(document, texts));
+}
+
 /** Needs the texts in the order of the document's modules. */
-export function compileModuleSet(
-  document: ModuleSetDocument,
-  texts: readonly string[],
-): ReturnType<typeof compileYang> {
+export function compileModuleSet(document: ModuleSetDocument, texts: readonly string[]): Result<Schema> {
+  const { sources, options } = compileJobOf(document, texts);
+  return compileYang(sources, options);
+}
+
+function compileJobOf(document: ModuleSetDocument, texts: readonly string[]): CompileJob {
   const sources = document.modules.map((module, index) => ({
     name: module.revision === undefined ? module.name : `${module.name}@${module.revision}`,
     text: texts[index] ?? "",
   }));
   const implemented = document.modules.filter((module) => module.role === "implement");
-  return compileYang(sources, {
+  const options = {
     implement: implemented.map(({ name, revision }) => ({ name, revision })),
     features: new Map(implemented.map((module) => [module.name, new Set(module.features)])),
-  });
+  };
+  return { sources, options };
 }
