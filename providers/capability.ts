@@ -31,21 +31,82 @@ export function chooseProfile(
   return best;
 }
 
-export type Credentials = {
+/** Resolved credentials. They live in memory only and never enter a message, an error or a log. */
+export interface Credentials {
+  /** Empty if the reference names none, as for a token or a client certificate. */
   readonly username: string;
   readonly proof:
     | { readonly kind: "password"; readonly password: string }
-    | { readonly kind: "private-key"; readonly privateKey: string; readonly passphrase?: string };
-};
+    /** An SSH key in PEM or OpenSSH format. */
+    | { readonly kind: "private-key"; readonly privateKey: string; readonly passphrase?: string }
+    /** The keys of the SSH agent on this socket, then the identity files of the SSH configuration. */
+    | { readonly kind: "agent"; readonly socket: string | undefined }
+    /** A bearer token. */
+    | { readonly kind: "token"; readonly token: string }
+    /** The client certificate of the TLS endpoint is the only proof. */
+    | { readonly kind: "certificate" };
+}
 
-export interface ConnectRequest {
+/** Fingerprints have OpenSSH's form: `SHA256:` and unpadded base64. */
+export type HostKeyCheck =
+  /** `type`, such as `ssh-ed25519`, is requested first. */
+  | { readonly kind: "pinned"; readonly sha256: string; readonly type?: string | undefined }
+  /** Trust on first use. `onAccept` runs before any credential is sent; if it throws, the key is refused. */
+  | { readonly kind: "accept-new"; readonly onAccept?: (sha256: string) => void }
+  /** Accepts only a key from known_hosts. */
+  | { readonly kind: "refuse-unknown" };
+
+export interface JumpHost {
+  readonly host: string;
+  readonly port?: number | undefined;
+  readonly credentials: Credentials;
+  readonly hostKey: HostKeyCheck;
+}
+
+export interface SshEndpoint {
+  readonly kind: "ssh";
   readonly host: string;
   readonly port: number;
+  readonly hostKey: HostKeyCheck;
+  /** In connection order. Absent: ProxyJump of the SSH configuration applies. */
+  readonly jumpHosts?: readonly JumpHost[] | undefined;
+  /** Also offer SHA-1 key exchanges, CBC ciphers and DSA host keys. */
+  readonly legacyAlgorithms?: boolean | undefined;
+  /** Where OpenSSH's client files are. Absent: none is read. */
+  readonly openSsh?: OpenSshFiles | undefined;
+}
+
+export interface OpenSshFiles {
+  readonly home: string;
+  /** Default: `.ssh/config` in `home`. */
+  readonly configFile?: string | undefined;
+  readonly agentSocket?: string | undefined;
+}
+
+export interface TlsEndpoint {
+  readonly kind: "tls";
+  readonly host: string;
+  readonly port: number;
+  /** `insecure` encrypts without verifying the server; `plaintext` uses no TLS at all. */
+  readonly mode: "verify" | "insecure" | "plaintext";
+  /** PEM certificates that replace the system's trust store. */
+  readonly ca?: string | undefined;
+  /** The name to send and verify, instead of `host`. */
+  readonly serverName?: string | undefined;
+  /**
+   * `sha256:` and the lower-case hex digest of the server's DER certificate. Without `ca` it replaces the checks of
+   * chain and name; with `ca` all apply.
+   */
+  readonly pin?: string | undefined;
+  /** PEM. Can be combined with a password or a token. */
+  readonly client?: { readonly certificate: string; readonly key: string; readonly passphrase?: string } | undefined;
+}
+
+export type Endpoint = SshEndpoint | TlsEndpoint;
+
+export interface ConnectRequest {
+  readonly endpoint: Endpoint;
   readonly credentials: Credentials;
-  readonly hostKey:
-    | { readonly kind: "pinned"; readonly sha256: string }
-    | { readonly kind: "accept-new"; readonly onAccept: (sha256: string) => void }
-    | { readonly kind: "refuse-unknown" };
   readonly profile: DeviceProfile;
   /** Ends the session at once; nothing is sent afterwards. */
   readonly signal: AbortSignal;
@@ -56,11 +117,19 @@ export interface ConnectRequest {
 /** A provider speaks to one kind of device; it is registered once, by name, at the start of the worker. */
 export interface Provider {
   readonly name: string;
+  /** The endpoint kinds that `connect` accepts, each with its default port. */
+  readonly defaultPorts: Readonly<Partial<Record<Endpoint["kind"], number>>>;
   /** Built in; the first is the general one, in use until the device's own is known. */
   readonly profiles: readonly [DeviceProfile, ...DeviceProfile[]];
   /** Schema of `options` in its profiles. Absent: it has none. */
   readonly profileOptions?: ZodType;
+  /** Resolves only after the device has answered in this protocol. */
   readonly connect: (request: ConnectRequest) => Promise<DeviceConnection>;
+}
+
+export interface PresentedHostKey {
+  readonly sha256: string;
+  readonly type: string;
 }
 
 export interface DeviceConnection {
@@ -68,28 +137,58 @@ export interface DeviceConnection {
   readonly target: string;
   /** The address that the session leads to, whatever name it was asked for by. */
   readonly address: string | undefined;
-  readonly hostKeySha256: string;
+  /** SSH only: the login name and the verified keys of the device and its jump hosts. */
+  readonly ssh?: {
+    readonly user: string;
+    readonly hostKey: PresentedHostKey;
+    readonly jumpHostKeys: readonly PresentedHostKey[];
+  };
   /** What the device says of itself, in a stable order: another text means another module set or other capabilities. */
   readonly announcement: readonly string[];
   readonly close: () => Promise<void>;
 }
 
-export interface FetchedModule {
+export interface ModuleName {
   readonly name: string;
-  readonly revision: string | undefined;
-  readonly text: string;
-  /** `import`: only its typedefs, groupings and identities count. `submodule`: belongs to another module. */
+  /** YYYY-MM-DD. */
+  readonly revision?: string | undefined;
+}
+
+export interface AdvertisedModule extends ModuleName {
+  /** A semantic version (`openconfig-version`), which gNMI devices give instead of a revision. */
+  readonly version?: string | undefined;
+  /** `import`: only its typedefs, groupings and identities count. The text decides what is a submodule. */
   readonly role: "implement" | "import" | "submodule";
-  readonly features: readonly string[];
+  /** Absent: the device does not say, and all apply unless the user names them. */
+  readonly features?: readonly string[] | undefined;
+  /** Names of the modules that deviate this one. */
+  readonly deviations?: readonly string[] | undefined;
 }
 
-export interface FetchSchemas {
-  readonly fetchSchemas: () => Promise<readonly FetchedModule[]>;
+export interface ModuleList {
+  readonly modules: readonly AdvertisedModule[];
+  /** True if the device may implement modules that the list omits, as a NETCONF hello does with YANG 1.1. */
+  readonly partial?: boolean;
+  readonly warnings?: readonly string[];
 }
 
-export function canFetchSchemas(connection: DeviceConnection): connection is DeviceConnection & FetchSchemas {
-  return "fetchSchemas" in connection;
+export interface ListModules {
+  readonly listModules: () => Promise<ModuleList>;
 }
+
+export interface FetchModule {
+  /** The YANG text, or undefined if the device does not serve it. Also called for imports that the list omits. */
+  readonly fetchModule: (module: ModuleName) => Promise<string | undefined>;
+}
+
+export function canListModules(connection: DeviceConnection): connection is DeviceConnection & ListModules {
+  return "listModules" in connection;
+}
+
+export function canFetchModule(connection: DeviceConnection): connection is DeviceConnection & FetchModule {
+  return "fetchModule" in connection;
+}
+
 /** The error of a missing capability, with its name. */
 export function capabilityMissing(connection: DeviceConnection, capability: string): ProviderError {
   return new ProviderError({

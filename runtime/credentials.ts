@@ -1,70 +1,123 @@
 /**
- * Credentials by reference: `env:PREFIX`, `file:PATH` or `command:PATH`. The worker resolves them at the moment of use;
- * they live in memory only and never enter a record, a payload, a log or an error.
+ * Credentials by reference: `env:PREFIX`, `file:PATH`, `command:PATH` or `agent:[USER]`. The worker resolves them at the
+ * moment of use; they live in memory only and never enter a record, a payload, a log or an error.
  */
 import { execFile } from "node:child_process";
 import { readFile, stat } from "node:fs/promises";
 import { promisify } from "node:util";
+import { errorCode } from "./durable-folder.ts";
 
-export interface ResolvedCredentials {
+export interface SshLogin {
   readonly username: string;
   readonly proof:
     | { readonly kind: "password"; readonly password: string }
-    | { readonly kind: "private-key"; readonly privateKey: string; readonly passphrase?: string };
+    | { readonly kind: "private-key"; readonly privateKey: string; readonly passphrase?: string }
+    | { readonly kind: "agent"; readonly socket: string | undefined };
+}
+
+export interface TlsLogin {
+  readonly username: string;
+  readonly proof:
+    | { readonly kind: "password"; readonly password: string }
+    | { readonly kind: "token"; readonly token: string }
+    | { readonly kind: "certificate" };
+  readonly client?: { readonly certificate: string; readonly key: string; readonly passphrase?: string };
 }
 
 export class CredentialsError extends Error {
   readonly reference: string;
-  constructor(reference: string, message: string) {
+  /** The look-up itself failed, as when a secret store is down. */
+  readonly retryable: boolean;
+  constructor(reference: string, message: string, { retryable = false } = {}) {
     super(`credentials ${reference}: ${message}`);
     this.name = "CredentialsError";
     this.reference = reference;
+    this.retryable = retryable;
   }
 }
 
+const VARIABLES = {
+  username: "USERNAME",
+  password: "PASSWORD",
+  token: "TOKEN",
+  key: "KEY",
+  keyFile: "KEY_FILE",
+  passphrase: "PASSPHRASE",
+} as const;
+type Fields = Readonly<Partial<Record<keyof typeof VARIABLES, string>>>;
+
 const COMMAND_TIMEOUT_MS = 10_000;
 
-/**
- * - `env:PREFIX`: PREFIX_USERNAME and PREFIX_PASSWORD, or PREFIX_KEY (text) with optional PREFIX_PASSPHRASE.
- * - `file:PATH`: JSON with username and password, or key (text) or keyFile with optional passphrase; mode 0600.
- * - `command:PATH`: a program without arguments that prints the same JSON.
- * Throws CredentialsError, which names what is missing and nothing of what is there.
- */
+/** An SSH login; a key is preferred to a password. A CredentialsError names what is missing, never a value. */
 export async function resolveCredentials(
   reference: string,
   environment: NodeJS.ProcessEnv = process.env,
-): Promise<ResolvedCredentials> {
+): Promise<SshLogin> {
+  const [kind, rest] = splitOnce(reference);
+  if (kind === "agent") return { username: rest, proof: { kind: "agent", socket: environment["SSH_AUTH_SOCK"] } };
+  const fields = await lookUp(reference, environment);
+  const username = requireUsername(reference, fields);
+  const privateKey = await keyOf(reference, fields);
+  if (privateKey !== undefined)
+    return { username, proof: { kind: "private-key", privateKey, ...passphraseOf(fields) } };
+  if (fields.password === undefined) throw new CredentialsError(reference, "neither a password nor a key");
+  return { username, proof: { kind: "password", password: fields.password } };
+}
+
+/** A login over TLS; a token is preferred to a password. The key belongs to the client certificate, if there is one. */
+export async function resolveTlsCredentials(
+  reference: string,
+  certificate: string | undefined,
+  environment: NodeJS.ProcessEnv = process.env,
+): Promise<TlsLogin> {
+  const fields = await lookUp(reference, environment);
+  const { username = "", token = "", password } = fields;
+  const client = certificate === undefined ? {} : { client: await clientOf(reference, fields, certificate) };
+  if (token !== "") return { username, proof: { kind: "token", token }, ...client };
+  if (password === undefined && certificate !== undefined)
+    return { username, proof: { kind: "certificate" }, ...client };
+  if (password === undefined)
+    throw new CredentialsError(reference, "no password or token, and no client certificate (--tls-cert)");
+  return { username: requireUsername(reference, fields), proof: { kind: "password", password }, ...client };
+}
+
+async function clientOf(
+  reference: string,
+  fields: Fields,
+  certificate: string,
+): Promise<NonNullable<TlsLogin["client"]>> {
+  const key = await keyOf(reference, fields);
+  if (key !== undefined) return { certificate, key, ...passphraseOf(fields) };
+  throw new CredentialsError(reference, "no key for the client certificate; set key or keyFile (_KEY or _KEY_FILE)");
+}
+
+async function lookUp(reference: string, environment: NodeJS.ProcessEnv): Promise<Fields> {
   const [kind, rest] = splitOnce(reference);
   switch (kind) {
     case "env":
-      if ((environment[`${rest}_USERNAME`] ?? "") === "") {
-        throw new CredentialsError(
-          reference,
-          `no username: ${rest}_USERNAME is not set in the environment in which \`tenure up\` or the worker was started`,
-        );
-      }
-      return fromRecord(reference, {
-        username: environment[`${rest}_USERNAME`],
-        password: environment[`${rest}_PASSWORD`],
-        key: environment[`${rest}_KEY`],
-        passphrase: environment[`${rest}_PASSPHRASE`],
-      });
+      return stringFields(Object.entries(VARIABLES).map(([field, name]) => [field, environment[`${rest}_${name}`]]));
     case "file": {
-      const { mode } = await stat(rest).catch(() => {
-        throw new CredentialsError(reference, "the file is not there");
-      });
+      const { mode } = await stat(rest).catch(unreadable(reference, "the file"));
       if ((mode & 0o077) !== 0) throw new CredentialsError(reference, "others may read the file; set its mode to 0600");
-      return fromRecord(reference, parseJson(reference, await readFile(rest, "utf8")));
+      return parseJson(reference, await readFile(rest, "utf8").catch(unreadable(reference, "the file")));
     }
     case "command": {
       const { stdout } = await promisify(execFile)(rest, [], { timeout: COMMAND_TIMEOUT_MS }).catch(() => {
-        throw new CredentialsError(reference, "the command failed");
+        throw new CredentialsError(reference, "the command failed", { retryable: true });
       });
-      return fromRecord(reference, parseJson(reference, stdout));
+      return parseJson(reference, stdout);
     }
     default:
-      throw new CredentialsError(reference, "expected env:PREFIX, file:PATH or command:PATH");
+      throw new CredentialsError(reference, "expected env:PREFIX, file:PATH or command:PATH, or agent:[USER] for SSH");
   }
+}
+
+/** Retryable, because a mounted secret disappears for a moment when it is rotated. */
+function unreadable(reference: string, what: string): (error: unknown) => never {
+  return (error) => {
+    const reason = errorCode(error) === "ENOENT" ? "is not there" : "cannot be read";
+    throw new CredentialsError(reference, `${what} ${reason}`, { retryable: true });
+  };
 }
 
 function splitOnce(text: string): readonly [string, string] {
@@ -72,33 +125,32 @@ function splitOnce(text: string): readonly [string, string] {
   return at < 0 ? [text, ""] : [text.slice(0, at), text.slice(at + 1)];
 }
 
-function parseJson(reference: string, text: string): Readonly<Record<string, unknown>> {
+function parseJson(reference: string, text: string): Fields {
   try {
-    const value: unknown = JSON.parse(text);
-    if (typeof value === "object" && value !== null) return value as Readonly<Record<string, unknown>>;
+    const value: unknown = JSON.parse(text.replace(/^\uFEFF/u, ""));
+    if (typeof value === "object" && value !== null) return stringFields(Object.entries(value));
   } catch {
     // The parser's message would quote the text.
   }
   throw new CredentialsError(reference, "not a JSON object");
 }
 
-async function fromRecord(reference: string, record: Readonly<Record<string, unknown>>): Promise<ResolvedCredentials> {
-  const { username, password, passphrase } = record;
-  if (typeof username !== "string" || username === "") throw new CredentialsError(reference, "no username");
-  const key = typeof record["key"] === "string" ? record["key"] : await keyFromFile(reference, record["keyFile"]);
-  if (key !== undefined) {
-    return {
-      username,
-      proof: { kind: "private-key", privateKey: key, ...(typeof passphrase === "string" ? { passphrase } : {}) },
-    };
-  }
-  if (typeof password !== "string") throw new CredentialsError(reference, "neither a password nor a key");
-  return { username, proof: { kind: "password", password } };
+function stringFields(entries: readonly (readonly [string, unknown])[]): Fields {
+  return Object.fromEntries(entries.filter(([, value]) => typeof value === "string"));
 }
 
-async function keyFromFile(reference: string, path: unknown): Promise<string | undefined> {
-  if (typeof path !== "string") return undefined;
-  return readFile(path, "utf8").catch(() => {
-    throw new CredentialsError(reference, "the key file is not there");
-  });
+function requireUsername(reference: string, { username = "" }: Fields): string {
+  if (username !== "") return username;
+  const [kind, prefix] = splitOnce(reference);
+  const where = `: ${prefix}_USERNAME is not set in the environment in which \`tenure up\` or the worker was started`;
+  throw new CredentialsError(reference, `no username${kind === "env" ? where : ""}`);
+}
+
+async function keyOf(reference: string, { key, keyFile }: Fields): Promise<string | undefined> {
+  if (key !== undefined || keyFile === undefined) return key;
+  return readFile(keyFile, "utf8").catch(unreadable(reference, "the key file"));
+}
+
+function passphraseOf({ passphrase }: Fields): { readonly passphrase?: string } {
+  return passphrase === undefined ? {} : { passphrase };
 }

@@ -65,7 +65,8 @@ export class GraphContext implements CompileContext {
 
   /** What a device worker needs to reach the device and to understand it. */
   async referenceOf(record: DeviceRecord): Promise<DeviceReference> {
-    const knowledge = knowledgeDocument(this.#profileOf(record), await readMemory(this.store, record.id));
+    const profile = this.#profileOf(record);
+    const knowledge = knowledgeDocument(profile, await readMemory(this.store, record.id));
     return {
       id: record.id,
       name: record.name,
@@ -74,6 +75,12 @@ export class GraphContext implements CompileContext {
       port: record.port,
       credentials: record.credentials,
       hostKey: record.hostKey,
+      ssh: record.ssh,
+      tls: record.tls,
+      providerOptions: record.providerOptions,
+      timeouts: record.timeouts === undefined ? profile.timeouts : { ...profile.timeouts, ...record.timeouts },
+      save: record.save,
+      commitClass: record.commitClass,
       profile: record.chosenProfile ?? record.profile,
       moduleSet: record.moduleSet,
       announcement: record.announcement,

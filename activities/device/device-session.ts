@@ -4,11 +4,12 @@
  */
 import { Context } from "@temporalio/activity";
 import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { ConnectRequest, DeviceConnection, Provider } from "../../providers/capability.ts";
+import type { DeviceConnection, Provider } from "../../providers/capability.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { ProviderError, ProviderErrorCode } from "../../providers/error.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
-import { resolveCredentials } from "../../runtime/credentials.ts";
+import type { ReadDocument } from "../documents.ts";
+import { resolveEndpoint } from "./contact/resolve-endpoint.ts";
 import { withHeartbeat } from "../heartbeat.ts";
 
 /** What a session knows beyond its connection. */
@@ -24,27 +25,24 @@ export interface SessionRequest {
   readonly registry: ProviderRegistry;
   readonly device: DeviceReference;
   readonly profile: DeviceProfile;
+  /** Holds the certificates of a TLS endpoint. */
+  readonly documents?: { readonly get: ReadDocument };
 }
 
 /** Opens a session, works, closes. */
 export async function withDevice<T>(
-  { registry, device, profile }: SessionRequest,
+  { registry, device, profile, documents }: SessionRequest,
   work: (connection: DeviceConnection, session: OpenSession) => Promise<T>,
 ): Promise<T> {
   const provider = registry.get(device.provider);
   return withAttempt(async ({ signal, deadline }) => {
-    const credentials = await resolveCredentials(device.credentials);
-    const connection = await provider.connect({
-      host: device.host,
-      port: device.port,
-      credentials,
-      hostKey: hostKeyOf(device),
-      profile,
-      signal,
-      deadline,
-    });
+    const login = await resolveEndpoint(
+      device,
+      (digest) => documents?.get(digest) ?? Promise.reject(new RangeError("no documents")),
+    );
+    const connection = await provider.connect({ ...login, profile: withOverrides(profile, device), signal, deadline });
     try {
-      return await work(connection, { user: credentials.username });
+      return await work(connection, { user: connection.ssh?.user ?? login.credentials.username });
     } finally {
       await connection.close();
     }
@@ -68,15 +66,12 @@ export function profileOf(
   });
 }
 
-function hostKeyOf(device: DeviceReference): ConnectRequest["hostKey"] {
-  switch (device.hostKey.kind) {
-    case "pinned":
-      return device.hostKey;
-    case "accept-new":
-      return { kind: "accept-new", onAccept: () => undefined };
-    case "unknown":
-      return { kind: "refuse-unknown" };
-  }
+function withOverrides(profile: DeviceProfile, { timeouts, providerOptions }: DeviceReference): DeviceProfile {
+  return {
+    ...profile,
+    ...(timeouts === undefined ? {} : { timeouts: { ...profile.timeouts, ...timeouts } }),
+    ...(providerOptions === undefined ? {} : { options: { ...profile.options, ...providerOptions } }),
+  };
 }
 
 interface Attempt {

@@ -1,31 +1,76 @@
-/** Journal records of devices. */
-import type { DeviceReference } from "../../contract/device-reference.ts";
+/** Journal records of devices. These types are a stored format, so they share nothing with workflow payloads. */
 import type { Digest } from "../canonical-json.ts";
 
 /** What a person set for a device and what the first contact found. Observed facts are conditions, not part of this. */
-export interface DeviceRecord extends Omit<DeviceReference, "knowledge"> {
+export interface DeviceRecord {
+  readonly id: string;
+  readonly name: string;
   /** Names that it had before, oldest first: old revisions are still asked for by them. Absent: none. */
   readonly formerNames?: readonly string[] | undefined;
+  readonly provider: string;
+  readonly host: string;
+  readonly port: number;
+  /** A reference, never a secret. */
+  readonly credentials: string;
+  readonly hostKey: HostKeySetting;
+  readonly ssh?: SshSettings | undefined;
+  /** Present: the endpoint is TLS. */
+  readonly tls: TlsSettings | undefined;
+  /** The profile that the user named. */
+  readonly profile: string | undefined;
   /** Profile in use: the one that was named, else the one chosen by what the device announced. */
   readonly chosenProfile: string | undefined;
   /** The text in its announcement for which that was chosen. Absent: a person named it, or nothing announced fits any. */
   readonly profileFor?: string | undefined;
   /** Digest of the vendor's configuration document, passed to the provider unread. */
   readonly providerConfig: Digest | undefined;
-  /** Digest of module texts that the user gave, for a device that cannot serve its own. */
+  /** Overrides for the `options` of the profile. */
+  readonly providerOptions?: Readonly<Record<string, string>> | undefined;
+  /** Overrides for the time-outs of the profile, in seconds. */
+  readonly timeouts?: { readonly request?: number; readonly read?: number; readonly commit?: number } | undefined;
+  /** Whether to save after a confirm. Absent: `startup` of the profile decides. */
+  readonly save?: boolean | undefined;
+  readonly commitClass?: "two-phase" | "self-guarded" | "direct" | "read-only" | undefined;
+  readonly moduleSet: Digest | undefined;
+  /** Digest of the capabilities that the device advertised with that module set. */
+  readonly announcement: Digest | undefined;
+  /** Digest of the modules that the user gave with `--yang`. */
   readonly givenModules: Digest | undefined;
-  readonly tls: TlsSettings | undefined;
+  /** Digest of the report of the last discovery. */
+  readonly discovery?: Digest | undefined;
   /** `paused` stops writes, not imports or drift checks; `removed` keeps history only and frees the name. */
   readonly state: "managed" | "paused" | "removed";
 }
 
+type HostKeySetting =
+  | { readonly kind: "pinned"; readonly sha256: string }
+  | { readonly kind: "accept-new" }
+  | { readonly kind: "unknown" };
+
+interface JumpHostSettings {
+  readonly host: string;
+  readonly port?: number | undefined;
+  readonly credentials: string;
+  readonly hostKey: HostKeySetting;
+  readonly hostKeyType?: string | undefined;
+}
+
+interface SshSettings {
+  readonly hostKeyType?: string | undefined;
+  readonly jumpHosts?: readonly JumpHostSettings[] | undefined;
+  readonly legacyAlgorithms?: boolean | undefined;
+  readonly useConfig?: boolean | undefined;
+}
+
 export interface TlsSettings {
+  /** Default: verify. */
+  readonly mode?: "verify" | "insecure" | "plaintext" | undefined;
   /** Digests of PEM documents. */
-  readonly authority: Digest | undefined;
-  readonly certificate: Digest | undefined;
-  readonly serverName: string | undefined;
+  readonly authority?: Digest | undefined;
+  readonly certificate?: Digest | undefined;
+  readonly serverName?: string | undefined;
   /** `sha256:` and hex of the peer's certificate. */
-  readonly pin: string | undefined;
+  readonly pin?: string | undefined;
 }
 
 export interface DeviceEntry {
