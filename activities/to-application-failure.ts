@@ -52,6 +52,8 @@ export function toApplicationFailure(error: unknown): ApplicationFailure {
   if (error instanceof RefusedError) return make(error.message, error.type, "never", error.diagnostics, error);
   if (error instanceof FencedError) return make(error.message, FailureType.fenced, "never", [], error);
   if (isProviderError(error)) return ofProviderError(error);
+  if (error instanceof CredentialsError && error.retryable)
+    return make(error.message, FailureType.unreachable, "later", [], error);
   if (error instanceof CredentialsError)
     return make(error.message, FailureType.authenticationFailed, "never", [], error);
   if (isStoreError(error)) return ofStoreError(error);

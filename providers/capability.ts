@@ -13,18 +13,26 @@ export interface ChosenProfile {
 }
 
 /**
- * The profile for a device that announces this: the one with the longest text in it, of equal ones the first. Where none has any, the general
- * one, which is the first of the provider's own.
+ * The profile with the longest text in the announcement, the first of equal ones. A user's profile outranks every built-in one. If none
+ * matches, the provider's general profile.
  */
 export function chooseProfile(
   { profiles: builtIn }: Pick<Provider, "profiles">,
   given: readonly DeviceProfile[],
   announcement: readonly string[],
 ): ChosenProfile {
-  let best: ChosenProfile = { profile: builtIn[0], announced: undefined };
-  for (const profile of [...given, ...builtIn]) {
+  const own = given.filter((profile) => profile.builtIn !== true);
+  return (
+    longestMatch(own, announcement) ??
+    longestMatch([...given, ...builtIn], announcement) ?? { profile: builtIn[0], announced: undefined }
+  );
+}
+
+function longestMatch(profiles: readonly DeviceProfile[], announcement: readonly string[]): ChosenProfile | undefined {
+  let best: ChosenProfile | undefined;
+  for (const profile of profiles) {
     for (const text of profile.announces) {
-      if (text.length > (best.announced ?? "").length && announcement.some((line) => line.includes(text)))
+      if (text.length > (best?.announced ?? "").length && announcement.some((line) => line.includes(text)))
         best = { profile, announced: text };
     }
   }
@@ -39,7 +47,7 @@ export interface Credentials {
     | { readonly kind: "password"; readonly password: string }
     /** An SSH key in PEM or OpenSSH format. */
     | { readonly kind: "private-key"; readonly privateKey: string; readonly passphrase?: string }
-    /** The keys of the SSH agent on this socket, then the identity files of the SSH configuration. */
+    /** The identity files of the SSH configuration, then the keys of the SSH agent on this socket. */
     | { readonly kind: "agent"; readonly socket: string | undefined }
     /** A bearer token. */
     | { readonly kind: "token"; readonly token: string }
@@ -67,6 +75,8 @@ export interface SshEndpoint {
   readonly kind: "ssh";
   readonly host: string;
   readonly port: number;
+  /** The user gave no port, so Port of the SSH configuration applies. */
+  readonly portIsDefault?: boolean | undefined;
   readonly hostKey: HostKeyCheck;
   /** In connection order. Absent: ProxyJump of the SSH configuration applies. */
   readonly jumpHosts?: readonly JumpHost[] | undefined;
@@ -132,17 +142,21 @@ export interface PresentedHostKey {
   readonly type: string;
 }
 
+/** What an SSH login used, after the SSH configuration was applied. */
+export interface SshFacts {
+  readonly user: string;
+  readonly port: number;
+  readonly hostKey: PresentedHostKey;
+  /** In connection order. */
+  readonly jumpHostKeys: readonly PresentedHostKey[];
+}
+
 export interface DeviceConnection {
   /** `host:port`. */
   readonly target: string;
   /** The address that the session leads to, whatever name it was asked for by. */
   readonly address: string | undefined;
-  /** SSH only: the login name and the verified keys of the device and its jump hosts. */
-  readonly ssh?: {
-    readonly user: string;
-    readonly hostKey: PresentedHostKey;
-    readonly jumpHostKeys: readonly PresentedHostKey[];
-  };
+  readonly ssh?: SshFacts | undefined;
   /** What the device says of itself, in a stable order: another text means another module set or other capabilities. */
   readonly announcement: readonly string[];
   readonly close: () => Promise<void>;
@@ -167,8 +181,10 @@ export interface AdvertisedModule extends ModuleName {
 
 export interface ModuleList {
   readonly modules: readonly AdvertisedModule[];
-  /** True if the device may implement modules that the list omits, as a NETCONF hello does with YANG 1.1. */
-  readonly partial?: boolean;
+  /** Anything else that tells releases apart. Devices share downloaded texts only if it is equal. */
+  readonly release?: string | undefined;
+  /** `content-id` or `module-set-id` of the YANG library. */
+  readonly contentId?: string | undefined;
   readonly warnings?: readonly string[];
 }
 

@@ -6,6 +6,7 @@ import type { DeviceActivities } from "../../contract/activities.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
 import type { SecretBox } from "../../runtime/secrets.ts";
+import { createContactActivities } from "./contact/contact-activities.ts";
 import { DeviceDocuments } from "./device-documents.ts";
 import { createDeviceReadActivities } from "./device-read-activities.ts";
 import { createDeviceWriteActivities } from "./device-write-activities.ts";
@@ -20,6 +21,7 @@ export interface DeviceActivityOptions {
 export function createDeviceActivities({ registry, owner, secrets }: DeviceActivityOptions): DeviceActivities {
   const documents = new DeviceDocuments(owner, secrets);
   return translated<DeviceActivities>({
+    ...createContactActivities({ registry, owner, documents }),
     ...createDeviceReadActivities({ registry, owner, documents }),
     ...createDeviceWriteActivities({ registry, owner, secrets, documents }),
   });

@@ -1,24 +1,15 @@
-/** First contact, observation, planning: everything that only reads from a device. */
+/** Observation and planning: everything that only reads from a device. */
 import type { DeviceActivities } from "../../contract/activities.ts";
 import type { PlannedSection, PlanTarget } from "../../contract/activities/observation.ts";
 import type { WishDocument } from "../../contract/documents.ts";
 import type { DevicePlanDirection } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import { renderGoal } from "../../goal/device-goal.ts";
-import {
-  type DeviceConnection,
-  type FetchedModule,
-  canFetchSchemas,
-  capabilityMissing,
-  chooseProfile,
-} from "../../providers/capability.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
-import { type DeviceDocuments, announcementDigest } from "./device-documents.ts";
-import { profileOf, withDevice } from "./device-session.ts";
-import { readProfiles } from "../device-knowledge.ts";
+import type { DeviceDocuments } from "./device-documents.ts";
+import { withDevice } from "./device-session.ts";
 import { canonicalText, contentText } from "../documents.ts";
-import { givenModules, storeModules } from "./module-sets.ts";
 import { makeSection } from "./plan-section.ts";
 import { staleReasons } from "../stale-reasons.ts";
 
@@ -30,10 +21,10 @@ export interface DeviceReadOptions {
 
 export type DeviceReadActivities = Pick<
   DeviceActivities,
-  "contactDevice" | "observeDevice" | "planDevice" | "checkDriftOf" | "checkDevice"
+  "observeDevice" | "planDevice" | "checkDriftOf" | "checkDevice"
 >;
 
-export function createDeviceReadActivities({ registry, owner, documents }: DeviceReadOptions): DeviceReadActivities {
+export function createDeviceReadActivities({ registry, documents }: DeviceReadOptions): DeviceReadActivities {
   interface SectionWish {
     readonly target: PlanTarget;
     readonly direction: DevicePlanDirection;
@@ -44,7 +35,7 @@ export function createDeviceReadActivities({ registry, owner, documents }: Devic
   async function section(wish: SectionWish): Promise<PlannedSection> {
     const { device } = wish.target;
     const knowledge = await documents.knowledgeOf(device);
-    return withDevice({ registry, device, profile: knowledge.profile }, async (connection, { user }) => {
+    return withDevice({ registry, device, profile: knowledge.profile, documents }, async (connection, { user }) => {
       const observed = await documents.observe(device, connection, knowledge);
       const access = { address: connection.address, user };
       const made = await makeSection({ ...wish, knowledge, access, observed, read: (digest) => documents.get(digest) });
@@ -64,34 +55,9 @@ export function createDeviceReadActivities({ registry, owner, documents }: Devic
   }
 
   return {
-    contactDevice: async ({ device, modules, profiles }) => {
-      const provider = registry.get(device.provider);
-      const given = (await readProfiles((digest) => documents.get(digest), profiles))[provider.name] ?? [];
-      const first = profileOf(provider, given, device.profile);
-      return withDevice({ registry, device, profile: first }, async (connection) => {
-        const fetched = modules === undefined ? await fetchModules(connection) : await givenModules(owner, modules);
-        const { profile, announced } =
-          device.profile === undefined
-            ? chooseProfile(provider, given, [...connection.announcement, ...fetched.map(moduleWords)])
-            : { profile: first, announced: undefined };
-        return {
-          device: {
-            ...device,
-            profile: profile.name,
-            hostKey: { kind: "pinned", sha256: connection.hostKeySha256 },
-            moduleSet: await storeModules(owner, fetched),
-            announcement: announcementDigest(connection),
-          },
-          profile: profile.name,
-          ...(announced === undefined ? {} : { profileFor: announced }),
-          modules: fetched.length,
-        };
-      });
-    },
-
     observeDevice: async ({ device }) => {
       const known = await documents.knowledgeOf(device);
-      return withDevice({ registry, device, profile: known.profile }, async (connection) => {
+      return withDevice({ registry, device, profile: known.profile, documents }, async (connection) => {
         const { observation, content } = await documents.observe(device, connection, known);
         return { observation, content };
       });
@@ -110,21 +76,11 @@ export function createDeviceReadActivities({ registry, owner, documents }: Devic
 
     checkDevice: async ({ device, section: digest, unrelated }) => {
       const base = await documents.section(digest);
-      return withDevice({ registry, device, profile: base.profile }, async (connection) => {
+      return withDevice({ registry, device, profile: base.profile, documents }, async (connection) => {
         const { tree, read } = await documents.observe(device, connection, base);
         const reasons = staleReasons({ base, device, tree, basicMode: read.basicMode, unrelated });
         return reasons.length === 0 ? { kind: "fresh" } : { kind: "stale", reasons };
       });
     },
   };
-}
-
-/** As a hello names modules of YANG 1 (RFC 6020, 5.6.4); those of YANG 1.1 stand in the module library alone. */
-function moduleWords({ name, revision }: FetchedModule): string {
-  return `module=${name}${revision === undefined ? "" : `&revision=${revision}`}`;
-}
-
-async function fetchModules(connection: DeviceConnection): Promise<readonly FetchedModule[]> {
-  if (!canFetchSchemas(connection)) throw capabilityMissing(connection, "fetchSchemas");
-  return connection.fetchSchemas();
 }

@@ -27,11 +27,13 @@ export interface SessionRequest {
   readonly profile: DeviceProfile;
   /** Holds the certificates of a TLS endpoint. */
   readonly documents?: { readonly get: ReadDocument };
+  /** On the clock of `performance.now()`, for an attempt that opens several sessions. */
+  readonly deadline?: number | undefined;
 }
 
 /** Opens a session, works, closes. */
 export async function withDevice<T>(
-  { registry, device, profile, documents }: SessionRequest,
+  { registry, device, profile, documents, deadline: given }: SessionRequest,
   work: (connection: DeviceConnection, session: OpenSession) => Promise<T>,
 ): Promise<T> {
   const provider = registry.get(device.provider);
@@ -40,7 +42,12 @@ export async function withDevice<T>(
       device,
       (digest) => documents?.get(digest) ?? Promise.reject(new RangeError("no documents")),
     );
-    const connection = await provider.connect({ ...login, profile: withOverrides(profile, device), signal, deadline });
+    const connection = await provider.connect({
+      ...login,
+      profile: withOverrides(profile, device),
+      signal,
+      deadline: given ?? deadline,
+    });
     try {
       return await work(connection, { user: connection.ssh?.user ?? login.credentials.username });
     } finally {

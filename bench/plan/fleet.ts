@@ -131,7 +131,6 @@ function providerOf(items: number): Provider {
   const connection: DeviceConnection & ReadConfig = {
     target: "bench",
     address: undefined,
-    hostKeySha256: "",
     announcement: [],
     readConfig: (schema) =>
       Promise.resolve({

@@ -3,6 +3,10 @@ import { z } from "zod";
 
 export const discoveryRules = z.object({
   lineFeedAfterHello: z.enum(["refuse", "ignore-one"]).exactOptional(),
+  yangLibrary: z
+    .enum(["auto", "modules-state", "none"])
+    .exactOptional()
+    .describe("The NETCONF YANG library to read. Default: auto, which tries yang-library and then modules-state."),
   advice: z
     .array(z.strictObject({ unlessAdvertised: z.string().min(1).exactOptional(), text: z.string().min(1) }))
     .exactOptional()

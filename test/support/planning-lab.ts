@@ -13,6 +13,7 @@ import type { PlanOptions, Submission } from "../../contract/workflows.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import { recordLesson } from "../../graph/device-memory.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
+import { outlineModule } from "../../model/module-outline.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
@@ -218,23 +219,21 @@ function memoryProvider(options: LabOptions, shown: { readonly read: ReadDevice 
     ...options.profile,
   };
   const basicMode = options.basicMode ?? "explicit";
+  const texts = new Map(options.modules.map(({ text }) => [outlineModule(text)?.name, text]));
   const connection = {
     target: "memory",
     address: "192.0.2.1",
-    hostKeySha256: "",
     announcement: options.modules.map(({ name }) => name),
     close: () => Promise.resolve(),
-    fetchSchemas: () =>
-      Promise.resolve(
-        options.modules.map(({ name, text }) => ({
-          ...{ name, text, revision: undefined, role: "implement" as const, features: [] },
-        })),
-      ),
+    listModules: () =>
+      Promise.resolve({ modules: [...texts.keys()].map((name) => ({ name, role: "implement", features: [] })) }),
+    fetchModule: ({ name }: { readonly name: string }) => Promise.resolve(texts.get(name)),
     readConfig: (schema: Schema): Promise<ConfigRead> =>
       Promise.resolve({ tree: shown.read(schema), datastore: "running", defaultsMode: basicMode, basicMode }),
   };
   return {
     name: "memory",
+    defaultPorts: { ssh: 830 },
     profiles: [profile],
     connect: () => Promise.resolve(connection),
   };

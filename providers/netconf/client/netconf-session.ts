@@ -6,8 +6,11 @@
 import type { Duplex } from "node:stream";
 import type { XmlHandler } from "../../../codec/xml/read-xml.ts";
 import { attributeValue, type XmlElement, xmlElement } from "../../../codec/xml/xml-element.ts";
+import { type WriteRules, replyTimeouts } from "../../../plan/device/write-rules.ts";
+import type { SshFacts } from "../../capability.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode } from "../../error.ts";
 import { connectSsh, type SshConnectOptions } from "../../transport/ssh-connection.ts";
+import { DEFAULT_CONNECT_TIMEOUT_MS } from "../../transport/ssh/handshake.ts";
 import { type NetconfCapabilities, parseCapabilities } from "./capabilities.ts";
 import type { ChunkedOptions, Framing } from "../../../codec/netconf/framing.ts";
 import { formatHello, negotiateFraming, parseHello } from "./hello.ts";
@@ -18,6 +21,7 @@ import {
   notificationNamespace,
 } from "./namespaces.ts";
 import { rejectionError, RpcEffect } from "./rejection.ts";
+import { type TimeoutSetting, replyTimedOut, timeoutSettingOf } from "./reply-timeout.ts";
 import { describeReports, findRpcErrors, saysOk } from "./rpc-error.ts";
 import { XmlChannel, type XmlChannelLimits } from "./xml-channel.ts";
 
@@ -33,7 +37,9 @@ export interface SessionOptions {
   readonly capabilities?: readonly string[];
   /** For the server's hello. Default 20 s. */
   readonly helloTimeoutMs?: number;
-  /** For each request that names no other. Default 60 s. */
+  /** Those of the device's profile. */
+  readonly timeouts?: WriteRules["timeouts"] | undefined;
+  /** Replaces `timeouts` for each request that names no time-out itself. */
   readonly requestTimeoutMs?: number;
   readonly limits?: XmlChannelLimits;
   /** A quirk of the device's profile. */
@@ -56,6 +62,7 @@ export interface NetconfTransport {
   readonly target: string;
   /** Address of the other end, where there is one. */
   readonly address?: string | undefined;
+  readonly ssh?: SshFacts;
   readonly stream: Duplex;
   /** Why the connection below ended, once it did. */
   readonly ended: Promise<ProviderError>;
@@ -89,7 +96,6 @@ interface PendingRpc {
 }
 
 const defaultHelloTimeoutMs = 20_000;
-const defaultRequestTimeoutMs = 60_000;
 const closeTimeoutMs = 5_000;
 
 /**
@@ -100,19 +106,18 @@ const closeTimeoutMs = 5_000;
  */
 export async function openNetconfSession(options: NetconfSessionOptions): Promise<NetconfSession> {
   const remaining = remainingMs(options.deadline);
-  const connectTimeoutMs = Math.min(options.ssh.connectTimeoutMs ?? Number.POSITIVE_INFINITY, remaining);
+  const connectTimeoutMs = Math.min(options.ssh.connectTimeoutMs ?? DEFAULT_CONNECT_TIMEOUT_MS, remaining);
   if (remaining <= 0) {
     throw deadlinePassed(`${options.ssh.host}:${String(options.ssh.port)}`);
   }
   const connection = await connectSsh({
     ...options.ssh,
-    ...(connectTimeoutMs === Number.POSITIVE_INFINITY ? {} : { connectTimeoutMs }),
+    connectTimeoutMs,
     ...(options.signal === undefined ? {} : { signal: options.signal }),
   });
   try {
     const stream = await connection.openSubsystem("netconf");
-    const { target, address, ended, close, destroy } = connection;
-    return await startNetconfSession({ target, address, stream, ended, close, destroy }, options);
+    return await startNetconfSession({ ...connection, stream }, options);
   } catch (error) {
     connection.destroy();
     throw error;
@@ -135,6 +140,7 @@ export async function startNetconfSession(
 export class NetconfSession {
   readonly target: string;
   readonly address: string | undefined;
+  readonly ssh: SshFacts | undefined;
   /** Why the session ended, once it did; also after an orderly close. Never rejects. */
   readonly ended: Promise<ProviderError>;
   readonly #transport: NetconfTransport;
@@ -151,6 +157,7 @@ export class NetconfSession {
   constructor(transport: NetconfTransport, options: SessionOptions) {
     this.target = transport.target;
     this.address = transport.address;
+    this.ssh = transport.ssh;
     this.#transport = transport;
     this.#options = options;
     let resolveEnded: (error: ProviderError) => void = () => undefined;
@@ -239,10 +246,9 @@ export class NetconfSession {
       this.#pending.set(messageId, { operation, effect, dataReader: request.dataReader, resolve, reject });
     });
     this.#channel.send(message);
-    const stopTimer = this.#startTimer(
-      operation,
-      request.timeoutMs ?? this.#options.requestTimeoutMs ?? defaultRequestTimeoutMs,
-    );
+    const setting = timeoutSettingOf(body);
+    const { timeouts = {}, requestTimeoutMs = replyTimeouts({ timeouts })[`${setting}Ms`] } = this.#options;
+    const stopTimer = this.#startTimer(operation, request.timeoutMs ?? requestTimeoutMs, setting);
     let reply: XmlElement;
     try {
       reply = await answered;
@@ -361,7 +367,7 @@ export class NetconfSession {
   }
 
   /** Ends the session when no answer comes in time, be it the request's own time or the deadline of all work. */
-  #startTimer(operation: string, timeoutMs: number): () => void {
+  #startTimer(operation: string, timeoutMs: number, setting?: TimeoutSetting): () => void {
     const remaining = remainingMs(this.#options.deadline);
     const isDeadline = remaining < timeoutMs;
     const timer = setTimeout(
@@ -369,7 +375,7 @@ export class NetconfSession {
         this.#fail(
           isDeadline
             ? this.#error(ProviderErrorCode.Cancelled, `the deadline passed before ${operation} was answered`)
-            : this.#error(ProviderErrorCode.Unreachable, `no answer to ${operation} within ${String(timeoutMs)} ms`),
+            : replyTimedOut(this.target, operation, timeoutMs, setting),
         );
       },
       Math.max(0, Math.min(timeoutMs, remaining)),
@@ -398,6 +404,7 @@ export class NetconfSession {
           : new ProviderError({
               code: ProviderErrorCode.OutcomeUnknown,
               message: `${operation} was sent and may have taken effect: ${error.message}`,
+              details: error.details,
               cause: error,
             }),
       );

@@ -69,7 +69,7 @@ describe("host key", () => {
   it("connects to the pinned key, and says which key it was", async () => {
     const target = await server();
     const connection = await connectSsh(optionsFor(target));
-    expect(connection.hostKeySha256).toBe(target.hostKeySha256);
+    expect(connection.ssh.hostKey.sha256).toBe(target.hostKeySha256);
     await connection.close();
     await connection.close();
   });

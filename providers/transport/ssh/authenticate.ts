@@ -1,0 +1,119 @@
+/** SSH user authentication. A password is sent once, so a wrong one costs the account one failure. */
+import ssh2, { type AnyAuthMethod, type BaseAgent, type ParsedKey } from "ssh2";
+import { ProviderError, ProviderErrorCode } from "../../error.ts";
+import { readIfPresent } from "./openssh-config.ts";
+import type { Hop } from "./route.ts";
+
+/** What to try, in order, given the methods that the server accepts. */
+export type LoginPlan = (accepted: readonly string[]) => readonly AnyAuthMethod[];
+
+/** Throws before a connection is made if the credentials cannot work; the library would skip them silently. */
+export async function planLogin(hop: Hop): Promise<LoginPlan> {
+  const { username, proof } = hop.credentials;
+  switch (proof.kind) {
+    case "password":
+      return (accepted) => passwordMethods(username, proof.password, accepted);
+    case "private-key": {
+      const key = parseKey(proof.privateKey, proof.passphrase);
+      if (key instanceof Error) throw unusable(`the private key for ${hop.target} cannot be used: ${key.message}`);
+      if (!key.isPrivateKey()) throw unusable(`the key for ${hop.target} is a public key, not a private one`);
+      return byPublicKey([{ type: "publickey", username, key }]);
+    }
+    case "agent":
+      return byPublicKey(await agentMethods(hop, proof.socket));
+    case "token":
+    case "certificate":
+      throw unusable(`SSH to ${hop.target} needs a password, a key or an agent, not a ${proof.kind}`);
+  }
+}
+
+/** Asks for the accepted methods first ("none"), then follows the plan. */
+export function authHandler(
+  username: string,
+  plan: LoginPlan,
+): (accepted: readonly string[] | null) => AnyAuthMethod | false {
+  let remaining: AnyAuthMethod[] | undefined;
+  return (accepted) => {
+    if (accepted === null) return { type: "none", username };
+    remaining ??= [...plan(accepted)];
+    return remaining.shift() ?? false;
+  };
+}
+
+function byPublicKey(methods: readonly AnyAuthMethod[]): LoginPlan {
+  return (accepted) => (accepted.includes("publickey") ? methods : []);
+}
+
+function passwordMethods(username: string, password: string, accepted: readonly string[]): readonly AnyAuthMethod[] {
+  if (accepted.includes("password")) return [{ type: "password", username, password }];
+  if (!accepted.includes("keyboard-interactive")) return [];
+  let answered = false;
+  return [
+    {
+      type: "keyboard-interactive",
+      username,
+      prompt: (_name, _instructions, _language, prompts, finish) => {
+        // Only a single hidden question is about the password, and only once; to anything else there is no answer.
+        const isPassword = prompts.length === 1 && prompts[0]?.echo !== true && !answered;
+        answered ||= isPassword;
+        finish(prompts.map(() => (isPassword ? password : "")));
+      },
+    },
+  ];
+}
+
+/** Keys of identity files go first: a server disconnects after a few wrong keys. */
+async function agentMethods(hop: Hop, socket: string | undefined): Promise<readonly AnyAuthMethod[]> {
+  const { username } = hop.credentials;
+  const fileKeys = await readKeys(hop.identityFiles.flatMap((path) => [path, `${path}.pub`]));
+  const methods = fileKeys
+    .filter((key) => key.isPrivateKey())
+    .map((key): AnyAuthMethod => ({ type: "publickey", username, key }));
+  const agent = socket === undefined ? undefined : await openAgent(socket, fileKeys, hop.identitiesOnly);
+  if (agent !== undefined) methods.push({ type: "agent", username, agent });
+  if (methods.length > 0) return methods;
+  const reason =
+    socket === undefined ? "SSH_AUTH_SOCK is not set for the worker" : "the SSH agent offers no usable key";
+  throw new ProviderError({
+    code: ProviderErrorCode.FailedPrecondition,
+    message: `no SSH key for ${hop.target}: ${reason}, and there is no unencrypted IdentityFile`,
+    remedy: "run ssh-add in the environment of the worker",
+  });
+}
+
+const AGENT_TIMEOUT_MS = 10_000;
+
+/** Undefined if the agent does not answer or has no key to offer. */
+async function openAgent(
+  socket: string,
+  preferred: readonly ParsedKey[],
+  only: boolean,
+): Promise<BaseAgent | undefined> {
+  const agent = new ssh2.OpenSSHAgent(socket);
+  const held = await new Promise<ParsedKey[]>((resolve) => {
+    const timer = setTimeout(resolve, AGENT_TIMEOUT_MS, []);
+    agent.getIdentities((_error, keys = []) => {
+      clearTimeout(timer);
+      resolve(keys.filter((key) => "getPublicSSH" in key));
+    });
+  });
+  const first = held.filter((key) => preferred.some((each) => each.getPublicSSH().equals(key.getPublicSSH())));
+  const keys = only ? first : [...new Set([...first, ...held])];
+  agent.getIdentities = (done) => {
+    done(null, keys);
+  };
+  return keys.length === 0 ? undefined : agent;
+}
+
+async function readKeys(paths: readonly string[]): Promise<readonly ParsedKey[]> {
+  const texts = await Promise.all(paths.map(readIfPresent));
+  return texts.map((text) => parseKey(text ?? "")).filter((key): key is ParsedKey => !(key instanceof Error));
+}
+
+function parseKey(text: string, passphrase?: string): ParsedKey | Error {
+  return [ssh2.utils.parseKey(text, passphrase)].flat()[0] ?? new Error("it holds no key");
+}
+
+function unusable(message: string): ProviderError {
+  return new ProviderError({ code: ProviderErrorCode.AuthenticationFailed, message });
+}

@@ -1,0 +1,12 @@
+/** The providers of this build. */
+import { register as registerNetconf } from "../providers/netconf/netconf-provider.ts";
+import { ProviderRegistry } from "../providers/registry.ts";
+
+/** In order of preference, for a device that is added without `--provider`. */
+const PROVIDERS = [registerNetconf];
+
+export function createRegistry(): ProviderRegistry {
+  const registry = new ProviderRegistry();
+  for (const register of PROVIDERS) register(registry);
+  return registry;
+}
