@@ -15,8 +15,7 @@ import type { FileOperations } from "../graph/files.ts";
 import { type GraphStore, openStore } from "../graph/store.ts";
 import type { ValidationPolicy } from "../model/validation/policy.ts";
 import type { ApprovalPolicy } from "../plan/approval/approval-policy.ts";
-import { register as registerNetconf } from "../providers/netconf/netconf-provider.ts";
-import { ProviderRegistry } from "../providers/registry.ts";
+import type { ProviderRegistry } from "../providers/registry.ts";
 import { readApiAccess } from "../runtime/api-access.ts";
 import { createLogger } from "../runtime/logging.ts";
 import { ownerClient } from "../runtime/owner-client.ts";
@@ -29,6 +28,7 @@ import { workflowBundlePath } from "./build-workflow-bundle.ts";
 import { type TenureConfig, readConfig, readConfiguredApproval, readConfiguredPolicy, timingOf } from "./config.ts";
 import { dataConverterPaths } from "./data-converter.ts";
 import { readGivenProfiles } from "./device-profiles.ts";
+import { createRegistry } from "./providers.ts";
 import { endAtStandstill } from "./end-at-standstill.ts";
 
 export const ROLES = ["graph", "devices", "workflows", "all"] as const;
@@ -75,7 +75,7 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
     const connection = await NativeConnection.connect({ address });
     closers.push(() => connection.close());
     const base: Base = { connection, namespace: config.temporal.namespace, dataConverter: dataConverterPaths };
-    const registry = providers();
+    const registry = createRegistry();
     const has = (wanted: Exclude<Role, "all">): boolean => role === "all" || role === wanted;
     const workers: Worker[] = [];
     let api: ServedApi | undefined;
@@ -111,13 +111,6 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
     await closeAll(closers);
     throw error;
   }
-}
-
-/** The one list of providers. Nothing registers itself by being imported. */
-function providers(): ProviderRegistry {
-  const registry = new ProviderRegistry();
-  for (const register of [registerNetconf]) register(registry);
-  return registry;
 }
 
 async function openOwnedStore(

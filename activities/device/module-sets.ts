@@ -3,7 +3,7 @@ import type { ModuleSetDocument } from "../../contract/module-documents.ts";
 import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
 import type { ResolvedModule } from "./contact/resolve-modules.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
-import { canonicalText, compileModuleSet } from "../documents.ts";
+import { canonicalText, loadModuleSet } from "../documents.ts";
 import { RefusedError } from "../to-application-failure.ts";
 
 const MAX_NAMED = 5;
@@ -21,7 +21,7 @@ export async function storeModules(owner: OwnerClient, fetched: readonly Resolve
       text: texts[index] ?? "",
     })),
   };
-  const compiled = compileModuleSet(
+  const compiled = await loadModuleSet(
     document,
     fetched.map((module) => module.text),
   );

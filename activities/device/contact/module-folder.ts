@@ -39,6 +39,6 @@ export function bestFile(folder: readonly FolderFile[], wanted: WantedModule): F
   const files = folder
     .filter(({ name }) => name === wanted.name)
     .sort((a, b) => compareText(b.revision ?? "", a.revision ?? "") || depth(a) - depth(b));
-  const newer = files.findLast(({ revision = "" }) => wanted.revision !== undefined && revision > wanted.revision);
+  const newer = files.filter(({ revision = "" }) => wanted.revision !== undefined && revision > wanted.revision).at(-1);
   return files.find((file) => isWanted(file, wanted)) ?? newer ?? files[0];
 }
