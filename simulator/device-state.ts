@@ -23,7 +23,8 @@ interface StateInput {
 export function deviceState(input: StateInput): readonly XmlElement[] {
   const state: XmlElement[] = [];
   if (input.offer.monitoring === "offered") state.push(netconfState(input));
-  if (input.offer.yangLibrary === "offered") state.push(modulesState(input.library));
+  if (input.offer.yangLibrary === "1.1") state.push(yangLibrary(input.library));
+  else if (input.offer.yangLibrary !== "none") state.push(modulesState(input.library));
   return state;
 }
 
@@ -104,6 +105,36 @@ function modulesState({ modules, submodules, setId }: ModuleLibrary): XmlElement
         ),
       ]),
     ),
+  ]);
+}
+
+/** RFC 8525, section 3: one module set and one schema. */
+function yangLibrary({ modules, submodules, setId }: ModuleLibrary): XmlElement {
+  const identity = ({ name, revision }: Pick<ModuleText, "name" | "revision">): readonly XmlElement[] => [
+    libraryLeaf("name", name),
+    ...(revision === undefined ? [] : [libraryLeaf("revision", revision)]),
+  ];
+  const entries = modules.map((module) => {
+    const parts = (submodules.get(module.name) ?? []).map((submodule) => library("submodule", identity(submodule)));
+    const common = [libraryLeaf("namespace", module.namespace), ...parts];
+    if (module.importOnly)
+      return library("import-only-module", [...identity({ ...module, revision: module.revision ?? "" }), ...common]);
+    return library("module", [
+      ...identity(module),
+      ...common,
+      ...module.features.map((feature) => libraryLeaf("feature", feature)),
+      ...module.deviatedBy.map((name) => libraryLeaf("deviation", name)),
+    ]);
+  });
+  const running = xmlQNameElement(
+    { namespace: yangLibraryNamespace, name: "name" },
+    { prefix: "ds", namespace: "urn:ietf:params:xml:ns:yang:ietf-datastores", name: "running" },
+  );
+  return library("yang-library", [
+    library("module-set", [libraryLeaf("name", "complete"), ...entries]),
+    library("schema", [libraryLeaf("name", "complete"), libraryLeaf("module-set", "complete")]),
+    library("datastore", [running, libraryLeaf("schema", "complete")]),
+    libraryLeaf("content-id", setId),
   ]);
 }
 

@@ -3,7 +3,7 @@ import { formatInstancePath } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import { type DataTree, emptyTree } from "../model/tree.ts";
 import { type ApplyOptions, applyEdit } from "./datastore/apply-edit.ts";
-import { checkTree } from "./datastore/check-tree.ts";
+import { checkAgainst, checkTree } from "./datastore/check-tree.ts";
 import {
   type CommitInput,
   type DatastoreName,
@@ -23,16 +23,18 @@ import {
   writeRunning,
 } from "./datastore/datastores.ts";
 import { type EditNode, type EditOperation, effectiveEdits } from "./datastore/edit.ts";
+import { type Mirror, mirrorEdits } from "./datastore/mirrors.ts";
 import type { ModuleLibrary } from "./datastore/module-library.ts";
 import type { Quirk } from "./datastore/quirks.ts";
 import { deleteWhereWhenFails } from "./datastore/when-deletion.ts";
 import { kept } from "./datastore/with-defaults.ts";
 import type { DeviceEvent, DeviceEventKind } from "./device-event.ts";
 import type { SessionInfo } from "./device-state.ts";
+import type { RecordedConfig } from "./families/recorded-config.ts";
 import { finishByFaults, refusedEdits, showByFaults } from "./faults/device-faults.ts";
 import type { Fault } from "./faults/faults.ts";
 import type { SessionId } from "./protocols/netconf/netconf-names.ts";
-import { type DeviceOffer, capabilityUris } from "./protocols/netconf/offer.ts";
+import type { DeviceOffer } from "./protocols/netconf/offer.ts";
 import { readEdit } from "./protocols/netconf/read-edit.ts";
 import { type RpcError, protocolError } from "./rpc-error.ts";
 
@@ -82,6 +84,9 @@ export interface DeviceOptions {
   readonly schema: Schema;
   readonly library: ModuleLibrary;
   readonly offer: DeviceOffer;
+  readonly capabilities: readonly string[];
+  readonly recording: RecordedConfig | undefined;
+  readonly mirrors: readonly Mirror[];
   readonly quirks: readonly Quirk[];
   readonly clock: Clock;
   readonly onEdit: (edit: ReceivedEdit) => void;
@@ -97,12 +102,15 @@ export class Device {
   readonly capabilities: readonly string[];
   readonly library: ModuleLibrary;
   readonly rules: DatastoreRules;
+  readonly recording: RecordedConfig | undefined;
+  readonly #mirrors: readonly Mirror[];
   readonly #listeners = new Set<(event: DeviceEvent) => void>();
   readonly #onEdit: (edit: ReceivedEdit) => void;
   readonly #clock: Clock;
   readonly #sessions = new Map<SessionId, DeviceSession>();
   #lastSession: SessionId = 0;
   #reads = 0;
+  #changedAt: number;
   #state: Datastores;
   #cancelTimer: (() => void) | undefined;
 
@@ -112,9 +120,21 @@ export class Device {
     this.library = options.library;
     this.#onEdit = options.onEdit;
     this.#clock = options.clock;
-    this.rules = { quirks: new Set(options.quirks), check: checkTree };
-    this.capabilities = capabilityUris(options.offer, options.library.modules, options.library.setId);
-    this.#state = initialDatastores(emptyTree(options.schema), options.offer);
+    this.#changedAt = options.clock.now();
+    this.capabilities = options.capabilities;
+    this.recording = options.recording;
+    this.#mirrors = options.mirrors;
+    const recorded = options.recording?.tree;
+    this.rules = {
+      quirks: new Set(options.quirks),
+      check: recorded === undefined ? checkTree : checkAgainst(recorded),
+    };
+    this.#state = initialDatastores(recorded ?? emptyTree(options.schema), options.offer);
+  }
+
+  /** When running last changed. */
+  get changedAt(): number {
+    return this.#changedAt;
   }
 
   /** Gives the device its first configuration, in all its datastores. Returns what is wrong with it; then nothing is stored. */
@@ -272,7 +292,9 @@ export class Device {
     const { quirks } = this.rules;
     const { tree: edited, errors } = applyEdit(tree, edits, { errorOption, basicMode, quirks });
     const deletes = errors.length === 0 && !quirks.has("no-implicit-deletes");
-    return { errors, tree: kept(deletes ? deleteWhereWhenFails(tree, edited, edits) : edited, basicMode) };
+    const settled = deletes ? deleteWhereWhenFails(tree, edited, edits) : edited;
+    const mirrored = this.#mirrors.flatMap((mirror) => mirrorEdits(mirror, tree, settled));
+    return { errors, tree: kept(applyEdit(settled, mirrored, { errorOption, basicMode }).tree, basicMode) };
   }
 
   /** Stores the result of a transition of `datastores`. */
@@ -323,6 +345,7 @@ export class Device {
   /** Takes the next state and sets the timer of what is pending in it. */
   #becomes(state: Datastores): void {
     const before = this.#state.pending;
+    if (state.running !== this.#state.running) this.#changedAt = this.#clock.now();
     this.#state = state;
     if (state.pending?.deadline !== before?.deadline) this.#setTimer();
   }

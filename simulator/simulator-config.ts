@@ -1,8 +1,10 @@
-import { readFile } from "node:fs/promises";
+import { readFile, readdir, stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { z } from "zod";
+import type { YangSource } from "../model/yang/compile-yang.ts";
 import { quirks } from "./datastore/quirks.ts";
 import { frontEndOptionsSchema } from "./protocols/front-ends.ts";
+import { familyNames } from "./families/families.ts";
 import { faultListSchema } from "./faults/fault-schema.ts";
 import { type SimulatorOptions, SimulatorError } from "./simulator.ts";
 import { reportModes, withDefaultsModes } from "./datastore/with-defaults.ts";
@@ -11,8 +13,15 @@ const offered = z.enum(["offered", "none"]).exactOptional();
 
 const configSchema = frontEndOptionsSchema.extend({
   name: z.string().min(1),
-  /** YANG files; like all files, relative to the configuration file. */
+  /** YANG files or directories; like all files, relative to the configuration file. */
   modules: z.array(z.string()).min(1),
+  implement: z.array(z.string()).exactOptional(),
+  features: z.record(z.string(), z.array(z.string())).exactOptional(),
+  disabledFeatures: z.record(z.string(), z.array(z.string())).exactOptional(),
+  family: z.enum(familyNames).exactOptional(),
+  recorded: z.boolean().exactOptional(),
+  hello: z.array(z.string()).exactOptional(),
+  mirrors: z.array(z.array(z.string()).min(2)).exactOptional(),
   users: z
     .array(
       z.strictObject({
@@ -55,7 +64,7 @@ const configSchema = frontEndOptionsSchema.extend({
         })
         .exactOptional(),
       monitoring: offered,
-      yangLibrary: offered,
+      yangLibrary: z.enum(["offered", "none", "as-module", "1.1"]).exactOptional(),
     })
     .default({}),
   quirks: z.array(z.enum(quirks)).default([]),
@@ -74,15 +83,34 @@ export async function readSimulatorConfig(file: string): Promise<SimulatorOption
   const read = (name: string): Promise<string> => readFile(resolve(dirname(file), name), "utf8");
   return {
     ...rest,
-    modules: await Promise.all(modules.map(async (name) => ({ name: basename(name), text: await read(name) }))),
+    modules: await readModules(modules.map((name) => resolve(dirname(file), name))),
     ...(hostKeyFile === undefined ? {} : { hostKey: await read(hostKeyFile) }),
     ...(initialConfigFile === undefined ? {} : { initialConfigXml: await read(initialConfigFile) }),
   };
 }
 
+/** Reads YANG files; a directory stands for all `.yang` files below it. */
+export async function readModules(paths: readonly string[]): Promise<readonly YangSource[]> {
+  const sources: YangSource[] = [];
+  for (const path of paths) {
+    for (const file of await yangFiles(path))
+      sources.push({ name: basename(file), text: await readFile(file, "utf8") });
+  }
+  return sources;
+}
+
+async function yangFiles(path: string): Promise<readonly string[]> {
+  if (!(await stat(path)).isDirectory()) return [path];
+  const names = await readdir(path, { recursive: true });
+  return names
+    .filter((name) => name.endsWith(".yang"))
+    .sort()
+    .map((name) => resolve(path, name));
+}
+
 function parseJson(text: string, file: string): unknown {
   try {
-    return JSON.parse(text);
+    return JSON.parse(text.replace(/^\uFEFF/u, ""));
   } catch (error) {
     throw new SimulatorError(`${file}: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -1,41 +1,30 @@
 /**
- * A device that does not exist: an SSH NETCONF server on loopback, driven by whatever YANG modules it is started with. It keeps to RFC 6241
- * for all that it offers, so that a client can be tried against right behaviour, and departs from it only where a quirk or a fault is asked
- * for. State lives in memory: datastores in `datastores.ts`, sessions in `netconf-session.ts`, misbehaviour in `faults.ts`.
+ * A simulated device on loopback, driven by the YANG modules that it is started with. It follows the RFCs unless a
+ * family, a quirk or a fault says otherwise. All state is in memory.
  */
-import { performance } from "node:perf_hooks";
 import { formatXml } from "../codec/xml/format-xml.ts";
 import { xmlElement } from "../codec/xml/xml-element.ts";
-import { formatDiagnostic } from "../model/diagnostic.ts";
 import type { DataTree } from "../model/tree.ts";
-import { type YangSource, compileYang, parseYangModule } from "../model/yang/compile-yang.ts";
 import type { DatastoreName } from "./datastore/datastores.ts";
-import type { Quirk } from "./datastore/quirks.ts";
-import { type Clock, Device, type OutsideEditOptions, type ReceivedEdit } from "./device.ts";
+import { type DeviceSettings, createDevice, parsedConfig } from "./create-device.ts";
+import { SimulatorError } from "./simulator-error.ts";
+import type { Device, OutsideEditOptions, ReceivedEdit } from "./device.ts";
 import type { DeviceEvent } from "./device-event.ts";
 import { RequestGate } from "./faults/request-gate.ts";
 import type { FrontEndContext } from "./protocols/front-end.ts";
 import { type FrontEndName, type FrontEndOptions, createFrontEnds } from "./protocols/front-ends.ts";
 import { Logins, type SimulatorUser } from "./protocols/logins.ts";
 import { type TlsIdentity, generateTlsIdentity } from "./protocols/certificates.ts";
-import { faultProblem, readConfigText } from "./faults/device-faults.ts";
+import { faultProblem } from "./faults/device-faults.ts";
 import type { SessionInfo } from "./device-state.ts";
 import { type Fault, FaultTable } from "./faults/faults.ts";
-import { moduleLibrary } from "./datastore/module-library.ts";
 import { baseNamespace } from "./protocols/netconf/netconf-names.ts";
 import { NetconfServerSession } from "./protocols/netconf/netconf-session.ts";
-import { type DeviceOffer, defaultOffer } from "./protocols/netconf/offer.ts";
 import { reportXml } from "./report.ts";
-import type { RpcError } from "./rpc-error.ts";
 import { RpcLog, type RpcRecord } from "./rpc-log.ts";
 import { SshServer, generateHostKey } from "./protocols/netconf/ssh-server.ts";
-import type { WithDefaultsMode } from "./datastore/with-defaults.ts";
 
-export interface SimulatorOptions extends FrontEndOptions {
-  /** Only for messages. */
-  readonly name: string;
-  /** The texts of all modules, imported ones and submodules included. Every module is implemented, with all its features. */
-  readonly modules: readonly YangSource[];
+export interface SimulatorOptions extends DeviceSettings, FrontEndOptions {
   readonly users: readonly SimulatorUser[];
   /** Left out or 0: any free port. */
   readonly port?: number;
@@ -43,27 +32,12 @@ export interface SimulatorOptions extends FrontEndOptions {
   readonly hostKey?: string;
   /** Left out: a new CA and certificates. */
   readonly tls?: TlsIdentity;
-  /** Left out: an empty configuration. A `<config>` or `<data>` element, or the data elements by themselves. */
-  readonly initialConfigXml?: string;
-  /** Short for the basic mode in `offer.withDefaults`. */
-  readonly withDefaults?: WithDefaultsMode;
-  /** Differences from `defaultOffer`. */
-  readonly offer?: Partial<DeviceOffer>;
-  readonly quirks?: readonly Quirk[];
   readonly faults?: readonly Fault[];
   /** Cuts replies into chunks of at most so many octets, where chunks are used. */
   readonly maxChunkBytes?: number;
 }
 
-/** What went wrong with a request to the simulator itself; `errors` where the device found fault with a configuration. */
-export class SimulatorError extends Error {
-  readonly errors: readonly RpcError[];
-
-  constructor(message: string, errors: readonly RpcError[] = []) {
-    super(errors.length === 0 ? message : `${message}: ${errors.map((error) => error.message).join("; ")}`);
-    this.errors = errors;
-  }
-}
+export { SimulatorError };
 
 export interface SimulatorState {
   /** The confirmed commit whose timer is running. */
@@ -185,7 +159,7 @@ async function startServers(options: SimulatorOptions, context: FrontEndContext)
     port: options.port ?? 0,
     hostKey: options.hostKey ?? generateHostKey(),
     logins,
-    passwordMethod: "password",
+    passwordMethod: device.offer.dialect.passwordMethod ?? "password",
     onSession: (wire, user) =>
       new NetconfServerSession({ device, requests, wire, user, maxChunkBytes: options.maxChunkBytes }),
   });
@@ -212,52 +186,6 @@ function stateOf({ datastores, offer }: Device): SimulatorState {
     candidateModified: candidateChangedBy !== undefined,
     saved: offer.startup === "none" ? pending === undefined : configXml(running) === configXml(startup),
   };
-}
-
-function createDevice(options: SimulatorOptions, onEdit: (edit: ReceivedEdit) => void): Device {
-  const compiled = compileYang(options.modules, { implement: "all", features: "all" });
-  if (compiled.kind === "error") {
-    const findings = compiled.diagnostics.map(formatDiagnostic).join("\n");
-    throw new SimulatorError(`the modules of ${options.name} do not compile:\n${findings}`);
-  }
-  const schema = compiled.value;
-  const parsed = options.modules.flatMap((source) => {
-    const module = parseYangModule(source);
-    return module.kind === "ok" ? [module.value] : [];
-  });
-  const offer = { ...defaultOffer, ...options.offer };
-  const withDefaults =
-    options.withDefaults === undefined
-      ? offer.withDefaults
-      : { ...offer.withDefaults, basicMode: options.withDefaults };
-  const device = new Device({
-    schema,
-    library: moduleLibrary(parsed, [...schema.modules.values()]),
-    offer: { ...offer, withDefaults },
-    quirks: options.quirks ?? [],
-    clock: systemClock,
-    onEdit,
-  });
-  const errors = device.load(parsedConfig(options.initialConfigXml ?? "", "the initial configuration"));
-  if (errors.length > 0) throw new SimulatorError(`the initial configuration of ${options.name} is not valid`, errors);
-  return device;
-}
-
-/** Monotonic, so that a confirmed commit's time does not jump with the machine's. */
-const systemClock: Clock = {
-  now: () => performance.timeOrigin + performance.now(),
-  schedule: (milliseconds, callback) => {
-    const timer = setTimeout(callback, milliseconds);
-    return () => {
-      clearTimeout(timer);
-    };
-  },
-};
-
-function parsedConfig(xml: string, what: string): readonly ReturnType<typeof xmlElement>[] {
-  const read = readConfigText(xml);
-  if (read.kind === "error") throw new SimulatorError(`${what} cannot be read: ${read.message}`);
-  return read.config;
 }
 
 function configXml(tree: DataTree | undefined): string {

@@ -15,6 +15,13 @@ export function checkTree(tree: DataTree): readonly RpcError[] {
     .map((finding) => rpcError(tree, finding));
 }
 
+/** Like `checkTree`, but accepts the violations that `baseline` has: real devices run with such configurations. */
+export function checkAgainst(baseline: DataTree): (tree: DataTree) => readonly RpcError[] {
+  const identity = ({ tag, path, message }: RpcError): string => JSON.stringify([tag, path, message]);
+  const known = new Set(checkTree(baseline).map(identity));
+  return (tree) => checkTree(tree).filter((error) => !known.has(identity(error)));
+}
+
 function rpcError(tree: DataTree, finding: ValidationFinding): RpcError {
   const { code, path, message, errorAppTag } = finding;
   const { errorTag } = VALIDATION_RULES[code];

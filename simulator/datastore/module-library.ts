@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import type { SchemaModule } from "../../model/schema.ts";
-import type { YangModule } from "../../model/yang/compile-yang.ts";
+import type { Schema, SchemaModule } from "../../model/schema.ts";
+import { type YangSource, readModuleHeader } from "../../model/yang/compile-yang.ts";
 import { type RpcError, protocolError } from "../rpc-error.ts";
 
 /** A module or submodule text that can be fetched by name and revision (RFC 6022, section 3.1). */
@@ -21,18 +21,45 @@ export interface ModuleLibrary {
   readonly setId: string;
 }
 
-/** Needs parsed modules that were compiled to the given schema modules. */
-export function moduleLibrary(parsed: readonly YangModule[], modules: readonly SchemaModule[]): ModuleLibrary {
+/** Lists the modules of the schema, and implemented modules that did not compile: a real device advertises those too. */
+export function moduleLibrary(
+  sources: readonly YangSource[],
+  schema: Schema,
+  implement: readonly string[] | undefined,
+): ModuleLibrary {
+  const headers = new Map(
+    sources.flatMap((source) => {
+      const header = readModuleHeader(source);
+      return header === undefined
+        ? []
+        : [[`${header.name}@${header.revision ?? ""}`, { ...header, text: source.text }] as const];
+    }),
+  );
+  const modules = [...schema.modules.values()];
+  for (const { name, revision, namespace } of headers.values()) {
+    if (namespace === undefined || schema.modules.has(name) || implement?.includes(name) === false) continue;
+    modules.push({
+      name,
+      revision,
+      namespace,
+      prefix: name,
+      yangVersion: "1",
+      importOnly: false,
+      features: [],
+      deviatedBy: [],
+      extensions: [],
+    });
+  }
   const namespaces = new Map(modules.map((module) => [module.name, module.namespace]));
   const submodules = new Map<string, ModuleText[]>();
-  const texts = parsed.map((module): ModuleText => {
-    const namespace = namespaces.get(module.belongsTo ?? module.name) ?? "";
-    const text = { name: module.name, revision: module.revision, namespace, text: module.source.text };
-    if (module.belongsTo !== undefined) {
-      submodules.set(module.belongsTo, [...(submodules.get(module.belongsTo) ?? []), text]);
-    }
-    return text;
-  });
+  const texts: ModuleText[] = [];
+  for (const { name, revision, belongsTo, text } of headers.values()) {
+    const namespace = namespaces.get(belongsTo ?? name);
+    if (namespace === undefined) continue;
+    const entry = { name, revision, namespace, text };
+    texts.push(entry);
+    if (belongsTo !== undefined) submodules.set(belongsTo, [...(submodules.get(belongsTo) ?? []), entry]);
+  }
   const identity = modules.map(({ name, revision, features, deviatedBy }) => [
     name,
     revision ?? "",

@@ -11,9 +11,23 @@ export function deleteWhereWhenFails(before: DataTree, after: DataTree, edits: r
   if (before.roots.size === 0 || before.roots === after.roots) return after;
   const written = new Set<string>();
   for (const edit of edits) collectWritten(edit, written);
-  return settleRefused(after, ({ path, node }) =>
-    written.has(formatInstancePath(path)) || findNode(before, path) === undefined ? node : undefined,
-  );
+  let alreadyFalse: ReadonlySet<string> | undefined;
+  return settleRefused(after, ({ path, node }) => {
+    const text = formatInstancePath(path);
+    if (written.has(text) || findNode(before, path) === undefined) return node;
+    alreadyFalse ??= pathsWithFalseWhen(before);
+    return alreadyFalse.has(text) ? node : undefined;
+  });
+}
+
+/** A recorded configuration can hold such nodes; an unrelated edit must not delete them. */
+function pathsWithFalseWhen(tree: DataTree): ReadonlySet<string> {
+  const paths = new Set<string>();
+  settleRefused(tree, ({ path, node }) => {
+    paths.add(formatInstancePath(path));
+    return node;
+  });
+  return paths;
 }
 
 /** Gathers the paths of what an edit writes, and of all around it; tells whether it writes anything. */

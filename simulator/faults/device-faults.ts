@@ -16,14 +16,16 @@ export type ReadConfig =
   | { readonly kind: "ok"; readonly config: readonly XmlElement[] }
   | { readonly kind: "error"; readonly message: string };
 
-/** Reads XML text as the children of a `<config>` element: a `<config>` or `<data>` element, or data elements one after the other. */
+/** Reads XML text as the children of a `<config>` element: an `<rpc-reply>`, `<config>` or `<data>` element, or data elements one after the other. */
 export function readConfigText(text: string): ReadConfig {
   const wrapped = parseXml(`<config>${text.replace(/^\s*<\?xml[^>]*\?>/u, "")}</config>`);
   if (wrapped.kind === "failed") return { kind: "error", message: describeXmlError(wrapped.error) };
-  const elements = childElements(wrapped.value);
+  return { kind: "ok", config: unwrapped(unwrapped(childElements(wrapped.value), ["rpc-reply"]), ["config", "data"]) };
+}
+
+function unwrapped(elements: readonly XmlElement[], wrappers: readonly string[]): readonly XmlElement[] {
   const [only, second] = elements;
-  const isWrapper = second === undefined && (only?.name === "config" || only?.name === "data");
-  return { kind: "ok", config: isWrapper ? childElements(only) : elements };
+  return only !== undefined && second === undefined && wrappers.includes(only.name) ? childElements(only) : elements;
 }
 
 /** What is wrong with a fault for a device of that schema; undefined when it can be installed. */

@@ -1,5 +1,5 @@
 import { type XmlElement, xmlElement, xmlTextElement } from "../../../codec/xml/xml-element.ts";
-import { emptyTree } from "../../../model/tree.ts";
+import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import {
   type EditResult,
   deleteStartup,
@@ -9,6 +9,7 @@ import {
   validateDatastore,
 } from "../../datastore/datastores.ts";
 import { findModuleText } from "../../datastore/module-library.ts";
+import type { ReportMode } from "../../datastore/with-defaults.ts";
 import type { Device } from "../../device.ts";
 import { deviceState } from "../../device-state.ts";
 import type { Fault } from "../../faults/faults.ts";
@@ -16,6 +17,7 @@ import type { Handled } from "../../faults/request-gate.ts";
 import { reportXml } from "../../report.ts";
 import { type RpcError, protocolError } from "../../rpc-error.ts";
 import type { RequestRole } from "../../rpc-log.ts";
+import { configFromDialect, configInDialect } from "./dialect.ts";
 import { type SessionId, baseNamespace, monitoringNamespace } from "./netconf-names.ts";
 import type { ConfigSource, ProtocolRequest } from "./protocol-request.ts";
 import { readEdit } from "./read-edit.ts";
@@ -66,12 +68,24 @@ function read(device: Device, request: ReadRequest, faults: readonly Fault[]): H
   if (request.kind === "get-schema") {
     const found = findModuleText(device.library, request.identifier, request.version);
     if (found.kind === "error") return { errors: [found.error] };
-    return { errors: [], value: xmlTextElement({ namespace: monitoringNamespace, name: "data" }, found.text) };
+    const namespace = device.offer.dialect.schemaDataNamespace ?? monitoringNamespace;
+    return { errors: [], value: xmlTextElement({ namespace, name: "data" }, found.text) };
   }
-  const config = reportXml(device.read(request.kind === "get" ? "running" : request.source, faults), request.report);
+  const config = configOf(
+    device,
+    device.read(request.kind === "get" ? "running" : request.source, faults),
+    request.report,
+  );
   const content = request.kind === "get" ? [...config, ...stateOf(device)] : config;
   const children = request.filter === undefined ? content : filterSubtree(device.schema, content, request.filter);
   return { errors: [], value: xmlElement({ namespace: baseNamespace, name: "data", children }) };
+}
+
+function configOf({ offer, recording, changedAt }: Device, tree: DataTree, mode: ReportMode): readonly XmlElement[] {
+  // A recording already shows the defaults of the device's basic mode.
+  const roots =
+    recording?.report(tree, mode === offer.withDefaults.basicMode ? "explicit" : mode) ?? reportXml(tree, mode);
+  return roots.map((root) => configInDialect(offer.dialect, root, changedAt));
 }
 
 function stateOf(device: Device): readonly XmlElement[] {
@@ -88,7 +102,8 @@ function change(
   const { datastores: state, rules } = device;
   switch (request.kind) {
     case "edit-config": {
-      const { edits, errors } = readEdit(device.schema, request.config, request.defaultOperation);
+      const config = configFromDialect(device.schema, device.offer.dialect, request.config);
+      const { edits, errors } = readEdit(device.schema, config, request.defaultOperation);
       const { target, testOption: test, errorOption } = request;
       return errors.length > 0 ? errors : device.edit({ session, target, test, errorOption, edits }, faults);
     }

@@ -13,6 +13,7 @@ import {
 } from "../../../codec/xml/xml-element.ts";
 import type { Device } from "../../device.ts";
 import type { Handled, RequestGate } from "../../faults/request-gate.ts";
+import { commitResults, withBasePrefix } from "./dialect.ts";
 import { executeRequest, roleOf } from "./execute-request.ts";
 import { baseCapability, baseNamespace, type SessionId } from "./netconf-names.ts";
 import { readRequest } from "./protocol-request.ts";
@@ -158,22 +159,32 @@ export class NetconfServerSession {
   }
 
   #reply(rpc: XmlElement, warnings: readonly string[], { errors, value }: Handled<XmlElement>): void {
-    const { schema } = this.#options.device;
+    const { schema, offer } = this.#options.device;
     const all = [
       ...warnings.map((text) => applicationError("operation-failed", text, { severity: "warning" })),
       ...errors,
     ];
     const content = errors.length > 0 ? [] : [value ?? xmlElement({ namespace: baseNamespace, name: "ok" })];
-    this.#send(replyElement(rpc.attributes, [...all.map((error) => rpcErrorToXml(schema, error)), ...content]));
+    const messages = all.map((error) => rpcErrorToXml(schema, error));
+    const operation = childElements(rpc)[0]?.name ?? "";
+    const encloses = offer.dialect.commitResults === true && ["commit", "validate"].includes(operation);
+    const before = encloses ? [commitResults(operation, messages, errors.length > 0 ? "failed" : "ok")] : messages;
+    this.#send(replyElement(rpc.attributes, [...before, ...content]));
   }
 
   #send(element: XmlElement): void {
-    const text = formatXml(element);
+    const { prefix, prolog = "", lineFeedAfterMarker = false } = this.#options.device.offer.dialect;
+    const text = formatXml(prefix === undefined ? element : withBasePrefix(element, prefix));
     if (text.kind === "failed") throw new TypeError(`a message cannot be written: ${text.error.message}`);
     const { maxChunkBytes, wire } = this.#options;
-    const framed = encodeMessage(text.value, this.#framing, maxChunkBytes === undefined ? {} : { maxChunkBytes });
+    const framed = encodeMessage(
+      prolog + text.value,
+      this.#framing,
+      maxChunkBytes === undefined ? {} : { maxChunkBytes },
+    );
     if (framed.kind === "refused") throw new TypeError(`a message cannot be framed: ${framed.reason}`);
     wire.write(framed.bytes);
+    if (lineFeedAfterMarker && this.#framing === "end-of-message") wire.write(Buffer.from("\n"));
   }
 
   /** A fault of the simulator itself: the client must not wait for an answer, and somebody has to see it. */

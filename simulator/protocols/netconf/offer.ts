@@ -1,5 +1,7 @@
 import type { SchemaModule } from "../../../model/schema.ts";
-import { baseCapability, monitoringNamespace } from "./netconf-names.ts";
+import type { ModuleLibrary } from "../../datastore/module-library.ts";
+import type { Dialect } from "./dialect.ts";
+import { baseCapability, monitoringNamespace, yangLibraryNamespace } from "./netconf-names.ts";
 import type { ReportMode, WithDefaultsMode } from "../../datastore/with-defaults.ts";
 
 type Offered = "offered" | "none";
@@ -33,8 +35,9 @@ export interface DeviceOffer {
   };
   /** get-schema and the list of schemas (RFC 6022). */
   readonly monitoring: Offered;
-  /** The module list of RFC 7895. */
-  readonly yangLibrary: Offered;
+  /** The YANG library of RFC 7895 (`offered`; `as-module` without its capability) or of RFC 8525 (`1.1`). */
+  readonly yangLibrary: Offered | "as-module" | "1.1";
+  readonly dialect: Dialect;
 }
 
 /** Everything but writable-running and startup, as a modern router has it. */
@@ -53,18 +56,25 @@ export const defaultOffer: DeviceOffer = {
   },
   monitoring: "offered",
   yangLibrary: "offered",
+  dialect: {},
 };
 
-/**
- * The capabilities of the server's hello. Modules of YANG version 1 are announced one by one, those of 1.1 only through the YANG library
- * (RFC 7950, section 5.6.4), unless there is none.
- */
+const standard = "urn:ietf:params:netconf:capability:";
+
+/** The capabilities of the server's hello. `recorded` replaces all of them, or the modules if it has no base capability. */
 export function capabilityUris(
   offer: DeviceOffer,
-  modules: readonly SchemaModule[],
-  moduleSetId: string,
+  library: ModuleLibrary,
+  recorded?: readonly string[],
 ): readonly string[] {
-  const standard = "urn:ietf:params:netconf:capability:";
+  if (recorded?.some((uri) => uri.startsWith("urn:ietf:params:netconf:base:")) === true) return recorded;
+  const own = [...protocolUris(offer), ...discoveryUris(offer, library), ...(offer.dialect.capabilities ?? [])];
+  const uris = [...own, ...(recorded ?? moduleUris(offer, library))];
+  // One capability for each module; the later one has its real revision and features.
+  return [...new Map(uris.map((uri) => [/[?&]module=([^&]+)/u.exec(uri)?.[1] ?? uri, uri])).values()];
+}
+
+function protocolUris(offer: DeviceOffer): readonly string[] {
   const uris: string[] = offer.bases.map((base) => baseCapability[base]);
   if (offer.writableRunning === "offered") uris.push(`${standard}writable-running:1.0`);
   if (offer.candidate === "offered") uris.push(`${standard}candidate:1.0`);
@@ -77,20 +87,34 @@ export function capabilityUris(
     const also = alsoSupported.length === 0 ? "" : `&also-supported=${alsoSupported.join(",")}`;
     uris.push(`${standard}with-defaults:1.0?basic-mode=${basicMode}${also}`);
   }
-  if (offer.monitoring === "offered") {
-    uris.push(`${monitoringNamespace}?module=ietf-netconf-monitoring&revision=2010-10-04`);
-  }
-  if (offer.yangLibrary === "offered") {
-    uris.push(`${standard}yang-library:1.0?revision=2016-06-21&module-set-id=${moduleSetId}`);
-  }
-  for (const module of modules) {
-    if (!module.importOnly && (module.yangVersion === "1" || offer.yangLibrary === "none"))
-      uris.push(moduleUri(module));
-  }
   return uris;
 }
 
-function moduleUri(module: SchemaModule): string {
+function discoveryUris({ monitoring, yangLibrary, dialect }: DeviceOffer, { setId }: ModuleLibrary): readonly string[] {
+  const asModule = `${monitoringNamespace}?module=ietf-netconf-monitoring&revision=2010-10-04`;
+  const forms = { module: [asModule], namespace: [monitoringNamespace], both: [monitoringNamespace, asModule] };
+  const libraries = {
+    none: [],
+    offered: [`${standard}yang-library:1.0?revision=2016-06-21&module-set-id=${setId}`],
+    "as-module": [`${yangLibraryNamespace}?module=ietf-yang-library&revision=2016-06-21`],
+    "1.1": [`${standard}yang-library:1.1?revision=2019-01-04&content-id=${setId}`],
+  };
+  return [...(monitoring === "none" ? [] : forms[dialect.monitoringCapability ?? "module"]), ...libraries[yangLibrary]];
+}
+
+/** Modules of YANG 1.1 are advertised only through the YANG library (RFC 7950, section 5.6.4), if there is one. */
+function moduleUris(
+  { yangLibrary, dialect: { helloModules } }: DeviceOffer,
+  library: ModuleLibrary,
+): readonly string[] {
+  if (helloModules === "none") return [];
+  const all = helloModules !== undefined || yangLibrary === "none";
+  const modules = library.modules.filter((module) => !module.importOnly && (all || module.yangVersion === "1"));
+  const submodules = helloModules === "with-submodules" ? [...library.submodules.values()].flat() : [];
+  return [...modules, ...submodules.map((each) => ({ ...each, features: [], deviatedBy: [] }))].map(moduleUri);
+}
+
+function moduleUri(module: Pick<SchemaModule, "name" | "namespace" | "revision" | "features" | "deviatedBy">): string {
   let uri = `${module.namespace}?module=${module.name}`;
   if (module.revision !== undefined) uri += `&revision=${module.revision}`;
   if (module.features.length > 0) uri += `&features=${module.features.join(",")}`;

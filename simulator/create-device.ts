@@ -1,0 +1,117 @@
+import { performance } from "node:perf_hooks";
+import type { XmlElement } from "../codec/xml/xml-element.ts";
+import { formatDiagnostic } from "../model/diagnostic.ts";
+import type { Schema } from "../model/schema.ts";
+import { parseCanonicalPath } from "../model/values/canonical-value.ts";
+import { type FeatureSelection, type YangSource, compileYang } from "../model/yang/compile-yang.ts";
+import type { Mirror } from "./datastore/mirrors.ts";
+import { moduleLibrary } from "./datastore/module-library.ts";
+import type { Quirk } from "./datastore/quirks.ts";
+import type { WithDefaultsMode } from "./datastore/with-defaults.ts";
+import { type Clock, Device, type ReceivedEdit } from "./device.ts";
+import { type FamilyName, families } from "./families/families.ts";
+import { RecordedConfig } from "./families/recorded-config.ts";
+import { readConfigText } from "./faults/device-faults.ts";
+import { type DeviceOffer, capabilityUris, defaultOffer } from "./protocols/netconf/offer.ts";
+import { SimulatorError } from "./simulator-error.ts";
+
+export interface DeviceSettings {
+  /** Only for messages. */
+  readonly name: string;
+  /** The texts of all modules, imported ones and submodules included. */
+  readonly modules: readonly YangSource[];
+  /** Names of the implemented modules. Default: all. */
+  readonly implement?: readonly string[];
+  /** Enabled features by module. Default: all but `disabledFeatures`. */
+  readonly features?: Readonly<Record<string, readonly string[]>>;
+  readonly disabledFeatures?: Readonly<Record<string, readonly string[]>>;
+  /** Sets the defaults of `offer` and adds quirks. */
+  readonly family?: FamilyName;
+  /** Left out: an empty configuration. A `<config>` or `<data>` element, or the data elements by themselves. */
+  readonly initialConfigXml?: string;
+  /** Short for the basic mode in `offer.withDefaults`. */
+  readonly withDefaults?: WithDefaultsMode;
+  /** Differences from `defaultOffer`. */
+  readonly offer?: Partial<DeviceOffer>;
+  readonly quirks?: readonly Quirk[];
+  /** Modules and configuration come from a real device: their faults are tolerated and served unchanged. */
+  readonly recorded?: boolean;
+  /** Capabilities to send instead of the generated ones. A list without a base capability replaces only the modules. */
+  readonly hello?: readonly string[];
+  /** Groups of leaf paths; a write to one leaf changes its whole group. */
+  readonly mirrors?: readonly (readonly string[])[];
+}
+
+export function createDevice(settings: DeviceSettings, onEdit: (edit: ReceivedEdit) => void): Device {
+  const schema = compile(settings);
+  const offer = offerOf(settings);
+  const library = moduleLibrary(settings.modules, schema, settings.implement);
+  const config = parsedConfig(settings.initialConfigXml ?? "", "the initial configuration");
+  const recording = settings.recorded === true ? new RecordedConfig(schema, offer.dialect, config) : undefined;
+  const device = new Device({
+    schema,
+    library,
+    offer,
+    recording,
+    onEdit,
+    capabilities: capabilityUris(offer, library, settings.hello),
+    quirks: [...(settings.family === undefined ? [] : families[settings.family].quirks), ...(settings.quirks ?? [])],
+    mirrors: (settings.mirrors ?? []).map((paths) => mirrorOf(schema, paths)),
+    clock: systemClock,
+  });
+  const errors = recording === undefined ? device.load(config) : [];
+  if (errors.length > 0) throw new SimulatorError(`the initial configuration of ${settings.name} is not valid`, errors);
+  return device;
+}
+
+function compile(settings: DeviceSettings): Schema {
+  const { name, modules, implement, recorded = false } = settings;
+  const compiled = compileYang(modules, {
+    implement: implement?.map((module) => ({ name: module })) ?? "all",
+    features: featureSelection(settings),
+    tolerant: recorded,
+  });
+  if (compiled.kind === "ok") return compiled.value;
+  throw new SimulatorError(
+    `the modules of ${name} do not compile:\n${compiled.diagnostics.map(formatDiagnostic).join("\n")}`,
+  );
+}
+
+function featureSelection({ features, disabledFeatures = {} }: DeviceSettings): FeatureSelection {
+  const named = new Map(
+    Object.entries(features ?? disabledFeatures).map(([module, names]) => [module, new Set(names)]),
+  );
+  return features === undefined ? { allExcept: named } : named;
+}
+
+function offerOf({ family, offer: overrides, withDefaults: basicMode }: DeviceSettings): DeviceOffer {
+  const offer = { ...defaultOffer, ...(family === undefined ? {} : families[family].offer), ...overrides };
+  return basicMode === undefined ? offer : { ...offer, withDefaults: { ...offer.withDefaults, basicMode } };
+}
+
+function mirrorOf(schema: Schema, paths: readonly string[]): Mirror {
+  return paths.map((text) => {
+    const resolved = parseCanonicalPath(schema, text);
+    if (resolved.kind === "error" || resolved.value.schema?.kind !== "leaf") {
+      throw new SimulatorError(`mirrors: ${text} is not the path of a leaf`);
+    }
+    return { path: resolved.value.path, leaf: resolved.value.schema };
+  });
+}
+
+/** Monotonic, so that a confirmed commit's time does not jump with the machine's. */
+const systemClock: Clock = {
+  now: () => performance.timeOrigin + performance.now(),
+  schedule: (milliseconds, callback) => {
+    const timer = setTimeout(callback, milliseconds);
+    return () => {
+      clearTimeout(timer);
+    };
+  },
+};
+
+export function parsedConfig(xml: string, what: string): readonly XmlElement[] {
+  const read = readConfigText(xml);
+  if (read.kind === "error") throw new SimulatorError(`${what} cannot be read: ${read.message}`);
+  return read.config;
+}
