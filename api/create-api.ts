@@ -27,6 +27,7 @@ import { addRollbackRoutes } from "./rollback-routes.ts";
 import { addRunRoutes } from "./run-routes.ts";
 import { addServiceRoutes } from "./service-routes.ts";
 import { addStatusRoutes } from "./status-routes.ts";
+import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
 
 export interface ApiOptions {
   readonly store: GraphStore;
@@ -44,7 +45,6 @@ export interface ApiOptions {
 }
 
 const MAX_BODY_BYTES = 16 * 1024 * 1024;
-const TRANSACTION_LIMIT = 500;
 
 /** The server, not yet listening. Closing it ends what waits; it closes neither the store nor the Temporal client. */
 export function createApi(options: ApiOptions): FastifyInstance {
@@ -56,7 +56,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
     version,
     schemas: new SchemaCache((digest) => store.documents.getText(digest)),
     timing: options.timing ?? DEFAULT_TIMING,
-    transactionLimit: options.transactionLimit ?? TRANSACTION_LIMIT,
+    transactionLimit: options.transactionLimit ?? DEFAULT_MAX_DEVICES,
     profiles: options.profiles,
     closing: closing.signal,
   };

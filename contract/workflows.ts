@@ -10,6 +10,7 @@ export const WorkflowName = {
   changeService: "changeService",
   planAndApply: "planAndApply",
   applyTransaction: "applyTransaction",
+  recoverTransaction: "recoverTransaction",
 } as const;
 
 /** Workflow ids are made of business ids, so that the same submission cannot run twice. */
@@ -20,6 +21,7 @@ export const workflowId = {
   changeService: (submission: string) => `change/${submission}`,
   planAndApply: (plan: string) => `plan/${plan}`,
   applyTransaction: (transaction: string) => `apply/${transaction}`,
+  recoverTransaction: (transaction: string) => `recover/${transaction}`,
 } as const;
 
 /** What a change is made of. */
@@ -88,3 +90,6 @@ export interface PlanResult {
   readonly revision: number | undefined;
   readonly outcomes: readonly DeviceOutcome[];
 }
+
+/** Default of the setting `transaction.maxDevices`. */
+export const DEFAULT_MAX_DEVICES = 500;

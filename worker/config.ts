@@ -1,5 +1,5 @@
 /** What a worker process is told: by arguments first, then by environment, then by `config.yaml` of the data folder. */
-import { readFile } from "node:fs/promises";
+import { lstat, readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -9,6 +9,15 @@ import type { ValidationPolicy } from "../model/validation/policy.ts";
 import { readApprovalPolicy } from "../plan/approval/approval-policy-document.ts";
 import { type ApprovalPolicy, onePersonPolicy } from "../plan/approval/approval-policy.ts";
 import { dataPaths } from "../runtime/paths.ts";
+import type { TransactionTiming } from "../contract/workflows/transaction.ts";
+import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
+import { DURATION_FORM, parseDuration } from "../model/duration.ts";
+
+/** Seconds, like the other times in this file, or a text with units. Yields milliseconds. */
+const duration = z
+  .union([z.string(), z.number()])
+  .transform((value) => parseDuration(typeof value === "number" ? `${String(value)}s` : value))
+  .pipe(z.number({ error: `expected ${DURATION_FORM}` }));
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
 const fileSchema = z.strictObject({
@@ -20,6 +29,8 @@ const fileSchema = z.strictObject({
       author: z.enum(["may-approve", "may-not-approve"]).optional(),
       /** An approval policy file, in the data folder where the path is relative. Without one, one person approves. */
       policy: z.string().min(1).optional(),
+      /** How long an approval stays valid. Default: no limit. */
+      expiresAfter: duration.optional(),
     })
     .refine(({ author, policy }) => author === undefined || policy === undefined, {
       error: "the policy file says it; leave this out",
@@ -32,6 +43,10 @@ const fileSchema = z.strictObject({
       confirmWindow: z.number().int().min(10).max(3600).default(600),
       /** Seconds kept back of it for confirming; default a fifth, at least 60, of small windows a fifth. */
       reserve: z.number().int().min(1).optional(),
+      /** The most devices in one all-or-nothing plan. */
+      maxDevices: z.number().int().min(1).max(1000).default(DEFAULT_MAX_DEVICES),
+      /** Seconds without a heartbeat after which a device activity's worker counts as dead. */
+      heartbeatTimeout: z.number().int().min(1).max(600).optional(),
     })
     .refine(({ confirmWindow, reserve }) => reserve === undefined || reserve < confirmWindow, {
       error: "must be less than confirmWindow, or nothing could ever be prepared in time",
@@ -60,13 +75,32 @@ export class ConfigError extends Error {
 /** A missing file means all defaults; an unknown setting is an error that names it. */
 export async function readConfig(dataFolder: string): Promise<TenureConfig> {
   const file = dataPaths(dataFolder).configFile;
-  const text = await readFile(file, "utf8").catch(() => "");
-  const parsed = fileSchema.safeParse(text.trim() === "" ? {} : parse(text));
+  const parsed = fileSchema.safeParse((await readSettings(file)) ?? {});
   if (parsed.success) return parsed.data;
   throw new ConfigError(
     file,
     parsed.error.issues.map((issue) => [...issue.path.map(String), issue.message].join(": ")).join("; "),
   );
+}
+
+/** Only an absent file means defaults: ignoring an unreadable one would switch its approval policy off. */
+async function readSettings(file: string): Promise<unknown> {
+  try {
+    return (await exists(file)) ? parse(await readFile(file, "utf8")) : undefined;
+  } catch (error) {
+    throw new ConfigError(file, `cannot read the settings: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+
+/** True for a dangling symbolic link too. */
+async function exists(file: string): Promise<boolean> {
+  try {
+    await lstat(file);
+    return true;
+  } catch (error) {
+    if (error instanceof Error && "code" in error && error.code === "ENOENT") return false;
+    throw error;
+  }
 }
 
 /**
@@ -90,7 +124,10 @@ export async function readConfiguredApproval(
     file: approval.policy,
     read: readApprovalPolicy,
   });
-  return policy ?? onePersonPolicy(approval.author ?? "may-approve");
+  return {
+    ...(policy ?? onePersonPolicy(approval.author ?? "may-approve")),
+    ...(approval.expiresAfter === undefined ? {} : { expiresAfterMs: approval.expiresAfter }),
+  };
 }
 
 async function readPolicyFile<T>(
@@ -116,10 +153,15 @@ async function readPolicyFile<T>(
 }
 
 /** How long a provisional commit stands, and what is kept back of that for confirming, in milliseconds. */
-export function timingOf(config: TenureConfig): { readonly confirmWindowMs: number; readonly reserveMs: number } {
+export function timingOf(config: TenureConfig): TransactionTiming {
   const window = config.transaction.confirmWindow;
   const reserve =
     config.transaction.reserve ??
     (window >= 300 ? Math.max(60, Math.floor(window / 5)) : Math.max(1, Math.floor(window / 5)));
-  return { confirmWindowMs: window * 1000, reserveMs: reserve * 1000 };
+  const { heartbeatTimeout } = config.transaction;
+  return {
+    confirmWindowMs: window * 1000,
+    reserveMs: reserve * 1000,
+    ...(heartbeatTimeout === undefined ? {} : { heartbeatMs: heartbeatTimeout * 1000 }),
+  };
 }

@@ -121,7 +121,7 @@ try {
   const config = await readConfig(dataFolder);
   const engine = await startEngine(config);
   say(`tenure: Temporal at ${engine.address}${engine.ui === undefined ? "" : `, its web UI at ${engine.ui}`}`);
-  if (config.approval.author === "may-approve") {
+  if (config.approval.policy === undefined && config.approval.author !== "may-not-approve") {
     say("tenure: approval policy author-may-approve, since there are no users yet (config.yaml: approval.author)");
   }
   void engine.server?.exited.then(() => {

@@ -12,6 +12,8 @@ export interface ApprovalPolicy {
   /** People by the name of their group. */
   readonly groups: Readonly<Record<string, readonly string[]>>;
   readonly rules: readonly ApprovalRule[];
+  /** The setting `approval.expiresAfter`. Absent: approvals do not expire. */
+  readonly expiresAfterMs?: number;
 }
 
 /** Applies to a plan where each given condition holds; impact and devices at one device together. */
