@@ -12,7 +12,7 @@ const AFTER_WAITING = [
   PlanState.failed,
 ] as const;
 
-/** Which state may follow which. A state that is final stays, but a `partial` plan may be retried device by device. */
+/** Which state may follow which. A retry reopens a partial or aborted plan; recovery may end a partial one. */
 const FOLLOWING: Readonly<Record<PlanState, readonly PlanState[]>> = {
   planning: [PlanState.waiting, ...AFTER_WAITING],
   waiting: AFTER_WAITING,
@@ -34,9 +34,9 @@ const FOLLOWING: Readonly<Record<PlanState, readonly PlanState[]>> = {
     PlanState.cancelled,
     PlanState.failed,
   ],
-  partial: [PlanState.applying, PlanState.applied],
+  partial: [PlanState.applying, PlanState.applied, PlanState.aborted],
   applied: [],
-  aborted: [],
+  aborted: [PlanState.applying],
   stale: [],
   rejected: [],
   withdrawn: [],
@@ -49,7 +49,7 @@ export function mayFollow(from: PlanState, to: PlanState): boolean {
   return FOLLOWING[from].includes(to);
 }
 
-/** False for a state that stands for ever. */
+/** Whether a prune must keep an old plan. An aborted plan changed nothing, so it is not kept for a retry. */
 export function mayChange(state: PlanState): boolean {
-  return FOLLOWING[state].length > 0;
+  return state !== PlanState.aborted && FOLLOWING[state].length > 0;
 }

@@ -147,7 +147,9 @@ export function createPlanActivities(
       // A plan that failed before it stood has no record; its workflow tells the client.
       const view = await context.store.plan(plan);
       if (view === undefined) return;
-      await recordOutcomes(context, { plan: view.plan, state }, { outcomes, revision });
+      // A transaction journals its own outcomes, and recovery may have newer ones.
+      const own = outcomes.filter(({ transaction }) => transaction === undefined);
+      await recordOutcomes(context, { plan: view.plan, state }, { outcomes: own, revision });
       await context.store.recordPlanState({
         plan,
         state,

@@ -32,7 +32,14 @@ export function createProposalActivities(
     async compileProposal({ submission }) {
       const compiled = await compile(context, submission);
       const policy = context.validationPolicy;
-      const judged = await judgeProposal({ ...compiled, schemas: await schemasFor(context, compiled.state) }, policy);
+      const judged = await judgeProposal(
+        {
+          ...compiled,
+          schemas: await schemasFor(context, compiled.state),
+          exemptionsOf: async (id) => context.quirksOf(await context.device(id)).exemptions,
+        },
+        policy,
+      );
       if (policy !== undefined) refuseByPolicy(policy, judged);
       return storeProposal(context, submission, { ...compiled, judged });
     },

@@ -25,9 +25,12 @@ export async function recordOutcomes(
   const { store } = context;
   const verified = revision ?? (await store.currentRevision());
   const stored = await contentsOf(context, contents);
-  for (const { device, ...outcome } of outcomes) {
-    const key = `${plan}/${device}/${state}`;
-    await store.recordOutcome({ plan, transaction: undefined, device, outcome, key });
+  for (const { device, transaction, ...outcome } of outcomes) {
+    const key =
+      transaction === undefined
+        ? `${plan}/${device}/${state}`
+        : `${transaction}/${device}/${outcome.kind}/${String(outcome.warnings?.length ?? 0)}`;
+    await store.recordOutcome({ plan, transaction, device, outcome, key });
     // Nothing was written: what was known of the device still holds.
     if (outcome.kind === "not-applied") continue;
     const section = stored.sections.find((each) => each.device === device);
