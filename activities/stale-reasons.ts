@@ -61,10 +61,6 @@ function reasonLine(reason: StaleReason): string {
       return "the device announces another module set";
     case "incomplete-observation":
       return "the device could not be read completely";
-    case "import-behind":
-      return `its last import is ${reason.import}, so our copy may be older than the device`;
-    case "newer-observation":
-      return "a newer observation differs from the plan's";
     case "observation-changed": {
       if (reason.paths.length === 0) return "the device shows other content than the plan was made on";
       const shown = reason.paths

@@ -31,13 +31,6 @@ export interface StaleInput {
     readonly completeness: "complete" | "incomplete";
     readonly tree: DataTree;
   };
-  /** What happened to our own copy since the goal was committed. */
-  readonly sinceGoal?: {
-    /** A failed or incomplete import: our copy may be older than the device. */
-    readonly import?: "failed" | "incomplete";
-    /** Digest of the newest complete observation after the plan's. */
-    readonly newerObservation?: string;
-  };
   /** `allow` is `--allow-unrelated`: only touched paths, their ancestors and their leafref neighbours have to stand. */
   readonly unrelated: "refuse" | "allow";
   readonly compare: DeviceCompareOptions;
@@ -55,8 +48,6 @@ export interface ChangedPath {
 export type StaleReason =
   | { readonly kind: "module-set"; readonly expected: string; readonly found: string }
   | { readonly kind: "incomplete-observation" }
-  | { readonly kind: "import-behind"; readonly import: "failed" | "incomplete" }
-  | { readonly kind: "newer-observation"; readonly expected: string; readonly found: string }
   /** No path where the difference is one that the trees do not show as operations (explicitness). */
   | {
       readonly kind: "observation-changed";
@@ -83,23 +74,15 @@ export type Staleness =
  * All reasons are reported, not the first.
  */
 export function checkStale(input: StaleInput): Staleness {
-  const { planned, live, sinceGoal } = input;
+  const { planned, live } = input;
   const reasons: StaleReason[] = [];
   if (live.moduleSet !== planned.moduleSet) {
     reasons.push({ kind: "module-set", expected: planned.moduleSet, found: live.moduleSet });
   }
   if (live.completeness === "incomplete") reasons.push({ kind: "incomplete-observation" });
-  if (sinceGoal?.import !== undefined) reasons.push({ kind: "import-behind", import: sinceGoal.import });
-  const newer = sinceGoal?.newerObservation;
-  if (newer !== undefined && newer !== planned.observationDigest && input.unrelated === "refuse") {
-    reasons.push({ kind: "newer-observation", expected: planned.observationDigest, found: newer });
-  }
   // Trees of two module sets, or a partial one, have no meaningful difference.
-  if (reasons.some(({ kind }) => kind === "module-set" || kind === "incomplete-observation"))
-    return { kind: "stale", reasons };
-  if (live.observationDigest === planned.observationDigest) {
-    return reasons.length > 0 ? { kind: "stale", reasons } : { kind: "fresh", alreadyApplied: [], unrelated: [] };
-  }
+  if (reasons.length > 0) return { kind: "stale", reasons };
+  if (live.observationDigest === planned.observationDigest) return { kind: "fresh", alreadyApplied: [], unrelated: [] };
 
   const { operations, findings } = compareSeen(planned.observed, live.tree, {
     ...input.compare,

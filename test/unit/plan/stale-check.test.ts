@@ -12,7 +12,6 @@ interface Story {
   readonly live: object;
   readonly unrelated?: "refuse" | "allow";
   readonly live2?: Partial<Omit<StaleInput["live"], "tree">>;
-  readonly sinceGoal?: StaleInput["sinceGoal"];
 }
 
 /** Digests are the content itself: equal exactly for equal content. */
@@ -34,7 +33,6 @@ function check(story: Story): Staleness {
       tree: net(story.live),
       ...story.live2,
     },
-    ...(story.sinceGoal === undefined ? {} : { sinceGoal: story.sinceGoal }),
     unrelated: story.unrelated ?? "refuse",
     compare: explicit,
   });
@@ -157,18 +155,10 @@ describe("reasons beside the configuration", () => {
     ]);
   });
 
-  it("a failed import, a newer observation that differs", () => {
-    const base = { observed, desired, live: observed };
-    expect(reasons(check({ ...base, sinceGoal: { import: "failed" } }))).toEqual(["import-behind"]);
-    expect(reasons(check({ ...base, sinceGoal: { newerObservation: "other" } }))).toEqual(["newer-observation"]);
-    expect(check({ ...base, sinceGoal: { newerObservation: JSON.stringify(observed) } })).toEqual(fresh);
-    expect(check({ ...base, unrelated: "allow", sinceGoal: { newerObservation: "other" } })).toEqual(fresh);
-  });
-
   it("says all of them", () => {
     const live = { interface: [{ name: "e0", mtu: 1300 }] };
-    const all = reasons(check({ observed, desired, live, sinceGoal: { import: "incomplete", newerObservation: "x" } }));
-    expect(all).toHaveLength(5);
+    const all = reasons(check({ observed, desired, live, live2: { moduleSet: "other", completeness: "incomplete" } }));
+    expect(all).toEqual(["module-set", "incomplete-observation"]);
   });
 });
 
