@@ -2,9 +2,10 @@
 import type { PlanSection } from "../documents/plan-document.ts";
 import type { ImpactClass } from "../operation.ts";
 import { counted, namesText } from "./value-text.ts";
+import { type SectionRisk, writeWarnings } from "./write-text.ts";
 
 /** What a section says in numbers: all that remarks need of one that may be long. */
-export interface SectionCounts extends Pick<PlanSection, "device" | "name" | "impact"> {
+export interface SectionCounts extends SectionRisk, Pick<PlanSection, "device"> {
   readonly operations: number;
   /** Rules of the modules that it breaks. */
   readonly broken: number;
@@ -12,10 +13,10 @@ export interface SectionCounts extends Pick<PlanSection, "device" | "name" | "im
   readonly undone: number;
 }
 
-export function countSection({ device, name, impact, operations, findings }: PlanSection): SectionCounts {
+export function countSection({ device, name, impact, write, operations, findings }: PlanSection): SectionCounts {
   const broken = findings.filter(({ kind }) => kind === "validation").length;
   const undone = findings.filter((each) => each.kind === "drift" && each.undoes !== undefined).length;
-  return { device, name, impact, operations: operations.length, broken, undone };
+  return { device, name, impact, write, operations: operations.length, broken, undone };
 }
 
 const DANGERS: readonly (readonly [ImpactClass, string])[] = [
@@ -44,6 +45,7 @@ export function planRemarks(sections: readonly SectionCounts[]): readonly string
       (each) => each.broken,
       (total) => `breaks ${counted(total, "rule")} of the modules`,
     ),
+    ...writeWarnings(sections),
   ];
 }
 

@@ -20,6 +20,7 @@ import type {
 } from "../documents/plan-document.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
 import { counted, namesText, valueText, visibleText } from "./value-text.ts";
+import { writeText, writeWarnings } from "./write-text.ts";
 
 /**
  * The plan as the person reads it who signs it. First what it is and what holds for all of it, then the number of changes on each device and
@@ -30,6 +31,7 @@ import { counted, namesText, valueText, visibleText } from "./value-text.ts";
  */
 export function summarisePlan(header: PlanHeader, sections: readonly PlanSection[]): string {
   const sorted = [...sections].sort((a, b) => compareText(a.name, b.name));
+  const warnings = writeWarnings(sorted).map((text) => `Warning: ${text}`);
   const lines = [
     ...conditionLines(header),
     ...wayInLines(sorted),
@@ -41,6 +43,7 @@ export function summarisePlan(header: PlanHeader, sections: readonly PlanSection
     ...definitionLines(header.definitions ?? []),
     ...(header.changes === undefined ? [] : ["", ...header.changes.flatMap(goalLines)]),
     ...sorted.flatMap((section) => ["", ...sectionLines(section, header.direction)]),
+    ...(warnings.length === 0 ? [] : ["", ...warnings]),
   ];
   return lines.map((line) => `${visibleText(line)}\n`).join("");
 }
@@ -187,6 +190,7 @@ function countText(section: PlanSection, direction: PlanDirection): string {
 function sectionLines(section: PlanSection, direction: PlanDirection): readonly string[] {
   const read = section.completeness === "complete" ? "" : ` (observation ${section.completeness})`;
   const lines = [`device ${section.name}: ${countText(section, direction)}${read}`];
+  if (section.write !== undefined && section.operations.length > 0) lines.push(`  ${writeText(section.write)}`);
   const groups = new Map<string, OperationDocument[]>();
   for (const operation of section.operations) {
     const cause = operation.causes.map(causeText).join(" and ");
