@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
 import type { DecisionAnswer } from "../contract/api.ts";
-import { type ApproveArgs, type DecisionArgs, Message } from "../contract/messages.ts";
+import { type ApplyArgs, type ApproveArgs, type DecisionArgs, Message } from "../contract/messages.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../contract/plan-state.ts";
 import { workflowId } from "../contract/workflows.ts";
 import { canonicalJson, digestOf } from "../graph/canonical-json.ts";
@@ -12,6 +12,7 @@ import type { ApiContext } from "./context.ts";
 import { findPlan } from "./find-plan.ts";
 import { actorOf, parameter, readInput } from "./request.ts";
 import { waitsFor } from "./views.ts";
+import { durationField, windowTime } from "./plan-times.ts";
 
 const comment = z.string().max(4000).optional();
 const approveSchema = z.strictObject({
@@ -21,8 +22,12 @@ const approveSchema = z.strictObject({
     .regex(/^[0-9a-f]{64}$/, "the plan's digest: 64 hexadecimal digits"),
   comment,
   hold: z.enum(["hold", "start"]).default("start"),
+  at: z.string().optional(),
+  until: z.string().optional(),
+  waitForDevices: durationField.optional(),
 });
 const decideSchema = z.strictObject({ comment });
+const applySchema = z.strictObject({ comment, waitForDevices: durationField.optional() });
 const rejectSchema = z.strictObject({ comment: z.string().trim().min(1, "a rejection says why").max(4000) });
 
 type DecisionName = "approve" | "reject" | "withdraw" | "apply" | "cancel";
@@ -30,8 +35,16 @@ type DecisionName = "approve" | "reject" | "withdraw" | "apply" | "cancel";
 /** What people decide about a plan. Each is an update of its workflow; a refusal is recorded and answered with 409. */
 export function addDecisionRoutes(app: FastifyInstance, context: ApiContext): void {
   app.post("/v1/plans/:plan/approve", async (request): Promise<DecisionAnswer> => {
-    const { digest, comment: words, hold } = readInput(approveSchema, request.body, "body");
-    const args: ApproveArgs = { digest, approver: actorOf(request), comment: words, hold };
+    const { digest, comment: words, hold, at, until, waitForDevices } = readInput(approveSchema, request.body, "body");
+    const args: ApproveArgs = {
+      digest,
+      approver: actorOf(request),
+      comment: words,
+      hold,
+      at: windowTime(at),
+      until: windowTime(until),
+      waitForDevicesMs: waitForDevices,
+    };
     const plan = parameter(request, "plan");
     const answer = await decide(context, plan, { name: Message.approve, actor: args.approver, args });
     // A repeat gets the first answer; what the plan waits for by now the journal knows.
@@ -48,7 +61,13 @@ export function addDecisionRoutes(app: FastifyInstance, context: ApiContext): vo
     };
   });
 
-  for (const name of [Message.reject, Message.withdraw, Message.apply, Message.cancel] as const) {
+  app.post("/v1/plans/:plan/apply", async (request): Promise<DecisionAnswer> => {
+    const body = readInput(applySchema, request.body, "body");
+    const args: ApplyArgs = { actor: actorOf(request), comment: body.comment, waitForDevicesMs: body.waitForDevices };
+    return decide(context, parameter(request, "plan"), { name: Message.apply, actor: args.actor, args });
+  });
+
+  for (const name of [Message.reject, Message.withdraw, Message.cancel] as const) {
     app.post(`/v1/plans/:plan/${name}`, async (request): Promise<DecisionAnswer> => {
       const schema = name === Message.reject ? rejectSchema : decideSchema;
       const args: DecisionArgs = { actor: actorOf(request), comment: readInput(schema, request.body, "body").comment };
@@ -175,5 +194,5 @@ async function refused(
 
 function remedyOf(code: string, plan: string): string | undefined {
   if (code === "wrong-digest") return `read what you approve: tenure plan show ${plan}`;
-  return code === "stale" ? "make a new plan from what stands now" : undefined;
+  return code === "stale" ? `tenure plan refresh ${plan}` : undefined;
 }

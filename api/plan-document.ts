@@ -8,6 +8,8 @@ import { must } from "../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { isOpen } from "./views.ts";
+import { LRUCache } from "lru-cache";
+import { type SectionCounts, countSection } from "../plan/text/plan-remarks.ts";
 
 /** The header whose digest the plan's is. The document store proves digests at each read. */
 export async function readHeader(store: GraphStore, digest: string): Promise<PlanHeader> {
@@ -18,6 +20,20 @@ export async function readHeader(store: GraphStore, digest: string): Promise<Pla
 export async function readSection(store: GraphStore, digest: string): Promise<PlanSection> {
   const text = await store.documents.getText(digest);
   return must("plan section", parseSectionDocument(text, { expected: digest, actual: digest }));
+}
+
+export type SectionFacts = SectionCounts & Pick<PlanSection, "moduleSet">;
+
+const facts = new LRUCache<string, SectionFacts>({ max: 10_000 });
+
+/** The small part of a section, cached by digest. */
+export async function sectionFacts(store: GraphStore, digest: string): Promise<SectionFacts> {
+  const known = facts.get(digest);
+  if (known !== undefined) return known;
+  const section = await readSection(store, digest);
+  const found = { ...countSection(section), moduleSet: section.moduleSet };
+  facts.set(digest, found);
+  return found;
 }
 
 /** Ids of the open plans that have a section for the device, or were made for it. */

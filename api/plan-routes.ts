@@ -1,18 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import type {
-  DeviceRequests,
-  PlanDetail,
-  PlanProgressView,
-  PlanSummary,
-  RetriedStep,
-  StartedSubmission,
-} from "../contract/api.ts";
-import { Message, type PlanProgress, type TransactionProgress } from "../contract/messages.ts";
-import { FINAL_PLAN_STATES, PlanState } from "../contract/plan-state.ts";
-import { workflowId } from "../contract/workflows.ts";
+import type { DeviceRequests, PlanDetail, PlanProgressView, PlanSummary, StartedSubmission } from "../contract/api.ts";
 import { must, readObservation, treeOfContent } from "../graph/documents/typed-documents.ts";
-import type { PlanView } from "../graph/reads.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { operationsFromDocuments } from "../plan/documents/operation-json.ts";
 import type { PlanSection } from "../plan/documents/plan-document.ts";
@@ -22,18 +11,20 @@ import type { ApiContext } from "./context.ts";
 import { addDecisionRoutes } from "./decision-routes.ts";
 import { findDevices } from "./find-device.ts";
 import { findPlan } from "./find-plan.ts";
-import { planDetail } from "./plan-detail.ts";
+import { planDetail, planLine } from "./plan-detail.ts";
 import { readHeader, readSection } from "./plan-document.ts";
 import { actorOf, askUntil, parameter, readInput, waitSchema } from "./request.ts";
 import { startPlan } from "./start-plan.ts";
-import { deviceNames, planSummary } from "./views.ts";
+import { addFollowUpRoutes } from "./plan-follow-up-routes.ts";
+import { progressOf } from "./plan-progress.ts";
+import { permissionsOf, permissionsShape } from "./start-change.ts";
 
 const createSchema = z.strictObject({
   devices: z.array(z.string().min(1)).optional(),
   direction: z.enum(["enforce", "accept"]),
   paths: z.array(z.string().startsWith("/", "an instance path")).optional(),
   policy: z.enum(["all-or-nothing", "per-device"]).optional(),
-  unrelated: z.enum(["refuse", "allow"]).optional(),
+  ...permissionsShape,
 });
 const watchSchema = waitSchema.extend({ after: z.string().optional() });
 
@@ -43,7 +34,7 @@ export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
   app.get(
     "/v1/plans",
     async (): Promise<readonly PlanSummary[]> =>
-      Promise.all((await store.plans()).map((plan) => planSummary(store, plan))),
+      Promise.all((await store.plans()).map((plan) => planLine(context, plan))),
   );
 
   app.post("/v1/plans", async (request, reply): Promise<StartedSubmission> => {
@@ -61,7 +52,7 @@ export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
       waitSeconds: wait,
       signal: context.closing,
     });
-    return planDetail(store, view);
+    return planDetail(context, view);
   });
 
   app.get("/v1/plans/:plan/progress", async (request): Promise<PlanProgressView> => {
@@ -105,6 +96,7 @@ export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
   });
 
   addDecisionRoutes(app, context);
+  addFollowUpRoutes(app, context);
 }
 
 async function startDriftPlan(
@@ -112,20 +104,11 @@ async function startDriftPlan(
   body: z.infer<typeof createSchema>,
   actor: string,
 ): Promise<StartedSubmission> {
-  const { store, transactionLimit } = context;
-  if (body.direction === "accept" && body.unrelated === "allow")
-    throw badRequest(
-      "what is accepted is what was read, so no device may change until then: leave --allow-unrelated out",
-    );
+  const { store } = context;
   if (body.direction === "accept" && body.policy === "per-device")
     throw badRequest("desired state takes all of it or nothing: leave --policy per-device out");
   const found = await findDevices(store, body.devices);
   const policy = body.policy ?? "per-device";
-  if (policy === "all-or-nothing" && found.length > transactionLimit) {
-    throw badRequest(
-      `one transaction of ${found.length} devices is more than the setting transactionLimit (${transactionLimit}) allows`,
-    );
-  }
   return startPlan(context, {
     actor,
     source: {
@@ -134,50 +117,8 @@ async function startDriftPlan(
       devices: found.map((device) => device.id),
       paths: [...(body.paths ?? [])].sort(),
     },
-    options: { policy, includeDrift: "leave", unrelated: body.unrelated ?? "refuse" },
+    options: { policy, includeDrift: "leave", ...permissionsOf(body) },
   });
-}
-
-/** Phases come from the running transactions; what has ended, and an engine that does not answer, is left out. */
-async function progressOf({ store, temporal }: ApiContext, view: PlanView): Promise<PlanProgressView> {
-  const { plan, policy } = view.plan;
-  const progress = (await temporal.query({ id: workflowId.planAndApply(plan), name: Message.progress })) as
-    | PlanProgress
-    | undefined;
-  const names = await deviceNames(store);
-  const transactions = view.state === PlanState.applying ? await transactionsOf(store, view, policy) : [];
-  const answers = await Promise.all(
-    transactions.map((transaction) =>
-      temporal.query({ id: workflowId.applyTransaction(transaction), name: Message.progress }),
-    ),
-  );
-  const devices = answers.flatMap((answer) => (answer as TransactionProgress | undefined)?.devices ?? []);
-  const named = devices.map((each) => ({ ...each, name: names.get(each.device) ?? each.device }));
-  const asked = named.flatMap(({ name, phase, trouble }): readonly RetriedStep[] =>
-    trouble === undefined ? [] : [{ step: `${phase} ${name}`, message: trouble }],
-  );
-  const steps = FINAL_PLAN_STATES.has(view.state) ? [] : await temporal.retrying(workflowId.planAndApply(plan));
-  return {
-    plan,
-    state: view.state,
-    waitingFor: progress?.waitingFor,
-    devices: named.map(({ device, name, phase, outcome }) => ({
-      ...{ device, name, phase },
-      ...(outcome === undefined ? {} : { outcome: outcome.kind }),
-    })),
-    retrying: [...asked, ...steps],
-  };
-}
-
-async function transactionsOf(
-  store: GraphStore,
-  { plan }: PlanView,
-  policy: PlanView["plan"]["policy"],
-): Promise<readonly string[]> {
-  if (policy === "all-or-nothing") return [plan.plan];
-  const header = await readHeader(store, plan.digest);
-  const sections = await Promise.all(Object.values(header.sections).map((digest) => readSection(store, digest)));
-  return sections.map((section) => `${plan.plan}/${section.device}`);
 }
 
 async function plannedOperations(

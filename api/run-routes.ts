@@ -7,6 +7,7 @@ import type { ApiContext } from "./context.ts";
 import { findDevices } from "./find-device.ts";
 import { newRunId } from "./new-id.ts";
 import { actorOf, askUntil, parameter, readInput, waitSchema } from "./request.ts";
+import { lockWait } from "./lock-waits.ts";
 
 const devices = z.array(z.string().min(1)).optional();
 const importSchema = z.strictObject({
@@ -69,7 +70,9 @@ export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {
       waitSeconds: wait,
       signal: context.closing,
     });
-    return view.kind === "running" ? { ...view, retrying: await temporal.retrying(run) } : view;
+    return view.kind === "running"
+      ? { ...view, retrying: await temporal.retrying(run), waitsFor: await lockWait(store, run) }
+      : view;
   });
 }
 

@@ -24,6 +24,7 @@ import { actorOf, askUntil, parameter, readInput, waitSchema } from "./request.t
 import { revisionQuery, revisionOf } from "./revision-query.ts";
 import { changeOptionsShape, startChange } from "./start-change.ts";
 import { conditionLine, deviceNames, serviceView } from "./views.ts";
+import { lockWait } from "./lock-waits.ts";
 
 const putSchema = z.strictObject({
   files: z.array(z.strictObject({ name: z.string().min(1), text: z.string() })).min(1),
@@ -118,7 +119,7 @@ export function addServiceRoutes(app: FastifyInstance, context: ApiContext): voi
     // A plan is a child of the change that it is made for, and stands alone when it is of drift.
     const change = await context.temporal.retrying(workflowId.changeService(submission));
     const retrying = change.length > 0 ? change : await context.temporal.retrying(workflowId.planAndApply(view.plan));
-    return { ...view, retrying };
+    return { ...view, retrying, waitsFor: await lockWait(store, workflowId.changeService(submission)) };
   });
 }
 
@@ -167,12 +168,13 @@ function refuseUnreadable(files: SubmissionDocument["files"]): void {
 }
 
 /** The plan as soon as the journal has it; until then, how the workflow that makes it stands. */
-async function submissionView({ store, temporal }: ApiContext, submission: string): Promise<SubmissionView> {
+async function submissionView(context: ApiContext, submission: string): Promise<SubmissionView> {
+  const { store, temporal } = context;
   const plan = planOfSubmission(submission);
   if (plan === undefined) throw notFound("unknown-submission", `${submission} is not the id of a submission`);
   const stands = await store.plan(plan);
   if (stands !== undefined && stands.state !== PlanState.planning)
-    return { kind: "planned", submission, plan: await planDetail(store, stands) };
+    return { kind: "planned", submission, plan: await planDetail(context, stands) };
   const state =
     (await temporal.state(workflowId.changeService(submission))) ??
     (await temporal.state(workflowId.planAndApply(plan)));

@@ -1,22 +1,34 @@
 /** What puts, removals and rollbacks have in common: their options, and the workflow that they start. */
 import { z } from "zod";
-import type { ChangeOptions, StartedSubmission } from "../contract/api.ts";
-import { type Submission, workflowId } from "../contract/workflows.ts";
+import type { ChangeOptions, PlanPermissions, StartedSubmission } from "../contract/api.ts";
+import { type PlanLink, type PlanOptions, type Submission, workflowId } from "../contract/workflows.ts";
 import type { ApiContext } from "./context.ts";
 import { newSubmission } from "./new-id.ts";
+
+/** The members of a request that are `PlanPermissions`. */
+export const permissionsShape = {
+  unrelated: z.enum(["refuse", "allow"]).optional(),
+  managementPath: z.literal("allow").optional(),
+  allowDeleteUnmanaged: z.array(z.string().min(1)).max(200).optional(),
+};
+
+export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
+  const { unrelated = "refuse", managementPath, allowDeleteUnmanaged } = request;
+  return { unrelated, managementPath, allowDeleteUnmanaged };
+}
 
 /** The members of a request that are `ChangeOptions`. */
 export const changeOptionsShape = {
   mode: z.enum(["plan", "preview", "record"]),
   policy: z.enum(["all-or-nothing", "per-device"]).optional(),
   includeDrift: z.enum(["include", "leave"]).optional(),
-  unrelated: z.enum(["refuse", "allow"]).optional(),
+  ...permissionsShape,
 };
 
 export async function startChange(
-  { temporal, timing }: ApiContext,
+  { temporal, timing, transactionLimit }: ApiContext,
   submission: Submission,
-  { change, actor }: { readonly change: ChangeOptions; readonly actor: string },
+  { change, actor, follows }: { readonly change: ChangeOptions; readonly actor: string; readonly follows?: PlanLink },
 ): Promise<StartedSubmission> {
   const ids = newSubmission();
   const run = workflowId.changeService(ids.submission);
@@ -32,9 +44,11 @@ export async function startChange(
       options: {
         policy: change.policy ?? "all-or-nothing",
         includeDrift: change.includeDrift ?? "leave",
-        unrelated: change.unrelated ?? "refuse",
+        ...permissionsOf(change),
       },
       timing,
+      follows,
+      maxDevices: transactionLimit,
     },
     reuse: "once",
   });

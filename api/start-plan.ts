@@ -1,13 +1,22 @@
 import type { StartedSubmission } from "../contract/api.ts";
-import { type PlanAndApplyInput, workflowId } from "../contract/workflows.ts";
+import { type PlanAndApplyInput, sizeRefusal, workflowId } from "../contract/workflows.ts";
 import type { ApiContext } from "./context.ts";
 import { newSubmission } from "./new-id.ts";
+import { badRequest } from "./api-error.ts";
 
 /** Starts a plan that needs no proposal: against drift, or for a host. */
 export async function startPlan(
-  { temporal, timing }: ApiContext,
-  request: Pick<PlanAndApplyInput, "actor" | "source" | "options">,
+  { temporal, timing, transactionLimit }: ApiContext,
+  request: Pick<PlanAndApplyInput, "actor" | "source" | "options" | "follows">,
 ): Promise<StartedSubmission> {
+  const { source, options } = request;
+  const accepts = source.kind === "drift" && source.direction === "accept";
+  if (accepts && options.unrelated === "allow")
+    throw badRequest(
+      "what is accepted is what was read, so no device may change until then: leave --allow-unrelated out",
+    );
+  const tooLarge = sizeRefusal(accepts ? "all-or-nothing" : options.policy, source.devices.length, transactionLimit);
+  if (tooLarge !== undefined) throw badRequest(tooLarge);
   const ids = newSubmission();
   const run = workflowId.planAndApply(ids.plan);
   await temporal.start({

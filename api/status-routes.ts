@@ -1,8 +1,12 @@
 import type { FastifyInstance } from "fastify";
-import type { CheckView, HealthView, LockLine, StatusView } from "../contract/api.ts";
+import type { CheckView, HealthView, LockLine, PlanSummary, StatusView } from "../contract/api.ts";
 import type { LockEntry } from "../graph/lock-table.ts";
 import type { ApiContext } from "./context.ts";
-import { deviceViews, isOpen, planSummary } from "./views.ts";
+import { deviceViews, isOpen } from "./views.ts";
+import { PlanState } from "../contract/plan-state.ts";
+import type { PlanView } from "../graph/reads.ts";
+import { planLine } from "./plan-detail.ts";
+import { progressOf, progressText } from "./plan-progress.ts";
 
 export function addStatusRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
@@ -15,15 +19,33 @@ export function addStatusRoutes(app: FastifyInstance, context: ApiContext): void
     return {
       health: await health(context),
       devices: await deviceViews(store, await store.devices()),
-      openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => planSummary(store, plan))),
+      openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
       inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
       pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),
+      attention: await attention(context),
       holders: holders.map(lockLine),
       waiters: waiters.map(lockLine),
     };
   });
 
   app.get("/v1/check", async (): Promise<CheckView> => ({ findings: await store.check() }));
+}
+
+async function openPlan(context: ApiContext, view: PlanView): Promise<PlanSummary> {
+  const line = await planLine(context, view);
+  return view.state === PlanState.applying
+    ? { ...line, waitsFor: progressText(await progressOf(context, view)) }
+    : line;
+}
+
+const NEEDS_ATTENTION: ReadonlySet<string> = new Set(["Quarantined", "NotSaved"]);
+
+async function attention({ store }: ApiContext): Promise<NonNullable<StatusView["attention"]>> {
+  const names = new Map((await store.devices()).map(({ id, name }) => [id, name]));
+  return (await store.conditions()).flatMap(({ subject, type, status, message }) => {
+    const device = subject.kind === "device" ? names.get(subject.id) : undefined;
+    return device !== undefined && status === "true" && NEEDS_ATTENTION.has(type) ? [{ device, type, message }] : [];
+  });
 }
 
 async function health({ store, temporal, version }: ApiContext): Promise<HealthView> {

@@ -8,17 +8,23 @@ import { givenApprovals } from "../graph/reads/plan-reads.ts";
 import { describeProgress } from "../plan/approval/approvals.ts";
 import type { GraphStore } from "../graph/store.ts";
 import type { ServiceState, ServiceStatus } from "../services/desired-state.ts";
+import { planWindow } from "../graph/plans/stored-plan.ts";
+import { heldText } from "../plan/approval/approval-window.ts";
 
 export const IN_SYNC = "InSync";
 
 /** Devices with how they stand against desired state, in the order given. */
 export async function deviceViews(store: GraphStore, devices: readonly DeviceRecord[]): Promise<readonly DeviceView[]> {
   const newest = await store.newestRevisions();
+  const all = await store.conditions();
   const conditions = new Map(
-    (await store.conditions())
+    all
       .filter((condition) => condition.type === IN_SYNC && condition.subject.kind === "device")
       .map((condition) => [condition.subject.kind === "device" ? condition.subject.id : "", condition]),
   );
+  // A pending commit can look like the desired configuration and still roll back.
+  for (const { type, status, subject } of all)
+    if (type === "Quarantined" && status === "true" && subject.kind === "device") conditions.delete(subject.id);
   return devices.map((device) => deviceView(device, syncState(newest.get(device.id), conditions.get(device.id))));
 }
 
@@ -76,6 +82,7 @@ export async function planSummary(store: GraphStore, view: PlanView): Promise<Pl
     operations: plan.operations,
     proposal: plan.proposal,
     follows: plan.follows,
+    followsAs: plan.followsAs,
     reason: latest.reason,
     revision: latest.revision,
     waitsFor: await waitsFor(store, view),
@@ -84,7 +91,7 @@ export async function planSummary(store: GraphStore, view: PlanView): Promise<Pl
 
 /** What somebody has to do so that the plan goes on, in words; undefined where nobody has to. */
 export async function waitsFor(store: GraphStore, { plan, state }: PlanView): Promise<string | undefined> {
-  if (state === PlanState.held) return "plan apply";
+  if (state === PlanState.held) return heldText(await planWindow(store, plan.plan));
   if (state !== PlanState.waiting) return undefined;
   const needs = plan.approval ?? { approvals: 1 };
   const given = needs.approvals === 1 ? [] : givenApprovals(await store.approvals(plan.plan));
@@ -100,7 +107,7 @@ export function planApproval(view: ApprovalView): PlanApproval {
     ? {
         kind: "approval",
         actor: view.approver,
-        what: view.hold === "hold" ? "approve, hold" : "approve",
+        what: view.at !== undefined ? "approve, scheduled" : view.hold === "hold" ? "approve, hold" : "approve",
         message: view.comment,
         time: view.time,
       }
@@ -113,8 +120,16 @@ export async function planOutcomes(
 ): Promise<readonly PlanOutcome[]> {
   return Promise.all(
     outcomes.map(async ({ device, outcome }) => {
-      const { kind, message, observation, differences } = outcome;
-      return { device, name: (await store.device(device))?.name ?? device, kind, message, observation, differences };
+      const { kind, message, observation, differences, warnings = [] } = outcome;
+      return {
+        device,
+        name: (await store.device(device))?.name ?? device,
+        kind,
+        message,
+        observation,
+        differences,
+        ...(warnings.length === 0 ? {} : { warnings }),
+      };
     }),
   );
 }

@@ -44,7 +44,12 @@ export interface RetriedStep {
   readonly message: string;
 }
 export type RunView<T> =
-  | { readonly kind: "running"; readonly run: string; readonly retrying: readonly RetriedStep[] }
+  | {
+      readonly kind: "running";
+      readonly run: string;
+      readonly retrying: readonly RetriedStep[];
+      readonly waitsFor?: string | undefined;
+    }
   | { readonly kind: "completed"; readonly run: string; readonly result: T }
   | { readonly kind: "failed"; readonly run: string; readonly error: ApiErrorBody };
 export type SubmissionView =
@@ -53,6 +58,7 @@ export type SubmissionView =
       readonly submission: string;
       readonly plan: string;
       readonly retrying: readonly RetriedStep[];
+      readonly waitsFor?: string | undefined;
     }
   | { readonly kind: "planned"; readonly submission: string; readonly plan: PlanDetail }
   /** A preview, or a record: then with the revision that it became. */
@@ -72,11 +78,16 @@ export interface ImportRequest extends DevicesRequest {
   readonly mode: "record" | "preview";
   readonly empty: "refuse" | "allow";
 }
-export interface ChangeOptions {
+/** Permissions that every planning request takes. */
+export interface PlanPermissions {
+  readonly unrelated?: "refuse" | "allow" | undefined;
+  readonly managementPath?: "allow" | undefined;
+  readonly allowDeleteUnmanaged?: readonly string[] | undefined;
+}
+export interface ChangeOptions extends PlanPermissions {
   readonly mode: "plan" | "preview" | "record";
   readonly policy?: TransactionPolicy | undefined;
   readonly includeDrift?: "include" | "leave" | undefined;
-  readonly unrelated?: "refuse" | "allow" | undefined;
 }
 export interface PutServicesRequest extends ChangeOptions {
   readonly files: readonly { readonly name: string; readonly text: string }[];
@@ -86,13 +97,21 @@ export type RemoveServiceRequest = ChangeOptions;
 export interface RollbackRequest extends ChangeOptions, DevicesRequest {
   readonly to: number;
 }
-export interface CreatePlanRequest extends DevicesRequest {
+export interface CreatePlanRequest extends DevicesRequest, PlanPermissions {
   readonly direction: "enforce" | "accept";
   readonly paths?: readonly string[] | undefined;
   readonly policy?: TransactionPolicy | undefined;
-  readonly unrelated?: "refuse" | "allow" | undefined;
 }
-export interface ApprovePlanRequest {
+export interface ApplyPlanRequest {
+  /** A duration such as `15m`. */
+  readonly waitForDevices?: string | undefined;
+}
+/** Without devices: all that failed. */
+export interface RetryPlanRequest extends ApplyPlanRequest, DevicesRequest {}
+export interface ApprovePlanRequest extends ApplyPlanRequest {
+  /** Maintenance window: times with an offset, or durations from now such as `+2h`. */
+  readonly at?: string | undefined;
+  readonly until?: string | undefined;
   readonly digest: string;
   readonly comment?: string | undefined;
   readonly hold?: "hold" | "start" | undefined;
@@ -141,6 +160,8 @@ export interface StatusView {
   readonly openPlans: readonly PlanSummary[];
   readonly inconsistentServices: readonly string[];
   readonly pausedServices: readonly string[];
+  /** Devices that are quarantined or whose configuration is not saved. */
+  readonly attention?: readonly { readonly device: string; readonly type: string; readonly message: string }[];
   readonly holders: readonly LockLine[];
   readonly waiters: readonly LockLine[];
 }
@@ -157,6 +178,9 @@ export interface PlanSummary {
   readonly operations: number;
   readonly proposal: string | undefined;
   readonly follows: string | undefined;
+  readonly followsAs?: "refresh" | "revert" | undefined;
+  /** Why a plan that has not started is already known to be stale. */
+  readonly staleBecause?: readonly string[] | undefined;
   /** Why it is in this state, where something is to be said. */
   readonly reason: string | undefined;
   readonly revision: number | undefined;
@@ -177,6 +201,14 @@ export interface PlanDetail extends PlanSummary {
   readonly sections: Readonly<Record<string, string>>;
   readonly approvals: readonly PlanApproval[];
   readonly outcomes: readonly PlanOutcome[];
+  /** When its approvals allow it to be applied (ISO 8601). */
+  readonly window?: { readonly at: string | undefined; readonly until: string | undefined } | undefined;
+  /** Commands that continue a plan which failed or is stale. */
+  readonly next?: readonly NextCommand[] | undefined;
+}
+export interface NextCommand {
+  readonly purpose: string;
+  readonly command: string;
 }
 /** One device's part of a plan in the words of a protocol, whatever the device speaks. To read: secrets are fingerprints. */
 export interface DeviceRequests extends ProtocolText {

@@ -10,7 +10,6 @@ export const Message = {
   withdraw: "withdraw",
   apply: "apply",
   cancel: "cancel",
-  retry: "retry",
   progress: "progress",
 } as const;
 
@@ -21,6 +20,11 @@ export interface ApproveArgs {
   readonly comment: string | undefined;
   /** Approve now, apply at `plan apply`. */
   readonly hold: "hold" | "start";
+  /** Maintenance window, in epoch milliseconds. */
+  readonly at?: number | undefined;
+  readonly until?: number | undefined;
+  /** How long to wait for paused or unreachable devices before preflight. */
+  readonly waitForDevicesMs?: number | undefined;
 }
 
 export interface DecisionArgs {
@@ -28,9 +32,8 @@ export interface DecisionArgs {
   readonly comment: string | undefined;
 }
 
-export interface RetryArgs {
-  readonly actor: string;
-  readonly device: string;
+export interface ApplyArgs extends DecisionArgs {
+  readonly waitForDevicesMs?: number | undefined;
 }
 
 export type MessageAnswer =
@@ -57,6 +60,8 @@ export interface PlanProgress {
   readonly digest: string | undefined;
   /** What is being waited for, in one line. */
   readonly waitingFor: string | undefined;
+  /** Ids of the transactions that are running. */
+  readonly transactions?: readonly string[];
   readonly devices: readonly {
     readonly device: string;
     readonly phase: DevicePhase;

@@ -5,6 +5,7 @@ import type { TransactionTiming } from "./workflows/transaction.ts";
 /** Names under which workflows are registered. */
 export const WorkflowName = {
   addDevice: "addDevice",
+  probeDevice: "probeDevice",
   importDevices: "importDevices",
   checkDrift: "checkDrift",
   changeService: "changeService",
@@ -16,6 +17,7 @@ export const WorkflowName = {
 /** Workflow ids are made of business ids, so that the same submission cannot run twice. */
 export const workflowId = {
   addDevice: (deviceId: string) => `device/${deviceId}`,
+  probeDevice: (id: string) => `probe/${id}`,
   importDevices: (submission: string) => `import/${submission}`,
   checkDrift: (submission: string) => `drift/${submission}`,
   changeService: (submission: string) => `change/${submission}`,
@@ -29,12 +31,32 @@ export type Submission =
   | { readonly kind: "put" /** Digest of a SubmissionDocument. */; readonly document: string }
   | { readonly kind: "remove"; readonly service: string }
   /** Configuration, links, instances and definitions of revision `to`; of these devices (ids), or of all. */
-  | { readonly kind: "rollback"; readonly to: number; readonly devices: readonly string[] | "all" };
+  | { readonly kind: "rollback"; readonly to: number; readonly devices: readonly string[] | "all" }
+  /** The inverse of an applied plan, on top of the current desired state. */
+  | { readonly kind: "revert"; readonly plan: string };
 
 export interface PlanOptions {
   readonly policy: TransactionPolicy;
   readonly includeDrift: "include" | "leave";
   readonly unrelated: "refuse" | "allow";
+  /** Permits management-path operations on devices without automatic rollback. */
+  readonly managementPath?: "allow" | undefined;
+  /** Paths of unmanaged nodes that the plan may delete. */
+  readonly allowDeleteUnmanaged?: readonly string[] | undefined;
+}
+
+/** The earlier plan that a new one replaces or reverts. */
+export interface PlanLink {
+  readonly plan: string;
+  readonly kind: "refresh" | "revert";
+}
+
+/** Another attempt at a stored plan, under its existing approvals. */
+export interface PlanRetry {
+  /** Makes the ids of its transactions unique. */
+  readonly id: string;
+  readonly actor: string;
+  readonly waitForDevicesMs: number | undefined;
 }
 
 export interface ChangeServiceInput {
@@ -46,6 +68,9 @@ export interface ChangeServiceInput {
   readonly options: PlanOptions;
   /** Undefined: `DEFAULT_TIMING`. */
   readonly timing: TransactionTiming | undefined;
+  readonly follows?: PlanLink | undefined;
+  /** The setting `transaction.maxDevices`. */
+  readonly maxDevices?: number | undefined;
 }
 export interface ChangeServiceResult {
   readonly proposal: string;
@@ -65,6 +90,8 @@ export type PlanSource =
       readonly devices: readonly string[];
       /** Lock keys of the instances and definitions that the body writes or was compiled from. */
       readonly keys: readonly string[];
+      /** Kept with the plan, so that a refresh can compile it again. */
+      readonly submission?: Submission | undefined;
     }
   | {
       readonly kind: "drift";
@@ -81,6 +108,9 @@ export interface PlanAndApplyInput {
   readonly source: PlanSource;
   readonly options: PlanOptions;
   readonly timing: TransactionTiming;
+  readonly follows?: PlanLink | undefined;
+  /** Set: skip planning and approval, and apply the stored plan to `source.devices`. */
+  readonly retry?: PlanRetry | undefined;
 }
 export interface PlanResult {
   readonly plan: string;
@@ -93,3 +123,9 @@ export interface PlanResult {
 
 /** Default of the setting `transaction.maxDevices`. */
 export const DEFAULT_MAX_DEVICES = 500;
+
+/** Why a plan of this size is refused; undefined if it is not. */
+export function sizeRefusal(policy: TransactionPolicy, devices: number, maxDevices: number): string | undefined {
+  if (policy === "per-device" || devices <= maxDevices) return undefined;
+  return `an all-or-nothing plan of ${devices} devices exceeds transaction.maxDevices (${maxDevices}) in config.yaml; plan fewer devices, or use --policy per-device`;
+}

@@ -11,6 +11,7 @@ import type { AddDeviceInput } from "../contract/workflows/inventory.ts";
 
 interface WorkflowInputs {
   readonly addDevice: AddDeviceInput;
+  readonly probeDevice: AddDeviceInput;
   readonly importDevices: ImportDevicesInput;
   readonly checkDrift: CheckDriftInput;
   readonly changeService: ChangeServiceInput;

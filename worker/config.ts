@@ -61,6 +61,8 @@ const fileSchema = z.strictObject({
     .prefault({}),
   /** Files of device profiles, beside those in the folder `profiles`; in the data folder where the path is relative. */
   profiles: z.array(z.string().min(1)).default([]),
+  /** Providers that may connect to devices. Default: all. */
+  providers: z.array(z.string().min(1)).min(1).optional(),
   locks: z.strictObject({ reapEvery: z.number().int().min(1).default(60) }).prefault({}),
 });
 export type TenureConfig = z.infer<typeof fileSchema>;

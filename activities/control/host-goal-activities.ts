@@ -29,7 +29,7 @@ export function createHostGoalActivities(
     });
   };
   return {
-    async storeHostPlan({ plan, actor, host, goal }) {
+    async storeHostPlan({ plan, actor, host, goal, follows }) {
       const present = await store.plan(plan);
       if (present !== undefined) return storedPlan(present.plan, { unreachable: 0 });
       const exported = (await exportedGoal(store, host))?.digest;
@@ -42,7 +42,7 @@ export function createHostGoalActivities(
         scope: { kind: "host", host, ...(exported === undefined ? {} : { exported }) },
       });
       const record: PlanRecord = {
-        ...{ plan, direction, policy, author: actor, proposal: goal, body: undefined, approval, follows: undefined },
+        ...{ plan, direction, policy, author: actor, proposal: goal, body: undefined, approval, follows },
         digest: await store.documents.put(headerDocument(header)),
         contents: await store.documents.put(canonicalText({ format: "tenure-plan-contents/1", sections: [] })),
         operations: changes.length,

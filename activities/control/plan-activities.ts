@@ -1,16 +1,18 @@
 /** Plans in the journal: stored with their digest, approved once, followed to their end. */
-import { Context } from "@temporalio/activity";
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { StorePlanRequest, StoredPlan } from "../../contract/activities/plan.ts";
 import type { ProposalDocument } from "../../contract/documents.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
-import { givenApprovals } from "../../graph/reads/plan-reads.ts";
-import { type StoreErrorCode, isStoreError } from "../../graph/store-error.ts";
-import { type PlanInQuestion, groupsOf, requirementOf } from "../../plan/approval/approval-policy.ts";
-import { describeProgress } from "../../plan/approval/approvals.ts";
+import { requirementOf } from "../../plan/approval/approval-policy.ts";
 import { IMPACT_CLASSES } from "../../plan/operation.ts";
-import { type PlanHeader, type PlanSection, headerDocument, planHeader } from "../../plan/documents/plan-document.ts";
+import {
+  type PlanHeader,
+  type PlanSection,
+  headerDocument,
+  planHeader,
+  sectionFormat,
+} from "../../plan/documents/plan-document.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import { statusChanges } from "./status-changes.ts";
 import { canonicalText, readFormat } from "../documents.ts";
@@ -19,13 +21,23 @@ import { instanceChanges } from "./instance-changes.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
 import { storedPlan } from "./stored-plan.ts";
 import { createTransactionActivities } from "./transaction-activities.ts";
+import { type SectionRisk, unguardedManagementRefusal } from "../../plan/text/write-text.ts";
+import { RefusedError } from "../to-application-failure.ts";
+import { createApprovalActivities } from "./approval-activities.ts";
+import { createRetryActivities } from "./retry-activities.ts";
 
 export function createPlanActivities(
   context: GraphContext,
-): Pick<GraphActivities, "storePlan" | "journalApproval" | "journalRefusal" | "recordPlanState"> &
+): Pick<
+  GraphActivities,
+  "storePlan" | "journalApproval" | "journalRefusal" | "recordPlanState" | "reopenPlan" | "requireUnpaused"
+> &
   ReturnType<typeof createTransactionActivities> {
   return {
     ...createTransactionActivities(context),
+    ...createApprovalActivities(context),
+    ...createRetryActivities(context),
+
     async storePlan(request): Promise<StoredPlan> {
       // A repeat is told what stands: the approval policy may be another one by now.
       const present = await context.store.plan(request.plan);
@@ -36,11 +48,14 @@ export function createPlanActivities(
       const unread = await Promise.all(
         request.unreachable.map(async ({ device }) => (await context.device(device)).name),
       );
+      const risks = await risksOf(context, named);
+      const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
+      if (refusal !== undefined) throw new RefusedError(refusal, []);
       const effects = await effectsOf(context, request);
       const definitions = await definitionsOf(context, request);
       const approval = requirementOf(context.approvalPolicy, {
         direction: request.direction,
-        devices: await Promise.all(named.map(({ name, section }) => impactOn(context, name, section))),
+        devices: risks.map(({ name, impact }) => ({ name, impact: IMPACT_CLASSES.filter((each) => each in impact) })),
       });
       const header = planHeader({
         direction: request.direction,
@@ -67,6 +82,7 @@ export function createPlanActivities(
           unreachable: request.unreachable,
           paths: request.paths,
           options: request.options,
+          submission: request.submission,
         }),
       );
       const plan: PlanRecord = {
@@ -80,7 +96,8 @@ export function createPlanActivities(
         contents,
         operations: request.sections.reduce((sum, each) => sum + each.operations, 0),
         approval,
-        follows: undefined,
+        follows: request.follows?.plan,
+        followsAs: request.follows?.kind,
       };
       const stored = storedPlan(plan, { unreachable: request.unreachable.length });
       // It can be approved from here on: a decision that comes before the workflow got this far waits there.
@@ -89,67 +106,13 @@ export function createPlanActivities(
       return stored;
     },
 
-    async journalApproval({ plan, approve }) {
-      const refuse = async (code: string, message: string) => {
-        await context.store.recordRefusal({
-          plan,
-          what: "approve",
-          actor: approve.approver,
-          code,
-          message,
-          key: refusalKey(plan),
-        });
-        return { kind: "refused" as const, code, message };
-      };
-      const view = await context.store.plan(plan);
-      if (view === undefined) return { kind: "refused", code: "unknown-plan", message: `there is no plan ${plan}` };
-      const { author, approval: needs = { approvals: 1, author: context.approvalPolicy.author } } = view.plan;
-      const { approver } = approve;
-      if (needs.author === "may-not-approve" && author === approver)
-        return refuse("author", `${approver} wrote plan ${plan}; another person has to approve it`);
-      // A repeat finds its record whatever key it was written under: those of earlier versions named no approver.
-      const isRepeat = givenApprovals(await context.store.approvals(plan)).some((each) => each.approver === approver);
-      try {
-        if (!isRepeat)
-          await context.store.recordApproval({
-            plan,
-            digest: approve.digest,
-            approver,
-            comment: approve.comment,
-            expires: undefined,
-            hold: approve.hold,
-            groups: groupsOf(context.approvalPolicy, approver),
-            key: `approve/${plan}/${approver}`,
-          });
-      } catch (error) {
-        if (isStoreError(error) && REFUSED_APPROVALS.has(error.code)) return refuse(error.code, error.message);
-        throw error;
-      }
-      const state = (await context.store.plan(plan))?.state;
-      if (state === PlanState.held || state === PlanState.applying) return { kind: "approved", state };
-      if (state !== PlanState.waiting) return refuse("wrong-state", `plan ${plan} is ${state ?? "gone"}, not waiting`);
-      const given = givenApprovals(await context.store.approvals(plan));
-      return { kind: "counted", progress: describeProgress(needs, given) };
-    },
-
-    async journalRefusal({ plan, actor, what, code, message }) {
-      await context.store.recordRefusal({
-        plan,
-        what,
-        actor,
-        code,
-        message,
-        key: refusalKey(plan),
-      });
-    },
-
-    async recordPlanState({ plan, state, decision, revision, outcomes, reason }) {
+    async recordPlanState({ plan, state, decision, revision, outcomes, reason, retry }) {
       // A plan that failed before it stood has no record; its workflow tells the client.
       const view = await context.store.plan(plan);
       if (view === undefined) return;
       // A transaction journals its own outcomes, and recovery may have newer ones.
       const own = outcomes.filter(({ transaction }) => transaction === undefined);
-      await recordOutcomes(context, { plan: view.plan, state }, { outcomes: own, revision });
+      await recordOutcomes(context, { plan: view.plan, state }, { outcomes: own, revision, retry });
       await context.store.recordPlanState({
         plan,
         state,
@@ -162,21 +125,17 @@ export function createPlanActivities(
   };
 }
 
-const REFUSED_APPROVALS: ReadonlySet<string> = new Set<StoreErrorCode>([
-  "wrong-digest",
-  "wrong-state",
-  "wrong-approver",
-]);
-
-/** What the operations of a section may do, where any rule asks. */
-async function impactOn(
-  { approvalPolicy, read }: GraphContext,
-  name: string,
-  section: string,
-): Promise<PlanInQuestion["devices"][number]> {
-  if (approvalPolicy.rules.length === 0) return { name, impact: [] };
-  const { impact } = JSON.parse(await read(section)) as Pick<PlanSection, "impact">;
-  return { name, impact: IMPACT_CLASSES.filter((each) => impact[each] !== undefined) };
+/** What each section may break and how it is written. Read one at a time: sections can be large. */
+async function risksOf(
+  { read }: GraphContext,
+  sections: readonly { readonly name: string; readonly section: string }[],
+): Promise<readonly SectionRisk[]> {
+  const risks: SectionRisk[] = [];
+  for (const { name, section } of sections) {
+    const { impact, write } = await readFormat<PlanSection>(read, section, sectionFormat);
+    risks.push({ name, impact, write });
+  }
+  return risks;
 }
 
 /** What the plan makes of service instances and of the status of services; nothing where desired state does not change. */
@@ -199,9 +158,4 @@ async function definitionsOf(
 ): Promise<ProposalDocument["definitions"]> {
   if (proposal === undefined) return [];
   return (await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1")).definitions;
-}
-
-/** One record a refusal, however often the activity that records it is delivered: its id is the workflow's own. */
-function refusalKey(plan: string): string {
-  return `refuse/${plan}/${Context.current().info.activityId}`;
 }

@@ -24,6 +24,7 @@ import {
   refuseByPolicy,
 } from "../validation-policy.ts";
 import { instanceDifferences } from "../../services/instance-differences.ts";
+import { compileRevert } from "./compile-revert.ts";
 
 export function createProposalActivities(
   context: GraphContext,
@@ -120,6 +121,8 @@ async function compile(context: GraphContext, submission: Submission): Promise<C
       return compileRemove(context, submission.service);
     case "rollback":
       return compileRollback(context, submission);
+    case "revert":
+      return compileRevert(context, submission.plan);
   }
 }
 
@@ -143,7 +146,7 @@ async function storeProposal(
   }
   const document: ProposalDocument = {
     format: "tenure-proposal/1",
-    kind: submission.kind,
+    kind: submission.kind === "revert" ? "rollback" : submission.kind,
     ...(submission.kind === "rollback" ? { to: submission.to } : {}),
     services: services.map(({ name, kind }) => ({ name, effect: kind === "put" ? "put" : "removed" })),
     definitions: [

@@ -10,6 +10,7 @@ import { type SyncAfterPlan, syncAfterPlan } from "./sync-after-plan.ts";
 export interface PlanEnd {
   readonly outcomes: readonly DeviceOutcome[];
   readonly revision: number | undefined;
+  readonly retry?: string | undefined;
 }
 
 /**
@@ -19,7 +20,7 @@ export interface PlanEnd {
 export async function recordOutcomes(
   context: GraphContext,
   { plan: { plan, contents }, state }: Pick<PlanView, "plan" | "state">,
-  { outcomes, revision }: PlanEnd,
+  { outcomes, revision, retry }: PlanEnd,
 ): Promise<void> {
   if (outcomes.length === 0) return;
   const { store } = context;
@@ -28,7 +29,7 @@ export async function recordOutcomes(
   for (const { device, transaction, ...outcome } of outcomes) {
     const key =
       transaction === undefined
-        ? `${plan}/${device}/${state}`
+        ? `${plan}/${device}/${retry ?? state}`
         : `${transaction}/${device}/${outcome.kind}/${String(outcome.warnings?.length ?? 0)}`;
     await store.recordOutcome({ plan, transaction, device, outcome, key });
     // Nothing was written: what was known of the device still holds.

@@ -8,25 +8,25 @@ import { followText, proposalText } from "./proposal-text.ts";
 import type { Session } from "./session.ts";
 import { choice, noWait, option } from "./verb.ts";
 import { waitForSubmission } from "./wait.ts";
+import { type PermissionFlags, permissionFlags, permissions } from "./plan-options.ts";
 
-export interface ChangeFlags {
+export interface ChangeFlags extends PermissionFlags {
   readonly preview?: true;
   readonly record?: true;
   readonly policy?: "all-or-nothing" | "per-device";
   readonly includeDrift?: true;
-  readonly allowUnrelated?: true;
   readonly wait: boolean;
 }
 
-export const changeFlags = (): readonly Option[] => [
+export const changeFlags = (defaultPolicy = "all-or-nothing"): readonly Option[] => [
   option("--preview", "show what would change, go and stay; commit nothing").conflicts("record"),
   option("--record", "change desired state at once; devices follow by a later plan"),
-  choice("--policy <policy>", "what happens when one device fails (default all-or-nothing)", [
+  choice("--policy <policy>", `what happens when one device fails (default ${defaultPolicy})`, [
     "all-or-nothing",
     "per-device",
   ]),
   option("--include-drift", "undo drift on these devices too"),
-  option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
+  ...permissionFlags(),
   noWait(),
 ];
 
@@ -35,7 +35,7 @@ export function changeOptions(flags: ChangeFlags): ChangeOptions {
     mode: flags.preview === true ? "preview" : flags.record === true ? "record" : "plan",
     ...(flags.policy === undefined ? {} : { policy: flags.policy }),
     includeDrift: flags.includeDrift === true ? "include" : "leave",
-    unrelated: flags.allowUnrelated === true ? "allow" : "refuse",
+    ...permissions(flags),
   };
 }
 
@@ -71,7 +71,8 @@ export async function followChange(
 }
 
 /** What was compiled says nothing that desired state does not say. */
-function nothingToDo({ to }: ProposalDocument): string {
+function nothingToDo({ kind, to }: ProposalDocument): string {
+  if (kind === "rollback" && to === undefined) return "nothing of that plan is left to revert";
   return to === undefined
     ? "desired state says all of this already; nothing was recorded"
     : `desired state is as at revision ${String(to)} already; there is nothing to do`;

@@ -1,6 +1,6 @@
 import { type PlanDetail, type PlanProgressView } from "../../contract/api.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
-import { exitCodeOfState, planStateText } from "./plan-text.ts";
+import { exitCodeOfState, nextText, planStateText } from "./plan-text.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
 import { patiently, tellRetries } from "./wait.ts";
@@ -20,7 +20,7 @@ export async function followPlan(session: Session, plan: string): Promise<ExitCo
     detail = await patiently(session, () => session.api.get<PlanDetail>(path, { after: state, wait }));
   }
   const ended = detail;
-  session.result(ended, () => planStateText(ended));
+  session.result(ended, () => `${planStateText(ended)}${nextText(ended)}`);
   return ended.state === PlanState.applied ? ExitCode.ok : exitCodeOfState(ended.state);
 }
 
@@ -29,6 +29,8 @@ async function showProgress(session: Session, path: string, { plan, state }: Pla
   const progress = await patiently(session, () => session.api.get<PlanProgressView>(`${path}/progress`));
   const devices = progress.devices.map((device) => `${device.name} ${device.outcome ?? device.phase}`).join(", ");
   const waiting = progress.waitingFor === undefined ? "" : `, waits for ${progress.waitingFor}`;
+  const isIdle =
+    waiting === "" ? devices === "" : progress.devices.every(({ phase }) => phase === "waiting" || phase === "done");
   tellRetries(session, progress.retrying);
-  session.progress.show(`plan ${plan} is ${state}${devices === "" ? waiting : `: ${devices}`}`);
+  session.progress.show(`plan ${plan} is ${state}${isIdle ? waiting : `: ${devices}`}`);
 }

@@ -4,17 +4,18 @@ import { ExitCode } from "./exit-code.ts";
 import type { SavedPlan } from "./plan-file.ts";
 import { table } from "./table.ts";
 import { timeText } from "./words.ts";
+import { visibleText } from "../../plan/text/value-text.ts";
 
 export function planTable(plans: readonly PlanSummary[], empty: string): string {
   const rows = plans.map((plan) => [
     plan.plan,
-    plan.state,
+    plan.staleBecause === undefined ? plan.state : `${plan.state} (stale)`,
     plan.direction,
     plan.policy,
     String(plan.operations),
     plan.author,
     timeText(plan.since),
-    plan.waitsFor ?? "",
+    visibleText(plan.waitsFor ?? ""),
   ]);
   return table(["plan", "state", "direction", "policy", "operations", "author", "since", "waits for"], rows, empty);
 }
@@ -26,16 +27,24 @@ export function openedText(plan: PlanDetail): string {
   const head = `plan ${plan.plan}: ${what}, ${plan.state}\ndigest ${plan.digest}\n`;
   if (plan.state === PlanState.applied)
     return `${head}there is nothing to do; what it leaves alone, and why: tenure plan show ${plan.plan}\n`;
-  if (plan.state !== PlanState.waiting) return `${head}${plan.reason ?? ""}\n`;
-  return `${head}${remarkText(plan)}waits for ${plan.waitsFor ?? "approval"}\nread it:    tenure plan show ${plan.plan}\n${approveText(plan)}`;
+  if (plan.state !== PlanState.waiting) return `${head}${plan.reason ?? ""}\n${nextText(plan)}`;
+  return `${head}${remarkText(plan)}waits for ${plan.waitsFor ?? "approval"}\nread it:    tenure plan show ${plan.plan}\n${nextText(plan)}`;
 }
 
 function remarkText({ remarks }: PlanDetail): string {
-  return remarks.map((remark) => `note: ${remark}\n`).join("");
+  return remarks.map((remark) => `note: ${visibleText(remark)}\n`).join("");
 }
 
 export function approveText({ plan, digest }: Pick<PlanSummary, "plan" | "digest">): string {
   return `approve it: tenure plan approve ${plan} --digest ${digest}\n`;
+}
+
+/** The commands that the reader can run now. An all-or-nothing plan that is stale does not ask for approval. */
+export function nextText(plan: PlanDetail): string {
+  const next = (plan.next ?? []).map(({ purpose, command }) => `To ${purpose}: ${command}\n`).join("");
+  const canApply =
+    plan.staleBecause === undefined || (plan.policy === "per-device" && Object.keys(plan.sections).length > 1);
+  return plan.state === PlanState.waiting && canApply ? `${next}${approveText(plan)}` : next;
 }
 
 /** What a saved plan says of itself; what became of it since only its owner knows. */
@@ -51,24 +60,39 @@ export function planStateText(plan: PlanDetail): string {
     ...(plan.waitsFor === undefined ? [] : [`waits for ${plan.waitsFor}`]),
     `made by ${plan.author} at ${timeText(plan.opened)}`,
     `digest ${plan.digest}`,
-    ...(plan.follows === undefined ? [] : [`follows plan ${plan.follows}`]),
+    ...(plan.follows === undefined
+      ? []
+      : [`${plan.followsAs === "revert" ? "reverts" : "follows"} plan ${plan.follows}`]),
+    ...(plan.window?.until === undefined || plan.state === PlanState.held
+      ? []
+      : [`approval valid until ${timeText(plan.window.until)}`]),
     ...(plan.revision === undefined ? [] : [`revision ${plan.revision}`]),
     ...plan.approvals.map(
       (each) =>
         `${each.kind} (${each.what}) by ${each.actor} at ${timeText(each.time)}${each.message === undefined ? "" : `: ${each.message}`}`,
     ),
   ];
-  return `${lines.join("\n")}\n${remarkText(plan)}${plan.outcomes.length === 0 ? "" : outcomeText(plan.outcomes)}`;
+  return `${lines.map(visibleText).join("\n")}\n${remarkText(plan)}${plan.outcomes.length === 0 ? "" : outcomeText(plan.outcomes)}`;
 }
+
+const DEVICE_STATES: Readonly<Record<Exclude<PlanOutcome["kind"], "applied">, string>> = {
+  "not-applied": "not changed by this plan",
+  "rolled-back": "rolled back to its previous configuration",
+  compensated: "Tenure restored its previous configuration",
+  "compensation-refused": "may still hold part of the change",
+  unknown: "may or may not hold the change",
+};
 
 export function outcomeText(outcomes: readonly PlanOutcome[]): string {
   const lines = outcomes.flatMap((each) => [
     `device ${each.name}: ${each.kind}${each.message === undefined ? "" : `, ${each.message}`}`,
+    ...(each.kind === "applied" ? [] : [`  state: ${DEVICE_STATES[each.kind]}`]),
+    ...(each.warnings ?? []).map((warning) => `  warning: ${warning}`),
     ...each.differences.map(
       ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,
     ),
   ]);
-  return lines.map((line) => `${line}\n`).join("");
+  return lines.map((line) => `${visibleText(line)}\n`).join("");
 }
 
 const BAD: ReadonlySet<PlanState> = new Set([

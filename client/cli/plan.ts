@@ -17,18 +17,35 @@ import { CliError, usageError } from "../cli-error.ts";
 import { ExitCode } from "./exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
 import { type PlanDocuments, fetchPlan, loadPlan, savePlan } from "./plan-file.ts";
-import { approveText, exitCodeOfState, openedText, planStateText, planTable, savedPlanText } from "./plan-text.ts";
+import {
+  approveText,
+  exitCodeOfState,
+  nextText,
+  openedText,
+  planStateText,
+  planTable,
+  savedPlanText,
+} from "./plan-text.ts";
 import type { Session } from "./session.ts";
 import { printRequests } from "./request-text.ts";
 import { type CliRun, addVerb, argument, choice, noWait, option, repeated } from "./verb.ts";
 import { waitForPlan } from "./wait.ts";
+import { addPlanFollowUps } from "./plan-follow-up.ts";
+import {
+  type PermissionFlags,
+  type StartFlags,
+  permissionFlags,
+  permissions,
+  waitForDevices,
+  windowFlags,
+} from "./plan-options.ts";
+import { writeWarnings } from "../../plan/text/write-text.ts";
 
-interface CreateOptions {
+interface CreateOptions extends PermissionFlags {
   readonly device?: readonly string[];
   readonly direction: "enforce" | "accept";
   readonly path?: readonly string[];
   readonly policy?: "all-or-nothing" | "per-device";
-  readonly allowUnrelated?: true;
   readonly out?: string;
   readonly wait: boolean;
 }
@@ -37,11 +54,12 @@ interface ShowOptions {
   readonly observation?: string;
   readonly out?: string;
 }
-interface ApproveOptions {
+interface ApproveOptions extends StartFlags {
   readonly digest: string;
   readonly comment?: string;
   readonly hold?: true;
-  readonly wait: boolean;
+  readonly at?: string;
+  readonly until?: string;
 }
 
 export function addPlan(program: Command, cli: CliRun): void {
@@ -58,13 +76,16 @@ export function addPlan(program: Command, cli: CliRun): void {
     ],
     options: [
       repeated("--device <name>", "device, may be repeated; without it all"),
-      choice("--direction <direction>", "which side gives way", ["enforce", "accept"]).default("enforce"),
+      choice("--direction <direction>", "enforce: overwrite the device; accept: update desired state", [
+        "enforce",
+        "accept",
+      ]).default("enforce"),
       repeated("--path <path>", "only at and below this instance path, may be repeated"),
       choice("--policy <policy>", "what happens when one device fails (default per-device)", [
         "all-or-nothing",
         "per-device",
       ]),
-      option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
+      ...permissionFlags(),
       option("--out <file>", "save the plan to a file"),
       noWait(),
     ],
@@ -117,11 +138,14 @@ export function addPlan(program: Command, cli: CliRun): void {
     examples: [
       "tenure plan approve p-abcdefgh --digest 3f0c..",
       'tenure plan approve p-abcdefgh --digest 3f0c.. --hold --comment "tonight"',
+      "tenure plan approve p-abcdefgh --digest 3f0c.. --at 2030-01-31T22:00Z --until 2030-01-31T23:30Z",
     ],
     options: [
       option("--digest <sha256>", "the digest that `plan show` gave").makeOptionMandatory(),
       option("--comment <text>", "kept with the approval"),
       option("--hold", "approve now, apply at `plan apply`"),
+      ...windowFlags(),
+      waitForDevices(),
       noWait(),
     ],
     run: async ({ session, args, options }) => {
@@ -129,6 +153,9 @@ export function addPlan(program: Command, cli: CliRun): void {
       const request: ApprovePlanRequest = {
         digest: options.digest,
         hold: options.hold === true ? "hold" : "start",
+        at: options.at,
+        until: options.until,
+        waitForDevices: options.waitForDevices,
         ...(options.comment === undefined ? {} : { comment: options.comment }),
       };
       const answer = await session.api.post<DecisionAnswer>(`/plans/${encodeURIComponent(id)}/approve`, request);
@@ -138,20 +165,24 @@ export function addPlan(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb<{ readonly wait: boolean }>(plan, cli, {
+  addVerb<StartFlags>(plan, cli, {
     usage: "apply <plan>",
     summary: "Apply a plan that was approved with --hold, and wait for the outcome.",
     examples: ["tenure plan apply p-abcdefgh"],
-    options: [noWait()],
+    options: [waitForDevices(), noWait()],
     run: async ({ session, args, options }) => {
       const id = argument(args, 0);
-      const answer = await session.api.post<DecisionAnswer>(`/plans/${encodeURIComponent(id)}/apply`, {});
+      const answer = await session.api.post<DecisionAnswer>(`/plans/${encodeURIComponent(id)}/apply`, {
+        waitForDevices: options.waitForDevices,
+      });
       return options.wait ? followPlan(session, id) : decided(session, answer);
     },
   });
 
+  addPlanFollowUps(plan, cli);
+
   for (const [verb, summary, mandatory] of [
-    ["reject", "Say no to a plan, and why.", "mandatory"],
+    ["reject", "Reject a plan (requires --comment).", "mandatory"],
     ["withdraw", "Take a plan back before it is approved or applied.", "optional"],
     [
       "cancel",
@@ -198,7 +229,7 @@ async function create(session: Session, options: CreateOptions): Promise<ExitCod
     );
   const request: CreatePlanRequest = {
     direction: options.direction,
-    unrelated: options.allowUnrelated === true ? "allow" : "refuse",
+    ...permissions(options),
     ...(options.device === undefined ? {} : { devices: options.device }),
     ...(options.path === undefined ? {} : { paths: options.path }),
     ...(options.policy === undefined ? {} : { policy: options.policy }),
@@ -241,7 +272,10 @@ async function show(session: Session, name: string, options: ShowOptions): Promi
   const detail = await session.api.get<PlanDetail>(path);
   const documents = await fetchPlan(session, detail.plan, detail.digest);
   if (options.out !== undefined) await savePlan(session, detail, options.out);
-  printPlan(session, { documents, detail, state: planStateText(detail) }, options);
+  // The plan text ends with these.
+  const warnings = writeWarnings(documents.sections);
+  const remarks = detail.remarks.filter((remark) => !warnings.includes(remark));
+  printPlan(session, { documents, detail, state: planStateText({ ...detail, remarks }) }, options);
   return ExitCode.ok;
 }
 
@@ -258,7 +292,7 @@ function printPlan(session: Session, { documents, detail, state }: ShownPlan, op
   session.result(value, () => {
     if (options.as === "json") return JSON.stringify(value, undefined, 2);
     // A long plan ends where its reader decides.
-    const next = detail === undefined || detail.state === PlanState.waiting ? `\n${approveText({ plan, digest })}` : "";
-    return `${state}\n${summarisePlan(header, sections)}${next}`;
+    const next = detail === undefined ? approveText({ plan, digest }) : nextText(detail);
+    return `${state}\n${summarisePlan(header, sections)}${next === "" ? "" : `\n${next}`}`;
   });
 }

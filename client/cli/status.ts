@@ -5,11 +5,12 @@ import { planTable } from "./plan-text.ts";
 import { table } from "./table.ts";
 import { type CliRun, addVerb } from "./verb.ts";
 import { syncText, timeText } from "./words.ts";
+import { visibleText } from "../../plan/text/value-text.ts";
 
 export function addStatus(program: Command, cli: CliRun): void {
   addVerb(program, cli, {
     usage: "status",
-    summary: "What runs, waits, is locked by what, is out of sync.",
+    summary: "Show open plans, locks and device sync status.",
     examples: ["tenure status", "tenure status --json"],
     run: async ({ session }) => {
       const status = await session.api.get<StatusView>("/status");
@@ -36,14 +37,17 @@ function statusText(status: StatusView): string {
       `inconsistent services: ${status.inconsistentServices.join(", ")} (tenure service show NAME says why)\n`,
     );
   if (status.pausedServices.length > 0) parts.push(`paused services: ${status.pausedServices.join(", ")}\n`);
+  for (const { device, type, message } of status.attention ?? [])
+    parts.push(`${device}: ${type}: ${visibleText(message)}\n`);
+  const names = new Map(status.devices.map(({ id, name }) => [`device/${id}`, `device/${name}`]));
   const locks = [
-    ...status.holders.map((each) => lockRow("holds", each)),
-    ...status.waiters.map((each) => lockRow("waits for", each)),
+    ...status.holders.map((each) => lockRow("holds", each, names)),
+    ...status.waiters.map((each) => lockRow("waits for", each, names)),
   ];
   if (locks.length > 0) parts.push(table(["who", "", "keys", "since"], locks, ""));
   return parts.join("\n");
 }
 
-function lockRow(verb: string, { request, since }: LockLine): readonly string[] {
-  return [request.workflowId, verb, request.keys.join(" "), timeText(since)];
+function lockRow(verb: string, { request, since }: LockLine, names: ReadonlyMap<string, string>): readonly string[] {
+  return [request.workflowId, verb, request.keys.map((key) => names.get(key) ?? key).join(" "), timeText(since)];
 }

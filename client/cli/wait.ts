@@ -1,8 +1,10 @@
 import type { ApiErrorBody, PlanDetail, RetriedStep, RunView, SubmissionView } from "../../contract/api.ts";
 import { CliError } from "../cli-error.ts";
 import type { Session } from "./session.ts";
+import { visibleText } from "../../plan/text/value-text.ts";
 
-const WAIT_SECONDS = 20;
+/** Short, so that a wait for a lock is reported promptly. */
+const WAIT_SECONDS = 2;
 /** How long the graph's owner may be away while something runs: a restart takes seconds, and the work goes on by itself. */
 const PATIENCE_MS = 60_000;
 const PAUSE_MS = 500;
@@ -15,7 +17,7 @@ export async function waitForRun<T>(session: Session, run: string, what: string)
     if (view.kind === "failed") throw new CliError(view.error);
     if (view.kind === "completed") return view.result;
     tellRetries(session, view.retrying);
-    session.progress.show(what);
+    session.progress.show(view.waitsFor === undefined ? what : `waiting for ${view.waitsFor}`);
   }
 }
 
@@ -32,7 +34,7 @@ export async function waitForSubmission(
     if (view.kind === "failed") throw new CliError(view.error);
     if (view.kind !== "running") return view;
     tellRetries(session, view.retrying);
-    session.progress.show("planning");
+    session.progress.show(view.waitsFor === undefined ? "planning" : `waiting for ${view.waitsFor}`);
   }
 }
 
@@ -45,7 +47,8 @@ export async function waitForPlan(session: Session, submission: string): Promise
 
 /** What keeps a run from its end, so that nobody waits for it in the dark. */
 export function tellRetries(session: Session, retrying: readonly RetriedStep[]): void {
-  for (const { step, message } of retrying) session.progress.tell(`${step} fails and is tried again: ${message}`);
+  for (const { step, message } of retrying)
+    session.progress.tell(`${step} fails and is tried again: ${visibleText(message)}`);
 }
 
 const PASSING: ReadonlySet<ApiErrorBody["code"]> = new Set(["not-running", "temporal-unavailable", "unauthorized"]);

@@ -1,7 +1,8 @@
 /** Activities that compile, store and approve plans. */
 import type { DeviceOutcome, PlanDirection, PlanState } from "../plan-state.ts";
 import type { ApproveArgs, DecisionArgs } from "../messages.ts";
-import type { PlanOptions, Submission } from "../workflows.ts";
+import type { PlanLink, PlanOptions, Submission } from "../workflows.ts";
+import type { ApprovalWindow } from "../../plan/approval/approval-window.ts";
 
 export interface CompiledProposal {
   /** Digest of the ProposalDocument (what a person reads: assertions, kept and removed items with why). */
@@ -26,6 +27,8 @@ export interface StorePlanRequest {
   readonly paths: readonly string[];
   readonly sections: readonly { readonly device: string; readonly section: string; readonly operations: number }[];
   readonly unreachable: readonly { readonly device: string; readonly message: string }[];
+  readonly submission?: Submission | undefined;
+  readonly follows?: PlanLink | undefined;
 }
 export interface StoredPlan {
   readonly digest: string;
@@ -49,12 +52,35 @@ export interface JournalApprovalRequest {
 }
 export type ApprovalVerdict =
   /** It was the last one that the plan needs. `state` is absent in answers of earlier versions: as the approval says. */
-  | { readonly kind: "approved"; readonly state?: "held" | "applying" }
+  | { readonly kind: "approved"; readonly state?: "held" | "applying"; readonly window?: ApprovalWindow }
   /** It counts, and the plan waits on for others; `progress` says in words for whom. */
-  | { readonly kind: "counted"; readonly progress: string }
+  | { readonly kind: "counted"; readonly progress: string; readonly window?: ApprovalWindow }
   | { readonly kind: "refused"; readonly code: string; readonly message: string };
 
+/** A stored plan that is being applied again. */
+export interface ReopenedPlan {
+  readonly stored: StoredPlan;
+  /** Of the devices to retry. */
+  readonly sections: readonly (StorePlanRequest["sections"][number] & { readonly name: string })[];
+  /** The revision body, unless it is committed already. */
+  readonly body: string | undefined;
+  readonly keys: readonly string[];
+  readonly revision: number | undefined;
+  readonly window: ApprovalWindow;
+  /** Counts of the devices that are not retried: changed by an earlier attempt, and not applied. */
+  readonly others: { readonly changed: number; readonly failed: number };
+}
+
 export interface PlanControl {
+  /** Moves an aborted or partial plan back to `applying`. Refused if it cannot be retried. */
+  reopenPlan(request: {
+    readonly plan: string;
+    readonly retry: string;
+    readonly actor: string;
+    readonly devices: readonly string[];
+  }): Promise<ReopenedPlan>;
+  /** Fails, retryably, while the device or a service that its section writes for is paused. */
+  requireUnpaused(request: { readonly device: string; readonly section: string }): Promise<void>;
   compileProposal(request: {
     readonly submissionId: string;
     readonly submission: Submission;
@@ -67,6 +93,7 @@ export interface PlanControl {
     readonly actor: string;
     readonly host: string;
     readonly goal: string;
+    readonly follows?: string | undefined;
   }): Promise<StoredPlan>;
   /** Lets the host fetch the goal file of an approved plan. Needs the lock `host/NAME`. */
   exportHostGoal(request: { readonly plan: string }): Promise<ExportVerdict>;
@@ -86,5 +113,7 @@ export interface PlanControl {
     readonly revision: number | undefined;
     readonly outcomes: readonly DeviceOutcome[];
     readonly reason: string | undefined;
+    /** Id of the retry that the outcomes belong to. */
+    readonly retry?: string | undefined;
   }): Promise<void>;
 }

@@ -22,6 +22,7 @@ export interface PlanRecord {
   readonly approval?: ApprovalRequirement | undefined;
   /** The plan that this one follows after it went stale, or that it reverts. */
   readonly follows: string | undefined;
+  readonly followsAs?: "refresh" | "revert" | undefined;
 }
 
 export type PlanEntry =
@@ -45,6 +46,8 @@ export interface ApprovalEntry {
   readonly comment: string | undefined;
   /** Epoch milliseconds after which nothing more is written under it. */
   readonly expires: number | undefined;
+  /** Start of the maintenance window, in epoch milliseconds. The plan is held until then. */
+  readonly at?: number | undefined;
   readonly hold: "hold" | "start";
   /** Groups of the approval policy that the approver is in; absent: none. */
   readonly groups?: readonly string[] | undefined;

@@ -13,7 +13,9 @@ import { FailureType } from "../../contract/failure.ts";
 import {
   type ChangeServiceInput,
   type ChangeServiceResult,
+  DEFAULT_MAX_DEVICES,
   type PlanResult,
+  sizeRefusal,
   workflowId,
 } from "../../contract/workflows.ts";
 import { DEFAULT_TIMING } from "../../contract/workflows/transaction.ts";
@@ -39,7 +41,8 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
   ];
   // A put of what desired state says already may still have something to write to a device; a record of it has not, nor
   // has a rollback to what stands.
-  const onlyDesired = input.mode === "record" || input.submission.kind === "rollback";
+  const onlyDesired =
+    input.mode === "record" || input.submission.kind === "rollback" || input.submission.kind === "revert";
   const isOver = input.mode === "preview" || (onlyDesired && compiled.empty);
   if (isOver) return { proposal: compiled.proposal, plan: undefined, revision: undefined };
   if (input.mode === "record") {
@@ -64,6 +67,8 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
       );
     return { proposal: compiled.proposal, plan: undefined, revision: committed.revision };
   }
+  const tooLarge = sizeRefusal(input.options.policy, compiled.devices.length, input.maxDevices ?? DEFAULT_MAX_DEVICES);
+  if (tooLarge !== undefined) throw ApplicationFailure.nonRetryable(tooLarge, FailureType.limitExceeded);
   const plan: PlanResult = await executeChild(planAndApply, {
     workflowId: workflowId.planAndApply(input.plan),
     parentClosePolicy: ParentClosePolicy.REQUEST_CANCEL,
@@ -78,7 +83,9 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
           body: compiled.empty ? undefined : compiled.body,
           devices: compiled.devices,
           keys,
+          submission: input.submission,
         },
+        follows: input.follows,
         options: input.options,
         timing: input.timing ?? DEFAULT_TIMING,
       },

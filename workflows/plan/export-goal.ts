@@ -11,7 +11,7 @@ type HostSource = Extract<PlanSource, { readonly kind: "host" }>;
 
 export async function makeHostPlan(run: PlanRun, { host, goal }: HostSource): Promise<MadePlan> {
   const { plan, actor } = run.input;
-  const stored = await graph.storeHostPlan({ plan, actor, host, goal });
+  const stored = await graph.storeHostPlan({ plan, actor, host, goal, follows: run.input.follows?.plan });
   run.stored = stored;
   run.approvals = stored.approvals;
   return { stored, devices: [], unreachable: [], body: undefined, keys: [] };

@@ -29,6 +29,7 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
   const unreachable: { readonly device: string; readonly name: string; readonly message: string }[] = [];
   const planned = await inWindows([...new Set(source.devices)], DEVICE_WINDOW, async (device) => {
     const target = await graph.planTarget({ device, proposal });
+    run.names.set(device, target.device.name);
     try {
       const section = await readFrom(`plan ${target.device.name}`).planDevice({ target, direction, options, paths });
       return { device, section };
@@ -52,7 +53,7 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
 
   // On one device of several it may well be missing.
   const empty = paths.find((path) => sections.every(({ section }) => section.emptyPaths?.includes(path)));
-  if (empty !== undefined)
+  if (empty !== undefined && input.follows === undefined)
     throw ApplicationFailure.nonRetryable(
       `nothing stands at ${empty}, neither in desired state nor on a device of the plan; look at: tenure show DEVICE`,
       FailureType.refused,
@@ -81,6 +82,8 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
     paths,
     sections: devices,
     unreachable,
+    submission: source.kind === "change" ? source.submission : undefined,
+    follows: input.follows,
   });
   run.stored = stored;
   run.approvals = stored.approvals;

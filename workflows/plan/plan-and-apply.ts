@@ -1,15 +1,17 @@
 /** Plan, wait for a person, apply. */
-import { condition, upsertSearchAttributes } from "@temporalio/workflow";
+import { getExternalWorkflowHandle, upsertSearchAttributes } from "@temporalio/workflow";
 import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
-import type { PlanAndApplyInput, PlanResult } from "../../contract/workflows.ts";
+import { type PlanAndApplyInput, type PlanResult, type PlanRetry, workflowId } from "../../contract/workflows.ts";
 import { exportGoal, makeHostPlan } from "./export-goal.ts";
 import { failureWords } from "../failure-words.ts";
 import { makePlan } from "./make-plan.ts";
-import { cancelPlan, setHandlers } from "./plan-messages.ts";
+import { cancelPlan, setHandlers, withdrawSignal } from "./plan-messages.ts";
 import { type PlanRun, enter, enterRecorded, isCancelRequested, newPlanRun, resultOf } from "./plan-run.ts";
 import { applyEach, applyTogether } from "./run-transactions.ts";
 import { answering, uncancellable } from "../uncancellable.ts";
 import { keywordList } from "../keyword-list.ts";
+import { graph } from "../activity-proxies.ts";
+import { awaitStart } from "./await-start.ts";
 
 export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult> {
   const run = newPlanRun(withFittingPolicy(input));
@@ -23,7 +25,12 @@ export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult
   const cancel = (): void => {
     void answering(() => cancelPlan(run, "cancelled in Temporal")).catch(() => undefined);
   };
-  await uncancellable(() => planThenApply(run).catch((error: unknown) => fail(run, error)), cancel);
+  const { retry } = input;
+  await uncancellable(
+    () =>
+      retry === undefined ? planThenApply(run).catch((error: unknown) => fail(run, error)) : applyAgain(run, retry),
+    cancel,
+  );
   return resultOf(run);
 }
 
@@ -36,6 +43,7 @@ function withFittingPolicy(input: PlanAndApplyInput): PlanAndApplyInput {
 async function planThenApply(run: PlanRun): Promise<void> {
   const { source, options } = run.input;
   const made = source.kind === "host" ? await makeHostPlan(run, source) : await makePlan(run);
+  if (run.input.follows?.kind === "refresh") await withdrawReplaced(run.input, run.input.follows.plan);
   if (made.stored.nothingToDo) {
     await enter(run, made.stored.unreachable === 0 ? PlanState.applied : PlanState.partial);
     return;
@@ -43,16 +51,38 @@ async function planThenApply(run: PlanRun): Promise<void> {
   if (!isCancelRequested(run)) {
     // Not recorded again: the owner stored the plan as waiting, and may have recorded an approval since.
     enterRecorded(run, PlanState.waiting);
-    // A decision on its way is waited for: what it says is what becomes of the plan.
-    await condition(
-      () => !run.busy && (run.start === "yes" || isCancelRequested(run) || FINAL_PLAN_STATES.has(run.state)),
-    );
+    await awaitStart(run);
     if (FINAL_PLAN_STATES.has(run.state)) return;
   }
   if (isCancelRequested(run)) await enter(run, PlanState.cancelled);
   else if (source.kind === "host") await exportGoal(run, source);
   else if (options.policy === "all-or-nothing") await applyTogether(run, made);
   else await applyEach(run, made);
+}
+
+/** Only once the new plan exists. The signal fails if the earlier plan has ended, which is the usual case. */
+async function withdrawReplaced({ plan, actor }: PlanAndApplyInput, earlier: string): Promise<void> {
+  await getExternalWorkflowHandle(workflowId.planAndApply(earlier))
+    .signal(withdrawSignal, { actor, comment: `replaced by plan ${plan}` })
+    .catch(() => undefined);
+}
+
+/** A refused retry leaves the plan as it is. */
+async function applyAgain(run: PlanRun, { id, actor }: PlanRetry): Promise<void> {
+  const { plan, source, options } = run.input;
+  const reopened = await graph
+    .reopenPlan({ plan, retry: id, actor, devices: source.devices })
+    .catch((error: unknown) => {
+      // Not journalled: it only releases the handlers that wait for planning to end.
+      run.state = PlanState.failed;
+      throw error;
+    });
+  const { stored, sections, body, keys, revision, window, others } = reopened;
+  Object.assign(run, { stored, revision, window, others } satisfies Partial<PlanRun>);
+  for (const { device, name } of sections) run.names.set(device, name);
+  const devices = sections.map(({ device, section, operations }) => ({ device, section, operations }));
+  const apply = options.policy === "all-or-nothing" ? applyTogether : applyEach;
+  await apply(run, { stored, devices, body, keys, unreachable: [] }).catch((error: unknown) => fail(run, error));
 }
 
 /** The plan's record says that it failed; the workflow fails with what went wrong, for whoever waits for its result. */

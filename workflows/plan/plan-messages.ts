@@ -13,6 +13,7 @@ import {
 } from "@temporalio/workflow";
 import { FailureType } from "../../contract/failure.ts";
 import {
+  type ApplyArgs,
   type ApproveArgs,
   type DecisionArgs,
   Message,
@@ -24,12 +25,15 @@ import { graph, locks } from "../activity-proxies.ts";
 import { cutText } from "../cut-outcomes.ts";
 import { type PlanRun, enter, progressOf, showPlan } from "./plan-run.ts";
 import { answering } from "../uncancellable.ts";
+import { LATEST_TIME, windowText } from "../../plan/approval/approval-window.ts";
+import { workflowNow } from "../clock.ts";
 
 export const approveUpdate = defineUpdate<MessageAnswer, [ApproveArgs]>(Message.approve);
 export const approveSignal = defineSignal<[ApproveArgs]>(Message.approve);
 export const rejectUpdate = defineUpdate<MessageAnswer, [DecisionArgs]>(Message.reject);
 export const withdrawUpdate = defineUpdate<MessageAnswer, [DecisionArgs]>(Message.withdraw);
-export const applyUpdate = defineUpdate<MessageAnswer, [DecisionArgs]>(Message.apply);
+export const applyUpdate = defineUpdate<MessageAnswer, [ApplyArgs]>(Message.apply);
+export const withdrawSignal = defineSignal<[DecisionArgs]>(Message.withdraw);
 export const cancelUpdate = defineUpdate<MessageAnswer, [DecisionArgs]>(Message.cancel);
 export const planProgress = defineQuery<PlanProgress>(Message.progress);
 
@@ -58,7 +62,10 @@ export function setHandlers(run: PlanRun): void {
   };
   setHandler(rejectUpdate, (args) => answering(() => decideAway(run, PlanState.rejected, args)), { validator });
   setHandler(withdrawUpdate, (args) => answering(() => decideAway(run, PlanState.withdrawn, args)), { validator });
-  setHandler(applyUpdate, () => answering(() => startHeld(run)), { validator });
+  setHandler(withdrawSignal, async (args: unknown) => {
+    if (isDecisionArgs(args)) await answering(() => decideAway(run, PlanState.withdrawn, args)).catch(() => undefined);
+  });
+  setHandler(applyUpdate, (args) => answering(() => startHeld(run, args)), { validator });
   setHandler(cancelUpdate, (args) => answering(() => cancelPlan(run, args.comment ?? `cancelled by ${args.actor}`)), {
     validator,
   });
@@ -110,12 +117,24 @@ function isApproveArgs(value: unknown): value is ApproveArgs {
     typeof value["digest"] === "string" &&
     typeof value["approver"] === "string" &&
     (value["hold"] === "hold" || value["hold"] === "start") &&
-    isComment(value["comment"])
+    isComment(value["comment"]) &&
+    [value["at"], value["until"], value["waitForDevicesMs"]].every(isMilliseconds)
   );
 }
 
 function isDecisionArgs(value: unknown): value is DecisionArgs {
-  return isRecord(value) && typeof value["actor"] === "string" && isComment(value["comment"]);
+  return (
+    isRecord(value) &&
+    typeof value["actor"] === "string" &&
+    isComment(value["comment"]) &&
+    isMilliseconds(value["waitForDevicesMs"])
+  );
+}
+
+function isMilliseconds(value: unknown): boolean {
+  return (
+    value === undefined || (typeof value === "number" && Number.isInteger(value) && value > 0 && value < LATEST_TIME)
+  );
 }
 
 /** Other languages write an absent comment as null. */
@@ -143,6 +162,8 @@ async function approve(run: PlanRun, args: ApproveArgs): Promise<MessageAnswer> 
   try {
     const verdict = await graph.journalApproval({ plan: run.input.plan, approve: args });
     if (verdict.kind === "refused") return verdict;
+    run.window = verdict.window ?? run.window;
+    run.waitForDevicesMs = args.waitForDevicesMs ?? run.waitForDevicesMs;
     if (verdict.kind === "counted") {
       run.approvals = verdict.progress;
       showPlan(run);
@@ -185,10 +206,13 @@ function isUndecided(run: PlanRun): boolean {
   return (run.state === PlanState.waiting || run.state === PlanState.held) && !isTaken(run);
 }
 
-async function startHeld(run: PlanRun): Promise<MessageAnswer> {
+async function startHeld(run: PlanRun, args: ApplyArgs): Promise<MessageAnswer> {
   await settled(run);
   if (run.state !== PlanState.held || isTaken(run))
     return wrongState(run, "is not held, and only a held plan waits for apply");
+  if ((run.window.at ?? 0) > workflowNow())
+    return refused("bad-window", `plan ${run.input.plan} is approved only ${windowText(run.window)}`);
+  run.waitForDevicesMs = args.waitForDevicesMs ?? run.waitForDevicesMs;
   run.start = "yes";
   return { kind: "accepted", state: PlanState.applying };
 }

@@ -1,11 +1,14 @@
 /** What `planAndApply` knows of its plan, and how it shows it: journal, query, search attribute, current details. */
 import { setCurrentDetails, upsertSearchAttributes, type ChildWorkflowHandle } from "@temporalio/workflow";
-import type { StoredPlan } from "../../contract/activities/plan.ts";
+import type { ReopenedPlan, StoredPlan } from "../../contract/activities/plan.ts";
 import type { DecisionArgs, PlanProgress } from "../../contract/messages.ts";
 import { type DeviceOutcome, type PlanDirection, PlanState } from "../../contract/plan-state.ts";
-import type { PlanAndApplyInput, PlanResult } from "../../contract/workflows.ts";
+import { type PlanAndApplyInput, type PlanResult, workflowId } from "../../contract/workflows.ts";
 import { graph } from "../activity-proxies.ts";
 import type { applyTransaction } from "../transaction/apply-transaction.ts";
+import { ANY_TIME, type ApprovalWindow, heldText, utcText, windowText } from "../../plan/approval/approval-window.ts";
+import { counted, namesText } from "../../plan/text/value-text.ts";
+import { cutText } from "../cut-outcomes.ts";
 
 export interface PlanRun {
   readonly input: PlanAndApplyInput;
@@ -18,6 +21,14 @@ export interface PlanRun {
   /** Who has approved and who is still needed, in words; undefined: one approval is enough. */
   approvals: string | undefined;
   start: "no" | "yes";
+  window: ApprovalWindow;
+  waitForDevicesMs: number | undefined;
+  /** Paused or unreachable devices that are being waited for, with the end of the wait. */
+  readonly awaited: Map<string, number>;
+  /** Device names by id. */
+  readonly names: Map<string, string>;
+  /** Devices of the plan that this run leaves out: a retry may cover only some. */
+  others: ReopenedPlan["others"];
   /** Transactions that run now; the handle is there once the child has started. */
   readonly running: Map<string, ChildWorkflowHandle<typeof applyTransaction> | undefined>;
   /** Transactions that have not been started, while the plan is applied. */
@@ -36,6 +47,11 @@ export function newPlanRun(input: PlanAndApplyInput): PlanRun {
     stored: undefined,
     approvals: undefined,
     start: "no",
+    window: ANY_TIME,
+    waitForDevicesMs: input.retry?.waitForDevicesMs,
+    awaited: new Map(),
+    names: new Map(),
+    others: { changed: 0, failed: 0 },
     running: new Map(),
     unstarted: 0,
     outcomes: [],
@@ -70,6 +86,7 @@ export async function enter(run: PlanRun, state: PlanState, decision?: DecisionA
     revision: run.revision,
     outcomes: run.outcomes,
     reason: run.reason,
+    retry: run.input.retry?.id,
   });
 }
 
@@ -98,6 +115,7 @@ export function progressOf(run: PlanRun): PlanProgress {
     state: run.state,
     digest: run.stored?.digest,
     waitingFor: waitingFor(run),
+    transactions: [...run.running.keys()],
     devices: run.input.source.devices.map((device) => {
       const outcome = outcomes.get(device);
       return { device, phase: outcome === undefined ? "waiting" : "done", outcome };
@@ -110,29 +128,67 @@ function waitingFor(run: PlanRun): string | undefined {
     case PlanState.waiting:
       return `approval of digest ${run.stored?.digest ?? ""}${run.approvals === undefined ? "" : `, ${run.approvals}`}`;
     case PlanState.held:
-      return "plan apply";
+      return heldText(run.window);
     case PlanState.applying: {
+      const [deadline] = run.awaited.values();
+      if (deadline !== undefined) {
+        const names = namesText([...run.awaited.keys()].map((device) => nameOf(run, device)));
+        return `${names} to be reachable and not paused, until ${utcText(deadline)}`;
+      }
       const transactions = run.running.size + run.unstarted;
-      return transactions === 0 ? undefined : `${transactions} transaction(s)`;
+      return transactions === 0 ? undefined : counted(transactions, "transaction");
     }
     default:
       return undefined;
   }
 }
 
-/** For someone who has only Temporal's UI. */
+export function nameOf(run: PlanRun, device: string): string {
+  return run.names.get(device) ?? device;
+}
+
+const SHOWN_DEVICES = 30;
+
+/** For someone who has only Temporal's UI, which renders this as Markdown. */
 export function showPlan(run: PlanRun): void {
   const { input, stored, reason } = run;
   const waiting = waitingFor(run);
+  const window = run.state === PlanState.held ? "" : windowText(run.window);
+  const operations = counted(stored?.operations ?? 0, "operation");
   setCurrentDetails(
     [
-      `**Plan ${input.plan}** by ${input.actor}: ${run.state}`,
+      `**Plan ${input.plan}** by ${plain(input.actor)}: ${run.state}`,
+      ...(input.retry === undefined ? [] : [`Retried by ${plain(input.retry.actor)}`]),
       input.source.kind === "host"
-        ? `Goal file of host ${input.source.host}, ${stored?.operations ?? 0} change(s)`
-        : `${input.source.devices.length} device(s), ${stored?.operations ?? 0} operation(s), ${input.options.policy}`,
-      ...(waiting === undefined ? [] : [`Waits for ${waiting}`]),
-      ...(reason === undefined ? [] : [`Reason: ${reason}`]),
-      ...[...run.running.keys()].slice(0, 30).map((transaction) => `- transaction ${transaction} runs`),
-    ].join("\n"),
+        ? `Goal file of host ${input.source.host}, ${operations}`
+        : `${counted(input.source.devices.length, "device")}, ${operations}, ${input.options.policy}`,
+      ...(waiting === undefined ? [] : [`Waits for ${plain(waiting)}`]),
+      ...(window === "" ? [] : [`Approved ${window}`]),
+      ...(reason === undefined ? [] : [`Reason: ${plain(reason)}`]),
+      deviceLines(run).join("\n"),
+    ].join("\n\n"),
   );
+}
+
+/** Running transactions, then failed devices, then applied ones. */
+function deviceLines(run: PlanRun): readonly string[] {
+  const applied = run.outcomes.filter(({ kind }) => kind === "applied");
+  const failed = run.outcomes.filter(({ kind }) => kind !== "applied");
+  const hidden = run.outcomes.length - SHOWN_DEVICES;
+  return [
+    ...[...run.running.keys()]
+      .slice(0, SHOWN_DEVICES)
+      .map((id) => `- running: child workflow ${workflowId.applyTransaction(id)}`),
+    ...[...failed, ...applied].slice(0, SHOWN_DEVICES).map(({ device, kind, message }) => {
+      return `- ${plain(nameOf(run, device))}: **${kind}** ${plain(message ?? "")}`;
+    }),
+    ...(hidden > 0 ? [`- and ${hidden} more (${applied.length} applied, ${failed.length} failed in all)`] : []),
+  ];
+}
+
+/** Text from people and devices must not become markup. */
+function plain(text: string): string {
+  return cutText(text, 300)
+    .replaceAll(/\s+/gu, " ")
+    .replaceAll(/[\\`*_[\]<>|~&]/gu, "\\$&");
 }

@@ -10,25 +10,31 @@ import type {
 } from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
 import { applyTransaction } from "../transaction/apply-transaction.ts";
-import { cutOutcomes } from "../cut-outcomes.ts";
+import { cutOutcomes, cutText } from "../cut-outcomes.ts";
 import { failureWords } from "../failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import type { MadePlan } from "./make-plan.ts";
-import { type PlanRun, directionOf, enter, isCancelRequested, showPlan } from "./plan-run.ts";
+import { type PlanRun, directionOf, enter, isCancelRequested, nameOf, showPlan } from "./plan-run.ts";
 import { withLocks } from "../with-locks.ts";
+import { awaitDevice, deviceDeadline, isReady } from "./await-devices.ts";
+import { expiryText, isExpired } from "./await-start.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 
 export async function applyTogether(run: PlanRun, made: MadePlan): Promise<void> {
   run.unstarted = 1;
   await enter(run, PlanState.applying);
+  const deadline = deviceDeadline(run);
+  if (deadline !== undefined)
+    await inWindows(made.devices, DEVICE_WINDOW, (device) => awaitDevice(run, device, deadline));
   const result = await runTransaction(
     run,
-    transactionInput(run, made, { transaction: run.input.plan, devices: made.devices, body: made.body }),
+    transactionInput(run, made, { transaction: attemptId(run), devices: made.devices, body: made.body }),
   );
   run.outcomes = result.outcomes;
-  run.revision = result.revision;
+  run.revision ??= result.revision;
   // Who cancelled, and why, is said in the plan; the transaction knows only that somebody did.
   run.reason = result.kind === "cancelled" ? (run.reason ?? result.reason) : (result.reason ?? run.reason);
-  await enter(run, result.kind);
+  await enter(run, together(run, [result.kind]));
 }
 
 /** Desired state takes the change at approval; each device then follows on its own. */
@@ -40,16 +46,7 @@ export async function applyEach(run: PlanRun, made: MadePlan): Promise<void> {
     await enter(run, ended);
     return;
   }
-  const results = await inWindows(made.devices, DEVICE_WINDOW, (device) =>
-    runTransaction(
-      run,
-      transactionInput(run, made, {
-        transaction: `${run.input.plan}/${device.device}`,
-        devices: [device],
-        body: undefined,
-      }),
-    ),
-  );
+  const results = await runEach(run, made);
   const unplanned = made.unreachable.map(({ device, message }) => ({
     device,
     kind: "not-applied" as const,
@@ -62,11 +59,44 @@ export async function applyEach(run: PlanRun, made: MadePlan): Promise<void> {
   await enter(run, together(run, [...results.map((result) => result.kind), ...unplanned.map(() => PlanState.aborted)]));
 }
 
-/** One word for all devices. Where desired state already took the change, a plan that is not applied is partial. */
+/** Devices that have to be waited for go last, so that they hold up no other. */
+async function runEach(run: PlanRun, made: MadePlan): Promise<readonly ApplyTransactionResult[]> {
+  const applyTo = async (device: TransactionDevice): Promise<ApplyTransactionResult> => {
+    const transaction = `${attemptId(run)}/${device.device}`;
+    const result = await runTransaction(
+      run,
+      transactionInput(run, made, { transaction, devices: [device], body: undefined }),
+    );
+    run.outcomes = cutOutcomes([...run.outcomes, ...result.outcomes]);
+    showPlan(run);
+    return result;
+  };
+  const deadline = deviceDeadline(run);
+  if (deadline === undefined) return inWindows(made.devices, DEVICE_WINDOW, applyTo);
+  const prompt = await inWindows(made.devices, DEVICE_WINDOW, async (device) =>
+    isCancelRequested(run) || (await isReady(run, device)) ? applyTo(device) : undefined,
+  );
+  const absent = made.devices.filter((_, index) => prompt[index] === undefined);
+  const late = await inWindows(absent, DEVICE_WINDOW, async (device) => {
+    await awaitDevice(run, device, deadline);
+    return applyTo(device);
+  });
+  return [...prompt.filter((result) => result !== undefined), ...late];
+}
+
+/** A decision is never reversed, so each attempt has transactions of its own. */
+function attemptId({ input: { plan, retry } }: PlanRun): string {
+  return retry === undefined ? plan : `${plan}/${retry.id}`;
+}
+
+/** One word for all devices. Where desired state or a device already took the change, a plan that is not applied is partial. */
 function together(run: PlanRun, kinds: readonly ApplyTransactionResult["kind"][]): ApplyTransactionResult["kind"] {
   const [only = PlanState.applied, ...others] = new Set(kinds);
   if (others.length > 0) return PlanState.partial;
-  return run.revision !== undefined && only !== PlanState.applied ? PlanState.partial : only;
+  if (only === PlanState.applied) return run.others.failed === 0 ? only : PlanState.partial;
+  if (run.revision !== undefined || run.others.changed > 0) return PlanState.partial;
+  // Devices that this retry left out can still be retried.
+  return run.others.failed === 0 ? only : PlanState.aborted;
 }
 
 interface TransactionPart {
@@ -94,13 +124,14 @@ async function runTransaction(run: PlanRun, input: ApplyTransactionInput): Promi
   run.unstarted -= 1;
   if (isCancelRequested(run))
     return withoutAnswer(input, { kind: "cancelled", outcome: "not-applied", reason: "cancelled before it started" });
+  if (isExpired(run)) return withoutAnswer(input, { kind: "expired", outcome: "not-applied", reason: expiryText(run) });
   run.running.set(transaction, undefined);
   try {
     const child = await startChild(applyTransaction, {
       args: [input],
       workflowId: workflowId.applyTransaction(transaction),
       parentClosePolicy: ParentClosePolicy.REQUEST_CANCEL,
-      staticSummary: `apply plan ${input.plan} to ${input.devices.length} device(s)`,
+      staticSummary: `apply plan ${input.plan} to ${cutText(namesText(input.devices.map(({ device }) => nameOf(run, device))), 100)}`,
     });
     run.running.set(transaction, child);
     showPlan(run);
@@ -141,7 +172,7 @@ function withoutAnswer(input: ApplyTransactionInput, { kind, outcome, reason }: 
 async function commitUnderLocks(
   run: PlanRun,
   made: MadePlan,
-): Promise<typeof PlanState.stale | typeof PlanState.cancelled | undefined> {
+): Promise<typeof PlanState.stale | typeof PlanState.cancelled | typeof PlanState.expired | undefined> {
   const { plan, actor } = run.input;
   const { body } = made;
   if (body === undefined) return undefined;
@@ -152,6 +183,7 @@ async function commitUnderLocks(
     transaction: undefined,
   };
   const result = await withLocks(request, async () => {
+    if (isExpired(run)) return { kind: "expired" as const };
     const base = await graph.checkBase({ plan, digest: made.stored.digest, body, devices: [], writes: [] });
     if (base.kind !== "valid") return { kind: "stale" as const, reasons: base.reasons };
     if (isCancelRequested(run)) return { kind: "cancelled" as const };
@@ -169,6 +201,9 @@ async function commitUnderLocks(
     case "stale":
       run.reason = result.reasons.join("; ");
       return PlanState.stale;
+    case "expired":
+      run.reason = expiryText(run);
+      return PlanState.expired;
     case "cancelled":
       return PlanState.cancelled;
   }

@@ -1,0 +1,97 @@
+/** Verifies approvals and journals them, or their refusal. */
+import { Context } from "@temporalio/activity";
+import type { GraphActivities } from "../../contract/activities.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import { givenApprovals } from "../../graph/reads/plan-reads.ts";
+import { type StoreErrorCode, isStoreError } from "../../graph/store-error.ts";
+import { groupsOf } from "../../plan/approval/approval-policy.ts";
+import { describeProgress } from "../../plan/approval/approvals.ts";
+import type { GraphContext } from "./graph-context.ts";
+import { planWindow } from "../../graph/plans/stored-plan.ts";
+import { type TimedApproval, timedApproval, windowRefusal } from "../../plan/approval/approval-window.ts";
+
+export function createApprovalActivities(
+  context: GraphContext,
+): Pick<GraphActivities, "journalApproval" | "journalRefusal"> {
+  return {
+    async journalApproval({ plan, approve }) {
+      const refuse = async (code: string, message: string) => {
+        await context.store.recordRefusal({
+          plan,
+          what: "approve",
+          actor: approve.approver,
+          code,
+          message,
+          key: refusalKey(plan),
+        });
+        return { kind: "refused" as const, code, message };
+      };
+      const view = await context.store.plan(plan);
+      if (view === undefined) return { kind: "refused", code: "unknown-plan", message: `there is no plan ${plan}` };
+      const { author, approval: needs = { approvals: 1, author: context.approvalPolicy.author } } = view.plan;
+      const { approver } = approve;
+      if (needs.author === "may-not-approve" && author === approver)
+        return refuse("author", `${approver} wrote plan ${plan}; another person has to approve it`);
+      // A repeat finds its record whatever key it was written under: those of earlier versions named no approver.
+      const earlier = (await context.store.approvals(plan)).filter((entry) => entry.kind === "approval");
+      const own = earlier.find((each) => each.approver === approver);
+      const isRepeat = own !== undefined;
+      const times = { now: Date.now(), earlier, expiresAfterMs: context.approvalPolicy.expiresAfterMs };
+      const badWindow = isRepeat ? undefined : windowRefusal(approve, times);
+      if (badWindow !== undefined) return refuse("bad-window", badWindow);
+      if (isRepeat && isNarrower(timedApproval(approve, times), own))
+        return refuse(
+          "bad-window",
+          `${approver} has already approved plan ${plan} for another time; to change that, run: tenure plan refresh ${plan}`,
+        );
+      try {
+        if (!isRepeat)
+          await context.store.recordApproval({
+            plan,
+            digest: approve.digest,
+            approver,
+            comment: approve.comment,
+            ...timedApproval(approve, times),
+            groups: groupsOf(context.approvalPolicy, approver),
+            key: `approve/${plan}/${approver}`,
+          });
+      } catch (error) {
+        if (isStoreError(error) && REFUSED_APPROVALS.has(error.code)) return refuse(error.code, error.message);
+        throw error;
+      }
+      const state = (await context.store.plan(plan))?.state;
+      const window = await planWindow(context.store, plan);
+      if (state === PlanState.held || state === PlanState.applying) return { kind: "approved", state, window };
+      if (state !== PlanState.waiting) return refuse("wrong-state", `plan ${plan} is ${state ?? "gone"}, not waiting`);
+      const given = givenApprovals(await context.store.approvals(plan));
+      return { kind: "counted", progress: describeProgress(needs, given), window };
+    },
+
+    async journalRefusal({ plan, actor, what, code, message }) {
+      await context.store.recordRefusal({
+        plan,
+        what,
+        actor,
+        code,
+        message,
+        key: refusalKey(plan),
+      });
+    },
+  };
+}
+
+const REFUSED_APPROVALS: ReadonlySet<string> = new Set<StoreErrorCode>([
+  "wrong-digest",
+  "wrong-state",
+  "wrong-approver",
+]);
+
+/** One record a refusal, however often the activity that records it is delivered: its id is the workflow's own. */
+function refusalKey(plan: string): string {
+  return `refuse/${plan}/${Context.current().info.activityId}`;
+}
+
+/** A second approval by one person is not recorded, so a window that it adds would be lost silently. */
+function isNarrower(again: TimedApproval, first: TimedApproval): boolean {
+  return (again.at ?? 0) > (first.at ?? 0) || (again.expires ?? Infinity) < (first.expires ?? Infinity);
+}

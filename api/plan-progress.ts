@@ -1,0 +1,53 @@
+/** Live progress of a plan, from its workflows and the lock table. */
+import type { PlanProgressView, RetriedStep } from "../contract/api.ts";
+import { Message, type PlanProgress, type TransactionProgress } from "../contract/messages.ts";
+import { FINAL_PLAN_STATES, PlanState } from "../contract/plan-state.ts";
+import { workflowId } from "../contract/workflows.ts";
+import type { PlanView } from "../graph/reads.ts";
+import type { ApiContext } from "./context.ts";
+import { deviceNames } from "./views.ts";
+import { planLockWait } from "./lock-waits.ts";
+import { namesText } from "../plan/text/value-text.ts";
+
+/** Phases come from the running transactions; a workflow that does not answer is left out. */
+export async function progressOf({ store, temporal }: ApiContext, view: PlanView): Promise<PlanProgressView> {
+  const { plan } = view.plan;
+  const progress = (await temporal.query({ id: workflowId.planAndApply(plan), name: Message.progress })) as
+    | PlanProgress
+    | undefined;
+  const names = await deviceNames(store);
+  const transactions = view.state === PlanState.applying ? (progress?.transactions ?? []) : [];
+  const answers = await Promise.all(
+    transactions.map((transaction) =>
+      temporal.query({ id: workflowId.applyTransaction(transaction), name: Message.progress }),
+    ),
+  );
+  const running = answers.flatMap((answer) => (answer as TransactionProgress | undefined)?.devices ?? []);
+  const done =
+    view.state === PlanState.applying ? (progress?.devices ?? []).filter(({ phase }) => phase === "done") : [];
+  const devices = [...running, ...done];
+  const named = devices.map((each) => ({ ...each, name: names.get(each.device) ?? each.device }));
+  const asked = named.flatMap(({ name, phase, trouble }): readonly RetriedStep[] =>
+    trouble === undefined ? [] : [{ step: `${phase} ${name}`, message: trouble }],
+  );
+  const steps = FINAL_PLAN_STATES.has(view.state) ? [] : await temporal.retrying(workflowId.planAndApply(plan));
+  return {
+    plan,
+    state: view.state,
+    waitingFor: (await planLockWait(store, plan)) ?? progress?.waitingFor,
+    devices: named.map(({ device, name, phase, outcome }) => ({
+      ...{ device, name, phase },
+      ...(outcome === undefined ? {} : { outcome: outcome.kind }),
+    })),
+    retrying: [...asked, ...steps],
+  };
+}
+
+/** What a plan that is being applied waits for, in one line. */
+export function progressText({ devices, retrying, waitingFor }: PlanProgressView): string | undefined {
+  const active = devices.filter(({ phase }) => phase !== "done" && phase !== "waiting");
+  if (active.length === 0) return waitingFor;
+  const [trouble] = retrying;
+  if (trouble !== undefined) return `${trouble.step}: ${trouble.message}`;
+  return namesText(active.map(({ name, phase }) => `${name} ${phase}`));
+}

@@ -1,0 +1,52 @@
+/** Options that several plan commands share. */
+import { InvalidArgumentError, type Option } from "commander";
+import type { PlanPermissions } from "../../contract/api.ts";
+import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
+import { option, repeated, time } from "./verb.ts";
+
+export interface PermissionFlags {
+  readonly allowUnrelated?: true;
+  readonly allowManagementPath?: true;
+  readonly allowDeleteUnmanaged?: readonly string[];
+}
+
+export const permissionFlags = (): readonly Option[] => [
+  option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
+  option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
+  repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),
+];
+
+/** Only what was given: a refresh keeps the other permissions of its plan. */
+export function permissions(flags: PermissionFlags): PlanPermissions {
+  return {
+    ...(flags.allowUnrelated === true ? { unrelated: "allow" } : {}),
+    ...(flags.allowManagementPath === true ? { managementPath: "allow" } : {}),
+    allowDeleteUnmanaged: flags.allowDeleteUnmanaged,
+  };
+}
+
+export interface StartFlags {
+  readonly waitForDevices?: string;
+  readonly wait: boolean;
+}
+
+export const waitForDevices = (): Option =>
+  option("--wait-for-devices <duration>", "wait this long for paused or unreachable devices, e.g. 15m").argParser(
+    duration,
+  );
+
+export const windowFlags = (): readonly Option[] => [
+  option("--at <time>", "start applying at this time, e.g. 2030-01-31T22:00+01:00 or +2h")
+    .argParser(windowTime)
+    .conflicts("hold"),
+  option("--until <time>", "the approval expires at this time; no change is sent after it").argParser(windowTime),
+];
+
+function duration(text: string): string {
+  if (parseDuration(text) === undefined) throw new InvalidArgumentError(`Expected ${DURATION_FORM}.`);
+  return text;
+}
+
+function windowTime(text: string): string {
+  return text.startsWith("+") ? `+${duration(text.slice(1))}` : time(text);
+}

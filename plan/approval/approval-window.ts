@@ -1,0 +1,92 @@
+/** When a plan's approvals allow it to be applied. Times are epoch milliseconds. */
+
+export interface TimedApproval {
+  readonly hold: "hold" | "start";
+  readonly at?: number | undefined;
+  readonly expires: number | undefined;
+}
+
+export interface ApprovalWindow {
+  readonly at: number | undefined;
+  readonly until: number | undefined;
+  /** `manual`: an approver asked for `--hold`, so only `plan apply` starts the plan. */
+  readonly start: "automatic" | "manual";
+}
+
+export const ANY_TIME: ApprovalWindow = { at: undefined, until: undefined, start: "automatic" };
+
+/** The year 2100. Temporal's timers do not reach much further. */
+export const LATEST_TIME = 4_102_444_800_000;
+
+/** A start this far in the past still counts as now. */
+const GRACE_MS = 60_000;
+
+/** The time that all approvals have in common. */
+export function commonWindow(approvals: readonly TimedApproval[]): ApprovalWindow {
+  const starts = approvals.flatMap(({ at }) => at ?? []);
+  const ends = approvals.flatMap(({ expires }) => expires ?? []);
+  return {
+    at: starts.length === 0 ? undefined : Math.max(...starts),
+    until: ends.length === 0 ? undefined : Math.min(...ends),
+    start: approvals.some(({ hold, at }) => hold === "hold" && at === undefined) ? "manual" : "automatic",
+  };
+}
+
+export function hasExpired({ until }: ApprovalWindow, now: number): boolean {
+  return until !== undefined && until <= now;
+}
+
+export interface WindowRequest extends Omit<TimedApproval, "expires"> {
+  readonly until?: number | undefined;
+}
+
+export interface WindowContext {
+  readonly now: number;
+  readonly earlier: readonly TimedApproval[];
+  readonly expiresAfterMs: number | undefined;
+}
+
+/** The times to journal with an approval. One that starts later holds the plan. */
+export function timedApproval(
+  { hold, at, until }: WindowRequest,
+  { now, expiresAfterMs }: WindowContext,
+): TimedApproval {
+  const expires = expiresAfterMs === undefined ? until : Math.min(until ?? Infinity, now + expiresAfterMs);
+  return at !== undefined && at > now ? { hold: "hold", at, expires } : { hold, expires };
+}
+
+/** Why the requested window cannot be used; undefined if it can. */
+export function windowRefusal(request: WindowRequest, context: WindowContext): string | undefined {
+  const { hold, at, until } = request;
+  const { now, earlier, expiresAfterMs = Infinity } = context;
+  if (until !== undefined && until <= now) return `--until ${utcText(until)} is in the past`;
+  if (at !== undefined) {
+    if (hold === "hold") return "--at and --hold cannot be combined";
+    if (until !== undefined && until <= at) return "--until must be later than --at";
+    // A mistyped date must not apply tonight's change right now.
+    if (until === undefined && at < now - GRACE_MS) return `--at ${utcText(at)} is in the past`;
+    if (at >= now + expiresAfterMs)
+      return `this approval would expire at ${utcText(now + expiresAfterMs)}, before --at (approval.expiresAfter in config.yaml)`;
+  }
+  const common = commonWindow([...earlier, timedApproval(request, context)]);
+  if (!hasExpired(common, Math.max(common.at ?? now, now))) return undefined;
+  return `earlier approvals are valid only ${windowText(commonWindow(earlier))}, and this one does not overlap`;
+}
+
+/** Empty for a window without limits. */
+export function windowText({ at, until }: ApprovalWindow): string {
+  return [
+    ...(at === undefined ? [] : [`from ${utcText(at)}`]),
+    ...(until === undefined ? [] : [`until ${utcText(until)}`]),
+  ].join(" ");
+}
+
+/** What a held plan waits for. */
+export function heldText(window: ApprovalWindow): string {
+  const isScheduled = window.start === "automatic" && window.at !== undefined;
+  return `${isScheduled ? "the maintenance window" : "plan apply"} ${windowText(window)}`.trimEnd();
+}
+
+export function utcText(time: number): string {
+  return `${new Date(time).toISOString().slice(0, 19).replace("T", " ")}Z`;
+}

@@ -1,0 +1,47 @@
+/** The wait between planning and applying: for approvals, `plan apply` and the maintenance window. */
+import { condition } from "@temporalio/workflow";
+import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
+import { hasExpired, windowText } from "../../plan/approval/approval-window.ts";
+import { workflowNow } from "../clock.ts";
+import { type PlanRun, enter } from "./plan-run.ts";
+
+/**
+ * Returns when the plan may start, is to be cancelled, or has ended. Approvals without times set no timer, so histories
+ * from before maintenance windows replay unchanged.
+ */
+export async function awaitStart(run: PlanRun): Promise<void> {
+  for (;;) {
+    const { window } = run;
+    const deadline = scheduledStart(run) ?? window.until;
+    const hasNews = (): boolean => !run.busy && (isOver(run) || run.start === "yes" || run.window !== window);
+    if (deadline === undefined) await condition(hasNews);
+    else await condition(hasNews, Math.max(1, deadline - workflowNow()));
+    // A decision that is being journalled comes before the timer.
+    while (run.busy) await condition(() => !run.busy);
+    if (isOver(run)) return;
+    // First: a start timer that fired while no worker ran must not apply the plan after its window.
+    if (isExpired(run)) {
+      run.reason = `${expiryText(run)}; nothing was sent`;
+      await enter(run, PlanState.expired);
+      return;
+    }
+    if ((scheduledStart(run) ?? Infinity) <= workflowNow()) run.start = "yes";
+    if (run.start === "yes") return;
+  }
+}
+
+export function isExpired(run: PlanRun): boolean {
+  return hasExpired(run.window, workflowNow());
+}
+
+export function expiryText(run: PlanRun): string {
+  return `the approval was valid only ${windowText(run.window)}`;
+}
+
+function scheduledStart({ state, window }: PlanRun): number | undefined {
+  return state === PlanState.held && window.start === "automatic" ? window.at : undefined;
+}
+
+function isOver(run: PlanRun): boolean {
+  return run.cancelRequested || FINAL_PLAN_STATES.has(run.state);
+}
