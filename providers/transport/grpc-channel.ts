@@ -1,0 +1,215 @@
+/** One gRPC connection to a device, with deadlines and size limits. No call is ever repeated. */
+import type { Socket } from "node:net";
+import {
+  CallCredentials,
+  type CallOptions,
+  Client,
+  type ClientMethodDefinition,
+  type Metadata,
+  status as Status,
+} from "@grpc/grpc-js";
+import type { Credentials, TlsEndpoint } from "../capability.ts";
+import { ProviderError, ProviderErrorCode } from "../error.ts";
+import { RpcEffect } from "./classify-error.ts";
+import { secretsOf } from "./device-text.ts";
+import { HandshakeCredentials, loginMetadata } from "./grpc-credentials.ts";
+import { type GrpcStatus, type SentCall, grpcError, tooLargeError } from "./grpc-error.ts";
+import { type SessionLimits, formatSeconds, remainingMs } from "./limits.ts";
+import { connectTls, connectionError, targetOf } from "./tls-connection.ts";
+
+export interface GrpcChannelOptions extends SessionLimits {
+  readonly endpoint: TlsEndpoint;
+  readonly credentials: Credentials;
+  readonly maxReplyBytes: number;
+}
+
+export interface GrpcCall<Response> {
+  /** For messages, such as `Get /interfaces`. */
+  readonly name: string;
+  readonly timeoutMs: number;
+  /** Default: none. */
+  readonly effect?: RpcEffect;
+  /** Secrets in the request, which errors must not repeat. */
+  readonly secrets?: readonly string[];
+  /** Finds a failure that the server reports inside a response. */
+  readonly failureIn?: (response: Response) => GrpcStatus | undefined;
+}
+
+export interface GrpcStreamCall<Response> extends GrpcCall<Response> {
+  /** The time-out and the size limit apply to all responses together, up to the one for which this is true. */
+  readonly endsLimits: (response: Response) => boolean;
+}
+
+interface Attempt {
+  readonly options: CallOptions;
+  readonly timeoutMs: number;
+  readonly describe: () => SentCall;
+  readonly errorOf: (status: GrpcStatus) => ProviderError;
+}
+
+const FRAME_HEADER_BYTES = 5;
+
+export class GrpcChannel {
+  readonly target: string;
+  readonly #options: GrpcChannelOptions;
+  readonly #login: Metadata;
+  readonly #client: Client;
+  readonly #closed = new AbortController();
+  #socket: Socket | undefined;
+  #socketError: unknown;
+  #address: string | undefined;
+
+  /** Connects with the first call. */
+  constructor(options: GrpcChannelOptions) {
+    const { endpoint } = options;
+    this.target = targetOf(endpoint);
+    this.#options = options;
+    this.#login = loginMetadata(this.target, options.credentials);
+    const credentials = new HandshakeCredentials({
+      secure: endpoint.mode !== "plaintext",
+      handshake: (socket) => this.#handshake(socket),
+    });
+    this.#client = new Client(`dns:${this.target}`, credentials, {
+      "grpc.max_receive_message_length": options.maxReplyBytes,
+      "grpc.default_authority": targetOf({ host: endpoint.serverName ?? endpoint.host, port: endpoint.port }),
+      "grpc.enable_retries": 0,
+      "grpc.enable_http_proxy": 0,
+      "grpc.enable_channelz": 0,
+      "grpc.service_config_disable_resolution": 1,
+      "grpc.use_local_subchannel_pool": 1,
+      "grpc.primary_user_agent": "tenure",
+      "grpc-node.flow_control_window": 4 * 2 ** 20,
+    });
+    options.signal.addEventListener("abort", this.close);
+    if (options.signal.aborted) this.close();
+  }
+
+  /** The peer's IP address, once connected. */
+  get address(): string | undefined {
+    return this.#address;
+  }
+
+  /** Calls in flight fail. */
+  readonly close = (): void => {
+    this.#options.signal.removeEventListener("abort", this.close);
+    this.#closed.abort();
+    this.#client.close();
+    this.#socket?.destroy();
+  };
+
+  unary<Request, Response>(
+    { path, requestSerialize, responseDeserialize }: ClientMethodDefinition<Request, Response>,
+    request: Request,
+    call: GrpcCall<Response>,
+  ): Promise<Response> {
+    return new Promise((resolve, reject) => {
+      const attempt = this.#attempt(call);
+      const options = { ...attempt.options, deadline: Date.now() + attempt.timeoutMs };
+      this.#client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, options, (error, value) => {
+        const response = value as Response;
+        const failure = error ?? call.failureIn?.(response);
+        if (failure === undefined) resolve(response);
+        else reject(attempt.errorOf(failure));
+      });
+    });
+  }
+
+  /** Sends one request on a bidirectional stream and yields the responses. Leaving the loop cancels the call. */
+  async *stream<Request, Response>(
+    method: ClientMethodDefinition<Request, Response>,
+    request: Request,
+    call: GrpcStreamCall<Response>,
+  ): AsyncGenerator<Response, void> {
+    const attempt = this.#attempt(call);
+    const decode = (bytes: Buffer): [Response, number] => [method.responseDeserialize(bytes), bytes.length];
+    const stream = this.#client.makeBidiStreamRequest(method.path, method.requestSerialize, decode, attempt.options);
+    // The cancellation below arrives as an error event after the loop has ended.
+    stream.on("error", () => undefined);
+    const timer = setTimeout(() => {
+      stream.destroy(attempt.errorOf({ code: Status.DEADLINE_EXCEEDED, details: "" }));
+    }, attempt.timeoutMs);
+    let budget = this.#options.maxReplyBytes;
+    try {
+      stream.write(request);
+      for await (const [response, size] of stream as AsyncIterable<[Response, number]>) {
+        budget -= FRAME_HEADER_BYTES + size;
+        if (budget < 0) throw tooLargeError(attempt.describe());
+        const failure = call.failureIn?.(response);
+        if (failure !== undefined) throw attempt.errorOf(failure);
+        if (call.endsLimits(response)) {
+          clearTimeout(timer);
+          budget = Infinity;
+        }
+        yield response;
+      }
+    } catch (error) {
+      throw isStatus(error) ? attempt.errorOf(error) : error;
+    } finally {
+      clearTimeout(timer);
+      stream.cancel();
+    }
+  }
+
+  #limits(): SessionLimits {
+    return { signal: this.#closed.signal, deadline: this.#options.deadline };
+  }
+
+  async #handshake(tcp: Socket): Promise<Socket> {
+    this.#socketError = undefined;
+    this.#address = tcp.remoteAddress;
+    // TCP keepalive finds a dead subscription; devices drop clients that send HTTP/2 pings too often.
+    tcp.setKeepAlive(true, 30_000);
+    try {
+      this.#socket = await connectTls(this.#options.endpoint, { ...this.#limits(), socket: tcp, alpn: ["h2"] });
+      return this.#socket.on("error", (error) => (this.#socketError ??= error));
+    } catch (error) {
+      this.#socketError = error;
+      throw error;
+    }
+  }
+
+  #attempt<Response>(call: GrpcCall<Response>): Attempt {
+    const timeoutMs = remainingMs(this.target, this.#limits(), call.timeoutMs);
+    let isSent = false;
+    // grpc-js asks for the metadata when the call has a verified connection, right before it sends.
+    const credentials = CallCredentials.createFromMetadataGenerator((_call, done) => {
+      isSent = true;
+      done(null, this.#login.clone());
+    });
+    const describe = (): SentCall => ({
+      target: this.target,
+      name: call.name,
+      effect: isSent ? (call.effect ?? RpcEffect.None) : RpcEffect.None,
+      secrets: [...secretsOf(this.#options.credentials), ...(call.secrets ?? [])],
+      timeoutMs,
+      maxReplyBytes: this.#options.maxReplyBytes,
+      cancelled: this.#closed.signal.aborted,
+    });
+    const errorOf = (status: GrpcStatus): ProviderError =>
+      isSent || this.#closed.signal.aborted ? grpcError(describe(), status) : this.#connectError(status, timeoutMs);
+    return { options: { credentials }, timeoutMs, describe, errorOf };
+  }
+
+  #connectError({ code, details }: GrpcStatus, timeoutMs: number): ProviderError {
+    const { endpoint } = this.#options;
+    if (details.includes("Protocol error")) {
+      return new ProviderError({
+        code: ProviderErrorCode.ProtocolError,
+        message: `${this.target} does not speak gRPC`,
+        remedy: `check the port${endpoint.mode === "plaintext" ? ", and whether the device requires TLS" : ""}`,
+      });
+    }
+    if (this.#socketError !== undefined) return connectionError(endpoint, this.#socketError);
+    if (code === Status.DEADLINE_EXCEEDED)
+      return connectionError(endpoint, `no answer within ${formatSeconds(timeoutMs)}`);
+    if (details.includes("Failed to connect")) {
+      const hint = endpoint.mode === "plaintext" ? "TLS" : "a client certificate that it trusts";
+      return connectionError(endpoint, `the server closed the connection; it may require ${hint}`);
+    }
+    return connectionError(endpoint, details.replace(/^.*Last error: (Error: )?|\.? Resolution note:.*$/gsu, ""));
+  }
+}
+
+function isStatus(error: unknown): error is GrpcStatus {
+  return error instanceof Error && "details" in error && typeof error.details === "string";
+}

@@ -1,0 +1,69 @@
+/** Words a failed gRPC call as a ProviderError. */
+import { status as Status } from "@grpc/grpc-js";
+import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
+import { type ReplyFailure, type RpcEffect, classifyGrpcStatus, classifyReplyFailure } from "./classify-error.ts";
+import { deviceText } from "./device-text.ts";
+import { formatSeconds } from "./limits.ts";
+
+export interface GrpcStatus {
+  readonly code: Status;
+  readonly details: string;
+}
+
+export interface SentCall {
+  readonly target: string;
+  /** For messages, such as `Get /interfaces`. */
+  readonly name: string;
+  readonly effect: RpcEffect;
+  readonly secrets: readonly string[];
+  readonly timeoutMs: number;
+  readonly maxReplyBytes: number;
+  readonly cancelled: boolean;
+}
+
+export function grpcError(call: SentCall, { code, details }: GrpcStatus): ProviderError {
+  const text = deviceText(details, call.secrets);
+  if (call.cancelled) return replyError(call, "cancelled", "cancelled");
+  if (code === Status.DEADLINE_EXCEEDED)
+    return replyError(call, "lost", `no complete reply within ${formatSeconds(call.timeoutMs)}`);
+  if (LOCAL_SIZE_LIMIT.exec(details)?.[1] === String(call.maxReplyBytes)) return tooLargeError(call);
+  if (MALFORMED_REPLY.test(details)) return replyError(call, "malformed", `the reply is not valid gRPC (${text})`);
+  if (RESET_STREAM.test(details)) return replyError(call, "lost", text);
+  const tag = code in Status ? Status[code] : "UNKNOWN";
+  return new ProviderError({
+    code: classifyGrpcStatus(tag, details, call.effect),
+    message: `${call.name} on ${call.target} failed: ${tag}${text === "" ? "" : `: ${text}`}`,
+    reports: [{ type: "grpc", tag, severity: "error", message: text, info: [] }],
+  });
+}
+
+// grpc-js gives its own findings a status code, as if the server had refused. Only the text tells them apart.
+const LOCAL_SIZE_LIMIT =
+  /^Received message (?:larger than max \(\d+ vs|that decompresses to a size larger than) (\d+)/u;
+const MALFORMED_REPLY =
+  /^(No message received|Too many responses|Response message parsing error|No status information|Failed to decompress|Received message compressed|Received HTTP status code (?!401|429|50[234]))/u;
+const RESET_STREAM = /^(Bandwidth exhausted|Protocol not secure enough|Connection dropped)/u;
+
+export function tooLargeError(call: SentCall): ProviderError {
+  return replyError(call, "too-large", `the reply exceeds ${String(call.maxReplyBytes / 2 ** 20)} MiB`);
+}
+
+const REMEDIES: Partial<Record<ProviderErrorCode, string>> = {
+  [ProviderErrorCode.LimitExceeded]: "raise options.maxReplyMiB in the device profile",
+  [ProviderErrorCode.ProtocolError]: "check that this port serves gNMI",
+};
+
+function replyError(call: SentCall, failure: ReplyFailure, reason: string): ProviderError {
+  const code = classifyReplyFailure(failure, call.effect);
+  const remedy = REMEDIES[code];
+  return new ProviderError({
+    code,
+    message: `${call.name} on ${call.target} failed: ${reason}`,
+    ...(remedy === undefined ? {} : { remedy }),
+  });
+}
+
+/** The status that the server answered with, such as NOT_FOUND. Undefined for any other failure. */
+export function grpcStatusOf(error: unknown): string | undefined {
+  return isProviderError(error) ? error.reports.find(({ type }) => type === "grpc")?.tag : undefined;
+}
