@@ -1,9 +1,10 @@
 /** The providers of this build. */
+import { register as registerGnmi } from "../providers/gnmi/gnmi-provider.ts";
 import { register as registerNetconf } from "../providers/netconf/netconf-provider.ts";
 import { ProviderRegistry } from "../providers/registry.ts";
 
 /** In order of preference, for a device that is added without `--provider`. */
-const PROVIDERS = [registerNetconf];
+const PROVIDERS = [registerGnmi, registerNetconf];
 
 export function createRegistry(): ProviderRegistry {
   const registry = new ProviderRegistry();

@@ -13,7 +13,7 @@ import {
   type LeafListSchema,
   type LeafSchema,
   type Schema,
-  isParentSchema,
+  childSchemas,
 } from "../../model/schema.ts";
 import { type SpelledKey, type SpelledSegment, scanName, wildcard } from "../../model/paths/spelled-path.ts";
 import type { PlainValue } from "../../model/value.ts";
@@ -102,7 +102,7 @@ function spelledElem(
   return pathOk({ at, qualifier: scanned.qualifier, name: scanned.name, predicate });
 }
 
-function unquoted(value: string): string {
+export function unquoted(value: string): string {
   return /^".*"$/s.test(value) ? value.slice(1, -1) : value;
 }
 
@@ -139,29 +139,21 @@ export function writeGnmiPath(
   const steps = pathSteps(schema, path, { whole: "leaf-list" });
   if (steps.kind === "error") return steps;
   const { origin = "", target = "" } = options;
-  const names = origin === "rfc7951" ? "rfc7951-exactly" : (options.names ?? "shortest");
   const elem: GnmiPathElem[] = [];
-  let parent: DataSchemaNode | undefined;
   for (const step of steps.value) {
     const key = keysOf(schema, step, options);
     if ("code" in key) return writeProblem(formatInstancePath(path), key);
-    elem.push({ name: nameOf(schema, parent, step.schema, { names, origin }), key });
-    parent = step.schema;
+    elem.push({ name: gnmiNodeName(schema, step.schema, options), key });
   }
   return pathOk({ origin, target, elem });
 }
 
-function nameOf(
-  schema: Schema,
-  parent: DataSchemaNode | undefined,
-  node: DataSchemaNode,
-  how: { readonly names: "shortest" | "rfc7951" | "rfc7951-exactly"; readonly origin: string },
-): string {
-  if (how.names !== "shortest" && node.module !== parent?.module) return node.id;
-  if (how.names === "rfc7951-exactly") return node.name;
-  const siblings = parent !== undefined && isParentSchema(parent) ? parent.children : schema.roots;
-  const candidates = [...siblings.values()].filter((sibling) => sibling.name === node.name);
-  return soleCandidate(candidates, preference(how.origin).prefers) === node ? node.name : node.id;
+/** The name of a node as a path element. */
+export function gnmiNodeName(schema: Schema, node: DataSchemaNode, { names, origin = "" }: WriteGnmiOptions): string {
+  if ((names === "rfc7951" || origin === "rfc7951") && node.module !== node.parent?.module) return node.id;
+  if (origin === "rfc7951") return node.name;
+  const candidates = [...childSchemas(schema, node.parent).values()].filter((sibling) => sibling.name === node.name);
+  return soleCandidate(candidates, preference(origin).prefers) === node ? node.name : node.id;
 }
 
 function keysOf(

@@ -4,7 +4,7 @@ import {
   CallCredentials,
   type CallOptions,
   Client,
-  type ClientMethodDefinition,
+  type MethodDefinition,
   type Metadata,
   status as Status,
 } from "@grpc/grpc-js";
@@ -98,7 +98,7 @@ export class GrpcChannel {
   };
 
   unary<Request, Response>(
-    { path, requestSerialize, responseDeserialize }: ClientMethodDefinition<Request, Response>,
+    { path, requestSerialize, responseDeserialize }: MethodDefinition<Request, Response>,
     request: Request,
     call: GrpcCall<Response>,
   ): Promise<Response> {
@@ -116,7 +116,7 @@ export class GrpcChannel {
 
   /** Sends one request on a bidirectional stream and yields the responses. Leaving the loop cancels the call. */
   async *stream<Request, Response>(
-    method: ClientMethodDefinition<Request, Response>,
+    method: MethodDefinition<Request, Response>,
     request: Request,
     call: GrpcStreamCall<Response>,
   ): AsyncGenerator<Response, void> {

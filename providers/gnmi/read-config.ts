@@ -1,0 +1,94 @@
+/** Reads the configuration with Get: from the root, or in parts if the root is refused or too large. */
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import { managedRoots } from "../../plan/device/managed-scope.ts";
+import { replyTimeouts } from "../../plan/device/write-rules.ts";
+import type { Notification } from "../../proto/gnmi.ts";
+import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
+import type { ConfigRead } from "../read.ts";
+import { grpcStatusOf } from "../transport/grpc-error.ts";
+import { ConfigCollector } from "./decode/config-collector.ts";
+import { type GnmiSession, readEncoding, selectionPath } from "./gnmi-session.ts";
+
+export function readByGet(session: GnmiSession, schema: Schema): Promise<ConfigRead> {
+  return new GetReader(session, schema).read();
+}
+
+class GetReader {
+  readonly #session: GnmiSession;
+  readonly #schema: Schema;
+  readonly #collector: ConfigCollector;
+  /** All parts share one read time-out, which bounds the time between the first and the last. */
+  readonly #deadline: number;
+  /** Whether a notification without updates has stated that a path holds no data. */
+  #statedEmpty = false;
+
+  constructor(session: GnmiSession, schema: Schema) {
+    this.#session = session;
+    this.#schema = schema;
+    this.#collector = new ConfigCollector(schema, session.profile, session.client.address);
+    this.#deadline = performance.now() + replyTimeouts(session.profile).readMs;
+  }
+
+  async read(): Promise<ConfigRead> {
+    const { client, options, profile } = this.#session;
+    if (options.read === "root") await this.#readRoot();
+    if (!this.#collector.hasValues) await this.#readEach(managedRoots(this.#schema, profile));
+    if (this.#collector.hasValues || this.#statedEmpty) return this.#collector.result();
+    throw new ProviderError({
+      code: ProviderErrorCode.ProtocolError,
+      message: `gNMI Get on ${client.address} returned no data for any top-level node`,
+      remedy: `check the user's permissions, and managedModules, options.origin and options.target in profile ${profile.name}`,
+    });
+  }
+
+  async #readRoot(): Promise<void> {
+    const notifications = await this.#get(undefined).catch((error: unknown) => {
+      if (isTooLarge(error) || isRefusal(error) || grpcStatusOf(error) === "INTERNAL") return [];
+      throw error;
+    });
+    this.#collect(notifications, undefined);
+  }
+
+  async #readEach(nodes: readonly DataSchemaNode[]): Promise<void> {
+    for (const node of nodes) {
+      const notifications = await this.#get(node).catch(async (error: unknown) => {
+        if (isTooLarge(error) && node.kind === "container")
+          await this.#readEach([...node.children.values()].filter(({ config }) => config));
+        else if (grpcStatusOf(error) !== "NOT_FOUND") throw this.#withRemedy(error, node);
+        return [];
+      });
+      this.#collect(notifications, node);
+    }
+  }
+
+  #get(node: DataSchemaNode | undefined): Promise<readonly Notification[]> {
+    const { client, options } = this.#session;
+    const path = [selectionPath(this.#schema, options, node)];
+    const type = options.dataType === "all" ? "ALL" : "CONFIG";
+    const timeoutMs = Math.max(1, this.#deadline - performance.now());
+    return client.get({ path, type, encoding: readEncoding(this.#session) }, timeoutMs);
+  }
+
+  #collect(notifications: readonly Notification[], node: DataSchemaNode | undefined): void {
+    for (const notification of notifications) {
+      this.#statedEmpty ||= (notification.update ?? []).length === 0;
+      this.#collector.add(notification, node);
+    }
+  }
+
+  #withRemedy(error: unknown, node: DataSchemaNode): unknown {
+    if (!isRefusal(error)) return error;
+    const { code, message, reports } = error;
+    const remedy = `check options.origin, options.encoding and options.dataType in profile ${this.#session.profile.name}, or add ${node.module} to its unmanagedModules`;
+    return new ProviderError({ code, message, reports, remedy });
+  }
+}
+
+function isRefusal(error: unknown): error is ProviderError {
+  return isProviderError(error) && error.code === ProviderErrorCode.DeviceRejected;
+}
+
+function isTooLarge(error: unknown): boolean {
+  if (grpcStatusOf(error) === "RESOURCE_EXHAUSTED") return true;
+  return isProviderError(error) && error.code === ProviderErrorCode.LimitExceeded;
+}

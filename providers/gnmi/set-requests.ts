@@ -1,0 +1,109 @@
+/** A change as the SetRequest that is sent. */
+import { type JsonValue, formatJson, jsonObject } from "../../codec/json/json-value.ts";
+import type { GnmiPath, GnmiPathElem } from "../../codec/path/gnmi-path-text.ts";
+import { formatDiagnostic } from "../../model/diagnostic.ts";
+import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import { findNode, hasChildren, segmentOf, walkNode } from "../../model/tree.ts";
+import { applyOperations } from "../../plan/compare/apply-operations.ts";
+import { secretReturnOf } from "../../plan/device/secret-rule.ts";
+import { type GnmiSetRequest, type GnmiUpdate, renderGnmiSet } from "../../plan/render/render-gnmi-set.ts";
+import type { SetRequest, Update } from "../../proto/gnmi.ts";
+import { ProviderError, ProviderErrorCode } from "../error.ts";
+import type { Change } from "../write.ts";
+import { localName } from "./decode/node-names.ts";
+import { type GnmiSession, pathStyle, requestPath, writeEncoding } from "./gnmi-session.ts";
+
+export interface SetRequests {
+  /** One, unless the profile has `setFirst`. They hold secrets in clear text. */
+  readonly requests: readonly SetRequest[];
+  readonly secrets: readonly string[];
+}
+
+/** Throws UnsupportedField if gNMI cannot express the change. */
+export function setRequests(session: GnmiSession, change: Change): SetRequests {
+  const secrets: string[] = [];
+  const rendered = renderGnmiSet(change.base.tree, change.operations, {
+    ...pathStyle(session.options),
+    reveal: (sealed, path) => {
+      const text = change.reveal(sealed, path);
+      secrets.push(text);
+      return text;
+    },
+  });
+  if (rendered.kind === "error")
+    throw unsupported(session, rendered.diagnostics.slice(0, 3).map(formatDiagnostic).join("; "));
+  const { request, wholeLists } = rendered.value;
+  return {
+    requests: stages(request, session.options.setFirst).map((stage) => toWire(session, stage)),
+    secrets: [...secrets, ...rewrittenSecrets(session, change, wholeLists)],
+  };
+}
+
+/** Secrets that are sent back as they were read, because their list is rewritten. A hash or a mask must not be. */
+function* rewrittenSecrets(session: GnmiSession, change: Change, lists: readonly InstancePath[]): Generator<string> {
+  if (lists.length === 0) return;
+  const after = applyOperations(change.base.tree, change.operations);
+  for (const list of lists) {
+    const above = list.slice(0, -1);
+    const parent = findNode(after, above);
+    const siblings = parent !== undefined && hasChildren(parent) ? parent.children : after.roots;
+    const entries = [...siblings.values()].filter(({ schema }) => schema.name === list.at(-1)?.name);
+    for (const { path, node } of entries.flatMap((entry) => [...walkNode([...above, segmentOf(entry)], entry)])) {
+      const returned = secretReturnOf(session.profile.quirks.secrets, node.schema);
+      if (returned === undefined || !("value" in node) || node.value.kind !== "plain") continue;
+      if (returned !== "stable") {
+        const secret = formatInstancePath(node.kind === "leaf" ? path : path.slice(0, -1));
+        throw unsupported(
+          session,
+          `it rewrites all of ${formatInstancePath(list)}, and the device does not return the secret at ${secret} as it was written`,
+        );
+      }
+      yield node.value.text;
+    }
+  }
+}
+
+function unsupported({ client }: GnmiSession, reason: string): ProviderError {
+  return new ProviderError({
+    code: ProviderErrorCode.UnsupportedField,
+    message: `cannot send this change to ${client.address} over gNMI: ${reason}`,
+    remedy: "make this change over NETCONF or RESTCONF; see tenure device set --provider",
+  });
+}
+
+type Stage = Omit<GnmiSetRequest, "prefix">;
+
+/** Changes below a `setFirst` path get a Set of their own: the first, or the last if they only delete. */
+function stages(request: Stage, setFirst: readonly (readonly GnmiPathElem[])[]): readonly Stage[] {
+  const isFirst = ({ elem }: GnmiPath): boolean =>
+    setFirst.some((start) => start.every(({ name }, depth) => localName(name) === localName(elem[depth]?.name ?? "")));
+  const select = (keep: (path: GnmiPath) => boolean): Stage => ({
+    delete: request.delete.filter(keep),
+    replace: request.replace.filter(({ path }) => keep(path)),
+    update: request.update.filter(({ path }) => keep(path)),
+  });
+  const writes = ({ replace, update }: Stage): boolean => replace.length + update.length > 0;
+  const [first, rest] = [select(isFirst), select((path) => !isFirst(path))];
+  if ([first, rest].some((stage) => !writes(stage) && stage.delete.length === 0)) return [request];
+  return writes(first) ? [first, rest] : [rest, first];
+}
+
+function toWire(session: GnmiSession, stage: Stage): SetRequest {
+  const isIetf = writeEncoding(session) === "JSON_IETF";
+  const toUpdate = ({ path, value }: GnmiUpdate): Update => {
+    const bytes = Buffer.from(formatJson(isIetf ? value : withoutModules(value), { layout: "compact" }));
+    return { path: requestPath(session.options, path.elem), val: isIetf ? { jsonIetfVal: bytes } : { jsonVal: bytes } };
+  };
+  return {
+    delete: stage.delete.map(({ elem }) => requestPath(session.options, elem)),
+    replace: stage.replace.map(toUpdate),
+    update: stage.update.map(toUpdate),
+  };
+}
+
+/** In the JSON encoding, member names carry no module. */
+function withoutModules(json: JsonValue): JsonValue {
+  if (json.kind === "array") return { kind: "array", items: json.items.map(withoutModules) };
+  if (json.kind !== "object") return json;
+  return jsonObject(json.members.map(({ name, value }) => ({ name: localName(name), value: withoutModules(value) })));
+}

@@ -1,0 +1,70 @@
+/** Subscribe ONCE as a way to read the configuration, and ON_CHANGE to learn of changes. */
+import { formatGnmiPath } from "../../codec/path/gnmi-path-text.ts";
+import type { Schema } from "../../model/schema.ts";
+import { exclusionsOf, managedRoots } from "../../plan/device/managed-scope.ts";
+import type { Path } from "../../proto/gnmi.ts";
+import { ProviderError, ProviderErrorCode } from "../error.ts";
+import type { ConfigRead } from "../read.ts";
+import type { ConfigEvent } from "../subscribe.ts";
+import { fromWirePath } from "./client/wire-path.ts";
+import { ConfigCollector } from "./decode/config-collector.ts";
+import { NodeNames } from "./decode/node-names.ts";
+import { type GnmiSession, readEncoding, selectionPath } from "./gnmi-session.ts";
+
+/** Only the sync response proves that the read is complete. */
+export async function readBySubscription(session: GnmiSession, schema: Schema): Promise<ConfigRead> {
+  const { client, profile } = session;
+  const collector = new ConfigCollector(schema, profile, client.address);
+  const subscription = managedPaths(session, schema).map((path) => ({ path }));
+  for await (const { update, syncResponse } of client.subscribe({
+    mode: "ONCE",
+    subscription,
+    encoding: readEncoding(session),
+  })) {
+    if (update !== undefined) collector.add(update);
+    if (syncResponse !== true) continue;
+    if (collector.hasValues) return collector.result();
+    // A subscription to a path that the server does not know is valid and yields nothing.
+    throw new ProviderError({
+      code: ProviderErrorCode.ProtocolError,
+      message: `gNMI Subscribe on ${client.address} returned no data`,
+      remedy: `check options.origin, options.target and options.encoding in profile ${profile.name}`,
+    });
+  }
+  throw ended(session, "before its sync response, so the configuration is incomplete");
+}
+
+export async function* watchConfig(session: GnmiSession, schema: Schema): AsyncGenerator<ConfigEvent, never> {
+  const names = new NodeNames(schema, managedRoots(schema, session.profile));
+  const exclusionOf = exclusionsOf(session.profile);
+  const subscription = managedPaths(session, schema).map((path) => ({ path, mode: "ON_CHANGE" as const }));
+  const list = { mode: "STREAM", subscription, encoding: readEncoding(session), updatesOnly: true } as const;
+  let isSubscribed = false;
+  for await (const { update, syncResponse } of session.client.subscribe(list)) {
+    if (syncResponse === true && !isSubscribed) {
+      isSubscribed = true;
+      yield { kind: "subscribed" };
+    }
+    // A server that ignores updates_only sends all current values first.
+    if (update === undefined || !isSubscribed) continue;
+    const paths = [...(update.delete ?? []), ...(update.update ?? []).map(({ path }) => path)]
+      .map((path) => fromWirePath(update.prefix, path))
+      .filter((path) => {
+        const nodes = names.along(path, path);
+        return nodes.length === path.elem.length && nodes.every((node) => node.config && !exclusionOf(node));
+      });
+    if (paths.length > 0) yield { kind: "changed", paths: paths.map(formatGnmiPath) };
+  }
+  throw ended(session, "and reports no more changes");
+}
+
+function managedPaths({ profile, options }: GnmiSession, schema: Schema): readonly Path[] {
+  return managedRoots(schema, profile).map((node) => selectionPath(schema, options, node));
+}
+
+function ended({ client }: GnmiSession, consequence: string): ProviderError {
+  return new ProviderError({
+    code: ProviderErrorCode.Unreachable,
+    message: `gNMI Subscribe on ${client.address} ended ${consequence}`,
+  });
+}
