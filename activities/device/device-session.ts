@@ -36,7 +36,7 @@ export async function withDevice<T>(
   { registry, device, profile, documents, deadline: given }: SessionRequest,
   work: (connection: DeviceConnection, session: OpenSession) => Promise<T>,
 ): Promise<T> {
-  const provider = registry.get(device.provider);
+  const provider = registry.getEnabled(device.provider);
   return withAttempt(async ({ signal, deadline }) => {
     const login = await resolveEndpoint(
       device,

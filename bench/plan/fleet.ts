@@ -143,6 +143,7 @@ function providerOf(items: number): Provider {
   };
   return {
     name: deviceRecord(1).provider,
+    defaultPorts: { ssh: 830 },
     profiles: netconfProfiles,
     connect: () => Promise.resolve(connection),
   };

@@ -9,8 +9,8 @@ import {
   type ModuleLibrary,
   readFetchableSchemas,
   readModuleLibrary,
-} from "./client/module-list.ts";
-import { monitoringNamespace, netconfBaseNamespace, yangLibraryNamespace } from "./client/namespaces.ts";
+} from "../../codec/netconf/module-list.ts";
+import { monitoringNamespace, netconfBaseNamespace, yangLibraryNamespace } from "../../codec/netconf/namespaces.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
 import { RpcEffect } from "./client/rejection.ts";
 

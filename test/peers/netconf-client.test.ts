@@ -11,7 +11,7 @@ import {
   xmlTextElement,
 } from "../../codec/xml/xml-element.ts";
 import { isProviderError, lockOwner } from "../../providers/error.ts";
-import { readFetchableSchemas, readModuleLibrary } from "../../providers/netconf/client/module-list.ts";
+import { readFetchableSchemas, readModuleLibrary } from "../../codec/netconf/module-list.ts";
 import { type NetconfSession, openNetconfSession } from "../../providers/netconf/client/netconf-session.ts";
 import {
   cancelCommit,

@@ -1,7 +1,7 @@
 /** get-schema (RFC 6022, 3.1). */
 import { type XmlElement, childElements, textOf, xmlElement, xmlTextElement } from "../../../codec/xml/xml-element.ts";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
-import { monitoringNamespace as namespace } from "./namespaces.ts";
+import { monitoringNamespace as namespace } from "../../../codec/netconf/namespaces.ts";
 import type { NetconfSession } from "./netconf-session.ts";
 import { RpcEffect } from "./rejection.ts";
 

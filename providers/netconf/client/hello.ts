@@ -8,7 +8,7 @@ import {
   xmlTextElement,
 } from "../../../codec/xml/xml-element.ts";
 import type { Framing } from "../../../codec/netconf/framing.ts";
-import { base10Capability, base11Capability, netconfBaseNamespace as base } from "./namespaces.ts";
+import { base10Capability, base11Capability, netconfBaseNamespace as base } from "../../../codec/netconf/namespaces.ts";
 
 /** Who sent a hello. Only the server's has a session id, and it must (RFC 6241, 8.1). */
 export type Hello =

@@ -11,7 +11,7 @@ import type { SshFacts } from "../../capability.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode } from "../../error.ts";
 import { connectSsh, type SshConnectOptions } from "../../transport/ssh-connection.ts";
 import { DEFAULT_CONNECT_TIMEOUT_MS } from "../../transport/ssh/handshake.ts";
-import { type NetconfCapabilities, parseCapabilities } from "./capabilities.ts";
+import { type NetconfCapabilities, parseCapabilities } from "../../../codec/netconf/capabilities.ts";
 import type { ChunkedOptions, Framing } from "../../../codec/netconf/framing.ts";
 import { formatHello, negotiateFraming, parseHello } from "./hello.ts";
 import {
@@ -19,7 +19,7 @@ import {
   base11Capability,
   netconfBaseNamespace as base,
   notificationNamespace,
-} from "./namespaces.ts";
+} from "../../../codec/netconf/namespaces.ts";
 import { rejectionError, RpcEffect } from "./rejection.ts";
 import { type TimeoutSetting, replyTimedOut, timeoutSettingOf } from "./reply-timeout.ts";
 import { describeReports, findRpcErrors, saysOk } from "./rpc-error.ts";

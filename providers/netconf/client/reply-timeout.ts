@@ -1,7 +1,7 @@
 /** Which time-out of the profile applies to a request, and the error when it expires. */
 import type { XmlName } from "../../../codec/xml/xml-element.ts";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
-import { netconfBaseNamespace } from "./namespaces.ts";
+import { netconfBaseNamespace } from "../../../codec/netconf/namespaces.ts";
 
 export type TimeoutSetting = "request" | "read" | "commit";
 

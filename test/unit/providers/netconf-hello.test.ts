@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
 import type { XmlElement } from "../../../codec/xml/xml-element.ts";
-import { parseCapabilities, supportsWithDefaults } from "../../../providers/netconf/client/capabilities.ts";
+import { parseCapabilities, supportsWithDefaults } from "../../../codec/netconf/capabilities.ts";
 import { formatHello, type Hello, negotiateFraming, parseHello } from "../../../providers/netconf/client/hello.ts";
-import { readFetchableSchemas, readModuleLibrary } from "../../../providers/netconf/client/module-list.ts";
+import { readFetchableSchemas, readModuleLibrary } from "../../../codec/netconf/module-list.ts";
 
 const base = "urn:ietf:params:xml:ns:netconf:base:1.0";
 const v10 = "urn:ietf:params:netconf:base:1.0";

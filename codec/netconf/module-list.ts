@@ -1,4 +1,4 @@
-import { childElements, findChild, findChildren, textOf, type XmlElement } from "../../../codec/xml/xml-element.ts";
+import { childElements, findChild, findChildren, textOf, type XmlElement } from "../xml/xml-element.ts";
 import { monitoringNamespace as monitoring, yangLibraryNamespace as library } from "./namespaces.ts";
 
 /** A schema that get-schema can fetch (RFC 6022, 2.1.3). */
