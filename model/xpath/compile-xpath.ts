@@ -151,7 +151,10 @@ function compileAnew(expression: XPathExpression, scope: Scope): Operand {
       );
     case "comparison": {
       const left = compileExpression(expression.left, scope);
-      return compileComparison(expression.operator, left, compileExpression(expression.right, scope), scope.names);
+      const right = compileExpression(expression.right, scope);
+      if (left.type === "nodes") warnOfBooleanConstant(expression.right, scope);
+      if (right.type === "nodes") warnOfBooleanConstant(expression.left, scope);
+      return compileComparison(expression.operator, left, right, scope.names);
     }
     case "arithmetic": {
       const left = compileExpression(expression.left, scope);
@@ -210,4 +213,11 @@ function arithmetic(operator: ArithmeticOperator, left: Operand, right: Operand)
     case "mod":
       return numberOperand(dependsOn, (frame) => a(frame) % b(frame));
   }
+}
+
+/** XPath 1.0 section 3.4 converts a node-set that is compared with a boolean to "is not empty". */
+function warnOfBooleanConstant(other: XPathExpression, scope: Scope): void {
+  if (other.kind !== "call" || (other.name !== "true" && other.name !== "false")) return;
+  const message = `comparing a node with ${other.name}() tests whether it exists, not its value`;
+  scope.warn("xpath-boolean-comparison", message, other.offset, `'${other.name}' to compare the value`);
 }

@@ -12,7 +12,9 @@ export type XPathDiagnosticCode =
   /** A warning: a step that no data can match. */
   | "xpath-never-matches"
   /** A warning: an identity, enum or bit that the compared leaf's type does not have. */
-  | "xpath-never-equal";
+  | "xpath-never-equal"
+  /** A warning: a leaf compared with `true()` or `false()`, which tests its existence and not its value. */
+  | "xpath-boolean-comparison";
 
 /** `offset` counts UTF-16 units from the start of the expression's text. */
 export interface XPathDiagnostic extends Diagnostic<XPathDiagnosticCode> {
