@@ -9,7 +9,7 @@
 import type { CharacterSet } from "./characters.ts";
 import type { PatternNode } from "./syntax.ts";
 
-/** The largest published patterns, lists of 256 AS numbers, take about 50,000. */
+/** The largest published patterns, lists of 256 AS numbers, take fewer than 200,000. */
 const MAX_INSTRUCTIONS = 500_000;
 /** Different characters and classes in one pattern. */
 const MAX_SETS = 2_000;

@@ -66,7 +66,7 @@ export class LeafrefBinder {
         "leafref-target-not-found",
         draft === undefined
           ? `leaf ${leaf.name}: ${path.text} leads to no node`
-          : `leaf ${leaf.name}: ${path.text} leads to a ${draft.keyword}`,
+          : `leaf ${leaf.name}: ${path.text} leads to a ${draft.keyword}${draft.keyword.startsWith("leaf") ? " without a usable type" : ""}`,
         [path.position, ...(draft === undefined ? [leaf.statement.position] : [draft.statement.position])],
         { expected: "the path of a leaf or leaf-list" },
       );

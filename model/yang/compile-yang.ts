@@ -194,7 +194,7 @@ function compileLinked(
   applyAugments(units, drafts, expander, report);
   // Groupings that nothing uses are part of the module, and can be wrong as well.
   for (const grouping of found.groupings)
-    if (!report.tolerant && grouping.scope.unit.module.implemented) expander.expandUnusedGrouping(grouping);
+    if (grouping.scope.unit.module.implemented) expander.expandUnusedGrouping(grouping);
   if (report.hasFailed(before)) return undefined;
   for (const root of drafts.values()) checkTree(root, report);
   const deviatedBy = applyDeviations(modules, drafts, report);

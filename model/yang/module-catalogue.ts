@@ -72,7 +72,7 @@ export function setAsideUnusable(catalogue: ModuleCatalogue, name: string, repor
   const namespace = broken && readModuleHeader(broken.source)?.namespace;
   const reason =
     error === undefined
-      ? "its text is not available"
+      ? "its YANG file is missing or empty"
       : `${error.message} (${error.places.map(formatPlace).join(", ")})`;
   report.setAside({ name, ...(namespace === undefined ? {} : { namespace }), reason });
 }

@@ -4,7 +4,7 @@ import { type Definition, type Scope, type ScopeTable, lookUpDefinition } from "
 import { type YangStatement, argumentOf, splitName } from "./statement.ts";
 import type { YangReport } from "./yang-report.ts";
 
-/** Junos for QFX, the largest set measured, takes about a fifth of this. */
+/** Junos 24.4 for QFX has about 860,000 data nodes. Compiling takes up to 1 GB for each million. */
 export const DEFAULT_MAX_NODES = 6_000_000;
 export const MAX_NODES_SETTING = "TENURE_YANG_MAX_NODES";
 

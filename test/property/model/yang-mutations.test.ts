@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { compileYang, missingModules, schemaModuleSet } from "../../../model/yang/compile-yang.ts";
+import { schemaToDocument } from "../../../model/yang/schema-document.ts";
 
 const library = `module lib {
   yang-version 1.1; namespace "urn:lib"; prefix lib;
@@ -90,6 +91,10 @@ function compileAll(first: string, second: string): "ok" | "error" {
   ];
   const options = { implement: "all", features: "all", maxNodes: 20_000 } as const;
   const result = compileYang(sources, options);
+  const tolerant = compileYang(sources, { ...options, tolerant: true });
+  // Writing visits every node and leafref target.
+  if (tolerant.kind === "ok") schemaToDocument(tolerant.value);
+  else expect(first).not.toBe(library);
   missingModules(sources);
   schemaModuleSet(sources, options);
   if (result.kind === "ok") return "ok";

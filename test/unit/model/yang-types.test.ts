@@ -199,9 +199,9 @@ describe("bounds on time and stack", () => {
       name: `s${index}`,
       text: `submodule s${index} { belongs-to m { prefix m; } ${index === 0 ? "" : `include s${index - 1};`} }`,
     }));
-    expect(findings([...submodules, yangModule("m", "include s2999;", { version: "1" })])[0]).toMatch(
-      /^nesting-too-deep/,
-    );
+    expect([...compiled([...submodules, yangModule("m", "include s2999;", { version: "1" })]).modules.keys()]).toEqual([
+      "m",
+    ]);
   });
 });
 
