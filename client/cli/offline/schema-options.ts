@@ -8,6 +8,7 @@ import { option, repeated } from "../verb.ts";
 export interface ModuleOptions {
   readonly module?: readonly string[];
   readonly features?: readonly string[];
+  readonly capabilities?: readonly string[];
 }
 
 export interface SchemaOptions extends ModuleOptions {
@@ -32,3 +33,6 @@ export const featuresOption = (): Option =>
     "--features <list>",
     "MODULE:FEATURE,..: support only these features of the module, MODULE: none (default: all of every module)",
   );
+
+export const capabilitiesOption = (): Option =>
+  repeated("--capabilities <file>", "take modules and features from a saved NETCONF hello or YANG library; repeatable");

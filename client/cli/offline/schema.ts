@@ -1,33 +1,50 @@
 /** The schema that the options of an offline verb ask for. */
-import type { Diagnostic } from "../../../model/diagnostic.ts";
+import { createHash } from "node:crypto";
+import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
 import {
-  type FeatureSelection,
+  type CompileOptions,
   type ModuleSelector,
   type YangSource,
-  compileYang,
   parseYangModule,
+  readModuleHeader,
 } from "../../../model/yang/compile-yang.ts";
 import { argumentOf, findChildren } from "../../../model/yang/statement.ts";
+import { schemaLoader } from "../../../runtime/schema/schema-loader.ts";
+import { maxSchemaNodes } from "../../../runtime/schema/settings.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readYangFolder } from "../../yang-folder.ts";
 import type { Session } from "../session.ts";
-import { plural } from "./findings.ts";
+import { plural, reportWarnings } from "./findings.ts";
+import { readAdvertisedSet } from "./schema-capabilities.ts";
 import type { ModuleOptions, SchemaOptions } from "./schema-options.ts";
 
 export interface LoadedYang {
   readonly sources: readonly YangSource[];
-  readonly features: FeatureSelection;
+  readonly options: CompileOptions;
 }
 
-export async function loadYang(folder: string, options: Pick<ModuleOptions, "features">): Promise<LoadedYang> {
-  const sources = (await readYangFolder(folder)).map((file) => file.source);
-  return { sources, features: selectFeatures(options.features ?? [], sources) };
-}
+const MAX_SET_ASIDE_SHOWN = 10;
 
-/** The modules to implement: those named, else the newest revision of each. */
-export function selectModules(names: readonly string[] | undefined): readonly ModuleSelector[] | "all" {
-  return names === undefined ? "all" : names.map(moduleSelector);
+/** The texts of a folder, and the modules and features that the command line selects. */
+export async function loadYang(folder: string, given: ModuleOptions, mode: "strict" | "tolerant"): Promise<LoadedYang> {
+  const limit = maxSchemaNodes();
+  if (limit.kind === "error") throw usageError(limit.diagnostics.map(formatDiagnostic).join("\n"));
+  const sources = (await readYangFolder(folder, mode)).map((file) => file.source);
+  const advertised = given.capabilities && (await readAdvertisedSet(given.capabilities));
+  const named = given.module?.map(moduleSelector) ?? [];
+  const others = advertised?.implement.filter(({ name }) => !named.some((each) => each.name === name)) ?? [];
+  const implement = [...others, ...named];
+  const allExcept = new Map([...(advertised?.features ?? []), ...selectFeatures(given.features ?? [], sources)]);
+  return {
+    sources,
+    options: {
+      implement: implement.length === 0 ? "all" : implement,
+      features: { allExcept },
+      maxNodes: limit.value,
+      tolerant: mode === "tolerant",
+    },
+  };
 }
 
 export function moduleSelector(text: string): ModuleSelector {
@@ -37,26 +54,46 @@ export function moduleSelector(text: string): ModuleSelector {
   return { name: text.slice(0, at), revision: text.slice(at + 1) };
 }
 
-/** Reads and compiles; of warnings only the number is told, `yang check` has them. Throws `invalid-yang` with every error that was found. */
+/**
+ * Compiles tolerantly, or loads the cached schema. Reports set-aside modules and the number of warnings. Throws
+ * `invalid-yang` if no module is usable or one named by `--module` is not.
+ */
 export async function loadSchema(session: Session, options: SchemaOptions): Promise<Schema> {
-  const { sources, features } = await loadYang(options.yang, options);
-  const { schema, warnings } = compileAll(options.yang, sources, {
-    implement: selectModules(options.module),
-    features,
-  });
+  const job = await loadYang(options.yang, options, "tolerant");
+  const loaded = await schemaLoader.load(cacheKey(job), () => job);
+  if (loaded.kind === "error") throw invalidYang(options.yang, loaded.diagnostics);
+  const { value: schema, warnings } = loaded;
+  reportWarnings(session, warnings.filter(({ code }) => code === "module-set-aside").slice(0, MAX_SET_ASIDE_SHOWN));
+  requireNamedModules(options.yang, schema, options);
   if (warnings.length > 0)
-    session.remark(`${plural(warnings.length, "warning")} about the modules: tenure yang check ${options.yang}`);
+    session.remark(
+      `${plural(warnings.length, "warning")} about the modules: tenure yang check ${options.yang} --tolerant`,
+    );
   return schema;
 }
 
-export function compileAll(
-  folder: string,
-  sources: readonly YangSource[],
-  options: { readonly implement: readonly ModuleSelector[] | "all"; readonly features: FeatureSelection },
-): { readonly schema: Schema; readonly warnings: readonly Diagnostic[] } {
-  const compiled = compileYang(sources, options);
-  if (compiled.kind === "ok") return { schema: compiled.value, warnings: compiled.warnings };
-  throw invalidYang(folder, compiled.diagnostics);
+function cacheKey({ sources, options }: LoadedYang): string {
+  const hash = createHash("sha256");
+  hash.update(
+    JSON.stringify(options, (_key, value: unknown) =>
+      value instanceof Map || value instanceof Set ? Array.from<unknown>(value) : value,
+    ),
+  );
+  for (const { name, text } of sources) hash.update(JSON.stringify([name, text.length])).update(text);
+  return hash.digest("hex");
+}
+
+/** Tolerance is for a vendor's mistakes, not for a wrong `--module`. */
+export function requireNamedModules(folder: string, schema: Schema, { module: names = [] }: ModuleOptions): void {
+  const errors = names.flatMap((text): Diagnostic[] => {
+    const { name, revision } = moduleSelector(text);
+    const module = schema.modules.get(name);
+    if (module?.importOnly === false && (revision === undefined || revision === module.revision)) return [];
+    const message = `module ${text} is missing or unusable`;
+    const remedy = `tenure yang check ${folder} --module ${text}`;
+    return [{ code: "missing-module", severity: "error", message, places: [], remedy }];
+  });
+  if (errors.length > 0) throw invalidYang(folder, errors);
 }
 
 export function invalidYang(folder: string, diagnostics: readonly Diagnostic[]): CliError {
@@ -65,8 +102,11 @@ export function invalidYang(folder: string, diagnostics: readonly Diagnostic[]):
   return new CliError({ code: "invalid-yang", message, diagnostics });
 }
 
-function selectFeatures(lists: readonly string[], sources: readonly YangSource[]): FeatureSelection {
-  if (lists.length === 0) return "all";
+function selectFeatures(
+  lists: readonly string[],
+  sources: readonly YangSource[],
+): ReadonlyMap<string, ReadonlySet<string>> {
+  if (lists.length === 0) return new Map();
   const selected = new Map<string, Set<string>>();
   for (const list of lists) {
     const colon = list.indexOf(":");
@@ -80,7 +120,12 @@ function selectFeatures(lists: readonly string[], sources: readonly YangSource[]
     for (const name of names) known.add(name);
     selected.set(module, known);
   }
-  const defined = featuresOf(sources);
+  const defined = featuresOf(
+    sources.filter((source) => {
+      const header = readModuleHeader(source);
+      return header !== undefined && selected.has(header.belongsTo ?? header.name);
+    }),
+  );
   for (const [module, names] of selected) {
     const known = defined.get(module);
     if (known === undefined) throw usageError(`--features names ${module}, which is not among the modules`);
@@ -88,7 +133,6 @@ function selectFeatures(lists: readonly string[], sources: readonly YangSource[]
     if (unknown !== undefined)
       throw usageError(`module ${module} has no feature ${unknown}: it has ${[...known].sort().join(", ") || "none"}`);
   }
-  for (const [module, names] of defined) if (!selected.has(module)) selected.set(module, names);
   return selected;
 }
 
@@ -96,7 +140,7 @@ function selectFeatures(lists: readonly string[], sources: readonly YangSource[]
 function featuresOf(sources: readonly YangSource[]): ReadonlyMap<string, Set<string>> {
   const features = new Map<string, Set<string>>();
   for (const source of sources) {
-    const parsed = parseYangModule(source);
+    const parsed = parseYangModule(source, { tolerant: true });
     if (parsed.kind === "error") continue;
     const module = parsed.value.belongsTo ?? parsed.value.name;
     const names = features.get(module) ?? new Set<string>();

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import type { ParentSchemaNode, Schema } from "../../../model/schema.ts";
 import { expressionWarnings } from "../../../model/validation/expression-warnings.ts";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { formatTreeDiagram } from "../../../model/yang/tree-diagram.ts";
 import { checkProfilePaths } from "../../../plan/device/profile-file.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -8,11 +9,12 @@ import { table } from "../table.ts";
 import { type CliRun, addVerb, argument, option } from "../verb.ts";
 import { plural, reportWarnings } from "./findings.ts";
 import { loadProfileFile } from "./profile-file.ts";
-import { type ModuleOptions, featuresOption, moduleOption } from "./schema-options.ts";
-import { compileAll, invalidYang, loadYang, moduleSelector, selectModules } from "./schema.ts";
+import { type ModuleOptions, capabilitiesOption, featuresOption, moduleOption } from "./schema-options.ts";
+import { invalidYang, loadYang, moduleSelector, requireNamedModules } from "./schema.ts";
 
 interface CheckOptions extends ModuleOptions {
   readonly profile?: string;
+  readonly tolerant?: boolean;
 }
 
 export function addYang(program: Command, cli: CliRun): void {
@@ -29,19 +31,23 @@ export function addYang(program: Command, cli: CliRun): void {
     options: [
       moduleOption(),
       featuresOption(),
+      capabilitiesOption(),
+      option("--tolerant", "report mistakes as warnings and continue, as every other command does"),
       option("--profile <file>", "a device profile: warn of what it names and the modules do not have"),
     ],
     run: async ({ session, args, options }) => {
       const folder = argument(args, 0);
       const profile = options.profile === undefined ? undefined : await loadProfileFile(options.profile);
-      const { sources, features } = await loadYang(folder, options);
-      const compiled = compileAll(folder, sources, { implement: selectModules(options.module), features });
-      const modules = modulesOf(compiled.schema);
-      const nodes = countNodes(compiled.schema);
+      const loaded = await loadYang(folder, options, options.tolerant === true ? "tolerant" : "strict");
+      const compiled = compileYang(loaded.sources, loaded.options);
+      if (compiled.kind === "error") throw invalidYang(folder, compiled.diagnostics);
+      requireNamedModules(folder, compiled.value, options);
+      const modules = modulesOf(compiled.value);
+      const nodes = countNodes(compiled.value);
       const warnings = [
         ...compiled.warnings,
-        ...expressionWarnings(compiled.schema),
-        ...(profile === undefined ? [] : checkProfilePaths(profile, compiled.schema)),
+        ...expressionWarnings(compiled.value),
+        ...(profile === undefined ? [] : checkProfilePaths(profile, compiled.value)),
       ];
       session.result({ modules, nodes, warnings }, () => {
         const rows = modules.map((each) => [each.name, each.revision ?? "", each.role, each.features.join(" ")]);
@@ -60,8 +66,8 @@ export function addYang(program: Command, cli: CliRun): void {
     options: [featuresOption()],
     run: async ({ session, args, options }) => {
       const [folder = "", ...modules] = args;
-      const { sources, features } = await loadYang(folder, options);
-      const drawn = formatTreeDiagram(sources, { modules: modules.map(moduleSelector), features });
+      const loaded = await loadYang(folder, options, "tolerant");
+      const drawn = formatTreeDiagram(loaded.sources, { ...loaded.options, modules: modules.map(moduleSelector) });
       if (drawn.kind === "error") throw invalidYang(folder, drawn.diagnostics);
       session.result({ modules, tree: drawn.value, warnings: drawn.warnings }, () => drawn.value);
       reportWarnings(session, drawn.warnings);
