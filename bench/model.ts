@@ -31,6 +31,7 @@ import {
   pyangArguments,
   yanglintArguments,
 } from "./model/openconfig.ts";
+import { vendorFigures } from "./model/vendor-figures.ts";
 
 const WORK = "model/work.ts";
 const SIZES = [1000, 10_000, 100_000, 320_000, 1_000_000];
@@ -41,6 +42,7 @@ export const modelBench: Bench = {
   sizes: { leafs: 320_000 },
   parts: {
     compile: compileFigures,
+    vendors: vendorFigures,
     parse: parseFigures,
     validate: validateFigures,
     growth: growthFigures,
