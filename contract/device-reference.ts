@@ -22,6 +22,8 @@ export interface SshReference {
   readonly legacyAlgorithms?: boolean | undefined;
   /** Whether the worker's SSH configuration and known_hosts apply. */
   readonly useConfig?: boolean | undefined;
+  /** During a first contact: the user gave no port. */
+  readonly portIsDefault?: boolean | undefined;
 }
 
 export interface TlsReference {
@@ -65,4 +67,8 @@ export interface DeviceReference {
   readonly announcement: string | undefined;
   /** Digest of what is known of it: its profile in full, and what it taught. Absent before the first contact. */
   readonly knowledge?: string | undefined;
+}
+
+export function formatAddress({ host, port }: Pick<JumpHostReference, "host" | "port">): string {
+  return `${host.includes(":") ? `[${host}]` : host}${port === undefined ? "" : `:${String(port)}`}`;
 }

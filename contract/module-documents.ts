@@ -40,3 +40,41 @@ export interface ModuleSelection {
   /** Use the folder's text even if the device serves the module. */
   readonly preferFolder?: boolean | undefined;
 }
+
+/** The module texts that devices of one software release serve. */
+export interface ModuleDownloads {
+  /** Digest of everything that the device advertises. */
+  readonly release: string;
+  /** Digest of a DownloadsDocument. */
+  readonly texts: string;
+}
+
+export interface DownloadsDocument {
+  readonly format: "tenure-module-downloads/1";
+  /** Text digests by `NAME@REVISION`, as requested. */
+  readonly texts: Readonly<Record<string, string>>;
+}
+
+/** The downloads of all recorded devices. */
+export interface DownloadIndexDocument {
+  readonly format: "tenure-download-index/1";
+  readonly releases: readonly ModuleDownloads[];
+}
+
+export interface Discovery {
+  readonly modules: number;
+  /** Modules that cannot be used. Their data is unmanaged. */
+  readonly setAside: readonly { readonly name: string; readonly reason: string }[];
+  readonly warnings: readonly string[];
+  /** Mistakes in module texts that the compiler worked around. */
+  readonly moduleWarnings: readonly string[];
+  readonly saveMethod: "copy-config" | "rpc" | "by-commit" | "none";
+  /** Whether a change survives a reboot. */
+  readonly saved: boolean;
+  /** What to enable on the device. */
+  readonly advice: readonly string[];
+}
+
+export interface DiscoveryDocument extends Discovery {
+  readonly format: "tenure-discovery/1";
+}

@@ -1,23 +1,38 @@
-/** First contact with a device: host key, capabilities, YANG modules; then the device is a record of the journal. */
-import { upsertSearchAttributes } from "@temporalio/workflow";
+/** First contact with a device: host key, capabilities, YANG modules. Adding records the device; probing does not. */
+import { proxyActivities, upsertSearchAttributes } from "@temporalio/workflow";
+import type { DeviceContact, ProbeResult } from "../contract/activities/inventory.ts";
+import { TaskQueue } from "../contract/task-queue.ts";
 import type { AddDeviceInput, AddDeviceResult } from "../contract/workflows/inventory.ts";
-import { graph, readFrom } from "./activity-proxies.ts";
+import { graph } from "./activity-proxies.ts";
 
-export async function addDevice(input: AddDeviceInput): Promise<AddDeviceResult> {
-  upsertSearchAttributes({ TenureDevice: [input.device.id], TenurePhase: ["contacting"] });
-  const contact = await readFrom(`contact ${input.device.name}`).contactDevice({
-    device: input.device,
-    modules: input.modules,
-    profiles: input.profiles,
+/** Downloading a thousand modules takes far longer than a read. Each request has its own time-out. */
+function contactActivities(summary: string): DeviceContact {
+  return proxyActivities<DeviceContact>({
+    taskQueue: TaskQueue.devices,
+    startToCloseTimeout: "2 hours",
+    heartbeatTimeout: "20 seconds",
+    retry: { initialInterval: "1 second", maximumAttempts: 4 },
+    summary,
+    activityId: summary,
   });
+}
+
+export async function addDevice({ submission, actor, ...request }: AddDeviceInput): Promise<AddDeviceResult> {
+  const { device, selection } = request;
+  upsertSearchAttributes({ TenureDevice: [device.id], TenurePhase: ["contacting"] });
+  const contact = await contactActivities(`contact ${device.name}`).contactDevice(request);
   await graph.recordDevice({
-    submission: input.submission,
-    modules: input.modules,
-    device: contact.device,
-    actor: input.actor,
-    named: input.device.profile,
-    profile: contact.profile,
-    profileFor: contact.profileFor,
+    ...contact,
+    submission,
+    actor,
+    selection,
+    modules: request.modules,
+    named: device.profile,
   });
   return { device: contact.device, modules: contact.modules, profile: contact.profile };
+}
+
+export function probeDevice(input: AddDeviceInput): Promise<ProbeResult> {
+  upsertSearchAttributes({ TenurePhase: ["probing"] });
+  return contactActivities(`probe ${input.device.name}`).probeDevice(input);
 }

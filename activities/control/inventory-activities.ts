@@ -1,26 +1,50 @@
 /** Activities that keep the record of a device. */
-import type { GraphActivities } from "../../contract/activities.ts";
-import type { DeviceReference } from "../../contract/device-reference.ts";
+import type { InventoryControl } from "../../contract/activities/inventory.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphContext } from "./graph-context.ts";
 
-export function createInventoryActivities(
-  context: GraphContext,
-): Pick<GraphActivities, "recordDevice" | "deviceReference"> {
+export function createInventoryActivities(context: GraphContext): InventoryControl {
+  const { store } = context;
   return {
-    async recordDevice({ submission, modules, named, device, actor, profile, profileFor }) {
-      const present = await context.store.device(device.id);
-      const found = { ...device, profile: named, chosenProfile: profile, profileFor, givenModules: modules };
-      if (present === undefined) {
-        const record: DeviceRecord = { ...found, providerConfig: undefined, tls: undefined, state: "managed" };
-        await context.store.putDevice({ device: record, actor, key: submission });
-      } else {
-        await context.store.updateDevice({ id: device.id, set: found, actor, key: submission });
-      }
+    async recordDevice(request) {
+      const { submission: key, actor, device } = request;
+      const set = recordedFields(request);
+      if ((await store.device(device.id)) === undefined)
+        await store.putDevice({ device: { ...set, providerConfig: undefined, state: "managed" }, actor, key });
+      else await store.updateDevice({ id: device.id, set, actor, key });
     },
 
-    async deviceReference({ device }): Promise<DeviceReference> {
-      return context.referenceOf(await context.device(device));
-    },
+    deviceReference: async ({ device }) => context.referenceOf(await context.device(device)),
+  };
+}
+
+/** Field by field: a payload drops undefined values, which must clear a setting, and may carry more than is stored. */
+function recordedFields({
+  device,
+  ...contact
+}: Parameters<InventoryControl["recordDevice"]>[0]): Omit<DeviceRecord, "providerConfig" | "state"> {
+  return {
+    id: device.id,
+    name: device.name,
+    provider: device.provider,
+    host: device.host,
+    port: device.port,
+    credentials: device.credentials,
+    hostKey: device.hostKey,
+    ssh: device.ssh,
+    tls: device.tls,
+    providerOptions: device.providerOptions,
+    timeouts: device.timeouts,
+    save: device.save,
+    commitClass: device.commitClass,
+    moduleSet: device.moduleSet,
+    announcement: device.announcement,
+    profile: contact.named,
+    chosenProfile: contact.profile,
+    profileFor: contact.profileFor,
+    givenModules: contact.modules,
+    moduleSelection: contact.selection,
+    discovery: contact.discovery,
+    downloads: contact.downloads,
   };
 }

@@ -1,73 +1,58 @@
-import type { Command, Option } from "commander";
-import type {
-  AddDeviceRequest,
-  DeviceDetail,
-  DeviceView,
-  SetDeviceRequest,
-  StartedDevice,
-} from "../../contract/api/devices.ts";
-import type { HostKeyPolicy } from "../../contract/device-reference.ts";
+import type { Command } from "commander";
+import type { StartedRun } from "../../contract/api.ts";
+import type { DeviceDetail, DeviceView, ProbeReport, StartedDevice } from "../../contract/api/devices.ts";
 import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
-import { readYangFolder } from "../yang-folder.ts";
+import { addedText, deviceText, probeText } from "./device/device-text.ts";
+import { type SettingOptions, settingOptions, settingsOf } from "./device/settings.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
 import { table } from "./table.ts";
-import { type CliRun, addVerb, argument, noWait, option } from "./verb.ts";
+import { type CliRun, addVerb, argument, noWait } from "./verb.ts";
 import { waitForRun } from "./wait.ts";
-import { CONDITION_HEADS, conditionRow, hostKeyText, syncText } from "./words.ts";
+import { syncText } from "./words.ts";
 
-interface SettingOptions {
-  readonly address?: string;
-  readonly credentials?: string;
-  readonly provider?: string;
-  readonly profile?: string;
-  readonly yang?: string;
-  readonly hostKey?: string;
-  readonly acceptNewHostKey?: true;
+interface ContactOptions extends SettingOptions {
   readonly wait: boolean;
-}
-
-function settingOptions(): {
-  readonly address: Option;
-  readonly credentials: Option;
-  readonly others: readonly Option[];
-} {
-  return {
-    address: option("--address <host:port>", "where it listens; an IPv6 host in brackets"),
-    credentials: option("--credentials <ref>", "env:PREFIX, file:PATH or command:PATH, resolved by the worker"),
-    others: [
-      option("--provider <name>", "protocol: netconf"),
-      option("--profile <name>", "profile; without it the device's announcement decides"),
-      option("--yang <dir>", "its YANG modules, for a device that does not give them"),
-      option("--host-key <sha256>", "the SSH host key it must present: SHA256:..").conflicts("acceptNewHostKey"),
-      option("--accept-new-host-key", "trust the host key of the first contact and pin it"),
-      noWait(),
-    ],
-  };
 }
 
 export function addDevice(program: Command, cli: CliRun): void {
   const device = program.command("device").description("add, change, list and remove devices");
-  const settings = settingOptions();
 
   addVerb<SettingOptions>(device, cli, {
+    usage: "probe [name]",
+    summary: "Report how a device would be read, written and saved. Read-only; the device is not added.",
+    examples: [
+      "tenure device probe --address 192.0.2.1 --credentials env:R1 --accept-new-host-key",
+      "tenure device probe r1 --provider gnmi --tls-ca ca.pem",
+    ],
+    options: settingOptions("optional"),
+    run: async ({ session, args, options }) => {
+      const request = { name: args[0], ...(await settingsOf(options)) };
+      const { run, probe } = await session.api.post<StartedRun & { readonly probe: string }>("/probes", request);
+      await waitForRun(session, run, "probing");
+      const report = await session.api.get<ProbeReport>(`/probes/${probe}`);
+      session.result(report, () => probeText(report));
+      return report.problem === undefined ? ExitCode.ok : ExitCode.failed;
+    },
+  });
+
+  addVerb<ContactOptions>(device, cli, {
     usage: "add <name>",
     summary: "Contact a device, check its host key, fetch its YANG modules and record it. Nothing is written to it.",
     examples: [
       "tenure device add r1 --address 192.0.2.1:830 --credentials env:R1 --host-key SHA256:..",
       "tenure device add lab --address 127.0.0.1:8300 --credentials file:/etc/tenure/lab.json --accept-new-host-key",
+      "tenure device add r2 --address r2.example.net --credentials agent:noc --jump-host noc@bastion.example.net",
+      "tenure device add leaf1 --address 192.0.2.3:57400 --credentials env:LEAF --tls-ca ca.pem --yang models/",
     ],
-    options: [settings.address.makeOptionMandatory(), settings.credentials.makeOptionMandatory(), ...settings.others],
+    options: [...settingOptions("required"), noWait()],
     run: async ({ session, args, options }) => {
-      const name = argument(args, 0);
-      const { address = "", credentials = "" } = options;
-      const request: AddDeviceRequest = { name, address, credentials, ...(await chosen(options)) };
+      const request = { name: argument(args, 0), ...(await settingsOf(options)) };
       return contact(session, await session.api.post<StartedDevice>("/devices", request), options);
     },
   });
 
-  const changes = settingOptions();
-  addVerb<SettingOptions>(device, cli, {
+  addVerb<ContactOptions>(device, cli, {
     usage: "set <name>",
     summary: "Change settings and contact the device again with them; without options, fetch its modules again.",
     examples: [
@@ -75,14 +60,9 @@ export function addDevice(program: Command, cli: CliRun): void {
       "tenure device set r1 --address 192.0.2.7:830",
       "tenure device set r1",
     ],
-    options: [changes.address, changes.credentials, ...changes.others],
+    options: [...settingOptions("optional"), noWait()],
     run: async ({ session, args, options }) => {
-      const { address, credentials } = options;
-      const request: SetDeviceRequest = {
-        ...(address === undefined ? {} : { address }),
-        ...(credentials === undefined ? {} : { credentials }),
-        ...(await chosen(options)),
-      };
+      const request = await settingsOf(options);
       return contact(session, await session.api.post<StartedDevice>(`${path(args)}/settings`, request), options);
     },
   });
@@ -167,27 +147,7 @@ function path(args: readonly string[]): string {
   return `/devices/${encodeURIComponent(argument(args, 0))}`;
 }
 
-async function chosen(options: SettingOptions): Promise<SetDeviceRequest> {
-  const hostKey = hostKeyOf(options);
-  return {
-    ...(options.provider === undefined ? {} : { provider: options.provider }),
-    ...(options.profile === undefined ? {} : { profile: options.profile }),
-    ...(hostKey === undefined ? {} : { hostKey }),
-    ...(options.yang === undefined ? {} : { modules: await readModules(options.yang) }),
-  };
-}
-
-function hostKeyOf(options: SettingOptions): HostKeyPolicy | undefined {
-  if (options.hostKey !== undefined) return { kind: "pinned", sha256: options.hostKey.replace(/=+$/, "") };
-  return options.acceptNewHostKey === true ? { kind: "accept-new" } : undefined;
-}
-
-async function readModules(folder: string): Promise<NonNullable<SetDeviceRequest["modules"]>> {
-  const files = await readYangFolder(folder);
-  return files.map(({ name, source }) => ({ name, text: source.text }));
-}
-
-async function contact(session: Session, started: StartedDevice, options: SettingOptions): Promise<ExitCode> {
+async function contact(session: Session, started: StartedDevice, options: ContactOptions): Promise<ExitCode> {
   if (!options.wait) {
     session.result(
       started,
@@ -197,10 +157,7 @@ async function contact(session: Session, started: StartedDevice, options: Settin
   }
   const result = await waitForRun<AddDeviceResult>(session, started.run, `contacting ${started.name}`);
   const detail = await session.api.get<DeviceDetail>(`/devices/${started.device}`);
-  session.result({ ...detail, modules: result.modules }, () => {
-    const next = detail.sync.kind === "not-imported" ? `\nnext: tenure import ${detail.name}` : "";
-    return `device ${detail.name} (${detail.id}): ${result.modules} modules, profile ${result.profile}, host key ${hostKeyText(detail.hostKey)}${next}`;
-  });
+  session.result({ ...detail, modules: result.modules }, () => addedText(detail, result.modules));
   for (const { name } of await sameHostKey(session, detail))
     session.remark(
       `${name} has the same host key. If it is the same device, remove one of the two: under two names it waits for itself`,
@@ -215,34 +172,4 @@ async function sameHostKey(session: Session, { id, hostKey }: DeviceDetail): Pro
   return devices.filter(
     (other) => other.id !== id && other.hostKey.kind === "pinned" && other.hostKey.sha256 === hostKey.sha256,
   );
-}
-
-function whyProfile({ chosen, for: announced }: DeviceDetail["profile"]): string {
-  if (chosen === "named") return "named";
-  return announced === undefined
-    ? "nothing that the device announces fits another"
-    : `the device announces ${announced}`;
-}
-
-function deviceText(detail: DeviceDetail): string {
-  const facts = [
-    ["name", detail.name],
-    ["id", detail.id],
-    ["address", detail.address],
-    ["provider", detail.provider],
-    [
-      "profile",
-      detail.profile.name === undefined ? "none yet" : `${detail.profile.name} (${whyProfile(detail.profile)})`,
-    ],
-    ["credentials", detail.credentials],
-    ["host key", hostKeyText(detail.hostKey)],
-    ["module set", detail.moduleSet ?? "none yet"],
-    ["state", detail.state],
-    ["sync", syncText(detail.sync)],
-    ["services", detail.services.join(", ") || "none"],
-    ["open plans", detail.openPlans.join(", ") || "none"],
-  ] as const;
-  const lines = facts.map(([name, value]) => `${name.padEnd(12)}${value}\n`).join("");
-  if (detail.conditions.length === 0) return lines;
-  return `${lines}\n${table(CONDITION_HEADS, detail.conditions.map(conditionRow), "")}`;
 }

@@ -1,6 +1,6 @@
 /**
  * Message framing of NETCONF over SSH (RFC 6242, section 4), by octets and for either side. This folder owns NETCONF itself; this file owns
- * the border between a stream that may be cut anywhere and whole messages. Nothing is decoded, trimmed or rewritten here: a cut may fall
+ * the border between a stream that may be cut anywhere and whole messages. Nothing is decoded or rewritten here: a cut may fall
  * inside a character, and the sizes count what was really sent.
  */
 export type Framing = "end-of-message" | "chunked";
@@ -51,6 +51,7 @@ export class FrameDecoder {
   /** Octets of the current chunk that are still to come. */
   #remaining = 0;
   #chunks = 0;
+  #hasChunks = false;
   #lineFeed: "refuse" | "ignore-one" = "refuse";
 
   constructor(options: FrameDecoderOptions = {}) {
@@ -114,7 +115,8 @@ export class FrameDecoder {
   }
 
   #readEndOfMessage(piece: Uint8Array): FrameResult | undefined {
-    const start = this.#offset;
+    let start = this.#offset;
+    if (this.#message.length === 0) while (isPadding(piece[start])) start += 1;
     let matched = this.#matched;
     for (let index = start; index < piece.length; index += 1) {
       matched = afterOctet(matched, piece[index] ?? 0);
@@ -162,6 +164,9 @@ export class FrameDecoder {
           this.#lineFeed = "refuse";
           return undefined;
         }
+        if (octet === lineFeed && !this.#hasChunks)
+          return malformed("a line feed follows the hello; set lineFeedAfterHello: ignore-one in the device's profile");
+        this.#hasChunks = true;
         this.#lineFeed = "refuse";
         return this.#expect(octet, hash, "size-or-end");
       case "size-or-end":
@@ -221,7 +226,8 @@ export class FrameDecoder {
 
   #take(tail: number): FrameResult {
     const bytes = this.#message.take();
-    const length = bytes.length - tail;
+    let length = bytes.length - tail;
+    if (this.#framing === "end-of-message") while (bytes[length - 1] === 0) length -= 1;
     return length > this.#maxMessageBytes ? this.#tooLarge() : { kind: "message", bytes: bytes.subarray(0, length) };
   }
 
@@ -275,6 +281,11 @@ const digit1 = 0x31;
 const digit9 = 0x39;
 const closingBracket = 0x5d;
 const greaterThan = 0x3e;
+
+/** White space and NUL between base:1.0 messages belong to neither of them. */
+function isPadding(octet: number | undefined): boolean {
+  return octet === lineFeed || octet === 0x0d || octet === 0x20 || octet === 0x09 || octet === 0;
+}
 
 /** How much of `]]>]]>` the stream ends with after one more octet (the matching automaton of Knuth, Morris and Pratt). */
 function afterOctet(matched: number, octet: number): number {

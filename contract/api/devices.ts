@@ -1,25 +1,49 @@
 /** Requests and responses of the device routes. */
-import type { HostKeyPolicy } from "../device-reference.ts";
+import type { ScopeReport } from "../../plan/device/scope-report.ts";
+import type { Discovery, ModuleSelection, ModuleSetDocument } from "../module-documents.ts";
+import type { DeviceReference, HostKeyPolicy, TlsReference } from "../device-reference.ts";
 import type { StartedRun, ConditionLine } from "../api.ts";
 
 export interface StartedDevice extends StartedRun {
   readonly device: string;
   readonly name: string;
 }
-export interface DeviceSettings {
+export interface SshRequest {
+  /** In connection order; empty: connect directly. */
+  readonly jumpHosts?: readonly JumpHostRequest[] | undefined;
+  readonly legacyAlgorithms?: boolean | undefined;
+  readonly useConfig?: boolean | undefined;
+}
+export interface JumpHostRequest {
+  /** `[USER@]HOST[:PORT]`. The user applies to the default credentials, the SSH agent. */
+  readonly address: string;
+  readonly credentials?: string | undefined;
+  readonly hostKey?: HostKeyPolicy | undefined;
+}
+export interface TlsRequest extends Pick<TlsReference, "mode" | "serverName" | "pin"> {
+  /** Drops the recorded TLS settings first. */
+  readonly reset?: boolean | undefined;
+  /** PEM. */
+  readonly ca?: string | undefined;
+  readonly certificate?: string | undefined;
+}
+export interface DeviceSettings extends Pick<DeviceReference, "providerOptions" | "timeouts" | "save"> {
   /** `HOST:PORT`, an IPv6 host in brackets; without port the protocol's own. */
   readonly address: string;
   readonly credentials: string;
   readonly provider?: string | undefined;
   readonly profile?: string | undefined;
   readonly hostKey?: HostKeyPolicy | undefined;
+  readonly ssh?: SshRequest | undefined;
+  readonly tls?: TlsRequest | undefined;
+  readonly moduleSelection?: ModuleSelection | undefined;
   /** Module texts, for a device that cannot give its own. */
   readonly modules?: readonly { readonly name: string; readonly text: string }[] | undefined;
 }
 export interface AddDeviceRequest extends DeviceSettings {
   readonly name: string;
 }
-export type SetDeviceRequest = Partial<DeviceSettings>;
+export type SetDeviceRequest = { readonly [Name in keyof DeviceSettings]?: DeviceSettings[Name] | undefined };
 export type SyncState =
   /** No import yet: there is no desired state to compare with. */
   | { readonly kind: "not-imported" }
@@ -53,7 +77,27 @@ export interface DeviceView {
   readonly state: "managed" | "paused" | "removed";
   readonly sync: SyncState;
 }
-export interface DeviceDetail extends DeviceView {
+/** What a contact finds. */
+export interface ContactView
+  extends Pick<DeviceView, "address" | "provider" | "hostKey" | "profile">,
+    Pick<DeviceReference, "ssh" | "tls" | "commitClass"> {
+  readonly discovery?: Discovery | undefined;
+}
+export interface ProbeReport extends ContactView {
+  readonly discovery: Discovery;
+  readonly capabilities: readonly string[];
+  readonly modules: readonly (Omit<ModuleSetDocument["modules"][number], "text"> & { readonly source: string })[];
+  /** Undefined if there is a problem. */
+  readonly scope: ScopeReport | undefined;
+  /** Why the configuration cannot be imported. */
+  readonly problem: string | undefined;
+}
+export interface DeviceDetail
+  extends DeviceView,
+    ContactView,
+    Pick<DeviceReference, "providerOptions" | "timeouts" | "save"> {
+  /** The module set changed since the last import. */
+  readonly needsImport?: boolean | undefined;
   readonly conditions: readonly ConditionLine[];
   readonly services: readonly string[];
   readonly openPlans: readonly string[];

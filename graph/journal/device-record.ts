@@ -1,4 +1,5 @@
-/** Journal records of devices. These types are a stored format, so they share nothing with workflow payloads. */
+/** Journal records of devices. These types are a stored format, so they do not extend workflow payload types. */
+import type { ModuleDownloads, ModuleSelection } from "../../contract/module-documents.ts";
 import type { Digest } from "../canonical-json.ts";
 
 /** What a person set for a device and what the first contact found. Observed facts are conditions, not part of this. */
@@ -36,6 +37,8 @@ export interface DeviceRecord {
   readonly announcement: Digest | undefined;
   /** Digest of the modules that the user gave with `--yang`. */
   readonly givenModules: Digest | undefined;
+  readonly moduleSelection?: ModuleSelection | undefined;
+  readonly downloads?: ModuleDownloads | undefined;
   /** Digest of the report of the last discovery. */
   readonly discovery?: Digest | undefined;
   /** `paused` stops writes, not imports or drift checks; `removed` keeps history only and frees the name. */

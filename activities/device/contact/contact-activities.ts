@@ -1,50 +1,109 @@
-/** The first contact with a device: host key, profile and modules. */
-import type { DeviceContact } from "../../../contract/activities/inventory.ts";
-import { canFetchModule, canListModules, chooseProfile } from "../../../providers/capability.ts";
-import { readProfiles } from "../../device-knowledge.ts";
-import { announcementDigest } from "../device-documents.ts";
-import type { DeviceReadOptions } from "../device-read-activities.ts";
-import { profileOf, withDevice } from "../device-session.ts";
-import { storeModules } from "../module-sets.ts";
-import { readModuleFolder } from "./module-folder.ts";
-import { resolveModules } from "./resolve-modules.ts";
+/** The activities behind `device add`, `device set` and `device probe`. They only read from the device. */
+import { Context } from "@temporalio/activity";
+import type { ContactRequest, ContactResult, DeviceContact } from "../../../contract/activities/inventory.ts";
+import { FailureType } from "../../../contract/failure.ts";
+import type { DiscoveryDocument, ModuleDownloads } from "../../../contract/module-documents.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import type { ProviderRegistry } from "../../../providers/registry.ts";
+import { CredentialsError } from "../../../runtime/credentials.ts";
+import type { OwnerClient } from "../../../runtime/owner-client.ts";
+import { type ReadDocument, canonicalText } from "../../documents.ts";
+import { RefusedError } from "../../to-application-failure.ts";
+import { type DeviceDocuments, announcementDigest } from "../device-documents.ts";
+import { type DiscoveredModules, discoverModules } from "./discover-modules.ts";
+import { discoveryReport, foundCommitClass } from "./discovery-report.ts";
+import { type IdentifiedDevice, withIdentifiedDevice } from "./identify-device.ts";
+import { DownloadCache, downloadsDocument } from "./module-downloads.ts";
+import { probeReport } from "./probe-report.ts";
 
-export function createContactActivities({ registry, owner, documents }: DeviceReadOptions): DeviceContact {
-  const read = (digest: string): Promise<string> => documents.get(digest);
+export interface ContactOptions {
+  readonly registry: ProviderRegistry;
+  readonly owner: OwnerClient;
+  readonly documents: DeviceDocuments;
+}
+
+export function createContactActivities(options: ContactOptions): DeviceContact {
+  const { documents } = options;
+  const read: ReadDocument = (digest) => documents.get(digest);
+  const stores = { read, downloads: new DownloadCache(read) };
   return {
-    contactDevice: async ({ device, modules: folder, profiles }) => {
-      const provider = registry.get(device.provider);
-      const given = (await readProfiles(read, profiles))[provider.name] ?? [];
-      const first = profileOf(provider, given, device.profile);
-      return withDevice({ registry, device, profile: first, documents }, async (connection) => {
-        const { modules } = await resolveModules({
-          advertised: canListModules(connection) ? (await connection.listModules()).modules : [],
-          fetch: canFetchModule(connection) ? connection.fetchModule : () => Promise.resolve(undefined),
-          folder: await readModuleFolder(read, folder),
-          selection: { preferFolder: true },
-        });
-        const words = modules.map(({ name, revision = "" }) => `module=${name}&revision=${revision}`);
-        const { profile, announced } =
-          device.profile === undefined
-            ? chooseProfile(provider, given, [...connection.announcement, ...words])
-            : { profile: first, announced: undefined };
-        const { ssh } = connection;
-        return {
-          device: {
-            ...device,
-            profile: profile.name,
-            hostKey: ssh === undefined ? device.hostKey : { kind: "pinned", sha256: ssh.hostKey.sha256 },
-            moduleSet: await storeModules(
-              owner,
-              modules.filter(({ source }) => source !== "none"),
-            ),
-            announcement: announcementDigest(connection),
-          },
-          profile: profile.name,
-          ...(announced === undefined ? {} : { profileFor: announced }),
-          modules: modules.length,
-        };
-      });
-    },
+    contactDevice: (request) =>
+      withIdentifiedDevice(options, request, async (identified) => {
+        refuseOtherRules(request, identified);
+        return storeContact(options, request, identified, await discoverModules(stores, request, identified));
+      }).catch(blameCredentials),
+
+    probeDevice: (request) =>
+      withIdentifiedDevice(options, request, async (identified) => {
+        const report = await probeReport(identified, () => discoverModules(stores, request, identified));
+        return { report: await documents.put(canonicalText(report)) };
+      }).catch(blameCredentials),
   };
+}
+
+async function storeContact(
+  options: ContactOptions,
+  request: ContactRequest,
+  identified: IdentifiedDevice,
+  set: DiscoveredModules,
+): Promise<ContactResult> {
+  const { documents } = options;
+  const { device, connection, profile, announced } = identified;
+  const downloads = await storeTexts(options, set, request.previous?.downloads);
+  const discovery: DiscoveryDocument = { format: "tenure-discovery/1", ...discoveryReport(identified, set) };
+  return {
+    device: {
+      ...device,
+      profile: profile.name,
+      commitClass: foundCommitClass(identified),
+      moduleSet: await documents.put(canonicalText(set.document)),
+      announcement: announcementDigest(connection),
+    },
+    profile: profile.name,
+    profileFor: announced,
+    modules: discovery.modules,
+    discovery: await documents.put(canonicalText(discovery)),
+    downloads,
+  };
+}
+
+const TEXTS_PER_REQUEST = 100;
+
+async function storeTexts(
+  { owner, documents }: ContactOptions,
+  { modules, release, downloaded }: DiscoveredModules,
+  previous: ModuleDownloads | undefined,
+): Promise<ModuleDownloads> {
+  if (downloaded === undefined && previous?.release === release) return previous;
+  const shared = downloaded ?? new Map<string, string>();
+  const texts = [...new Set([...modules.map(({ text }) => text), ...shared.values()])];
+  for (let from = 0; from < texts.length; from += TEXTS_PER_REQUEST)
+    await owner.putDocuments(texts.slice(from, from + TEXTS_PER_REQUEST));
+  return { release, texts: await documents.put(downloadsDocument(shared)) };
+}
+
+/** A change of provider must not silently store secrets in clear text or change the managed scope. */
+function refuseOtherRules({ previous }: ContactRequest, { device, profile, profiles }: IdentifiedDevice): void {
+  if (previous === undefined || previous.provider === device.provider || device.profile !== undefined) return;
+  const before = profiles[previous.provider]?.find(({ name }) => name === previous.profile);
+  if (before === undefined) return;
+  const secrets = new Set(profile.quirks.secrets.map(canonicalText));
+  const scopeOf = ({ managedModules, unmanagedModules }: DeviceProfile): string =>
+    canonicalText({ managedModules, unmanagedModules });
+  if (scopeOf(before) === scopeOf(profile) && before.quirks.secrets.every((rule) => secrets.has(canonicalText(rule))))
+    return;
+  throw new RefusedError(
+    `${device.name} is unchanged: over ${device.provider} it matches profile ${profile.name}, whose secrets or managed modules differ from ${before.name}. ` +
+      `Write a ${device.provider} profile with "extends: ${before.name}" and name it, or accept the difference with --profile ${profile.name}`,
+    [],
+  );
+}
+
+const CREDENTIAL_ATTEMPTS = 3;
+
+/** A new reference that keeps failing is wrong, and is reported as a failed login. */
+function blameCredentials(error: unknown): never {
+  if (error instanceof CredentialsError && Context.current().info.attempt >= CREDENTIAL_ATTEMPTS)
+    throw new RefusedError(error.message, [], FailureType.authenticationFailed);
+  throw error;
 }

@@ -23,6 +23,7 @@ async function sshLogin({ host, port, hostKey, credentials, ssh = {} }: DeviceRe
       kind: "ssh",
       host,
       port,
+      portIsDefault: ssh.portIsDefault,
       hostKey: hostKeyCheck(hostKey, ssh.hostKeyType),
       jumpHosts: ssh.jumpHosts && (await Promise.all(ssh.jumpHosts.map(jumpHost))),
       legacyAlgorithms: ssh.legacyAlgorithms,

@@ -23,7 +23,7 @@ export interface ResolvedModule extends ModuleName {
   readonly features: readonly string[];
   /** Empty if the source is `none`. */
   readonly text: string;
-  readonly source: "device" | "folder" | "none";
+  readonly source: "device" | "folder" | "recorded" | "none";
 }
 
 export interface ResolvedModules {

@@ -39,17 +39,19 @@ export function formatHello(hello: Hello): XmlElement {
  * xs:anyURI and an integer collapse it), unlike in configuration values. Empty capabilities are dropped.
  */
 export function parseHello(root: XmlElement): HelloResult {
-  if (root.namespace !== base || root.name !== "hello") {
+  // Some servers send their hello in no namespace.
+  const own = root.namespace === "" ? "" : base;
+  if (root.namespace !== own || root.name !== "hello") {
     return malformed(`the first message is {${root.namespace}}${root.name}, not a hello`);
   }
-  const list = findChild(root, base, "capabilities");
+  const list = findChild(root, own, "capabilities");
   if (list === undefined) {
     return malformed("the hello has no capabilities");
   }
-  const capabilities = findChildren(list, base, "capability")
+  const capabilities = findChildren(list, own, "capability")
     .map((element) => textOf(element).trim())
     .filter((uri) => uri !== "");
-  const ids = childElements(root).filter(({ namespace, name }) => namespace === base && name === "session-id");
+  const ids = childElements(root).filter(({ namespace, name }) => namespace === own && name === "session-id");
   const [id] = ids;
   if (id === undefined) {
     return { kind: "ok", hello: { kind: "client", capabilities } };
@@ -70,7 +72,9 @@ export function negotiateFraming(ours: readonly string[], theirs: readonly strin
   if (ours.includes(base11Capability) && theirs.includes(base11Capability)) {
     return "chunked";
   }
-  return ours.includes(base10Capability) && theirs.includes(base10Capability) ? "end-of-message" : undefined;
+  // Servers from before RFC 4741 name base:1.0 by its XML namespace.
+  const offers10 = theirs.includes(base10Capability) || theirs.includes(base);
+  return ours.includes(base10Capability) && offers10 ? "end-of-message" : undefined;
 }
 
 function malformed(reason: string): HelloResult {

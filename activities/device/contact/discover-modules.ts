@@ -1,0 +1,58 @@
+/** Decides between the recorded module set of a device and a new one. */
+import type { ContactRequest } from "../../../contract/activities/inventory.ts";
+import { canFetchModule } from "../../../providers/capability.ts";
+import type { ReadDocument } from "../../documents.ts";
+import type { IdentifiedDevice } from "./identify-device.ts";
+import { type DownloadCache, type Downloader, releaseDigest } from "./module-downloads.ts";
+import { readModuleFolder } from "./module-folder.ts";
+import { type ModuleSet, buildModuleSet, recordedModuleSet } from "./module-sets.ts";
+
+export interface DiscoveredModules extends ModuleSet {
+  readonly release: string;
+  /** Undefined: the recorded set was kept. */
+  readonly downloaded: Downloader["shared"] | undefined;
+}
+
+export interface ModuleStores {
+  readonly read: ReadDocument;
+  readonly downloads: DownloadCache;
+}
+
+export async function discoverModules(
+  { read, downloads }: ModuleStores,
+  request: ContactRequest,
+  identified: IdentifiedDevice,
+): Promise<DiscoveredModules> {
+  const { connection, list } = identified;
+  const release = releaseDigest(connection.announcement, list);
+  const kept = await keptModuleSet(read, request, identified, release);
+  if (kept !== undefined) return { ...kept, release, downloaded: undefined };
+  const { fetch, shared } = await downloads.open({
+    release,
+    contentId: list.contentId,
+    fetch: canFetchModule(connection) ? connection.fetchModule : () => Promise.resolve(undefined),
+    index: request.downloadIndex,
+    refresh: request.previous?.change === "refresh",
+  });
+  const folder = await readModuleFolder(read, request.modules);
+  const set = await buildModuleSet({ advertised: list.modules, fetch, folder, selection: request.selection ?? {} });
+  return { ...set, release, downloaded: shared };
+}
+
+/**
+ * Protocols describe one device differently: gNMI names no features, and each adds modules of its own. Keeping the set
+ * across a change of provider keeps desired state valid without an import.
+ */
+async function keptModuleSet(
+  read: ReadDocument,
+  { previous }: ContactRequest,
+  { device, connection, list }: IdentifiedDevice,
+  release: string,
+): Promise<ModuleSet | undefined> {
+  if (previous === undefined || device.moduleSet === undefined || previous.change === "selection") return undefined;
+  if (previous.provider !== device.provider) return recordedModuleSet(read, device.moduleSet, list.modules);
+  const isUnchanged = previous.change === "none" || (previous.change === "refresh" && !canFetchModule(connection));
+  return isUnchanged && previous.downloads?.release === release
+    ? recordedModuleSet(read, device.moduleSet, [])
+    : undefined;
+}

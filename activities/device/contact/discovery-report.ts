@@ -1,0 +1,41 @@
+/** What `device add`, `device show` and `device probe` report about modules, writing and saving. */
+import type { DeviceReference } from "../../../contract/device-reference.ts";
+import type { Discovery } from "../../../contract/module-documents.ts";
+import { setAsideModules } from "../../../model/absence.ts";
+import { formatPlace } from "../../../model/diagnostic.ts";
+import { isSavingEnabled } from "../../../plan/device/write-rules.ts";
+import { writeTraits } from "../../../providers/write.ts";
+import type { IdentifiedDevice } from "./identify-device.ts";
+import type { ModuleSet } from "./module-sets.ts";
+
+export function foundCommitClass({
+  connection,
+  profile,
+}: IdentifiedDevice): NonNullable<DeviceReference["commitClass"]> {
+  return writeTraits(connection, profile)?.commitClass ?? "read-only";
+}
+
+/** `set` is undefined for a probe that found no usable modules. */
+export function discoveryReport(identified: IdentifiedDevice, set: ModuleSet | undefined): Discovery {
+  const { connection, device, profile, list, advertised } = identified;
+  const saveMethod = writeTraits(connection, profile)?.save ?? "none";
+  const { modules = [], warnings = [], diagnostics = [] } = set ?? {};
+  const missing = new Set(modules.filter(({ source }) => source === "none").map(({ name }) => name));
+  const unusable = set === undefined ? [] : setAsideModules(set.schema).filter(({ name }) => !missing.has(name));
+  return {
+    modules: modules.filter(({ source }) => source !== "none").length,
+    setAside: [
+      ...[...missing].map((name) => ({ name, reason: "the device does not serve it; supply it with --yang DIR" })),
+      ...unusable.map(({ name, reason }) => ({ name, reason })),
+    ],
+    warnings: [...(list.warnings ?? []), ...warnings],
+    moduleWarnings: diagnostics
+      .map(({ places, message }) => [...places.slice(0, 1).map(formatPlace), message].join(": "))
+      .filter((line) => !missing.has(line.split(/[@:]/u)[0] ?? "")),
+    saveMethod,
+    saved: saveMethod === "by-commit" || (saveMethod !== "none" && isSavingEnabled(device.save, profile)),
+    advice: (profile.advice ?? [])
+      .filter(({ unlessAdvertised: text }) => text === undefined || !advertised.some((line) => line.includes(text)))
+      .map(({ text }) => text),
+  };
+}

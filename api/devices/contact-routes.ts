@@ -1,0 +1,112 @@
+/** The routes that contact a device: add, set and probe. Nothing is recorded unless the device answers. */
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { z } from "zod";
+import type { ContactRequest, ProbeResult } from "../../contract/activities/inventory.ts";
+import type { StartedRun } from "../../contract/api.ts";
+import type { ProbeReport, StartedDevice } from "../../contract/api/devices.ts";
+import { formatAddress } from "../../contract/device-reference.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import { deviceAt } from "../../graph/device-at.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { badRequest, conflict, notFound } from "../api-error.ts";
+import type { ApiContext } from "../context.ts";
+import { findDevice } from "../find-device.ts";
+import { isDeviceId, newRunId } from "../new-id.ts";
+import { actorOf, parameter, readInput } from "../request.ts";
+import { changedDeviceRequest, newDeviceRequest } from "./contact-request.ts";
+import { uploadOptions } from "./module-upload.ts";
+import { settingsSchema } from "./settings-schema.ts";
+
+export const nameSchema = z
+  .string()
+  .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/, "letters, digits, dot, underscore and hyphen, at most 63");
+const addSchema = settingsSchema.extend({ name: nameSchema });
+const setSchema = settingsSchema.partial();
+const probeSchema = addSchema.partial();
+
+export function addContactRoutes(app: FastifyInstance, context: ApiContext): void {
+  const { store, temporal } = context;
+  const upload = uploadOptions();
+
+  app.post("/v1/devices", upload, async (request, reply): Promise<StartedDevice> => {
+    const { name, ...settings } = readInput(addSchema, request.body, "body");
+    refuseIdAsName(name);
+    if (await isRecorded(store, name))
+      throw conflict("name-taken", `there is a device ${name} already`, `change it with: tenure device set ${name}`);
+    const contact = await newDeviceRequest(context, name, settings);
+    await refuseTakenAddress(store, contact);
+    reply.code(202);
+    return startContact(context, request, contact);
+  });
+
+  app.post("/v1/devices/:device/settings", upload, async (request, reply): Promise<StartedDevice> => {
+    const settings = readInput(setSchema, request.body, "body");
+    const record = await findDevice(store, parameter(request, "device"));
+    const contact = await changedDeviceRequest(context, record, settings);
+    if (formatAddress(contact.device) !== formatAddress(record)) await refuseTakenAddress(store, contact);
+    reply.code(202);
+    return startContact(context, request, contact);
+  });
+
+  app.post("/v1/probes", upload, async (request, reply): Promise<StartedRun & { readonly probe: string }> => {
+    const probe = newRunId("contact");
+    const input = { ...(await probeRequest(context, request)), submission: probe, actor: actorOf(request) };
+    const run = workflowId.probeDevice(probe);
+    await temporal.start({ workflow: "probeDevice", id: run, input, reuse: "once" });
+    reply.code(202);
+    return { run, probe };
+  });
+
+  app.get("/v1/probes/:probe", async (request): Promise<ProbeReport> => {
+    const run = workflowId.probeDevice(parameter(request, "probe"));
+    const state = await temporal.state(run);
+    if (state?.kind !== "completed") throw notFound("unknown-run", `there is no completed run ${run}`);
+    return JSON.parse(await store.documents.getText((state.result as ProbeResult).report)) as ProbeReport;
+  });
+}
+
+/** A recorded device is probed with its settings, changed by those of the request. */
+async function probeRequest(context: ApiContext, request: FastifyRequest): Promise<ContactRequest> {
+  const { name, ...settings } = readInput(probeSchema, request.body, "body");
+  if (name !== undefined && (settings.address === undefined || (await isRecorded(context.store, name)))) {
+    const record = await findDevice(context.store, name);
+    // Empty settings would download all modules again.
+    return changedDeviceRequest(context, record, { provider: record.provider, ...settings });
+  }
+  if (settings.address === undefined || settings.credentials === undefined)
+    throw badRequest("give --address and --credentials, or the name of a device");
+  return newDeviceRequest(context, name ?? settings.address, settings);
+}
+
+async function isRecorded(store: GraphStore, name: string): Promise<boolean> {
+  return ((await store.device(name))?.state ?? "removed") !== "removed";
+}
+
+export function refuseIdAsName(name: string): void {
+  if (isDeviceId(name)) throw badRequest(`${name} has the form of a device id; choose another name`);
+}
+
+/** Said before the contact; the store refuses it too, for two that are added at once. */
+async function refuseTakenAddress(store: GraphStore, { device }: ContactRequest): Promise<void> {
+  const other = deviceAt(await store.devices(), device, device.id);
+  if (other === undefined) return;
+  throw conflict(
+    "address-taken",
+    `device ${other.name} has the address ${formatAddress(device)} already`,
+    `use that device; or remove it first: tenure device remove ${other.name}`,
+  );
+}
+
+async function startContact(
+  { temporal }: ApiContext,
+  request: FastifyRequest,
+  contact: ContactRequest,
+): Promise<StartedDevice> {
+  const { id: device, name } = contact.device;
+  const run = workflowId.addDevice(device);
+  const input = { ...contact, submission: newRunId("contact"), actor: actorOf(request) };
+  const answer = await temporal.start({ workflow: "addDevice", id: run, input, reuse: "after-close" });
+  if (answer.kind === "already-started")
+    throw conflict("busy", `device ${name} is being contacted already`, "try again when that has ended");
+  return { run, device, name };
+}
