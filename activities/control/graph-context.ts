@@ -13,6 +13,7 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import { type ApprovalPolicy, onePersonPolicy } from "../../plan/approval/approval-policy.ts";
+import type { SecretBox } from "../../runtime/secrets.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
 import type { CompileContext } from "./compile-submission.ts";
 import { type GivenProfiles, knowledgeDocument } from "../device-knowledge.ts";
@@ -30,20 +31,24 @@ export interface GraphActivityOptions {
   readonly approval: Pick<ApprovalPolicy, "author"> & Partial<ApprovalPolicy>;
   /** Left out: findings of validation warn. */
   readonly validationPolicy?: ValidationPolicy | undefined;
+  /** For comparing secrets that an earlier version stored in clear text. */
+  readonly openSecrets?: () => Promise<SecretBox>;
 }
 
 export class GraphContext implements CompileContext {
   readonly store: GraphStore;
   readonly approvalPolicy: ApprovalPolicy;
   readonly validationPolicy: ValidationPolicy | undefined;
+  readonly openSecrets: GraphActivityOptions["openSecrets"];
   readonly #registry: ProviderRegistry;
   readonly #profiles: GivenProfiles;
   readonly #schemas: SchemaCache;
 
-  constructor({ store, registry, profiles = {}, approval, validationPolicy }: GraphActivityOptions) {
+  constructor({ store, registry, profiles = {}, approval, validationPolicy, openSecrets }: GraphActivityOptions) {
     this.store = store;
     this.approvalPolicy = { ...onePersonPolicy(approval.author), ...approval };
     this.validationPolicy = validationPolicy;
+    this.openSecrets = openSecrets;
     this.#registry = registry;
     this.#profiles = profiles;
     this.#schemas = new SchemaCache((digest) => store.documents.getText(digest));

@@ -29,7 +29,6 @@ export async function discoverModules(
   if (kept !== undefined) return { ...kept, release, downloaded: undefined };
   const { fetch, shared } = await downloads.open({
     release,
-    contentId: list.contentId,
     fetch: canFetchModule(connection) ? connection.fetchModule : () => Promise.resolve(undefined),
     index: request.downloadIndex,
     refresh: request.previous?.change === "refresh",

@@ -16,7 +16,6 @@ export function releaseDigest(announcement: readonly string[], { modules, releas
 
 export interface DownloadRequest {
   readonly release: string;
-  readonly contentId: string | undefined;
   readonly fetch: FetchModule["fetchModule"];
   /** Digest of a DownloadIndexDocument. */
   readonly index: string | undefined;
@@ -28,9 +27,6 @@ export interface Downloader {
   /** The texts obtained so far that another device may use, by `NAME@REVISION`. */
   readonly shared: ReadonlyMap<string, string>;
 }
-
-/** A shorter content-id is a counter, not a checksum. */
-const MIN_CHECKSUM_LENGTH = 16;
 
 export class DownloadCache {
   readonly #read: ReadDocument;
@@ -45,7 +41,7 @@ export class DownloadCache {
     this.#read = read;
   }
 
-  async open({ release, contentId = "", fetch, index, refresh }: DownloadRequest): Promise<Downloader> {
+  async open({ release, fetch, index, refresh }: DownloadRequest): Promise<Downloader> {
     const stored = await this.#stored(index, release);
     const shared = new Map<string, string>();
     const cached = async (label: string): Promise<string | undefined> => {
@@ -59,8 +55,8 @@ export class DownloadCache {
         const label = moduleLabel(module);
         const text = shared.get(label) ?? (await cached(label)) ?? (await fetch(module));
         if (text === undefined) return undefined;
-        const header = readModuleHeader({ name: label, text });
-        if (header !== undefined && (header.revision !== undefined || contentId.length >= MIN_CHECKSUM_LENGTH)) {
+        // A module without a revision can change without any sign in the module list.
+        if (readModuleHeader({ name: label, text })?.revision !== undefined) {
           shared.set(label, text);
           this.#recent.set(`${release}/${label}`, text);
         }

@@ -9,6 +9,7 @@ import { attributeValue, type XmlElement, xmlElement } from "../../../codec/xml/
 import { type WriteRules, replyTimeouts } from "../../../plan/device/write-rules.ts";
 import type { SshFacts } from "../../capability.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode } from "../../error.ts";
+import { classifyReplyFailure } from "../../transport/classify-error.ts";
 import { connectSsh, type SshConnectOptions } from "../../transport/ssh-connection.ts";
 import { DEFAULT_CONNECT_TIMEOUT_MS } from "../../transport/ssh/handshake.ts";
 import { type NetconfCapabilities, parseCapabilities } from "../../../codec/netconf/capabilities.ts";
@@ -399,7 +400,7 @@ export class NetconfSession {
     this.#awaitHello?.reject(error);
     for (const { operation, effect, reject } of this.#pending.values()) {
       reject(
-        effect === RpcEffect.None
+        classifyReplyFailure("lost", effect) !== ProviderErrorCode.OutcomeUnknown
           ? error
           : new ProviderError({
               code: ProviderErrorCode.OutcomeUnknown,
