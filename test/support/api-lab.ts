@@ -177,7 +177,7 @@ export async function putPlan(
         device: device.id,
         name: device.name,
         goalBefore: await documents.put(renderGoal(before)),
-        goalAfter: await documents.put(renderGoal(after)),
+        goalAfter: await documents.put(renderGoal(before)),
         observation: await documents.put(canonicalJson(observation)),
         expectedState: await documents.put(contentText(after)),
         moduleSet,
@@ -206,6 +206,15 @@ export async function putPlan(
   );
   const record = planRecord(plan.id, {
     digest,
+    contents: await documents.put(
+      canonicalJson({
+        format: "tenure-plan-contents/1",
+        sections: [{ device: device.id, section, operations: operations.length }],
+        unreachable: [],
+        paths: [],
+        options: { policy: "per-device", includeDrift: "leave", unrelated: "refuse" },
+      }),
+    ),
     direction: "enforce",
     policy: "per-device",
     operations: operations.length,

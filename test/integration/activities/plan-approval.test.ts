@@ -53,7 +53,7 @@ class Owner {
     { impact = "ordinary", direction = "enforce" }: { impact?: ImpactClass; direction?: "enforce" | "accept" } = {},
   ): Promise<StoredPlan> {
     const section = await this.store.documents.put(
-      JSON.stringify({ findings: [], operations: [], impact: { [impact]: 1 } }),
+      JSON.stringify({ format: "tenure-plan-section/1", findings: [], operations: [], impact: { [impact]: 1 } }),
     );
     const body = direction === "accept" ? { body: await this.store.documents.put(EMPTY_BODY) } : { body: undefined };
     return this.#run(by, (activities) =>
@@ -89,7 +89,11 @@ describe("without a policy file", () => {
   it("one person approves, the author too where the setting lets it", async () => {
     const owner = await Owner.open();
     expect(await owner.plan(onePersonPolicy("may-approve"))).not.toHaveProperty("approvals");
-    expect(await owner.approve({ author: "may-approve" }, "ada")).toEqual({ kind: "approved", state: "applying" });
+    expect(await owner.approve({ author: "may-approve" }, "ada")).toEqual({
+      kind: "approved",
+      window: expect.anything(),
+      state: "applying",
+    });
     expect(await owner.state()).toBe("applying");
   });
 
@@ -145,6 +149,7 @@ describe("with an approval policy", () => {
     });
     const counted = {
       kind: "counted",
+      window: expect.anything(),
       progress: "1 of 2 approvals (anna); still needed: 1 of group security",
     };
     expect(await owner.approve(policy, "anna")).toEqual(counted);
@@ -152,7 +157,11 @@ describe("with an approval policy", () => {
     expect(await owner.approve(policy, "anna")).toEqual(counted);
     expect(await owner.state()).toBe("waiting");
     // Anna makes room: she stands for security then.
-    expect(await owner.approve(policy, "ben")).toEqual({ kind: "approved", state: "applying" });
+    expect(await owner.approve(policy, "ben")).toEqual({
+      kind: "approved",
+      window: expect.anything(),
+      state: "applying",
+    });
     expect(await owner.store.approvals("p-1")).toMatchObject([
       { kind: "refusal", actor: "mallory", code: "wrong-approver" },
       { kind: "approval", approver: "anna", groups: ["core", "security"] },
@@ -165,7 +174,7 @@ describe("with an approval policy", () => {
     const owner = await Owner.open();
     await owner.plan(policy, { impact: "management-path" });
     await owner.approve(policy, "dora", { hold: "hold" });
-    expect(await owner.approve(policy, "ben")).toEqual({ kind: "approved", state: "held" });
+    expect(await owner.approve(policy, "ben")).toEqual({ kind: "approved", window: expect.anything(), state: "held" });
   });
 
   it("who has left a group does not count any more, who approved before does", async () => {

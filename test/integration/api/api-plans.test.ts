@@ -392,6 +392,7 @@ describe("reading", () => {
       plan: PLAN,
       state: "applying",
       waitingFor: "1 transaction(s)",
+      transactions: [`${PLAN}/${R1.id}`],
       devices: [],
     });
     api.temporal.queries.set(`apply/${PLAN}/${R1.id}`, {

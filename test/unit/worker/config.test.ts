@@ -1,0 +1,41 @@
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { type TenureConfig, readConfig, readConfiguredApproval } from "../../../worker/config.ts";
+import { testFolder } from "../../support/graph-bodies.ts";
+
+function configWith(create: (file: string) => void): Promise<TenureConfig> {
+  const folder = testFolder();
+  create(join(folder, "config.yaml"));
+  return readConfig(folder);
+}
+const configOf = (text: string | Buffer): Promise<TenureConfig> => configWith((file) => writeFileSync(file, text));
+
+test("an absent, empty or commented file means defaults", async () => {
+  const defaults = await readConfig(testFolder());
+  expect(defaults.transaction.maxDevices).toBe(500);
+  expect(await configOf("")).toEqual(defaults);
+  expect(await configOf("# nothing yet\n")).toEqual(defaults);
+});
+
+test.each<[string, (file: string) => void]>([
+  ["a dangling link", (file) => symlinkSync("missing.yaml", file)],
+  ["a link loop", (file) => symlinkSync("config.yaml", file)],
+  ["a directory", (file) => mkdirSync(file)],
+  ["invalid YAML", (file) => writeFileSync(file, "approval: {author: ")],
+  ["a repeated key", (file) => writeFileSync(file, "approval: {author: may-not-approve}\napproval: {}\n")],
+  ["UTF-16", (file) => writeFileSync(file, Buffer.from("\ufeffapproval: {author: may-not-approve}", "utf16le"))],
+])("%s is an error, not the default approval policy", async (_, create) => {
+  await expect(configWith(create)).rejects.toMatchObject({
+    name: "ConfigError",
+    message: expect.stringContaining("config.yaml"),
+  });
+});
+
+test("approval.expiresAfter takes a duration or seconds, also with a BOM and CRLF", async () => {
+  for (const value of ["2h", "7200"]) {
+    const config = await configOf(`\ufeffapproval:\r\n  expiresAfter: ${value}\r\n`);
+    expect((await readConfiguredApproval(testFolder(), config)).expiresAfterMs).toBe(7_200_000);
+  }
+  await expect(configOf("approval: {expiresAfter: soon}")).rejects.toThrow("expiresAfter: expected a duration");
+});
