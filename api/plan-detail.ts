@@ -1,6 +1,6 @@
 import type { PlanDetail, PlanSummary } from "../contract/api.ts";
 import { PlanState } from "../contract/plan-state.ts";
-import { pausedReasons } from "../graph/paused-writes.ts";
+import { type PlannedWrites, pausedReasons } from "../graph/paused-writes.ts";
 import type { PlanView } from "../graph/reads.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { type SectionCounts, planRemarks } from "../plan/text/plan-remarks.ts";
@@ -10,6 +10,7 @@ import { planWindow } from "../graph/plans/stored-plan.ts";
 import type { ApiContext } from "./context.ts";
 import { nextCommands } from "./plan-next.ts";
 import { knownStaleness } from "./plan-staleness.ts";
+import { namesText } from "../plan/text/value-text.ts";
 
 /** States in which somebody can still do something about it. */
 const UNDECIDED: ReadonlySet<PlanState> = new Set([PlanState.waiting, PlanState.held]);
@@ -48,7 +49,7 @@ export async function planDetail(context: ApiContext, view: PlanView): Promise<P
 
 function staleRemarks({ staleBecause, policy }: PlanSummary): readonly string[] {
   if (staleBecause === undefined) return [];
-  const where = policy === "per-device" ? " where this applies" : "";
+  const where = policy === "per-device" ? " for the affected devices" : "";
   return [`it is stale and will be refused${where}: ${staleBecause.join("; ")}`];
 }
 
@@ -59,5 +60,23 @@ async function remarksOn(store: GraphStore, digests: readonly string[]): Promise
   const written = sections.flatMap(({ device, operations }, index) =>
     operations === 0 ? [] : [{ device, section: digests[index] ?? "" }],
   );
-  return [...planRemarks(sections), ...(await pausedReasons(store, written))];
+  return [
+    ...planRemarks(sections),
+    ...(await transportRemarks(store, written)),
+    ...(await pausedReasons(store, written)),
+  ];
+}
+
+const WEAK_TRANSPORTS = [
+  ["insecure", "the TLS certificate is not verified"],
+  ["plaintext", "credentials and configuration are sent unencrypted"],
+] as const;
+
+async function transportRemarks(store: GraphStore, written: readonly PlannedWrites[]): Promise<readonly string[]> {
+  const ids = new Set(written.map(({ device }) => device));
+  const devices = (await store.devices()).filter(({ id }) => ids.has(id));
+  return WEAK_TRANSPORTS.flatMap(([mode, text]) => {
+    const names = devices.filter(({ tls }) => tls?.mode === mode).map(({ name }) => name);
+    return names.length === 0 ? [] : [`${namesText(names)}: ${text}`];
+  });
 }
