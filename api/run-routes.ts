@@ -19,10 +19,11 @@ const driftSchema = z.strictObject({ devices });
 
 const workflowOf = {
   device: workflowId.addDevice,
+  probe: workflowId.probeDevice,
   import: workflowId.importDevices,
   drift: workflowId.checkDrift,
 } as const;
-const kindSchema = z.enum(["device", "import", "drift"]);
+const kindSchema = z.enum(["device", "probe", "import", "drift"]);
 
 /** Work that ends by itself: imports, drift checks, first contacts; and how each stands. */
 export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {

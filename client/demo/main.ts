@@ -106,7 +106,7 @@ async function main(): Promise<number> {
 
 /** What every process of the demo sees: a data folder of its own, the devices' login, no Temporal server but its own. */
 function prepareEnvironment(dataFolder: string): void {
-  Object.assign(process.env, { TENURE_HOME: dataFolder, ...credentialVariables });
+  Object.assign(process.env, { TENURE_HOME: dataFolder, TENURE_SSH_CONFIG: "none", ...credentialVariables });
   delete process.env["TEMPORAL_ADDRESS"];
 }
 
