@@ -1,0 +1,72 @@
+/** The files and devices of a release fixture. It holds no keys: both are derived from public labels at run time. */
+import { execFileSync } from "node:child_process";
+import { createECDH, createHash, createPrivateKey } from "node:crypto";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
+import { USER } from "../support/pipeline-world.ts";
+
+export const RELEASES = join(import.meta.dirname, "releases");
+
+/** The journal and the waiting workflows name these ports. They lie below the ephemeral range. */
+export const PORTS = { r1: 28301, r2: 28302, r3: 28303 };
+
+export function temporaryFolder(): string {
+  return mkdtempSync(join(tmpdir(), "tenure-compat-"));
+}
+
+export function packFixture(folder: string, release: string): void {
+  // Temporal stores the path of its database. A placeholder of equal length keeps the file valid.
+  const database = join(folder, "data", "temporal", "temporal.db");
+  const placeholder = "/fixture".padEnd(folder.length, "-");
+  writeFileSync(database, readFileSync(database, "latin1").replaceAll(folder, placeholder), "latin1");
+  const omitted = ["secret-keys", "api.json", "owner.json"].map((name) => `--exclude=${name}`);
+  mkdirSync(join(RELEASES, release), { recursive: true });
+  execFileSync("tar", [
+    "-czf",
+    join(RELEASES, release, "files.tar.gz"),
+    "--numeric-owner",
+    ...omitted,
+    "-C",
+    folder,
+    ".",
+  ]);
+}
+
+export function unpackFixture(release: string): string {
+  const folder = temporaryFolder();
+  execFileSync("tar", ["-xzf", join(RELEASES, release, "files.tar.gz"), "-C", folder]);
+  writeSecretKey(join(folder, "data"));
+  return folder;
+}
+
+export function writeSecretKey(home: string): void {
+  mkdirSync(join(home, "secret-keys"), { recursive: true, mode: 0o700 });
+  writeFileSync(join(home, "secret-keys", "0001.key"), derived("fixture secret key"), { mode: 0o600 });
+}
+
+/** Starts each device with the configuration in `NAME.xml`. */
+export function startDevices(folder: string): Promise<Simulator[]> {
+  const read = (...path: string[]): string => readFileSync(join(folder, ...path), "utf8");
+  const modules = readdirSync(join(folder, "yang")).map((name) => ({ name, text: read("yang", name) }));
+  return Promise.all(
+    Object.entries(PORTS).map(([name, port]) =>
+      startSimulator({ name, port, modules, users: [USER], hostKey: hostKey(), initialConfigXml: read(`${name}.xml`) }),
+    ),
+  );
+}
+
+function hostKey(): string {
+  const secret = derived("fixture host key");
+  const curve = createECDH("prime256v1");
+  curve.setPrivateKey(secret);
+  const point = curve.getPublicKey();
+  const [d, x, y] = [secret, point.subarray(1, 33), point.subarray(33)].map((bytes) => bytes.toString("base64url"));
+  const key = createPrivateKey({ format: "jwk", key: { kty: "EC", crv: "P-256", d, x, y } });
+  return key.export({ type: "sec1", format: "pem" }).toString();
+}
+
+function derived(label: string): Buffer {
+  return createHash("sha256").update(label).digest();
+}

@@ -1,0 +1,71 @@
+/** Records the fixture of a release: `node --import tsx test/compat/record.ts BUILT-CHECKOUT NAME`. */
+import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { TWO_PORTS, mtuService } from "../support/pipeline-site.ts";
+import { PORTS, RELEASES, packFixture, startDevices, temporaryFolder, writeSecretKey } from "./fixture.ts";
+import { Installation } from "./installation.ts";
+import { BEFORE_UPGRADE, OFFLINE, ONLINE, STORED, type StepResult } from "./steps.ts";
+import { commandLines, fieldsOf, routeLines } from "./surface.ts";
+import { runUpgrade, runWithServer } from "./upgrade.ts";
+
+const SECRET = `<system xmlns="urn:tenure:demo:system"><management><shared-secret>example-only</shared-secret></management></system>`;
+const SERVICES = {
+  uplink: { name: "uplink", mtu: 9000, targets: ["r1", "r2"] },
+  held: { name: "held", port: "eth1", mtu: 2000, targets: ["r2"] },
+  waiting: { name: "waiting", port: "eth1", mtu: 3000, targets: ["r1"] },
+  recorded: { name: "waiting", port: "eth1", mtu: 4000, targets: ["r1"] },
+};
+
+function writeInputs(checkout: string): void {
+  cpSync(join(checkout, "examples"), ".", { recursive: true });
+  writeSecretKey("data");
+  cpSync("profiles", "data/profiles", { recursive: true });
+  writeFileSync("data/config.yaml", "transaction: {confirmWindow: 300, reserve: 60}\nlocks: {reapEvery: 30}\n");
+  for (const name of Object.keys(PORTS)) writeFileSync(`${name}.xml`, TWO_PORTS + SECRET);
+  for (const [file, service] of Object.entries(SERVICES)) {
+    writeFileSync(`${file}.yaml`, mtuService({ ...service, definition: service.name }));
+  }
+}
+
+async function recordFiles(tenure: Installation, release: string): Promise<void> {
+  writeInputs(tenure.checkout);
+  const devices = await startDevices(".");
+  const failed = (await runWithServer(tenure, BEFORE_UPGRADE)).find(({ code }) => code !== 0);
+  for (const device of devices) {
+    writeFileSync(`${device.name}.xml`, device.configXml("running"));
+    await device.stop();
+  }
+  if (failed !== undefined) throw new Error(JSON.stringify(failed));
+  packFixture(process.cwd(), release);
+}
+
+async function recordInterface(tenure: Installation, release: string): Promise<void> {
+  const write = (file: string, lines: readonly string[]): void =>
+    writeFileSync(join(RELEASES, release, file), `${lines.join("\n")}\n`);
+  const asFields = ({ step, code, value }: StepResult): string =>
+    JSON.stringify({ step, code, fields: fieldsOf(value) });
+  const results = await runUpgrade(tenure.checkout, release, { stored: STORED, online: ONLINE, offline: OFFLINE });
+  write(
+    "stored.jsonl",
+    results.stored.map((result) => JSON.stringify(result)),
+  );
+  for (const part of ["online", "offline", "restore"] as const) write(`${part}.jsonl`, results[part].map(asFields));
+  write(
+    "running.jsonl",
+    results.running.map((xml) => JSON.stringify(xml)),
+  );
+  write("commands.txt", await commandLines(tenure));
+  write("routes.txt", await routeLines(tenure));
+}
+
+const [checkout, release] = process.argv.slice(2);
+if (checkout === undefined || release === undefined) throw new Error("usage: record.ts BUILT-CHECKOUT NAME");
+const folder = temporaryFolder();
+const tenure = new Installation(resolve(checkout), join(folder, "data"));
+process.chdir(folder);
+try {
+  await recordFiles(tenure, release);
+  await recordInterface(tenure, release);
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}

@@ -1,0 +1,65 @@
+/** The two release promises: stored data opens whole, and the public interface only grows. */
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, describe, expect, test } from "vitest";
+import { RELEASES } from "./fixture.ts";
+import { Installation } from "./installation.ts";
+import { commandLines, fieldsOf, missingFrom, routeLines } from "./surface.ts";
+import { type UpgradeResults, runUpgrade } from "./upgrade.ts";
+
+const ROOT = join(import.meta.dirname, "..", "..");
+
+interface Recorded {
+  readonly index: number;
+  readonly step: string;
+  readonly code: number;
+  readonly value?: unknown;
+  readonly fields?: readonly string[];
+}
+
+describe.each(readdirSync(RELEASES))("release %s", (release) => {
+  const lines = (file: string): string[] =>
+    readFileSync(join(RELEASES, release, file), "utf8")
+      .trimEnd()
+      .split("\n");
+  const recorded = (part: string): Recorded[] =>
+    lines(`${part}.jsonl`).map((line, index) => ({ ...JSON.parse(line), index }));
+  const steps = (part: string): string[] => recorded(part).map(({ step }) => step);
+  const tenure = new Installation(ROOT, "unused");
+
+  test("every command, flag and choice still exists", async () => {
+    expect(missingFrom(await commandLines(tenure), lines("commands.txt"))).toEqual([]);
+  });
+
+  test("every /v1 route still exists", async () => {
+    expect(missingFrom(await routeLines(tenure), lines("routes.txt"))).toEqual([]);
+  });
+
+  describe("after an upgrade", () => {
+    let results: UpgradeResults;
+    beforeAll(async () => {
+      results = await runUpgrade(ROOT, release, {
+        stored: steps("stored"),
+        online: steps("online"),
+        offline: steps("offline"),
+      });
+    });
+
+    test.each(recorded("stored"))("$step reads the same from data directory and backup", ({ index, code, value }) => {
+      expect(results.stored[index]).toMatchObject({ code, value });
+      expect(results.restored[index]).toMatchObject({ code, value });
+    });
+
+    describe.each(["online", "offline", "restore"] as const)("%s", (part) => {
+      test.each(recorded(part))("$step keeps its exit code and fields", ({ index, code, fields = [] }) => {
+        const now = results[part][index]!;
+        const missing = missingFrom(fieldsOf(now.value), fields);
+        expect({ code: now.code, missing }, JSON.stringify(now.value)).toEqual({ code, missing: [] });
+      });
+    });
+
+    test("the waiting plan and the held plan reach their devices", () => {
+      expect(results.running).toEqual(lines("running.jsonl").map((line) => JSON.parse(line)));
+    });
+  });
+});

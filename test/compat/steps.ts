@@ -1,0 +1,144 @@
+/**
+ * What a user does before and after an upgrade. A step is a command, run with `--json` in the fixture's directory, or
+ * a GET request. `$PLAN` and `$DIGEST` are those of the plan that was last printed.
+ */
+import { PORTS } from "./fixture.ts";
+import type { Installation } from "./installation.ts";
+import { CREDENTIALS } from "../support/pipeline-world.ts";
+
+const APPROVE = "plan approve $PLAN --digest $DIGEST";
+const MTU = "/tenure-demo-interfaces:interfaces/interface[name='eth0']/mtu";
+const SITE = [
+  "--services site/services.yaml --roles site/roles.yaml --writers site/launchd-writers.yaml",
+  `--device-trust site/device-trust.yaml --host studio --platform macos --host-key ed25519:${"0".repeat(64)}`,
+].join(" ");
+
+function add(name: keyof typeof PORTS): string {
+  return `device add ${name} --address 127.0.0.1:${PORTS[name]} --credentials ${CREDENTIALS} --accept-new-host-key`;
+}
+
+/** Run by the release. Leaves a waiting plan for r1 and an approved, held plan for r2. */
+export const BEFORE_UPGRADE = [
+  add("r1"),
+  `${add("r2")} --profile demo-switch`,
+  "import --all",
+  "service put uplink.yaml",
+  APPROVE,
+  `site compile ${SITE} --out studio.json`,
+  "site put studio studio.json",
+  APPROVE,
+  "service put held.yaml",
+  `${APPROVE} --hold`,
+  "plan show $PLAN --out held.plan",
+  "service put waiting.yaml",
+  "plan show $PLAN --out waiting.plan",
+  "backup backup",
+];
+
+/** Reads of stored data. Every value must stay the same. */
+export const STORED = [
+  "show r1",
+  "show r2 --revision 2",
+  "history",
+  `history r1 ${MTU}`,
+  "blame r1",
+  "diff 2 3",
+  "service list",
+  "service show uplink",
+  "definition list",
+  "definition show uplink",
+  "device list",
+  "site list",
+  "site export studio",
+  "check",
+];
+
+/** Commands with a running server. Exit codes and fields must stay. */
+export const ONLINE = [
+  "status",
+  "device show r2",
+  "plan list",
+  "plan show waiting.plan",
+  "plan show $PLAN",
+  "plan show $PLAN --as netconf",
+  "GET /v1/health",
+  "GET /v1/status",
+  "GET /v1/devices/r1",
+  "GET /v1/devices/absent",
+  "GET /v1/plans/$PLAN",
+  "GET /v1/plans/$PLAN/progress",
+  `plan approve $PLAN --digest ${"0".repeat(64)}`,
+  APPROVE,
+  "plan watch $PLAN",
+  "plan show held.plan",
+  "plan apply $PLAN",
+  "drift --all",
+  add("r3"),
+  `device set r3 --credentials ${CREDENTIALS}`,
+  "import r3 --preview",
+  "device pause r3",
+  "device resume r3",
+  "device rename r3 spare",
+  "device remove spare",
+  "service pause uplink",
+  "service resume uplink",
+  "service remove uplink --preview",
+  "service remove uplink",
+  "plan reject $PLAN --comment no",
+  "rollback --to 3 --preview",
+  "rollback --to 3",
+  "plan withdraw $PLAN --comment later",
+  "service put recorded.yaml --record",
+  "drift r1",
+  "plan create --device r1",
+  "plan cancel $PLAN --comment later",
+  "history prune --before 2000-01-01T00:00:00Z --preview",
+  "backup second-backup",
+  "device show absent",
+  "check",
+];
+
+/** Commands without a server. */
+export const OFFLINE = [
+  "journal verify",
+  "graph rebuild",
+  "status",
+  "no-such-command",
+  "yang check yang --profile profiles/demo-switch.yaml",
+  "yang tree yang tenure-demo-system",
+  "validate --yang yang base/two-ports.xml",
+  "convert --yang yang --from xml --to json base/two-ports.xml",
+  "compare --yang yang r1.xml r3.xml",
+  "path --yang yang --from gnmi --to restconf /interfaces/interface[name=eth0]/mtu",
+  "service compile --yang yang --base base/two-ports.xml services/trunks.yaml",
+  `site compile ${SITE}`,
+];
+
+export interface StepResult {
+  readonly step: string;
+  readonly code: number;
+  readonly value: unknown;
+}
+
+export async function runSteps(tenure: Installation, steps: readonly string[]): Promise<StepResult[]> {
+  const results: StepResult[] = [];
+  let [plan, digest] = ["", ""];
+  for (const step of steps) {
+    const args = step.replace("$PLAN", plan).replace("$DIGEST", digest).split(" ");
+    const { code, text } = await (args[0] === "GET" ? tenure.get(args[1]!) : tenure.cli([...args, "--json"]));
+    if (code === 0) {
+      plan = /"plan": ?"(p-\w+)"/u.exec(text)?.[1] ?? plan;
+      digest = /"digest": ?"(\w{64})"/u.exec(text)?.[1] ?? digest;
+    }
+    results.push({ step, code, value: jsonOrText(text) });
+  }
+  return results;
+}
+
+function jsonOrText(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}

@@ -1,0 +1,40 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { startDevices, unpackFixture, writeSecretKey } from "./fixture.ts";
+import { Installation } from "./installation.ts";
+import { type StepResult, runSteps } from "./steps.ts";
+
+type Steps = Readonly<Record<"stored" | "online" | "offline", readonly string[]>>;
+
+export interface UpgradeResults extends Readonly<Record<keyof Steps | "restored", readonly StepResult[]>> {
+  readonly restore: readonly StepResult[];
+  /** The running configuration of each device at the end. */
+  readonly running: readonly string[];
+}
+
+/** Opens the fixture of a release with the given checkout and runs the steps. Changes the working directory meanwhile. */
+export async function runUpgrade(checkout: string, release: string, steps: Steps): Promise<UpgradeResults> {
+  const [before, folder] = [process.cwd(), unpackFixture(release)];
+  const devices = await startDevices(folder);
+  process.chdir(folder);
+  try {
+    const tenure = new Installation(checkout, join(folder, "data"));
+    const online = await runWithServer(tenure, [...steps.stored, ...steps.online]);
+    const stored = online.splice(0, steps.stored.length);
+    const offline = await runSteps(tenure, steps.offline);
+    const fromBackup = new Installation(checkout, join(folder, "restored"));
+    const restore = await runSteps(fromBackup, ["restore backup"]);
+    writeSecretKey(join(folder, "restored"));
+    const restored = await runWithServer(fromBackup, steps.stored);
+    return { stored, online, offline, restore, restored, running: devices.map((each) => each.configXml("running")) };
+  } finally {
+    process.chdir(before);
+    await Promise.all(devices.map((device) => device.stop()));
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+export async function runWithServer(tenure: Installation, steps: readonly string[]): Promise<StepResult[]> {
+  const stop = await tenure.up();
+  return runSteps(tenure, steps).finally(stop);
+}
