@@ -139,8 +139,8 @@ export class GraphHistory {
       return "refused";
     }
     const { body } = compiled.proposal;
-    if (body.devices.length + body.services.length + body.definitions.length + body.statuses.length === 0)
-      return "nothing";
+    const writes = [body.devices, body.services, body.definitions, body.removedDefinitions ?? [], body.statuses];
+    if (writes.flat().length === 0) return "nothing";
     await this.#commit(body);
     await this.#remember();
     return "rollback";

@@ -7,15 +7,17 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { isStoreError } from "../../../graph/store-error.ts";
 import { GraphHistory, type Outcome, timeless } from "../../support/graph-histories.ts";
 import { at } from "../../support/ownership-network.ts";
 import { type HistoryStep, historySteps } from "../../support/random-histories.ts";
-import { testSeed } from "../../support/seed.ts";
+import { runCount, testSeed } from "../../support/seed.ts";
 
 const DEVICES = ["r1", "r2"];
-const RUNS = Number(process.env["TENURE_HISTORY_RUNS"] ?? 20);
+// A seed given for this file repeats the full campaign.
+const USUAL_RUNS = process.env["TENURE_HISTORY_SEED"] === undefined ? 8 : 20;
+const RUNS = Number(process.env["TENURE_HISTORY_RUNS"] ?? runCount(USUAL_RUNS, 20));
 const SEED = testSeed("TENURE_HISTORY_SEED");
 
 type Devices = readonly string[] | "all";
@@ -149,5 +151,14 @@ test("whatever was shown can be shown again, or says that it was pruned", {
   process.stdout.write(`${String(RUNS)} histories, seed ${String(SEED)}: ${told.join(", ")}\n`);
   // So few histories as somebody may ask for need not have everything.
   const expected = [...MIX, "rollback to a pruned revision", "revision that was pruned", "revision shown again"];
-  for (const what of RUNS < 20 ? [] : expected) expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);
+  for (const what of RUNS < USUAL_RUNS ? [] : expected) expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);
+});
+
+test("a rollback removes a definition that is the only difference", async () => {
+  const history = await GraphHistory.open(mkdtempSync(join(tmpdir(), "tenure-history-")), DEVICES);
+  onTestFinished(() => history.end());
+  await take(history, put("b", "1500", ["r1"]));
+  // A rollback of one device removes the service and keeps its definition.
+  expect(await take(history, { kind: "rollback", back: 1, devices: ["r1"] })).toBe("rollback");
+  expect(await take(history, { kind: "rollback", back: 2, devices: "all" })).toBe("rollback");
 });

@@ -121,6 +121,19 @@ describe("a return to an earlier revision", () => {
     expect(mtuOn(r1)).toBeUndefined();
   });
 
+  test.each(["plan", "record"])("removes a definition that is the only difference (mode %s)", async (mode) => {
+    const name = `unused-${mode}`;
+    await site.imported([name]);
+    const to = await currentRevision();
+    await site.submit(mtuService({ name, definition: name, mtu: 9000, targets: [name] }), { mode: "record" });
+    await rollback({ to, devices: [name], mode: "record" });
+    expect(await site.api.get(`/definitions/${name}`)).toMatchObject({ name });
+
+    const view = await rollback({ to, mode });
+    if (view.kind === "planned") expect(await site.apply(view.plan)).toMatchObject({ state: "applied" });
+    expect(await site.refusal(site.api.get(`/definitions/${name}`))).toMatchObject({ code: "unknown-definition" });
+  });
+
   test("of one device only: an instance that reaches another is refused with what to add", async () => {
     const [r1, r2] = await site.imported(["m1", "m2"]);
     const imported = await currentRevision();
