@@ -17,7 +17,7 @@ import { testSeed } from "../support/seed.ts";
 
 const SEED = testSeed("TENURE_CRASH_SEED");
 const ALL = process.env["TENURE_CRASH_POINTS"] === "all";
-const ITEMS = 50_000;
+const ITEMS = ALL ? 50_000 : 5_000;
 const READERS = 4;
 const MINUTE_MS = 60_000;
 
@@ -36,7 +36,8 @@ const POINTS: readonly Point[] = [
   { phase: "graph: apply", moment: "end", delayMs: 0, revisions: 1 },
   { phase: "checkpoint: fold", moment: "middle", delayMs: 200, revisions: 1 },
 ];
-const QUICK = 2;
+/** The others need an import that is still running after their delay. */
+const QUICK = POINTS.filter(({ delayMs }) => delayMs === 0);
 
 async function toldBy(site: Site): Promise<{ readonly digest: string; readonly events: readonly string[] }> {
   const events: string[] = [];
@@ -51,7 +52,7 @@ async function toldBy(site: Site): Promise<{ readonly digest: string; readonly e
 }
 
 describe(`case 91: ${String(ITEMS)} items imported under ${String(READERS)} readers (seed ${String(SEED)})`, () => {
-  test.each(ALL ? POINTS : POINTS.slice(0, QUICK))(
+  test.each(ALL ? POINTS : QUICK)(
     "killed in $phase ($moment): the import is there whole or not at all, with or without the database",
     { timeout: 6 * MINUTE_MS },
     async ({ revisions, ...aim }) => {

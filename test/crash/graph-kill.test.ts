@@ -12,9 +12,11 @@ import { testSeed } from "../support/seed.ts";
 
 const ALL = process.env["TENURE_CRASH_POINTS"] === "all";
 const SEED = testSeed("TENURE_CRASH_SEED");
-/** Where not all is asked for, each phase is hit by the integration test, and some random moments are enough here. */
-const ROUNDS = Number(process.env["TENURE_CRASH_ROUNDS"] ?? (ALL ? 100 : 5));
-const AIMED = ALL ? Math.floor(ROUNDS / 2) : 0;
+/** `npm test` aims at a few phases, chosen by the seed, and a few random moments. */
+const ROUNDS = Number(process.env["TENURE_CRASH_ROUNDS"] ?? (ALL ? 100 : 8));
+const AIMED = Math.floor(ROUNDS / 2);
+const STEP = Math.max(1, Math.floor(PHASES.length / AIMED));
+const aimed = Array.from({ length: AIMED }, (_, index) => PHASES[(SEED + index * STEP) % PHASES.length] ?? "close");
 
 test(`kill -9, ${String(ROUNDS)} rounds, seed ${String(SEED)}: nothing acknowledged is lost, nothing half there`, {
   timeout: 60_000 + ROUNDS * 30_000,
@@ -22,12 +24,13 @@ test(`kill -9, ${String(ROUNDS)} rounds, seed ${String(SEED)}: nothing acknowled
   const rounds = await runKillRounds({
     folder: join(testFolder(), "data"),
     seed: SEED,
-    aimed: Array.from({ length: AIMED }, (_, index) => PHASES[index % PHASES.length] ?? "close"),
+    aimed,
     random: ROUNDS - AIMED,
   });
   console.log(describeRounds(rounds, SEED));
   expect(rounds.wrong).toEqual([]);
-  if (AIMED >= PHASES.length) expect(PHASES.filter((phase) => !rounds.hits.has(phase))).toEqual([]);
+  expect(rounds.acknowledged).toBeGreaterThan(AIMED);
+  expect(aimed.filter((phase) => !rounds.hits.has(phase))).toEqual([]);
   expect(rounds.kills).toBeGreaterThanOrEqual(ROUNDS);
   expect(rounds.revisions).toBeGreaterThan(ROUNDS);
 });

@@ -18,6 +18,7 @@ import { arbitraryData, arbitraryModules, arbitraryTree, arbitrarySchema } from 
 import { StatementCount, percentageBut } from "../../support/arbitrary-yang.ts";
 import { valueOf } from "../../support/results.ts";
 import { outlineOf } from "../../support/tree-outline.ts";
+import { runCount } from "../../support/seed.ts";
 
 const tagged: ReadDataOptions = { unknown: "error", nodes: "all", defaultsMode: "report-all-tagged" };
 
@@ -60,7 +61,7 @@ it("reads from XML what it wrote, configuration and state", () => {
     fc.property(arbitraryData({ origins: ["set", "default"], opaque: "xml", nodes: "all" }), (tree) => {
       expect(outlineOf(throughXml(tree))).toEqual(outlineOf(tree));
     }),
-    { numRuns: 200 },
+    { numRuns: runCount(50, 200) },
   );
 });
 
@@ -87,7 +88,7 @@ it("reads every top-level element from XML by itself, so that all prefixes are d
       });
       expect(outlineOf(valueOf(dataFromXml(tree.schema, elements, tagged)))).toEqual(outlineOf(tree));
     }),
-    { numRuns: 100 },
+    { numRuns: runCount(50, 100) },
   );
 });
 
@@ -100,7 +101,7 @@ it("reads from RFC 7951 JSON what it wrote, configuration and state, with tags o
         expect(outlineOf(throughJson(tree, { defaults: "tag" }, layout))).toEqual(outlineOf(tree));
       },
     ),
-    { numRuns: 200 },
+    { numRuns: runCount(50, 200) },
   );
 });
 
@@ -124,7 +125,7 @@ it("keeps data that goes from one encoding into the other and back", () => {
       const viaJson = throughJson(tree, { defaults: "tag" });
       expect(outlineOf(throughXml(viaJson))).toEqual(outlineOf(tree));
     }),
-    { numRuns: 100 },
+    { numRuns: runCount(50, 100) },
   );
 });
 
@@ -135,7 +136,7 @@ it("keeps origins and opaque XML in the JSON of our own documents", () => {
       const read = dataFromJson(tree.schema, json, { ...tagged, dialect: "tenure" });
       expect(outlineOf(valueOf(read))).toEqual(outlineOf(tree));
     }),
-    { numRuns: 200 },
+    { numRuns: runCount(50, 200) },
   );
 });
 
@@ -155,7 +156,7 @@ it("gives equal goals for equal data in any order, in the bytes of RFC 8785", ()
       expect(renderGoal(read)).toBe(goal);
       expect(renderGoal(throughXml(tree))).toBe(goal);
     }),
-    { numRuns: 200 },
+    { numRuns: runCount(50, 200) },
   );
 });
 

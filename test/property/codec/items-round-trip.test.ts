@@ -8,6 +8,7 @@ import { findNode, hasChildren, isUserOrdered, walkTree } from "../../../model/t
 import { arbitraryData } from "../../support/arbitrary-data.ts";
 import { valueOf } from "../../support/results.ts";
 import { outlineOf } from "../../support/tree-outline.ts";
+import { runCount } from "../../support/seed.ts";
 
 const anyData = arbitraryData({ origins: ["set", "default", "unknown"], opaque: "xml" });
 
@@ -18,7 +19,7 @@ it("builds from items the tree they came from, in whatever order they stand", ()
       const again = valueOf(treeFromItems(tree.schema, reverse ? items.reverse() : items));
       expect(outlineOf(again)).toEqual(outlineOf(tree));
     }),
-    { numRuns: 300 },
+    { numRuns: runCount(75, 300) },
   );
 });
 
@@ -32,7 +33,7 @@ it("gives every item a path of its own that the schema knows", () => {
         expect(formatInstancePath(resolved.path)).toBe(item.path);
       }
     }),
-    { numRuns: 100 },
+    { numRuns: runCount(50, 100) },
   );
 });
 
@@ -51,7 +52,7 @@ it("rebuilds a tree node by node with single edits", () => {
       }
       expect(outlineOf(built)).toEqual(outlineOf(tree));
     }),
-    { numRuns: 150 },
+    { numRuns: runCount(50, 150) },
   );
 });
 
@@ -75,6 +76,6 @@ it("removes a node with all below it and keeps everything else as it was", () =>
       if (nodes.some((each) => isUserOrdered(each.node.schema) || each.node.schema.cases.length > 0)) return;
       expect(outlineOf(valueOf(setNode(without, chosen.path, chosen.node)))).toEqual(outlineOf(tree));
     }),
-    { numRuns: 200 },
+    { numRuns: runCount(50, 200) },
   );
 });

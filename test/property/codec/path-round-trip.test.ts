@@ -11,6 +11,7 @@ import { walkTree } from "../../../model/tree.ts";
 import { arbitraryData } from "../../support/arbitrary-data.ts";
 import { pathSchema } from "../../support/path-schema.ts";
 import { valueOf } from "../../support/results.ts";
+import { runCount } from "../../support/seed.ts";
 
 interface Sample {
   readonly schema: Schema;
@@ -152,9 +153,9 @@ it.each(PATH_FORMS)("%s: reads the path that it wrote, and refuses only what it 
         written += 1;
       }
     }),
-    { numRuns: 600 },
+    { numRuns: runCount(150, 600) },
   );
-  expect(written).toBeGreaterThan(200);
+  expect(written).toBeGreaterThan(runCount(50, 200));
 });
 
 it("goes through all forms, one after another, and is the same path", () => {
@@ -167,9 +168,9 @@ it("goes through all forms, one after another, and is the same path", () => {
       for (const form of PATH_FORMS) at = valueOf(parsePath(schema, form, valueOf(formatPath(schema, form, at)))).path;
       expect(at).toEqual(path);
     }),
-    { numRuns: 400 },
+    { numRuns: runCount(100, 400) },
   );
-  expect(through).toBeGreaterThan(100);
+  expect(through).toBeGreaterThan(runCount(25, 100));
 });
 
 it("spells two paths alike only where they are the same", () => {
@@ -181,7 +182,7 @@ it("spells two paths alike only where they are the same", () => {
           expect(one.value === other.value).toBe(formatInstancePath(a.path) === formatInstancePath(b.path));
       }
     }),
-    { numRuns: 300 },
+    { numRuns: runCount(75, 300) },
   );
 });
 
@@ -192,7 +193,7 @@ it("writes instance-identifiers by module names that read back (RFC 7951 section
       if (text.kind === "error") expect(isInexpressible("xpath", path)).toBe(true);
       else expect(valueOf(parseInstanceIdentifier(schema, text.value, { kind: "modules" })).path).toEqual(path);
     }),
-    { numRuns: 300 },
+    { numRuns: runCount(75, 300) },
   );
 });
 
@@ -209,7 +210,7 @@ it("writes gNMI paths in every spelling of names and identities that read back",
         else expect(valueOf(readGnmiPath(schema, written.value)).path).toEqual(path);
       },
     ),
-    { numRuns: 400 },
+    { numRuns: runCount(100, 400) },
   );
 });
 
@@ -233,7 +234,7 @@ it("case 34: the text of any structured gNMI path reads back", () => {
       const read = valueOf(parseGnmiPath(formatGnmiPath(path)));
       expect(read).toEqual(path);
     }),
-    { numRuns: 500 },
+    { numRuns: runCount(125, 500) },
   );
 });
 
@@ -280,6 +281,6 @@ it("answers any text with a path or with one error that has its place, and never
       const again = formatPath(pathSchema, "instance", read.value.path);
       expect(valueOf(parsePath(pathSchema, "instance", valueOf(again))).path).toEqual(read.value.path);
     }),
-    { numRuns: 2000 },
+    { numRuns: runCount(500, 2000) },
   );
 });

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { DEVICES, instanceOf, step } from "../../support/ownership-histories.ts";
 import { OwnershipStory, type StoryService } from "../../support/ownership-story.ts";
+import { runCount } from "../../support/seed.ts";
 
 const NAMES = ["d", "e", "f"];
 
@@ -63,7 +64,7 @@ test("accepted one by one is accepted together", () => {
         expect(refused, order.map((each) => each.name).join(" ")).toBe(true);
       }
     }),
-    { numRuns: 800 },
+    { numRuns: runCount(300, 800) },
   );
   process.stdout.write(`cycles: ${JSON.stringify(mix)}\n`);
   for (const [what, times] of Object.entries(mix)) expect(times, what).toBeGreaterThan(0);

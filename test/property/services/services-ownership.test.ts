@@ -5,6 +5,7 @@ import { compareText } from "../../../model/compare-text.ts";
 import { DEVICES, type Step, changed, shape, step, valueInPath } from "../../support/ownership-histories.ts";
 import { type ModelChange, OwnershipModel } from "../../support/ownership-model.ts";
 import { OwnershipStory, type StoryService } from "../../support/ownership-story.ts";
+import { runCount } from "../../support/seed.ts";
 
 function modelChange({ name, rules: said, targets: devices = ["r1"] }: StoryService): ModelChange {
   return {
@@ -156,7 +157,7 @@ function byPlace(a: { readonly place: string }, b: { readonly place: string }): 
   return a.place < b.place ? -1 : 1;
 }
 
-const HISTORIES = 1_000;
+const HISTORIES = runCount(400, 1_000);
 
 test("any history ends as the plain model says, after every step", () => {
   fc.assert(
