@@ -1,4 +1,3 @@
-import { availableParallelism } from "node:os";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
 import { builtImports } from "./test/support/built-imports.ts";
 import { PATIENCE_MS } from "./test/support/eventually.ts";
@@ -22,8 +21,6 @@ export default defineConfig({
   plugins: built ? [builtImports(import.meta.dirname)] : [],
   test: {
     pool: "forks",
-    // Pipeline tests spend much of their time waiting for timers.
-    maxWorkers: availableParallelism() + 1,
     reporters: ["default", "./test/support/counts-reporter.ts"],
     setupFiles: ["./test/support/file-setup.ts"],
     server: { deps: { external: [/\/dist\/.*\.js$/u] } },
@@ -35,7 +32,7 @@ export default defineConfig({
       project("integration", ["integration", "conformance", "replay"], withWorkflows),
       project("compat", ["compat"], withWorkflows),
       project("vendors", ["vendors"], withWorkflows),
-      project("faults", ["faults"], withWorkflows),
+      project("faults", ["faults"], { ...withWorkflows, maxConcurrency: 1000 }),
       project("peers", ["peers"], withWorkflows),
       project("crash", ["crash"], withWorkflows),
       project("site", ["site"]),

@@ -6,7 +6,7 @@
 // A file is run a second time, with the same seed, only after a recognised hang of a third-party program.
 import { randomInt } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
@@ -45,6 +45,8 @@ function readArguments(args) {
     else if (/^--seed(=|$)/.test(arg)) settings.TENURE_SEED = seedOf(arg.split("=")[1] ?? args.shift());
     else given.push(arg);
   }
+  // One more than there are cores: pipeline tests spend much of their time waiting for timers.
+  if (!given.some((arg) => arg.startsWith("--maxWorkers"))) given.push(`--maxWorkers=${availableParallelism() + 1}`);
   return { kind, given, settings };
 }
 
@@ -65,7 +67,7 @@ await runCommand(async () => {
   const env = { ...kind.env, ...process.env, ...settings, TENURE_TEST_BUILT: "1", TENURE_TEST_RESULTS: results };
   const test = (args) => run(process.execPath, [vitest, "run", ...projects, ...args], { cwd: root, env });
   const firstOption = given.findIndex((each) => each.startsWith("-"));
-  const options = firstOption === -1 ? [] : given.slice(firstOption);
+  const options = given.slice(firstOption);
   try {
     const { code } = await test([...(kind.files ?? []), ...given]);
     // Written by test/support/counts-reporter.ts, unless vitest failed earlier.

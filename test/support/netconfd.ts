@@ -71,6 +71,7 @@ export interface NetconfdOptions {
 }
 
 export interface NetconfdPeer {
+  readonly program: "netconfd";
   readonly host: string;
   readonly port: number;
   readonly user: string;
@@ -174,6 +175,7 @@ async function start({ folder, options, started, stop }: Start): Promise<Netconf
     switch (outcome.kind) {
       case "hello":
         return {
+          program: "netconfd",
           host: "127.0.0.1",
           port,
           user,

@@ -26,7 +26,7 @@ import type { CheckDriftResult, DriftOutcome, ImportDevicesResult } from "../../
 import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
 import type { YangSource } from "../../model/yang/compile-yang.ts";
 import { dataPaths } from "../../runtime/paths.ts";
-import { type DevServer, startDevServer } from "../../runtime/temporal/dev-server.ts";
+import { type DevServer, type StartDevServerOptions, startDevServer } from "../../runtime/temporal/dev-server.ts";
 import { resolveTemporalProgram } from "../../runtime/temporal/resolve-temporal.ts";
 import { type Simulator, type SimulatorOptions, startSimulator } from "../../simulator/simulator.ts";
 import { eventually as ask } from "./eventually.ts";
@@ -43,6 +43,8 @@ export interface WorldOptions {
   readonly transaction?: { readonly confirmWindow: number; readonly reserve?: number };
   /** Further settings of `config.yaml`. */
   readonly config?: Readonly<Record<string, unknown>>;
+  /** `file` lets `restartTemporal` keep the workflows. Default: memory. */
+  readonly temporalStorage?: "memory" | "file";
   /** Who acts. */
   readonly actor?: string;
 }
@@ -59,6 +61,8 @@ export interface World {
   worker(): WorkerProcess;
   /** Starts the worker again after it was killed. */
   restart(): Promise<void>;
+  /** Stops the Temporal server, runs `meanwhile`, and starts it again at the same address. */
+  restartTemporal(meanwhile: () => void): Promise<void>;
   /** Adds devices (all when none is named) and returns when their first contact is recorded. */
   addDevices(names?: readonly string[]): Promise<readonly AddDeviceResult[]>;
   importDevices(names?: readonly string[]): Promise<ImportDevicesResult>;
@@ -132,11 +136,15 @@ async function assemble(
     ),
   );
   for (const device of devices) closers.push(() => device.stop());
-  const temporal = await startDevServer({
+  const server: StartDevServerOptions = {
     program: resolveTemporalProgram().path,
-    storage: { kind: "memory" },
+    storage:
+      options.temporalStorage === "file"
+        ? { kind: "file", path: join(folder, "temporal", "temporal.db") }
+        : { kind: "memory" },
     searchAttributes: SEARCH_ATTRIBUTES,
-  });
+  };
+  let temporal = await startDevServer(server);
   closers.push(() => temporal.stop());
   const start = (): Promise<WorkerProcess> =>
     startWorkerProcess({ folder, temporal: temporal.address, env: CREDENTIALS_ENV });
@@ -181,6 +189,11 @@ async function assemble(
     restart: async () => {
       await worker.ended;
       worker = await start();
+    },
+    restartTemporal: async (meanwhile) => {
+      await temporal.stop();
+      meanwhile();
+      temporal = await startDevServer({ ...server, port: Number(temporal.address.split(":")[1]) });
     },
     addDevices: async (names = devices.map((each) => each.name)) =>
       Promise.all(
@@ -228,7 +241,7 @@ function messageOf(error: unknown): string {
 async function runResult<T>({ api, eventually }: Asking, { run }: StartedRun): Promise<T> {
   const [kind = "", ...rest] = run.split("/");
   const ended = await eventually(`run ${run}`, async () => {
-    const view = await api.get<RunView<T>>(`/runs/${kind}/${encodeURIComponent(rest.join("/"))}`);
+    const view = await api.get<RunView<T>>(`/runs/${kind}/${encodeURIComponent(rest.join("/"))}`, { wait: 10 });
     return view.kind === "running" ? undefined : view;
   });
   if (ended.kind === "completed") return ended.result;
@@ -237,7 +250,7 @@ async function runResult<T>({ api, eventually }: Asking, { run }: StartedRun): P
 
 async function plannedBy({ api, eventually }: Asking, { submission }: StartedSubmission): Promise<PlanSummary> {
   const view = await eventually(`the plan of ${submission}`, async () => {
-    const answer = await api.get<SubmissionView>(`/submissions/${submission}`);
+    const answer = await api.get<SubmissionView>(`/submissions/${submission}`, { wait: 10 });
     return answer.kind === "running" ? undefined : answer;
   });
   if (view.kind === "planned") return view.plan;

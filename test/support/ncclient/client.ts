@@ -8,11 +8,14 @@ import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import type { Outcome, Request } from "./step.ts";
+import { hangMessage } from "../foreign-hang.ts";
 
 const SCRIPT = fileURLToPath(new URL("./run_edits.py", import.meta.url));
 const PROJECT_PYTHON = fileURLToPath(new URL("../../../.venv/bin/python", import.meta.url));
 
 export interface NetconfAddress {
+  /** Set for a third-party server whose silence counts as a known hang. */
+  readonly program?: "netconfd";
   readonly host: string;
   readonly port: number;
   readonly user: string;
@@ -40,6 +43,7 @@ export function ncclientAvailable(): NcclientAvailability {
 export class Ncclient {
   readonly #child: ChildProcessByStdio<Writable, Readable, Readable>;
   readonly #lines: AsyncIterator<string>;
+  readonly #program: NetconfAddress["program"];
   #errors = "";
 
   /** Needs `ncclientAvailable()`. No connection is made before the first step. */
@@ -47,6 +51,7 @@ export class Ncclient {
     const availability = ncclientAvailable();
     if (availability.kind === "unavailable") throw new Error(availability.reason);
     const { host, port, user, privateKeyFile, hostKey } = address;
+    this.#program = address.program;
     this.#child = spawn(availability.python, [SCRIPT, host, String(port), user, privateKeyFile, hostKey], {
       stdio: ["pipe", "pipe", "pipe"],
     });
@@ -59,7 +64,11 @@ export class Ncclient {
     this.#child.stdin.write(`${JSON.stringify({ session, ...request })}\n`);
     const line = await this.#lines.next();
     if (line.done === true) throw new Error(`ncclient ended: ${this.#errors}`);
-    return JSON.parse(line.value) as Outcome;
+    const outcome = JSON.parse(line.value) as Outcome;
+    if (this.#program !== undefined && outcome.kind === "failure" && outcome.reason.startsWith("TimeoutExpiredError")) {
+      throw new Error(hangMessage(this.#program, `did not answer ncclient's ${request.op}`));
+    }
+    return outcome;
   }
 
   /** Drops the sessions still open and ends the child process. */
