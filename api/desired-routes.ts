@@ -14,6 +14,7 @@ import { parseCanonicalPath } from "../model/values/canonical-value.ts";
 import { formatInstancePath, isAtOrBelow } from "../model/path.ts";
 import type { Result } from "../model/diagnostic.ts";
 import type { DataTree } from "../model/tree.ts";
+import { revealNode } from "../plan/render/reveal.ts";
 import type { DesiredDevice, Evidence } from "../services/desired-state.ts";
 import { ApiError, badRequest, conflict, notFound } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
@@ -193,13 +194,20 @@ function render(tree: DataTree, form: "goal" | "xml" | "json"): string {
     case "goal":
       return renderGoal(tree);
     case "json":
-      return formatJson(carried(dataToJson(tree, { defaults: "omit", order: "canonical" })), { layout: "indented" });
+      return formatJson(carried(dataToJson(withFingerprints(tree), { defaults: "omit", order: "canonical" })), {
+        layout: "indented",
+      });
     case "xml":
-      return configXml(carried(dataToXml(tree)));
+      return configXml(carried(dataToXml(withFingerprints(tree))));
   }
 }
 
-/** Secrets and opaque content of the other encoding have no place in RFC 7951 JSON and XML. */
+function withFingerprints({ schema, roots }: DataTree): DataTree {
+  const shown = [...roots].map(([key, node]) => [key, revealNode(node, [], { reveal: "fingerprint" })] as const);
+  return { schema, roots: new Map(shown) };
+}
+
+/** Opaque content of the other encoding has no place in RFC 7951 JSON and XML. */
 function carried<T>(result: Result<T>): T {
   if (result.kind === "ok") return result.value;
   const { diagnostics } = result;

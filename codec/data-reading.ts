@@ -2,6 +2,7 @@
  * What the readers of data trees share, whatever the encoding: options, and the rules by which nodes that arrive one
  * after another become the children of their parents.
  */
+import { whyAbsent } from "../model/absence.ts";
 import type { Result, SourcePosition } from "../model/diagnostic.ts";
 import {
   type AnydataSchema,
@@ -182,17 +183,30 @@ export class TreeAssembler {
 
   /** A node that the schema does not have; `shown` is the name as findings write it. */
   unknown(parent: OpenParent, shown: string, given: GivenName, mark: TextMark): void {
+    const { name, qualifier } = given;
+    const absence = whyAbsent(
+      this.#schema,
+      parent.schema,
+      qualifier.kind === "module" ? { name, module: qualifier.module } : { name, namespace: qualifier.uri },
+    );
     if (this.tolerates("unknown-node")) {
-      this.#log.unmanaged("unknown-node", { message: "not in the device's YANG modules", place: parent, below: shown });
+      this.#log.unmanaged("unknown-node", {
+        message: absence?.reason ?? "not in the device's YANG modules",
+        place: parent,
+        below: shown,
+      });
       return;
     }
     const problem = {
       code: "unknown-node",
-      message: `no node ${shown} in the schema`,
+      message: `no node ${shown} in the schema${absence === undefined ? "" : `: ${absence.reason}`}`,
       place: parent,
       below: shown,
       source: this.#locate(mark),
-      ...(this.#mayExplain() ? unknownNode(this.#schema, childSchemas(this.#schema, parent.schema), given) : {}),
+      remedy: absence?.remedy,
+      ...(absence === undefined && this.#mayExplain()
+        ? unknownNode(this.#schema, childSchemas(this.#schema, parent.schema), given)
+        : {}),
     } as const;
     if (this.#options.unknown === "error") this.#findings.error(problem);
     else this.#findings.warn(problem);

@@ -1,6 +1,7 @@
 /** Documents that pass between the graph's owner and device workers by digest. All are canonical JSON (RFC 8785). */
 import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
+import type { ScopeReport } from "../plan/device/scope-report.ts";
 import type { Explanation } from "../services/explanation.ts";
 import type { DeviceWish } from "../services/propose.ts";
 
@@ -17,6 +18,13 @@ export interface ObservationDocument {
   readonly basicMode: "explicit" | "trim" | "report-all";
   /** Digest of the content: the data tree in Tenure's JSON, sorted, secrets sealed. */
   readonly content: string;
+  /** Digest of the ScopeDocument. Absent: nothing to report. */
+  readonly scopeReport?: string;
+}
+
+export interface ScopeDocument {
+  readonly format: "tenure-scope/1";
+  readonly report: ScopeReport;
 }
 
 /** Files of one submission, as the client sent them. */

@@ -99,7 +99,7 @@ function isPlaced(operation: Operation): boolean {
   return operation.op === "move" || (operation.op === "delete" && isUserOrdered(operation.before.schema));
 }
 
-function changeOfItems(before: readonly Item[], after: readonly Item[]): DeviceChange {
+export function changeOfItems(before: readonly Item[], after: readonly Item[]): DeviceChange {
   const gone = new Map(before.map((item) => [item.path, item]));
   const put = after.filter((item) => {
     const present = gone.get(item.path);

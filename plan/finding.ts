@@ -1,5 +1,8 @@
+import type { ReadWarning, UnmanagedNode } from "../model/unmanaged.ts";
 import type { InsertJson } from "./documents/operation-json.ts";
 import type { PlainJson } from "./documents/plain-json.ts";
+
+export const UNMANAGED_EFFECTS = ["differs", "unverified", "deleted"] as const;
 
 export const TAKEN_ALONG = ["ancestor", "case", "user-order", "referenced", "referrer", "demanding"] as const;
 
@@ -47,6 +50,14 @@ export type Finding =
       readonly reason: "secret-key" | "secret-text" | "opaque-encoding" | "trimmed-default";
     }
   | LeftAlone
+  /**
+   * A node outside the managed scope. `differs`: it is desired, but deactivated on the device. `unverified`: it is
+   * desired, but cannot be compared. `deleted`: the operations delete it.
+   */
+  | (UnmanagedNode & { readonly kind: "unmanaged"; readonly effect?: (typeof UNMANAGED_EFFECTS)[number] })
+  | (ReadWarning & { readonly kind: "read-warning" })
+  /** The number of modules outside the profile's model family. */
+  | { readonly kind: "excluded-modules"; readonly path: string; readonly count: number }
   /** The operations on these paths need each other in a circle: only one atomic edit can carry them. */
   | { readonly kind: "reference-cycle"; readonly paths: readonly string[] }
   /**
@@ -124,6 +135,7 @@ export interface LeftAlone {
 
 /** A difference that is no operation until somebody says which side is right. */
 export function isUndecided(finding: Finding): boolean {
+  if (finding.kind === "unmanaged") return finding.effect === "differs";
   return finding.kind === "left-alone" && (finding.reason === "secret-changed" || finding.reason === "needed");
 }
 
@@ -135,7 +147,7 @@ export function findingPaths(finding: Finding): readonly string[] {
 function sortKeyOf(finding: Finding): string {
   const paths = findingPaths(finding).join(" ");
   // One node can break several rules.
-  const rule = finding.kind === "validation" ? ` ${finding.code} ${finding.message}` : "";
+  const rule = "code" in finding ? ` ${finding.code} ${finding.message}` : "";
   return `${finding.kind} ${paths}${rule}`;
 }
 

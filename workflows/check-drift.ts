@@ -5,12 +5,13 @@ import { graph, readFrom } from "./activity-proxies.ts";
 import { cutText } from "./cut-outcomes.ts";
 import { failureWords } from "./failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "./in-windows.ts";
+import { keywordList } from "./keyword-list.ts";
 import { recordAnswered, recordSilent } from "./record-reach.ts";
 import { withLocks } from "./with-locks.ts";
 
 export async function checkDrift(input: CheckDriftInput): Promise<CheckDriftResult> {
   const devices = [...new Set(input.devices)];
-  upsertSearchAttributes({ TenureDevice: devices, TenurePhase: ["checking drift"] });
+  upsertSearchAttributes({ TenureDevice: keywordList(devices), TenurePhase: ["checking drift"] });
   let done = 0;
   const outcomes = await inWindows(devices, DEVICE_WINDOW, async (device) => {
     const outcome = await checkUnderLock(input, device);
@@ -42,8 +43,9 @@ async function checkOne(device: string): Promise<DriftOutcome> {
   try {
     const target = await graph.planTarget({ device, proposal: undefined });
     let outcome: DriftOutcome;
+    let observation: string | undefined;
     try {
-      outcome = await readFrom(`drift of ${target.device.name}`).checkDriftOf({ target });
+      ({ observation, ...outcome } = await readFrom(`drift of ${target.device.name}`).checkDriftOf({ target }));
     } catch (error) {
       const words = await recordSilent(device, error);
       return { kind: "failed", device, code: words.type, message: words.message };
@@ -54,6 +56,8 @@ async function checkOne(device: string): Promise<DriftOutcome> {
         device,
         inSync: outcome.kind === "in-sync" ? "yes" : "no",
         revision: outcome.revision,
+        ...(observation === undefined ? {} : { observation }),
+        ...(outcome.scopeReport === undefined ? {} : { scopeReport: outcome.scopeReport }),
       });
     return outcome;
   } catch (error) {

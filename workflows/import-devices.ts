@@ -5,12 +5,13 @@ import { graph, readFrom } from "./activity-proxies.ts";
 import { cutText } from "./cut-outcomes.ts";
 import { failureWords } from "./failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "./in-windows.ts";
+import { keywordList } from "./keyword-list.ts";
 import { recordAnswered, recordSilent } from "./record-reach.ts";
 import { withLocks } from "./with-locks.ts";
 
 export async function importDevices(input: ImportDevicesInput): Promise<ImportDevicesResult> {
   const devices = [...new Set(input.devices)];
-  upsertSearchAttributes({ TenureDevice: devices, TenurePhase: ["importing"] });
+  upsertSearchAttributes({ TenureDevice: keywordList(devices), TenurePhase: ["importing"] });
   let done = 0;
   const outcomes = await inWindows(devices, DEVICE_WINDOW, async (device) => {
     const outcome = await importOne(input, device);
@@ -38,7 +39,10 @@ async function readAndRecord(input: ImportDevicesInput, device: string): Promise
   const reference = await graph.deviceReference({ device });
   let observation: string;
   try {
-    ({ observation } = await readFrom(`read ${reference.name}`).observeDevice({ device: reference }));
+    ({ observation } = await readFrom(`read ${reference.name}`).observeDevice({
+      device: reference,
+      ...(input.mode === "preview" ? { preview: true } : {}),
+    }));
   } catch (error) {
     const words = await recordSilent(device, error);
     if (input.mode === "record") await graph.recordFailedImport({ device, message: words.message });

@@ -4,7 +4,9 @@ import type { GraphActivities } from "../../contract/activities.ts";
 import type { AcceptedSection } from "../../contract/activities/observation.ts";
 import type { WishDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
-import type { ImportOutcome } from "../../contract/workflows/observation.ts";
+import type { ImportOutcome, ScopeSummary } from "../../contract/workflows/observation.ts";
+import { readScopeReport, recordScope } from "../../graph/device-scope.ts";
+import { redactRecord } from "../../plan/device/redact-stored.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
@@ -15,7 +17,7 @@ import { schemasFor, stateFor } from "./compile-submission.ts";
 import { canonicalText, readFormat, readObservation, treeOfContent } from "../documents.ts";
 import { desiredNow } from "./desired-now.ts";
 import type { GraphContext } from "./graph-context.ts";
-import { inDesiredWords, learnFromRevision } from "./taken-from-devices.ts";
+import { type TakenConfiguration, configurationToImport, learnFromRevision, redacted } from "./taken-from-devices.ts";
 import { IMPORTED, recordCondition, recordSeen, seenRevision } from "./record-condition.ts";
 import { RefusedError } from "../to-application-failure.ts";
 
@@ -27,13 +29,14 @@ export function createObservationActivities(
 > {
   return {
     async importObservation({ submission, device, observation, actor, mode, empty }): Promise<ImportOutcome> {
-      const observed = await observedDevice(context, device, observation);
+      const { scope, ...observed } = await observedDevice(context, device, observation);
       if (observed.items.length === 0 && empty === "refuse") {
         return {
           kind: "failed",
           device,
           code: "EmptyConfiguration",
-          message: "the device has no configuration; if that is right, say --allow-empty",
+          message: `the device has no configuration${scope.scopeReport === undefined ? "" : " in the managed scope"}; if that is right, say --allow-empty`,
+          ...scope,
         };
       }
       const key = `import/${submission}/${device}`;
@@ -45,8 +48,13 @@ export function createObservationActivities(
       const revision = recorded ?? (await context.store.currentRevision());
       if (mode === "record") await learnFromRevision(context, body);
       if (mode === "record") await recordImport(context.store, { device, observation, revision, unchanged });
-      if (unchanged) return { kind: "unchanged", device, items: observed.items.length };
-      const report = importReport(before, await context.schemaOf(observed.moduleSet), body);
+      if (mode === "record") await recordScope(context.store, device, scope.scopeReport);
+      if (unchanged) return { kind: "unchanged", device, items: observed.items.length, ...scope };
+      const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
+      const report = importReport(before, schema, body);
+      const changes = report.changes.map((each) =>
+        redactRecord(each, schema, (node) => context.isSecret(record, node)),
+      );
       return {
         kind: "imported",
         device,
@@ -58,7 +66,8 @@ export function createObservationActivities(
         unfit: report.totals.unfit,
         affectedServices: affectedServices(report),
         evidence: report.evidence.length,
-        report: await context.store.documents.put(canonicalText(report)),
+        report: await context.store.documents.put(canonicalText({ ...report, changes })),
+        ...scope,
       };
     },
 
@@ -108,7 +117,8 @@ export function createObservationActivities(
       });
     },
 
-    async recordSyncState({ device, inSync, revision }) {
+    async recordSyncState({ device, inSync, revision, observation, scopeReport }) {
+      await recordScope(context.store, device, scopeReport);
       await recordCondition(context.store, {
         id: device,
         type: "InSync",
@@ -119,7 +129,7 @@ export function createObservationActivities(
             ? "the device shows its desired configuration"
             : "the device differs from its desired configuration",
         revision,
-        observation: undefined,
+        observation,
         mode: "record",
       });
       if (inSync === "yes") await recordSeen(context.store, device, revision);
@@ -225,16 +235,25 @@ async function changeOfImport(context: GraphContext, key: string, observed: Type
 }
 
 /** An observation and what it is typed against. */
-type TypedObservation = ObservedDevice & { readonly moduleSet: string };
+type TypedObservation = ObservedDevice & Pick<TakenConfiguration, "isExcluded"> & { readonly moduleSet: string };
 
-async function observedDevice(context: GraphContext, device: string, observation: string): Promise<TypedObservation> {
+async function observedDevice(
+  context: GraphContext,
+  device: string,
+  observation: string,
+): Promise<TypedObservation & { readonly scope: ScopeSummary }> {
   const document = await readObservation(context.read, observation);
   const schema = await context.schemaOf(document.moduleSet);
   const seen = await seenRevision(context.store, device);
   const shown = treeOfContent(schema, await context.read(document.content));
+  const { scopeReport } = document;
+  const { unmanaged = [] } = (await readScopeReport(context.store, scopeReport)) ?? {};
+  const { tree, ...taken } = await configurationToImport(context, document, shown, unmanaged);
   return {
+    ...taken,
+    scope: scopeReport === undefined ? {} : { scopeReport, unmanaged: unmanaged.length },
     device,
-    items: itemsOf(await inDesiredWords(context, document, shown)),
+    items: itemsOf(tree),
     observation,
     moduleSet: document.moduleSet,
     ...(seen === undefined ? {} : { seen }),
@@ -295,5 +314,8 @@ async function bodyOfObservation(
   const others = new Map([...state.devices].filter(([id]) => !observed.some(({ device }) => device === id)));
   const schemas = new Map(await schemasFor(context, { ...state, devices: others }));
   for (const { device, moduleSet } of observed) schemas.set(device, await context.schemaOf(moduleSet));
-  return observeChange(state, schemas, observed, { setBy });
+  const body = observeChange(state, schemas, observed, { setBy });
+  const exclusions = new Map(observed.map(({ device, isExcluded }) => [device, isExcluded]));
+  const evidence = body.evidence.filter(({ device, path }) => exclusions.get(device)?.(path) !== true);
+  return { ...body, evidence: await redacted(context, schemas, evidence) };
 }

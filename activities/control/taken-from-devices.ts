@@ -2,35 +2,93 @@
 import { treeFromItems } from "../../codec/items.ts";
 import type { ObservationDocument } from "../../contract/documents.ts";
 import { recordLesson } from "../../graph/device-memory.ts";
-import type { DataTree } from "../../model/tree.ts";
+import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import type { Schema } from "../../model/schema.ts";
+import type { DataNode, DataTree } from "../../model/tree.ts";
+import type { UnmanagedNode } from "../../model/unmanaged.ts";
+import { valuesEqual } from "../../model/value.ts";
+import { DesiredScope, withStoredNodes } from "../../plan/device/desired-scope.ts";
+import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profile.ts";
+import { redactRecord } from "../../plan/device/redact-stored.ts";
 import { isLesson } from "../../plan/device/device-memory.ts";
-import { inWordsOf, speaksOtherwise } from "../../plan/device/device-words.ts";
-import type { RevisionBody } from "../../services/desired-state.ts";
+import { inWordsOf } from "../../plan/device/device-words.ts";
+import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
 import { retypeItem } from "../../services/retype.ts";
 import { readKnowledge } from "../device-knowledge.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { lessonOfTaking, takenSecrets } from "../lessons.ts";
 
+export interface TakenConfiguration {
+  readonly tree: DataTree;
+  /** Whether a desired node is dropped because the profile excludes it, which says nothing about the device. */
+  readonly isExcluded?: (path: string) => boolean;
+}
+
 /**
- * What the device shows, with the words of desired state wherever it means the same. As it is for a device that has no desired state yet, or
- * whose desired state does not fit its present modules as a whole.
+ * The configuration that an import stores. Desired values stay where the device's mean the same or are unreadable.
+ * A desired configuration that does not fit the device's present modules is replaced as a whole.
  */
-export async function inDesiredWords(
+export async function configurationToImport(
   context: GraphContext,
   { device, moduleSet, knowledge }: ObservationDocument,
   shown: DataTree,
-): Promise<DataTree> {
-  if (knowledge === undefined) return shown;
-  const { device: known } = await readKnowledge(context.read, knowledge);
-  const { schema } = shown;
-  if (!speaksOtherwise(schema, known.quirks)) return shown;
+  unmanaged: readonly UnmanagedNode[],
+): Promise<TakenConfiguration> {
   const desired = await context.store.desiredDevice(device);
-  if (desired === undefined) return shown;
+  if (knowledge === undefined || desired === undefined) return { tree: shown };
+  const { device: known, profile } = await readKnowledge(context.read, knowledge);
   const items = [...desired.items.values()].map(({ item }) =>
-    desired.moduleSet === moduleSet ? item : retypeItem(item, schema).item,
+    desired.moduleSet === moduleSet ? item : retypeItem(item, shown.schema).item,
   );
-  const wanted = treeFromItems(schema, items);
-  return wanted.kind === "ok" ? inWordsOf(wanted.value, shown, known, { kind: "desired" }).tree : shown;
+  const stored = treeFromItems(shown.schema, items);
+  if (stored.kind === "error") return { tree: shown };
+  const { unread: index } = new DesiredScope(profile, unmanaged, [stored.value]);
+  const usedByServices = new Set(desired.links.map(({ path }) => index.covering(path)));
+  const isDropped = (node: UnmanagedNode | undefined): boolean =>
+    (node?.reason === "other-model" || node?.reason === "secret-key") && !usedByServices.has(node);
+  const staysClear = await clearValueTest(context, desired, profile);
+  const worded = inWordsOf(stored.value, shown, known, { kind: "desired" }).tree;
+  const tree = withStoredNodes(worded, stored.value, (node, taken, path) => {
+    if (taken !== undefined) return staysClear(node, taken, path);
+    const covering = index.covering(formatInstancePath(path));
+    return covering !== undefined && !isDropped(covering);
+  });
+  return { tree, isExcluded: (path) => isDropped(index.covering(path)) };
+}
+
+/**
+ * An unchanged clear value is not replaced by its encrypted form if a service requires it, since the service would
+ * become inconsistent, or if only a preview encrypted it.
+ */
+async function clearValueTest(
+  context: GraphContext,
+  { device, links }: DesiredDevice,
+  profile: DeviceProfile,
+): Promise<(stored: DataNode, taken: DataNode, path: InstancePath) => boolean> {
+  const box = await context.openSecrets?.();
+  const required = new Set(links.filter(({ value }) => value?.kind === "plain").map(({ path }) => path));
+  return (stored, taken, at) => {
+    if (box === undefined || stored.kind !== "leaf" || taken.kind !== "leaf") return false;
+    if (stored.value.kind !== "plain" || taken.value.kind !== "sealed") return false;
+    const path = formatInstancePath(at);
+    if (isSecretLeaf(profile, stored.schema) && !required.has(path)) return false;
+    return valuesEqual(box.seal({ ...stored.value, device, path }).sealed, taken.value);
+  };
+}
+
+/** Records about nodes of devices, without the secrets that were stored in clear text before a rule covered them. */
+export async function redacted<T extends { readonly device: string; readonly path: string }>(
+  context: GraphContext,
+  schemas: ReadonlyMap<string, Schema>,
+  records: readonly T[],
+): Promise<readonly T[]> {
+  const devices = new Map((await context.store.devices()).map((device) => [device.id, device]));
+  return records.map((record) => {
+    const [device, schema] = [devices.get(record.device), schemas.get(record.device)];
+    return device === undefined || schema === undefined
+      ? record
+      : redactRecord(record, schema, (node) => context.isSecret(device, node));
+  });
 }
 
 /** Keeps how devices show the secrets that the revision took from them. The same revision twice teaches once. */

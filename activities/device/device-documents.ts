@@ -3,14 +3,16 @@
  * sections with both trees they speak of, schemas.
  */
 import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { ObservationDocument } from "../../contract/documents.ts";
+import type { ObservationDocument, ScopeDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
+import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
 import type { Operation } from "../../plan/operation.ts";
 import { type PlanSection, parseSectionDocument } from "../../plan/documents/plan-document.ts";
+import { type ScopeReport, isEmptyReport, scopeReport } from "../../plan/device/scope-report.ts";
 import { withoutReserved } from "../../plan/device/without-nodes.ts";
 import { type DeviceConnection, capabilityMissing } from "../../providers/capability.ts";
 import { type ConfigRead, canReadConfig } from "../../providers/read.ts";
@@ -31,6 +33,7 @@ export interface KeptObservation {
   /** Sealed. */
   readonly tree: DataTree;
   readonly read: ConfigRead;
+  readonly scope: ScopeSummary;
 }
 
 /** A section with everything it names, typed against one schema; what is known of the device as it was when the plan was made. */
@@ -70,10 +73,11 @@ export class DeviceDocuments {
     device: DeviceReference,
     connection: DeviceConnection,
     known: DeviceKnowledge,
+    preview = false,
   ): Promise<KeptObservation> {
     if (!canReadConfig(connection)) throw capabilityMissing(connection, "readConfig");
     refuseOtherModules(device, connection);
-    return this.keep(device, known, await connection.readConfig(await this.schemaOf(device)));
+    return this.keep(device, known, await connection.readConfig(await this.schemaOf(device)), preview);
   }
 
   /** Leaves out what is the device's own business, seals secrets, and stores content and observation. */
@@ -81,9 +85,12 @@ export class DeviceDocuments {
     device: DeviceReference,
     { profile, knowledge }: DeviceKnowledge,
     read: ConfigRead,
+    preview = false,
   ): Promise<KeptObservation> {
     const own = withoutReserved(read.tree, profile.quirks);
-    const tree = await sealTree(own, { ...this.#sealing(device, profile), owner: this.#owner });
+    const report = scopeReport({ ...read, tree: own }, profile);
+    const scope = await this.#keepScope(report);
+    const tree = await this.seal(device, preview ? withSecrets(profile, report.possibleSecrets) : profile, own);
     const content = await this.put(contentText(tree));
     const document: ObservationDocument = {
       format: "tenure-observation/1",
@@ -95,13 +102,30 @@ export class DeviceDocuments {
       defaultsMode: read.defaultsMode,
       basicMode: read.basicMode,
       content,
+      ...(scope.scopeReport === undefined ? {} : { scopeReport: scope.scopeReport }),
     };
-    return { observation: await this.put(canonicalText(document)), content, tree, read };
+    return { observation: await this.put(canonicalText(document)), content, tree, read, scope };
+  }
+
+  async #keepScope(report: ScopeReport): Promise<ScopeSummary> {
+    if (isEmptyReport(report)) return {};
+    const document: ScopeDocument = { format: "tenure-scope/1", report };
+    return { unmanaged: report.unmanaged.length, scopeReport: await this.put(canonicalText(document)) };
+  }
+
+  /** Replaces clear secrets by fingerprints and stores their ciphertexts. */
+  seal(device: DeviceReference, profile: DeviceProfile, tree: DataTree): Promise<DataTree> {
+    return sealTree(tree, { ...this.#sealing(device, profile), owner: this.#owner });
+  }
+
+  /** The same fingerprints as `seal`; stores nothing. */
+  redact(device: DeviceReference, profile: DeviceProfile, tree: DataTree): DataTree {
+    return fingerprintTree(tree, this.#sealing(device, profile));
   }
 
   /** The tree as it compares with kept ones: secrets as fingerprints. Nothing is stored. */
   fingerprint(device: DeviceReference, profile: DeviceProfile, tree: DataTree): DataTree {
-    return fingerprintTree(withoutReserved(tree, profile.quirks), this.#sealing(device, profile));
+    return this.redact(device, profile, withoutReserved(tree, profile.quirks));
   }
 
   async section(digest: string): Promise<SectionBase> {
@@ -142,6 +166,11 @@ export class DeviceDocuments {
       box: this.#secrets,
     };
   }
+}
+
+function withSecrets(profile: DeviceProfile, paths: readonly string[]): DeviceProfile {
+  const secrets = [...profile.quirks.secrets, ...paths.map((path) => ({ path, returned: "stable" as const }))];
+  return { ...profile, quirks: { ...profile.quirks, secrets } };
 }
 
 function contacted(device: DeviceReference, digest: string | undefined): string {

@@ -1,17 +1,20 @@
 /** Observation and planning: everything that only reads from a device. */
 import type { DeviceActivities } from "../../contract/activities.ts";
-import type { PlannedSection, PlanTarget } from "../../contract/activities/observation.ts";
-import type { WishDocument } from "../../contract/documents.ts";
-import type { DevicePlanDirection } from "../../contract/plan-state.ts";
+import type { PlannedSection } from "../../contract/activities/observation.ts";
+import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
-import { renderGoal } from "../../goal/device-goal.ts";
+import type { ScopeSummary } from "../../contract/workflows/observation.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { isSavingEnabled } from "../../plan/device/write-rules.ts";
+import type { DeviceConnection } from "../../providers/capability.ts";
+import { writeTraits } from "../../providers/write.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
 import type { DeviceDocuments } from "./device-documents.ts";
 import { withDevice } from "./device-session.ts";
-import { canonicalText, contentText } from "../documents.ts";
-import { makeSection } from "./plan-section.ts";
-import { staleReasons } from "../stale-reasons.ts";
+import { type SectionRequest, makeSection } from "./plan-section.ts";
+import { fewReasons, staleReasons } from "../stale-reasons.ts";
+import { unmanagedStaleness } from "../../plan/device/unmanaged-guard.ts";
 
 export interface DeviceReadOptions {
   readonly registry: ProviderRegistry;
@@ -25,62 +28,69 @@ export type DeviceReadActivities = Pick<
 >;
 
 export function createDeviceReadActivities({ registry, documents }: DeviceReadOptions): DeviceReadActivities {
-  interface SectionWish {
-    readonly target: PlanTarget;
-    readonly direction: DevicePlanDirection;
-    readonly options: PlanOptions;
-    readonly paths: readonly string[];
-  }
-
-  async function section(wish: SectionWish): Promise<PlannedSection> {
+  async function section(
+    wish: Pick<SectionRequest, "purpose" | "target" | "direction" | "options" | "paths">,
+  ): Promise<{ readonly planned: PlannedSection; readonly scope: ScopeSummary }> {
     const { device } = wish.target;
     const knowledge = await documents.knowledgeOf(device);
     return withDevice({ registry, device, profile: knowledge.profile, documents }, async (connection, { user }) => {
       const observed = await documents.observe(device, connection, knowledge);
       const access = { address: connection.address, user };
-      const made = await makeSection({ ...wish, knowledge, access, observed, read: (digest) => documents.get(digest) });
-      const expectedState = await documents.put(contentText(made.expected));
-      const { accepted } = made;
-      const goalAfter = accepted === undefined ? wish.target.goalAfter : await documents.put(renderGoal(accepted.goal));
-      const digest = await documents.put(made.document({ expectedState, goalAfter }));
-      const planned = {
-        ...{ section: digest, operations: made.operations, observation: observed.observation },
-        ...(made.undecided === 0 ? {} : { undecided: made.undecided }),
-        ...(made.emptyPaths.length === 0 ? {} : { emptyPaths: made.emptyPaths }),
+      const write = writeOf(device, connection, knowledge.profile);
+      return {
+        planned: await makeSection({ ...wish, knowledge, access, observed, write, documents }),
+        scope: observed.scope,
       };
-      if (accepted === undefined) return planned;
-      const taken: WishDocument = { format: "tenure-wish/1", device: device.id, ...accepted.change };
-      return { ...planned, accepted: await documents.put(canonicalText(taken)) };
     });
   }
 
   return {
-    observeDevice: async ({ device }) => {
+    observeDevice: async ({ device, preview }) => {
       const known = await documents.knowledgeOf(device);
       return withDevice({ registry, device, profile: known.profile, documents }, async (connection) => {
-        const { observation, content } = await documents.observe(device, connection, known);
+        const { observation, content } = await documents.observe(device, connection, known, preview);
         return { observation, content };
       });
     },
 
-    planDevice: (wish) => section(wish),
+    planDevice: async (wish) => (await section({ ...wish, purpose: "plan" })).planned,
 
     checkDriftOf: async ({ target }) => {
       const options: PlanOptions = { policy: "per-device", includeDrift: "leave", unrelated: "refuse" };
-      const { observation: _, ...found } = await section({ target, direction: "enforce", options, paths: [] });
+      const { planned: found, scope } = await section({
+        purpose: "drift-check",
+        target,
+        direction: "enforce",
+        options,
+        paths: [],
+      });
       const { device, revision } = { device: target.device.id, revision: target.revision };
       return found.operations === 0 && found.undecided === undefined
-        ? { kind: "in-sync", device, revision }
-        : { kind: "drift", device, revision, ...found };
+        ? { kind: "in-sync", device, revision, observation: found.observation, ...scope }
+        : { kind: "drift", device, revision, ...found, ...scope };
     },
 
     checkDevice: async ({ device, section: digest, unrelated }) => {
       const base = await documents.section(digest);
       return withDevice({ registry, device, profile: base.profile, documents }, async (connection) => {
         const { tree, read } = await documents.observe(device, connection, base);
-        const reasons = staleReasons({ base, device, tree, basicMode: read.basicMode, unrelated });
+        const reasons = [
+          ...staleReasons({ base, device, tree, basicMode: read.basicMode, unrelated }),
+          ...fewReasons(unmanagedStaleness(base, read).map(({ message }) => message)),
+        ];
         return reasons.length === 0 ? { kind: "fresh" } : { kind: "stale", reasons };
       });
     },
   };
+}
+
+function writeOf(
+  device: DeviceReference,
+  connection: DeviceConnection,
+  profile: DeviceProfile,
+): SectionRequest["write"] {
+  const traits = writeTraits(connection, profile);
+  if (traits === undefined) return undefined;
+  const isSaved = traits.save === "by-commit" || (traits.save !== "none" && isSavingEnabled(device.save, profile));
+  return { protocol: device.provider, commitClass: traits.commitClass, saving: isSaved ? "saved" : "not-saved" };
 }

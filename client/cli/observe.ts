@@ -6,8 +6,11 @@ import type {
   DriftOutcome,
   ImportDevicesResult,
   ImportOutcome,
+  ScopeSummary,
 } from "../../contract/workflows/observation.ts";
 import { causeText } from "../../plan/attribute.ts";
+import type { ScopeReport } from "../../plan/device/scope-report.ts";
+import { shellWord } from "../../plan/device/scope-text.ts";
 import { findingPaths, isUndecided } from "../../plan/finding.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { describeFinding } from "../../plan/text/finding-text.ts";
@@ -16,6 +19,7 @@ import { visibleText } from "../../plan/text/value-text.ts";
 import type { ImportReport } from "../../services/import-report.ts";
 import { ExitCode } from "./exit-code.ts";
 import { importReportLines } from "./import-text.ts";
+import { scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";
 import type { Session } from "./session.ts";
 import { table } from "./table.ts";
 import { type CliRun, addVerb, deviceSelection, noWait, option } from "./verb.ts";
@@ -33,7 +37,7 @@ interface ImportOptions extends SelectionOptions {
 export function addObserve(program: Command, cli: CliRun): void {
   addVerb<ImportOptions>(program, cli, {
     usage: "import [names...]",
-    summary: "Take the whole configuration of devices as desired state, one revision each.",
+    summary: "Store the running configuration of devices as desired state, and list any unmanaged nodes.",
     examples: ["tenure import r1 r2", "tenure import --all", "tenure import r1 --preview"],
     options: [
       option("--all", "all devices"),
@@ -60,6 +64,7 @@ export function addObserve(program: Command, cli: CliRun): void {
             "no devices",
           ),
           ...details.flat(),
+          ...scopeDetails(named, "import"),
         ].join("\n"),
       );
       return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
@@ -78,7 +83,11 @@ export function addObserve(program: Command, cli: CliRun): void {
       const named = await withNames(session, outcomes);
       const details = await Promise.all(named.map((each) => driftDetails(session, each)));
       session.result({ run, outcomes: named }, () =>
-        [table(["device", "outcome", "detail"], named.map(driftRow), "no devices"), ...details.flat()].join("\n"),
+        [
+          table(["device", "outcome", "detail"], named.map(driftRow), "no devices"),
+          ...scopeDetails(named, "drift"),
+          ...details.flat(),
+        ].join("\n"),
       );
       if (outcomes.some((outcome) => outcome.kind === "drift")) return ExitCode.drift;
       return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
@@ -123,17 +132,18 @@ function recordedLines(operations: PlanSection["operations"]): readonly string[]
   ];
 }
 
-/** One word for a shell, whatever a device has in its keys. */
-function shellWord(text: string): string {
-  return `'${text.replaceAll("'", `'\\''`)}'`;
-}
-
 /** A difference that nothing mends by itself is decided by a plan for just its path. */
 function nextSteps(device: string, operations: number, findings: PlanSection["findings"]): readonly string[] {
   const create = `next: tenure plan create --device ${device} --direction`;
-  const undecided = findings.filter(isUndecided).flatMap(findingPaths);
+  const undecided = findings.filter(isUndecided);
   if (operations > 0 || undecided.length === 0) return [`${create} enforce (or accept)`];
-  return undecided.map((path) => visibleText(`${create} enforce (or accept) --path ${shellWord(path)}`));
+  return undecided.flatMap((finding) => {
+    const step =
+      finding.kind === "unmanaged"
+        ? `next: activate it on the device, or run: tenure plan create --device ${device} --direction accept`
+        : `${create} enforce (or accept)`;
+    return findingPaths(finding).map((path) => visibleText(`${step} --path ${shellWord(path)}`));
+  });
 }
 
 function started(session: Session, run: string): ExitCode {
@@ -141,13 +151,15 @@ function started(session: Session, run: string): ExitCode {
   return ExitCode.ok;
 }
 
-async function withNames<T extends { readonly device: string }>(
+async function withNames<T extends ScopeSummary & { readonly device: string }>(
   session: Session,
   outcomes: readonly T[],
-): Promise<readonly (T & { readonly name: string })[]> {
+): Promise<readonly (T & { readonly name: string; readonly scope?: ScopeReport })[]> {
   const devices = await session.api.get<readonly DeviceView[]>("/devices");
   const names = new Map(devices.map((device) => [device.id, device.name]));
-  return outcomes.map((outcome) => ({ ...outcome, name: names.get(outcome.device) ?? outcome.device }));
+  return Promise.all(
+    outcomes.map((outcome) => withScope(session, { ...outcome, name: names.get(outcome.device) ?? outcome.device })),
+  );
 }
 
 function importRow(outcome: ImportOutcome & { readonly name: string }, mode: ImportRequest["mode"]): readonly string[] {
@@ -157,10 +169,10 @@ function importRow(outcome: ImportOutcome & { readonly name: string }, mode: Imp
       const retyped = outcome.retyped === 0 ? "" : `, ${outcome.retyped} of another type`;
       const counts = `${outcome.items} items, ${outcome.changed} changed, ${outcome.removed} removed${retyped}`;
       const recorded = mode === "preview" ? "not recorded" : `revision ${outcome.revision}`;
-      return [outcome.name, recorded, `${counts}${services}`];
+      return [outcome.name, recorded, `${counts}${services}${unmanagedSuffix(outcome)}`];
     }
     case "unchanged":
-      return [outcome.name, "unchanged", `${outcome.items} items`];
+      return [outcome.name, "unchanged", `${outcome.items} items${unmanagedSuffix(outcome)}`];
     case "failed":
       return [outcome.name, "failed", `${outcome.message} [${outcome.code}]`];
   }
@@ -189,10 +201,14 @@ async function importDetails(
 function driftRow(outcome: DriftOutcome & { readonly name: string }): readonly string[] {
   switch (outcome.kind) {
     case "in-sync":
-      return [outcome.name, "in sync", `with revision ${outcome.revision}`];
+      return [outcome.name, "in sync", `with revision ${outcome.revision}${unmanagedSuffix(outcome)}`];
     case "drift": {
       const open = outcome.undecided === undefined ? "" : `, ${outcome.undecided} for you to decide`;
-      return [outcome.name, "drift", `${outcome.operations} operation(s) from revision ${outcome.revision}${open}`];
+      return [
+        outcome.name,
+        "drift",
+        `${outcome.operations} operation(s) from revision ${outcome.revision}${open}${unmanagedSuffix(outcome)}`,
+      ];
     }
     case "failed":
       return [outcome.name, "failed", `${outcome.message} [${outcome.code}]`];

@@ -12,6 +12,9 @@ interface ShowOptions extends AtRevisionOptions {
   readonly as: "goal" | "xml" | "json";
 }
 
+/** A redacted secret, as `displayValue` writes it. */
+const FINGERPRINT = /[">]secret [^\s:]+:[0-9a-f]{12}["<]/;
+
 export function addRead(program: Command, cli: CliRun): void {
   addVerb<ShowOptions>(program, cli, {
     usage: "show <device> [path]",
@@ -27,6 +30,9 @@ export function addRead(program: Command, cli: CliRun): void {
       const device = argument(args, 0);
       const query = { path: args[1], as: options.as, revision: options.revision, at: options.at };
       const text = await session.api.getText(`/devices/${encodeURIComponent(device)}/config`, query);
+      if (options.as !== "goal" && FINGERPRINT.test(text)) {
+        session.remark("Secrets are redacted and shown as fingerprints. Do not load this output onto a device.");
+      }
       if (session.form === "json") {
         session.result(
           { device, form: options.as, content: options.as === "xml" ? text : (JSON.parse(text) as unknown) },

@@ -10,7 +10,11 @@ const SINGLE_BYTE_ENCODING = /^(\s*<\?xml[^>]{0,40}encoding\s*=\s*["'])(?:iso-88
  * writing such a value back in UTF-8 would change it.
  */
 export function repairXml(bytes: Uint8Array): string {
-  const text = decodeLossy(bytes).replace(SINGLE_BYTE_ENCODING, "$1UTF-8").replace(FORBIDDEN, UNREADABLE);
+  return repairXmlText(decodeLossy(bytes));
+}
+
+export function repairXmlText(decoded: string): string {
+  const text = decoded.replace(SINGLE_BYTE_ENCODING, "$1UTF-8").replace(FORBIDDEN, UNREADABLE);
   if (!text.includes("&#")) return text;
   return text.replace(CDATA_OR_REFERENCE, (match, digits: string | undefined) =>
     digits === undefined || isXmlCharacter(Number(`0${digits}`)) ? match : UNREADABLE,

@@ -55,6 +55,8 @@ export interface ObservationControl {
   recordSyncState(request: {
     readonly device: string;
     readonly inSync: "yes" | "no";
+    readonly observation?: string;
+    readonly scopeReport?: string;
     readonly revision: number;
   }): Promise<void>;
 }
@@ -78,12 +80,13 @@ export interface PlannedSection {
 }
 
 export interface DeviceReads {
-  observeDevice(request: { readonly device: DeviceReference }): Promise<ObservationResult>;
+  /** A preview also encrypts leafs that only look like secrets. */
+  observeDevice(request: { readonly device: DeviceReference; readonly preview?: boolean }): Promise<ObservationResult>;
   planDevice(request: {
     readonly target: PlanTarget;
     readonly direction: DevicePlanDirection;
     readonly options: PlanOptions;
     readonly paths: readonly string[];
   }): Promise<PlannedSection>;
-  checkDriftOf(request: { readonly target: PlanTarget }): Promise<DriftOutcome>;
+  checkDriftOf(request: { readonly target: PlanTarget }): Promise<DriftOutcome & { readonly observation?: string }>;
 }

@@ -1,5 +1,13 @@
 /** Inputs and results of imports and drift checks. */
 
+/** Both fields are absent if a read had nothing to report. */
+export interface ScopeSummary {
+  /** Number of unmanaged nodes. */
+  readonly unmanaged?: number;
+  /** Digest of the ScopeDocument, which lists them. */
+  readonly scopeReport?: string;
+}
+
 export interface ImportDevicesInput {
   readonly submission: string;
   readonly devices: readonly string[];
@@ -8,7 +16,8 @@ export interface ImportDevicesInput {
   readonly empty: "refuse" | "allow";
 }
 /** One line of an import: what the new revision says of this device. */
-export type ImportOutcome =
+export type ImportOutcome = ImportResult & ScopeSummary;
+type ImportResult =
   | {
       readonly kind: "imported";
       readonly device: string;
@@ -37,14 +46,15 @@ export interface CheckDriftInput {
   readonly devices: readonly string[];
   readonly actor: string;
 }
-export type DriftOutcome =
+export type DriftOutcome = DriftResult & ScopeSummary;
+type DriftResult =
   | { readonly kind: "in-sync"; readonly device: string; readonly revision: number }
   | {
       readonly kind: "drift";
       readonly device: string;
       readonly revision: number;
       readonly operations: number;
-      /** Differences that no plan mends before somebody decides: secrets that changed. Absent: none. */
+      /** Differences that no plan mends before somebody decides: changed secrets, deactivated nodes. Absent: none. */
       readonly undecided?: number;
       /** Digest of the section document that shows the operations an enforce plan would have. */
       readonly section: string;

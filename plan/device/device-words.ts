@@ -3,7 +3,6 @@
  * After that a plain comparison is right, and whatever is taken over from the device (imports) keeps the words that somebody chose.
  */
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
-import { type DataSchemaNode, type Schema, isParentSchema } from "../../model/schema.ts";
 import {
   type Children,
   type DataNode,
@@ -16,8 +15,8 @@ import type { Value } from "../../model/value.ts";
 import { type DeviceMemory, type SecretReading, emptyMemory, sameFingerprint } from "./device-memory.ts";
 import { type DeviceQuirks, meaningBy, noQuirks } from "./device-quirks.ts";
 import type { Finding } from "../finding.ts";
-import { NodePatterns, addWay } from "./node-patterns.ts";
-import { type SecretReturn, secretReturnOf } from "./secret-rule.ts";
+import { NodePatterns } from "./node-patterns.ts";
+import { secretReturnOf } from "./secret-rule.ts";
 import { vanishes } from "./without-nodes.ts";
 
 /** What is known of a device beyond its schema: the quirks of its kind, and what this one taught. */
@@ -45,27 +44,30 @@ export interface Worded {
   readonly findings: readonly Finding[];
 }
 
-/** Needs trees of one schema. Linear in the part of the schema that has such leafs, and nothing where it has none. */
+/** Needs trees of one schema. Walks the data, never the schema, which may be far larger. */
 export function inWordsOf(wanted: DataTree, shown: DataTree, device: KnownDevice, reference: Reference): Worded {
-  const words = new Words(shown.schema, device, reference);
+  if (!speaksOtherwise(device.quirks)) return { tree: shown, findings: [] };
+  const words = new Words(device, reference);
   const roots = words.children(wanted.roots, shown.roots, []);
   return { tree: roots === shown.roots ? shown : { schema: shown.schema, roots }, findings: words.findings };
 }
 
 /** Can such a device say anything otherwise than desired state does? */
-export function speaksOtherwise(schema: Schema, quirks: DeviceQuirks): boolean {
-  return quirks.prunedWhenEmpty.length > 0 || leafRules(schema, quirks).rules.size > 0;
+function speaksOtherwise({ prunedWhenEmpty, sameValues, secrets }: DeviceQuirks): boolean {
+  return prunedWhenEmpty.length + sameValues.length > 0 || secrets.some(({ returned }) => returned !== "stable");
 }
 
 class Words {
   readonly findings: Finding[] = [];
-  readonly #leafs: LeafRules;
+  readonly #secrets: DeviceQuirks["secrets"];
+  readonly #meanings: ReadonlyMap<string, (text: string) => string>;
   readonly #pruned: NodePatterns;
   readonly #readings: ReadonlyMap<string, SecretReading>;
   readonly #reference: Reference;
 
-  constructor(schema: Schema, { quirks, memory }: KnownDevice, reference: Reference) {
-    this.#leafs = leafRules(schema, quirks);
+  constructor({ quirks, memory }: KnownDevice, reference: Reference) {
+    this.#secrets = quirks.secrets;
+    this.#meanings = new Map(quirks.sameValues.map((rule) => [rule.path, meaningBy(rule)]));
     this.#pruned = new NodePatterns(quirks.prunedWhenEmpty);
     this.#readings = new Map(memory.secrets.map((each) => [each.path, each]));
     this.#reference = reference;
@@ -74,8 +76,7 @@ class Words {
   children(wanted: Children, shown: Children, above: InstancePath): Children {
     let said: Map<string, DataNode> | undefined;
     for (const [key, node] of wanted) {
-      const { schemaPath } = node.schema;
-      if (!this.#leafs.ways.has(schemaPath) && !this.#pruned.leadsOn(schemaPath)) continue;
+      if (!hasChildren(node) && !this.#hasRule(node)) continue;
       const path = [...above, segmentOf(node)];
       const other = shown.get(key);
       const word = other === undefined ? this.#absent(node, path) : this.#present(node, other, path);
@@ -98,20 +99,16 @@ class Words {
     return this.#means(wanted, shown, path) ? { ...shown, value: wanted.value } : shown;
   }
 
-  #means(wanted: LeafNode, shown: LeafNode, path: InstancePath): boolean {
-    const rule = this.#leafs.rules.get(wanted.schema.schemaPath);
-    switch (rule?.kind) {
-      case undefined:
-        return false;
-      case "value":
-        return (
-          wanted.value.kind === "plain" &&
-          shown.value.kind === "plain" &&
-          rule.meaning(wanted.value.text) === rule.meaning(shown.value.text)
-        );
-      case "secret":
-        return this.#isSecret(formatInstancePath(path), rule.returned, wanted.value, shown.value);
-    }
+  #hasRule({ schema }: DataNode): boolean {
+    return secretReturnOf(this.#secrets, schema) !== undefined || this.#meanings.has(schema.schemaPath);
+  }
+
+  #means({ schema, value: wanted }: LeafNode, { value: shown }: LeafNode, path: InstancePath): boolean {
+    const returned = secretReturnOf(this.#secrets, schema) ?? "stable";
+    if (returned !== "stable") return this.#isSecret(formatInstancePath(path), returned, wanted, shown);
+    const meaning = this.#meanings.get(schema.schemaPath);
+    if (meaning === undefined || wanted.kind !== "plain" || shown.kind !== "plain") return false;
+    return meaning(wanted.text) === meaning(shown.text);
   }
 
   #isSecret(path: string, returned: "encoded-once" | "opaque", wanted: Value, shown: Value): boolean {
@@ -123,49 +120,5 @@ class Words {
     if (returned === "encoded-once") return sameFingerprint(reading.shown, shown);
     this.findings.push({ kind: "unverifiable", path, reason: "secret-text" });
     return true;
-  }
-}
-
-type LeafRule =
-  | { readonly kind: "value"; readonly meaning: (text: string) => string }
-  | { readonly kind: "secret"; readonly returned: Exclude<SecretReturn, "stable"> };
-
-/** By schema path. */
-interface LeafRules {
-  readonly rules: ReadonlyMap<string, LeafRule>;
-  /** The leafs that have one, and all above them. */
-  readonly ways: ReadonlySet<string>;
-}
-
-const knownRules = new WeakMap<Schema, WeakMap<DeviceQuirks, LeafRules>>();
-
-function leafRules(schema: Schema, quirks: DeviceQuirks): LeafRules {
-  let ofSchema = knownRules.get(schema);
-  if (ofSchema === undefined) knownRules.set(schema, (ofSchema = new WeakMap()));
-  let rules = ofSchema.get(quirks);
-  if (rules === undefined) ofSchema.set(quirks, (rules = readRules(schema, quirks)));
-  return rules;
-}
-
-function readRules(schema: Schema, quirks: DeviceQuirks): LeafRules {
-  const rules = new Map<string, LeafRule>();
-  for (const rule of quirks.sameValues) rules.set(rule.path, { kind: "value", meaning: meaningBy(rule) });
-  // Of a stable secret equal fingerprints say all there is to say.
-  if (quirks.secrets.some(({ returned }) => returned !== "stable")) addSecrets(schema.roots, quirks, rules);
-  const ways = new Set<string>();
-  for (const schemaPath of rules.keys()) addWay(ways, schemaPath);
-  return { rules, ways };
-}
-
-function addSecrets(
-  nodes: ReadonlyMap<string, DataSchemaNode>,
-  quirks: DeviceQuirks,
-  rules: Map<string, LeafRule>,
-): void {
-  for (const node of nodes.values()) {
-    if (isParentSchema(node)) addSecrets(node.children, quirks, rules);
-    if (node.kind !== "leaf") continue;
-    const returned = secretReturnOf(quirks.secrets, node);
-    if (returned !== undefined && returned !== "stable") rules.set(node.schemaPath, { kind: "secret", returned });
   }
 }

@@ -3,16 +3,14 @@ import type { DefaultsMode, ReadDataOptions } from "../../codec/data-reading.ts"
 import type { ReadScope } from "../../codec/data-scope.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import { UNMANAGED_REASONS } from "../../model/unmanaged.ts";
+import { matchesWildcard } from "../../model/wildcard.ts";
 import { type DeviceProfile, isSecretLeaf } from "./device-profile.ts";
 import type { ReadRules } from "./read-rules.ts";
 
-function matcher(patterns: readonly string[]): RegExp {
-  return new RegExp(`^(?:${patterns.map((each) => each.replaceAll(".", "\\.").replace(/\*+/g, ".*")).join("|")})$`);
-}
-
 function moduleTest({ managedModules = ["*"], unmanagedModules = [] }: ReadRules): (module: string) => boolean {
-  const [included, excluded] = [matcher(managedModules), matcher(unmanagedModules)];
-  return (module) => included.test(module) && !excluded.test(module);
+  const matches = (patterns: readonly string[], module: string): boolean =>
+    patterns.some((each) => matchesWildcard(each, module));
+  return (module) => matches(managedModules, module) && !matches(unmanagedModules, module);
 }
 
 /** The top-level configuration nodes of the profile's model family. */
@@ -21,10 +19,11 @@ export function managedRoots(schema: Schema, rules: ReadRules): readonly DataSch
   return [...schema.roots.values()].filter((root) => root.config && isManaged(root.module));
 }
 
-/** The top-level configuration nodes outside the model family. */
-export function excludedRoots(schema: Schema, rules: ReadRules): readonly DataSchemaNode[] {
+/** The modules with top-level configuration nodes outside the model family, sorted. */
+export function excludedModules(schema: Schema, rules: ReadRules): readonly string[] {
   const isManaged = moduleTest(rules);
-  return [...schema.roots.values()].filter((root) => root.config && !isManaged(root.module));
+  const roots = [...schema.roots.values()].filter((root) => root.config && !isManaged(root.module));
+  return [...new Set(roots.map(({ module }) => module))].sort();
 }
 
 /** Tests whether a schema node is unmanaged whatever the device returns. */

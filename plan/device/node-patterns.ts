@@ -75,7 +75,7 @@ export class NodePatterns {
 }
 
 /** Adds a schema path and all above it. */
-export function addWay(ways: Set<string>, schemaPath: string): void {
+function addWay(ways: Set<string>, schemaPath: string): void {
   for (let at = schemaPath; at !== "" && !ways.has(at); at = at.slice(0, at.lastIndexOf("/"))) ways.add(at);
 }
 

@@ -1,14 +1,17 @@
 /** A summary of everything that a read left outside the managed scope. */
 import type { DataTree } from "../../model/tree.ts";
 import type { ReadWarning, UnmanagedNode } from "../../model/unmanaged.ts";
-import { excludedRoots } from "./managed-scope.ts";
-import type { ReadRules } from "./read-rules.ts";
+import { excludedModules } from "./managed-scope.ts";
+import type { DeviceProfile } from "./device-profile.ts";
+import { possibleSecrets } from "./possible-secrets.ts";
 
 export interface ScopeReport {
   readonly unmanaged: readonly UnmanagedNode[];
   readonly warnings: readonly ReadWarning[];
   /** Modules with configuration nodes outside the model family. A filtered read does not show whether they have data. */
   readonly excludedModules: readonly string[];
+  /** Schema paths of leafs that look like secrets and match no secret rule. */
+  readonly possibleSecrets: readonly string[];
 }
 
 export interface ScopedRead {
@@ -18,11 +21,17 @@ export interface ScopedRead {
   readonly warnings?: readonly ReadWarning[];
 }
 
-export function scopeReport({ tree, unmanaged = [], warnings = [] }: ScopedRead, rules: ReadRules): ScopeReport {
-  const modules = new Set(excludedRoots(tree.schema, rules).map(({ module }) => module));
-  return { unmanaged, warnings, excludedModules: [...modules].sort() };
+export function scopeReport({ tree, unmanaged = [], warnings = [] }: ScopedRead, profile: DeviceProfile): ScopeReport {
+  return {
+    unmanaged,
+    warnings,
+    excludedModules: excludedModules(tree.schema, profile),
+    possibleSecrets: possibleSecrets(tree, profile),
+  };
 }
 
-export function isEmptyReport({ unmanaged, warnings, excludedModules }: ScopeReport): boolean {
-  return unmanaged.length + warnings.length + excludedModules.length === 0;
+export function isEmptyReport(report: ScopeReport): boolean {
+  return [report.unmanaged, report.warnings, report.excludedModules, report.possibleSecrets].every(
+    ({ length }) => length === 0,
+  );
 }

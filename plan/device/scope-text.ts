@@ -1,4 +1,5 @@
 /** The managed scope of a device as terminal text. */
+import type { ReadWarning } from "../../model/unmanaged.ts";
 import type { ScopeReport } from "./scope-report.ts";
 import { visibleText } from "../text/value-text.ts";
 
@@ -6,7 +7,10 @@ const SHOWN_NODES = 20;
 const SHOWN_MODULES = 3;
 
 /** No lines if everything is managed. At most `limit` nodes are listed. */
-export function scopeLines({ unmanaged, warnings, excludedModules }: ScopeReport, limit = SHOWN_NODES): string[] {
+export function scopeLines(
+  { unmanaged, warnings, excludedModules, possibleSecrets }: ScopeReport,
+  limit = SHOWN_NODES,
+): string[] {
   const lines: string[] = [];
   if (unmanaged.length > 0) {
     lines.push(`${counted(unmanaged.length, "unmanaged node")} (not imported, compared or changed):`);
@@ -18,12 +22,26 @@ export function scopeLines({ unmanaged, warnings, excludedModules }: ScopeReport
     const more = excludedModules.length > SHOWN_MODULES ? ", ..." : "";
     lines.push(`${counted(excludedModules.length, "module")} outside the managed model family: ${names}${more}`);
   }
-  for (const { message, path, count } of warnings) {
-    lines.push(`Warning: ${message} (${count === 1 ? "at" : `${String(count)} times, first at`} ${path})`);
+  lines.push(...warnings.map(warningText));
+  if (possibleSecrets.length > 0) {
+    lines.push(
+      "Warning: these leafs look like secrets, but an import stores them in clear text. To encrypt them, add to the device's profile:",
+      "  secrets:",
+    );
+    for (const path of possibleSecrets) lines.push(`    - { path: "${path}", returned: encoded-once }`);
   }
   return lines.map((line) => visibleText(line));
 }
 
-function counted(count: number, noun: string): string {
+export function warningText({ message, path, count }: ReadWarning): string {
+  return `Warning: ${message} (${count === 1 ? "at" : `${String(count)} times, first at`} ${path})`;
+}
+
+/** Quotes a path as one shell word, whatever its keys contain. */
+export function shellWord(text: string): string {
+  return /["$`\\!]/.test(text) ? `'${text.replaceAll("'", `'\\''`)}'` : `"${text}"`;
+}
+
+export function counted(count: number, noun: string): string {
   return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -1,5 +1,6 @@
 /** The stored form of a section's findings. */
-import { TAKEN_ALONG } from "../finding.ts";
+import { UNMANAGED_REASONS } from "../../model/unmanaged.ts";
+import { TAKEN_ALONG, UNMANAGED_EFFECTS } from "../finding.ts";
 import { anyJson, arrayOf, count, objectOf, oneOf, text, unionOf } from "./document-shape.ts";
 
 export const insertShape = unionOf("where", {
@@ -28,6 +29,12 @@ export const findingShape = unionOf("kind", {
     },
     { found: anyJson, message: text, by: text },
   ),
+  unmanaged: objectOf(
+    { kind: text, path: text, reason: oneOf(UNMANAGED_REASONS), message: text },
+    { effect: oneOf(UNMANAGED_EFFECTS) },
+  ),
+  "read-warning": objectOf({ kind: text, code: text, path: text, message: text, count }),
+  "excluded-modules": objectOf({ kind: text, path: text, count }),
   "reference-cycle": objectOf({ kind: text, paths: arrayOf(text) }),
   drift: objectOf(
     {

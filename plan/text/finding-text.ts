@@ -1,4 +1,5 @@
 /** What a plan says beside its operations, a line each: findings, and why items of services go or stay. */
+import { counted, warningText } from "../device/scope-text.ts";
 import type { Finding, LeftAlone } from "../finding.ts";
 import type { PlanDirection, ServiceLine } from "../documents/plan-document.ts";
 import { valueText, visibleText } from "./value-text.ts";
@@ -8,6 +9,13 @@ const UNVERIFIABLE = {
   "secret-text": "the device shows the secret with another text at each read",
   "opaque-encoding": "the opaque content is encoded in another way",
   "trimmed-default": "the device shows no defaults, and this one selects a case only by being written",
+} as const;
+
+const UNMANAGED = {
+  none: "Unmanaged, not changed",
+  differs: "Desired, but not active on the device",
+  unverified: "Unmanaged; its desired configuration is not verified or sent",
+  deleted: "Also deletes an unmanaged node that Tenure cannot restore",
 } as const;
 
 /** One finding in a line. */
@@ -29,6 +37,12 @@ function findingText(finding: Finding, direction: PlanDirection): string {
       return `${finding.path}: cannot be compared, ${UNVERIFIABLE[finding.reason]}`;
     case "left-alone":
       return `left alone: ${finding.path}: ${leftAloneText(finding)}`;
+    case "unmanaged":
+      return `${UNMANAGED[finding.effect ?? "none"]}: ${finding.path}: ${finding.message}`;
+    case "read-warning":
+      return warningText(finding);
+    case "excluded-modules":
+      return `Not compared: ${counted(finding.count, "module")} outside the managed model family`;
     case "reference-cycle":
       return `these need each other and go in one edit: ${finding.paths.join(", ")}`;
     case "drift": {

@@ -1,16 +1,21 @@
 /** Reads a NETCONF datastore into a typed tree. */
 import { XmlDataReader } from "../../codec/xml/data-from-xml.ts";
+import { toDialect, unwritableInsert } from "../../codec/xml/write-dialect.ts";
+import type { DialectUse } from "../../codec/xml/xml-dialect.ts";
+import { type XmlElement, xmlElement } from "../../codec/xml/xml-element.ts";
+import type { ReadWarning } from "../../model/unmanaged.ts";
+import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { Schema } from "../../model/schema.ts";
 import { type ConfigRead, configRead } from "../read.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { deviceReadOptions } from "../../plan/device/managed-scope.ts";
-import { supportsWithDefaults } from "./client/capabilities.ts";
+import { deviceReadOptions, excludedModules, managedRoots } from "../../plan/device/managed-scope.ts";
+import { supportsWithDefaults } from "../../codec/netconf/capabilities.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
-import { type Datastore, getConfig } from "./client/operations.ts";
+import { type Datastore, type ReadOptions, getConfig } from "./client/operations.ts";
 
 /**
- * Reads a datastore whole. Asks for `explicit`, else for tagged defaults, so that explicitness is known wherever the
- * server can tell it. A node that cannot be read means no tree: absence never comes from a failed reading.
+ * Reads the managed scope of a datastore. Asks for `explicit`, else for tagged defaults, so that explicitness is known wherever the
+ * server can tell it. A node that cannot be read is listed as unmanaged: absence never comes from a failed reading.
  */
 export async function readDatastore(
   session: NetconfSession,
@@ -26,14 +31,60 @@ export async function readDatastore(
       : undefined;
   const basicMode = basicModeOf(capabilities.withDefaults?.basicMode);
   const defaultsMode = mode ?? basicMode;
-  const dataReader = new XmlDataReader(schema, deviceReadOptions(profile, defaultsMode));
-  await getConfig(session, { source, dataReader, ...(mode === undefined ? {} : { withDefaults: mode }) });
-  return configRead(dataReader.result(), {
-    target: session.target,
-    profile,
-    datastore: source,
-    defaultsMode,
-    basicMode,
+  const read = async (filter: Pick<ReadOptions, "filter">): Promise<ConfigRead> => {
+    const dataReader = new XmlDataReader(schema, deviceReadOptions(profile, defaultsMode));
+    await getConfig(session, { source, dataReader, ...filter, ...(mode === undefined ? {} : { withDefaults: mode }) });
+    dialects.set(session, dataReader.dialectUse);
+    return configRead(dataReader.result(), {
+      target: session.target,
+      profile,
+      datastore: source,
+      defaultsMode,
+      basicMode,
+    });
+  };
+  const filter = subtreeFilter(schema, profile);
+  if (filter === undefined) return read({});
+  try {
+    return await read({ filter });
+  } catch (error) {
+    // One top-level node that the device does not implement can make it reject the whole filter.
+    if (!(error instanceof ProviderError) || error.reports.length === 0) throw error;
+    const whole = await read({});
+    return { ...whole, warnings: [...(whole.warnings ?? []), FILTER_REJECTED] };
+  }
+}
+
+const FILTER_REJECTED: ReadWarning = {
+  code: "filter-rejected",
+  path: "/",
+  message: "the device rejected the subtree filter and was read without it; set readFilter: none in its profile",
+  count: 1,
+};
+
+/** Selects the model family (RFC 6241, 6.2.4). Without exclusions there is no filter, so unknown modules are seen too. */
+function subtreeFilter(schema: Schema, profile: DeviceProfile): readonly XmlElement[] | undefined {
+  if (profile.readFilter === "none" || excludedModules(schema, profile).length === 0) return undefined;
+  const roots = managedRoots(schema, profile);
+  return roots.length === 0 ? undefined : roots.map(({ namespace, name }) => xmlElement({ namespace, name }));
+}
+
+const dialects = new WeakMap<NetconfSession, DialectUse>();
+
+/** An edit in the XML dialect of the session's latest read. Throws InvalidArgument if the dialect cannot express it. */
+export function inDeviceDialect(
+  session: NetconfSession,
+  { xmlDialect }: DeviceProfile,
+  elements: readonly XmlElement[],
+): readonly XmlElement[] {
+  const seen = dialects.get(session) ?? {};
+  if (xmlDialect === undefined || (seen.namespace ?? seen.keywordKeys) === undefined) return elements;
+  const use = xmlDialect.keywordKeys === undefined ? seen : { ...seen, keywordKeys: xmlDialect.keywordKeys };
+  const list = unwritableInsert(elements, use);
+  if (list === undefined) return elements.map((element) => toDialect(element, use));
+  throw new ProviderError({
+    code: ProviderErrorCode.InvalidArgument,
+    message: `Cannot position an entry of the ordered list ${list}: ${session.target} does not use standard XML. Nothing was sent.${xmlDialect.hint === undefined ? "" : ` On the device: ${xmlDialect.hint}`}`,
   });
 }
 

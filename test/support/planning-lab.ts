@@ -15,7 +15,9 @@ import { recordLesson } from "../../graph/device-memory.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { outlineModule } from "../../model/module-outline.ts";
 import type { Schema } from "../../model/schema.ts";
-import type { DataTree } from "../../model/tree.ts";
+import type { ReadTree } from "../../codec/data-scope.ts";
+import { ok } from "../../model/diagnostic.ts";
+import type { DriftOutcome, ImportOutcome } from "../../contract/workflows/observation.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { YangSource } from "../../model/yang/compile-yang.ts";
 import type { Lesson } from "../../plan/device/device-memory.ts";
@@ -27,7 +29,7 @@ import {
   parseSectionDocument,
 } from "../../plan/documents/plan-document.ts";
 import type { Provider } from "../../providers/capability.ts";
-import type { ConfigRead } from "../../providers/read.ts";
+import { type ConfigRead, configRead } from "../../providers/read.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { ProviderRegistry } from "../../providers/registry.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
@@ -35,7 +37,7 @@ import { openSecretBox } from "../../runtime/secrets.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { valueOf } from "./results.ts";
 
-export type ReadDevice = (schema: Schema) => DataTree;
+export type ReadDevice = (schema: Schema, profile: DeviceProfile) => ReadTree;
 
 export type ChangeWish =
   | { readonly kind: "put"; readonly yaml: string; readonly includeDrift?: "include" }
@@ -61,19 +63,24 @@ export interface LabOptions {
   readonly validationPolicy?: ValidationPolicy;
 }
 
-const DEVICE = "d-00000001";
+export const DEVICE = "d-00000001";
+
+interface Shown {
+  read: ReadDevice;
+  profile: DeviceProfile;
+}
 
 export class PlanningLab {
   readonly store: GraphStore;
   readonly #graph: GraphActivities;
   readonly #devices: DeviceActivities;
-  readonly #shown: { read: ReadDevice };
+  readonly #shown: Shown;
   #runs = 0;
 
   private constructor(
     store: GraphStore,
     activities: { readonly graph: GraphActivities; readonly devices: DeviceActivities },
-    shown: { read: ReadDevice },
+    shown: Shown,
   ) {
     this.store = store;
     this.#graph = activities.graph;
@@ -90,14 +97,20 @@ export class PlanningLab {
     const login = join(folder, "login.json");
     writeFileSync(login, JSON.stringify({ username: "u", password: "p" }), { mode: 0o600 });
     const store = await openStore({ dataFolder: join(folder, "data"), reserveBytes: 0 });
-    const shown = { read };
+    const shown = { read, profile: labProfile(options) };
     const registry = new ProviderRegistry();
     registry.register(memoryProvider(options, shown));
     const { validationPolicy } = options;
     const lab = new PlanningLab(
       store,
       {
-        graph: createGraphActivities({ store, registry, validationPolicy, approval: { author: "may-not-approve" } }),
+        graph: createGraphActivities({
+          store,
+          registry,
+          validationPolicy,
+          openSecrets: () => openSecretBox(keys),
+          approval: { author: "may-not-approve" },
+        }),
         devices: createDeviceActivities({ registry, owner: ownerOf(store), secrets: await openSecretBox(keys) }),
       },
       shown,
@@ -126,14 +139,25 @@ export class PlanningLab {
     this.#shown.read = read;
   }
 
-  async import(): Promise<void> {
+  /** As after an upgrade or an edit of the profile file. */
+  changeProfile(fields: Partial<DeviceProfile>): void {
+    this.#shown.profile = { ...this.#shown.profile, ...fields };
+  }
+
+  async drift(): Promise<DriftOutcome> {
+    const target = await this.#run(() => this.#graph.planTarget({ device: DEVICE, proposal: undefined }));
+    return this.#run(() => this.#devices.checkDriftOf({ target }));
+  }
+
+  async import(mode: "record" | "preview" = "record"): Promise<ImportOutcome> {
     const device = await this.#run(() => this.#graph.deviceReference({ device: DEVICE }));
-    const { observation } = await this.#run(() => this.#devices.observeDevice({ device }));
-    const request = { device: DEVICE, observation, actor: "ada", mode: "record", empty: "allow" } as const;
+    const { observation } = await this.#run(() => this.#devices.observeDevice({ device, preview: mode === "preview" }));
+    const request = { device: DEVICE, observation, actor: "ada", mode, empty: "allow" } as const;
     const outcome = await this.#run(() =>
       this.#graph.importObservation({ submission: this.#id("import"), ...request }),
     );
     if (outcome.kind === "failed") throw new Error(outcome.message);
+    return outcome;
   }
 
   /** What the device taught when something was written to it. */
@@ -150,7 +174,7 @@ export class PlanningLab {
   }
 
   /** Plans as the workflow does: target, section, what is accepted, header. */
-  async plan(wish: PlanWish): Promise<LabPlan> {
+  async plan(wish: PlanWish, more: Partial<PlanOptions> = {}): Promise<LabPlan> {
     const plan = this.#id("plan");
     const drift = isDriftWish(wish) ? wish : undefined;
     const compiled = isDriftWish(wish) ? undefined : await this.#compile(plan, await this.#submission(wish));
@@ -160,6 +184,7 @@ export class PlanningLab {
       policy: "all-or-nothing",
       includeDrift: wish.kind === "put" ? (wish.includeDrift ?? "leave") : "leave",
       unrelated: "refuse",
+      ...more,
     };
     const proposal = compiled?.proposal;
     const target = await this.#run(() => this.#graph.planTarget({ device: DEVICE, proposal }));
@@ -212,12 +237,15 @@ function isDriftWish(wish: PlanWish): wish is DriftWish {
   return wish.kind === "enforce" || wish.kind === "accept";
 }
 
-function memoryProvider(options: LabOptions, shown: { readonly read: ReadDevice }): Provider {
-  const profile: DeviceProfile = {
+function labProfile(options: LabOptions): DeviceProfile {
+  return {
     ...{ name: "memory", announces: [], validation: "validate", startup: "none", managementPaths: [], userLeafs: [] },
     ...{ unknownNodes: "error", lineFeedAfterHello: "refuse", quirks: noQuirks },
     ...options.profile,
   };
+}
+
+function memoryProvider(options: LabOptions, shown: Shown): Provider {
   const basicMode = options.basicMode ?? "explicit";
   const texts = new Map(options.modules.map(({ text }) => [outlineModule(text)?.name, text]));
   const connection = {
@@ -229,12 +257,24 @@ function memoryProvider(options: LabOptions, shown: { readonly read: ReadDevice 
       Promise.resolve({ modules: [...texts.keys()].map((name) => ({ name, role: "implement", features: [] })) }),
     fetchModule: ({ name }: { readonly name: string }) => Promise.resolve(texts.get(name)),
     readConfig: (schema: Schema): Promise<ConfigRead> =>
-      Promise.resolve({ tree: shown.read(schema), datastore: "running", defaultsMode: basicMode, basicMode }),
+      Promise.resolve(
+        configRead(ok(shown.read(schema, shown.profile)), {
+          target: "memory",
+          profile: shown.profile,
+          datastore: "running",
+          defaultsMode: basicMode,
+          basicMode,
+        }),
+      ),
+    // Planning reads only the traits of a writer.
+    writer: () => ({ confirmedCommit: { persistent: true }, saving: { method: "by-commit" } }),
   };
   return {
     name: "memory",
     defaultPorts: { ssh: 830 },
-    profiles: [profile],
+    get profiles(): Provider["profiles"] {
+      return [shown.profile];
+    },
     connect: () => Promise.resolve(connection),
   };
 }

@@ -8,10 +8,12 @@ import {
   type XmlLimits,
   XmlTreeBuilder,
 } from "../../../codec/xml/read-xml.ts";
+import { UNREADABLE } from "../../../codec/decode-text.ts";
+import { repairXml, repairXmlText } from "../../../codec/xml/repair-xml.ts";
 import type { XmlElement } from "../../../codec/xml/xml-element.ts";
 import { describeXmlError, XmlErrorCode, type XmlResult } from "../../../codec/xml/xml-result.ts";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
-import { netconfBaseNamespace } from "./namespaces.ts";
+import { netconfBaseNamespace } from "../../../codec/netconf/namespaces.ts";
 import { type ChunkedOptions, encodeMessage, FrameDecoder, type FrameResult } from "../../../codec/netconf/framing.ts";
 
 export interface XmlChannelLimits {
@@ -106,8 +108,7 @@ export class XmlChannel {
         this.#end(this.#frameError(frame));
         return;
       }
-      const decoded = decodeUtf8(frame.bytes);
-      const parsed: XmlResult<XmlElement> = decoded.kind === "failed" ? decoded : this.#read(decoded.value);
+      const parsed = this.#parse(frame.bytes);
       if (parsed.kind === "failed") {
         const code =
           parsed.error.code === XmlErrorCode.LimitExceeded
@@ -118,6 +119,15 @@ export class XmlChannel {
       }
       this.#options.onMessage(parsed.value);
     }
+  }
+
+  /** A stray byte costs the value that contains it. If it breaks the markup, the error names the byte. */
+  #parse(bytes: Uint8Array): XmlResult<XmlElement> {
+    const decoded = decodeUtf8(bytes);
+    if (decoded.kind === "ok") return this.#read(repairXmlText(decoded.value));
+    if (decoded.error.code !== XmlErrorCode.NotUtf8) return decoded;
+    const repaired = this.#read(repairXml(bytes));
+    return repaired.kind === "ok" ? repaired : decoded;
   }
 
   #read(text: string): XmlResult<XmlElement> {
@@ -185,7 +195,7 @@ class MessageReader implements XmlHandler {
 
   text(value: string): void {
     if (this.#inData) this.#dataReader?.text(value);
-    else this.#message.text(value);
+    else this.#message.text(value.replaceAll(UNREADABLE, "\uFFFD"));
   }
 
   close(): void {

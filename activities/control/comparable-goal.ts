@@ -1,0 +1,23 @@
+/** The desired configuration in the form in which the server can compare it with a stored observation. */
+import type { ObservationDocument } from "../../contract/documents.ts";
+import { readScopeReport } from "../../graph/device-scope.ts";
+import type { DataTree } from "../../model/tree.ts";
+import { DesiredScope } from "../../plan/device/desired-scope.ts";
+import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profile.ts";
+import { fingerprintTree } from "../device/seal-tree.ts";
+import type { GraphContext } from "./graph-context.ts";
+
+/** Secrets become fingerprints and unmanaged nodes are left out, except deactivated ones, which are a difference. */
+export async function comparableGoal(
+  context: GraphContext,
+  { device, scopeReport }: ObservationDocument,
+  profile: DeviceProfile,
+  goal: DataTree,
+): Promise<DataTree> {
+  const { unmanaged = [] } = (await readScopeReport(context.store, scopeReport)) ?? {};
+  const managed = new DesiredScope(profile, unmanaged, [goal]).unread.prune(goal);
+  const box = await context.openSecrets?.();
+  return box === undefined
+    ? managed
+    : fingerprintTree(managed, { device, box, isSecret: (node) => isSecretLeaf(profile, node) });
+}

@@ -1,0 +1,131 @@
+/** Plans one device: ordered operations with their causes and impact, the expected state, and findings. */
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import { formatInstancePath, isWithin } from "../../model/path.ts";
+import type { DataTree } from "../../model/tree.ts";
+import type { ValidationFinding } from "../../model/validation/finding.ts";
+import { withExemptions } from "../../model/validation/policy.ts";
+import { attributeOperations } from "../attribute.ts";
+import { applyOperations } from "../compare/apply-operations.ts";
+import { WhenRules } from "../compare/when-rules.ts";
+import { type Comparison, compareGoal } from "../device/compare-device.ts";
+import { DesiredScope } from "../device/desired-scope.ts";
+import { endangeredNodes } from "../device/unmanaged-guard.ts";
+import type { AcceptedDrift } from "../drift.ts";
+import type { Finding } from "../finding.ts";
+import { classifyOperations } from "../impact.ts";
+import { type Operation, impliedDeletes } from "../operation.ts";
+import { orderOperations } from "../order/order.ts";
+import { tellRecorded, tellUndone } from "../recorded.ts";
+import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../validation-findings.ts";
+import { managementOf } from "./management-access.ts";
+import type { PlanningInput } from "./planning-input.ts";
+import { readFindings, unmanagedDeletes, unmanagedWrites } from "./scope-checks.ts";
+import { type Planning, wantedOperations } from "./wanted-operations.ts";
+
+export interface DevicePlan extends Comparison {
+  /** The running configuration after the operations. */
+  readonly expected: DataTree;
+  /** Set if the plan accepts drift. */
+  readonly accepted: AcceptedDrift | undefined;
+  /** Violations for which the validation policy refuses the plan. */
+  readonly violations: readonly ValidationFinding[];
+  /** Unmanaged nodes that the plan would write, or delete without permission. Such a plan must not be offered. */
+  readonly scopeErrors: readonly Diagnostic[];
+}
+
+export function planDevice(input: PlanningInput): DevicePlan {
+  const { observed, profile } = input;
+  const planning = prepare(input);
+  const { accepted, ...wanted } = wantedOperations(planning);
+  const { operations, findings } = orderAndAttribute(planning, wanted);
+  const expected = applyOperations(observed.tree, operations);
+  const endangered = endangeredNodes(
+    { planned: observed.tree, expected, operations },
+    observed.unmanaged ?? [],
+    input.protocol,
+  );
+  const management = operations.length === 0 ? { paths: [], findings: [] } : managementOf(input, expected);
+  const validation = validate(planning, expected, accepted);
+  return {
+    operations: classifyOperations(operations, {
+      managementPaths: management.paths,
+      sessionReset: new Set(profile.quirks.sessionReset),
+      wholeDevice: new Set(profile.quirks.wholeDevice),
+    }),
+    findings: [
+      ...findings,
+      ...validation.findings,
+      ...management.findings,
+      ...planning.scope.findings(accepted?.goal ?? input.goalAfter, new Set(endangered.keys())),
+      ...readFindings(input),
+    ],
+    expected,
+    accepted,
+    violations: validation.violations,
+    scopeErrors: [
+      ...unmanagedWrites(input, planning.scope),
+      ...unmanagedDeletes(endangered, input.allowDeleteUnmanaged),
+    ],
+  };
+}
+
+function prepare(input: PlanningInput): Planning {
+  const { observed, profile, device } = input;
+  const scope = new DesiredScope(profile, observed.unmanaged ?? [], [input.goalBefore, input.goalAfter]);
+  const goalBefore = managedPart({ input, scope }, input.goalBefore);
+  return {
+    input,
+    scope,
+    goalBefore,
+    goalAfter: input.goalAfter === input.goalBefore ? goalBefore : managedPart({ input, scope }, input.goalAfter),
+    whens: new WhenRules(observed.tree, withExemptions(input.policy, profile.quirks.exemptions)),
+    options: { defaultsMode: observed.basicMode, device, decided: input.paths.map(formatInstancePath) },
+  };
+}
+
+function managedPart({ input, scope }: Pick<Planning, "input" | "scope">, goal: DataTree): DataTree {
+  return input.seal(scope.index.prune(goal));
+}
+
+function orderAndAttribute(planning: Planning, wanted: Comparison): Comparison {
+  const { input, whens, options } = planning;
+  const observed = input.observed.tree;
+  const { softReferences } = input.profile.quirks;
+  const ordered = orderOperations(observed.schema, wanted.operations, { observed, softReferences });
+  const otherwise = (input.includeDrift ? undefined : input.cause) ?? { kind: "drift" };
+  let operations = attributeOperations(whens.withDeletes(ordered.operations), input.attributions, otherwise);
+  let { findings } = wanted;
+  if (input.earlier !== undefined && (operations.length > 0 || findings.some(({ kind }) => kind === "drift"))) {
+    const { since, goal } = input.earlier;
+    const earlier = { since, operations: compareGoal(managedPart(planning, goal()), observed, options).operations };
+    operations = tellRecorded(operations, earlier);
+    findings = tellUndone(observed.schema, findings, earlier);
+  }
+  return { operations, findings: [...withoutGone(findings, operations), ...ordered.findings] };
+}
+
+function validate(
+  planning: Planning,
+  expected: DataTree,
+  accepted: AcceptedDrift | undefined,
+): Pick<DevicePlan, "findings" | "violations"> {
+  const { observed, policy, profile, direction, paths } = planning.input;
+  const [from, becomes, to] =
+    accepted === undefined
+      ? [observed.tree, expected, planning.goalAfter]
+      : [planning.goalBefore, managedPart(planning, accepted.goal), observed.tree];
+  const judged = judgeChange(from, becomes, withExemptions(policy, profile.quirks.exemptions));
+  const findings = validationFindings(judged, policy);
+  // A drift plan for a whole device ends in a state that one side already has. A narrowed one may create a new state.
+  if (policy === undefined || (direction !== "change" && paths.length === 0)) return { findings, violations: [] };
+  return { findings, violations: direction === "change" ? refusedBy(judged) : findingsNewTo(to, refusedBy(judged)) };
+}
+
+/** Drift that goes by itself because of an operation is no drift that is left. */
+function withoutGone(findings: readonly Finding[], operations: readonly Operation[]): readonly Finding[] {
+  const gone = new Set(operations.flatMap(impliedDeletes).map(({ path }) => formatInstancePath(path)));
+  if (gone.size === 0) return findings;
+  return findings.map((each) =>
+    each.kind === "drift" && each.op === "delete" && isWithin(each.path, gone) ? { ...each, scope: "touched" } : each,
+  );
+}

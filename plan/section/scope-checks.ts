@@ -1,0 +1,59 @@
+/** Refusals and findings of a plan that concern the managed scope. */
+import { itemsOf } from "../../codec/items.ts";
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import { itemsEqual } from "../../model/item.ts";
+import { isAtOrBelow } from "../../model/path.ts";
+import type { UnmanagedNode } from "../../model/unmanaged.ts";
+import type { DesiredScope } from "../device/desired-scope.ts";
+import { excludedModules } from "../device/managed-scope.ts";
+import { shellWord } from "../device/scope-text.ts";
+import type { Finding } from "../finding.ts";
+import type { PlanningInput } from "./planning-input.ts";
+
+/** Errors for new values at unmanaged paths. A rollback restores what it can and lists the rest. */
+export function unmanagedWrites(
+  { change, goalBefore, cause }: PlanningInput,
+  { index }: DesiredScope,
+): readonly Diagnostic[] {
+  const covered = change.put.filter(({ path }) => index.covering(path) !== undefined);
+  if (covered.length === 0 || cause?.kind === "rollback") return [];
+  const stored = new Map(itemsOf(goalBefore).map((item) => [item.path, item]));
+  const nodes = covered.flatMap((item) => {
+    const before = stored.get(item.path);
+    return before !== undefined && itemsEqual(before, item) ? [] : (index.covering(item.path) ?? []);
+  });
+  return [...new Set(nodes)].map(({ path, reason, message }) => ({
+    code: "unmanaged-write",
+    severity: "error",
+    message: `the plan would write the unmanaged node ${path}: ${message}`,
+    places: [],
+    remedy:
+      reason === "other-model" || reason === "secret-key"
+        ? "change the service or the device's profile"
+        : "correct the node on the device and import it again",
+  }));
+}
+
+/** Errors for the endangered nodes that the user did not name. */
+export function unmanagedDeletes(
+  endangered: ReadonlyMap<UnmanagedNode, string>,
+  allowed: readonly string[],
+): readonly Diagnostic[] {
+  return [...endangered]
+    .filter(([{ path }]) => !allowed.some((name) => name.length > 1 && isAtOrBelow(path, name)))
+    .map(([{ path }, cause]) => ({
+      code: "unmanaged-delete",
+      severity: "error",
+      message: `the plan would delete the unmanaged node ${path}: ${cause}`,
+      places: [],
+      remedy: `--allow-delete-unmanaged ${shellWord(path)}`,
+    }));
+}
+
+export function readFindings({ observed, profile }: Pick<PlanningInput, "observed" | "profile">): readonly Finding[] {
+  const count = excludedModules(observed.tree.schema, profile).length;
+  return [
+    ...(observed.warnings ?? []).map((warning): Finding => ({ kind: "read-warning", ...warning })),
+    ...(count === 0 ? [] : [{ kind: "excluded-modules", path: "/", count } as const]),
+  ];
+}

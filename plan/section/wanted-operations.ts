@@ -1,0 +1,103 @@
+/** The unordered operations and findings of each plan direction, within the managed scope. */
+import { itemsOf } from "../../codec/items.ts";
+import { formatInstancePath, isWithin } from "../../model/path.ts";
+import { type DataTree, findNode } from "../../model/tree.ts";
+import { valuesEqual } from "../../model/value.ts";
+import type { WhenRules } from "../compare/when-rules.ts";
+import { type Comparison, type GoalOptions, compareGoal } from "../device/compare-device.ts";
+import { type DesiredScope, withStoredNodes } from "../device/desired-scope.ts";
+import { withoutReserved } from "../device/without-nodes.ts";
+import { type AcceptedDrift, type DriftRequest, acceptDrift, changeOfItems, enforceDrift } from "../drift.ts";
+import type { Finding } from "../finding.ts";
+import { type DeviceChange, changeDrift, changeTarget } from "../target.ts";
+import type { PlanningInput } from "./planning-input.ts";
+
+export interface Planning {
+  readonly input: PlanningInput;
+  readonly scope: DesiredScope;
+  /** The managed part of the desired configuration, with secrets encrypted. */
+  readonly goalBefore: DataTree;
+  readonly goalAfter: DataTree;
+  readonly whens: WhenRules;
+  readonly options: GoalOptions;
+}
+
+export interface Wanted extends Comparison {
+  readonly accepted?: AcceptedDrift;
+}
+
+export function wantedOperations(planning: Planning): Wanted {
+  const { input, goalBefore, goalAfter } = planning;
+  switch (input.direction) {
+    case "change":
+      return input.includeDrift ? towards(planning, goalAfter, input.observed.tree) : changeOnly(planning);
+    case "enforce":
+      return enforceDrift({
+        ...driftOf(input, goalBefore),
+        compare: (desired, shown) => towards(planning, desired, shown),
+      });
+    case "accept": {
+      const accepted = accept(planning);
+      return { operations: [], findings: accepted.findings, accepted };
+    }
+  }
+}
+
+function towards({ whens, options }: Planning, desired: DataTree, shown: DataTree): Comparison {
+  const possible = whens.possible(desired);
+  const { operations, findings } = compareGoal(possible.tree, shown, options);
+  return { operations, findings: [...possible.findings, ...findings] };
+}
+
+function changeOnly(planning: Planning): Comparison {
+  const { input, scope, whens, options } = planning;
+  const observed = input.observed.tree;
+  const before = whens.possible(planning.goalBefore);
+  const put = input.change.put.filter(({ path }) => scope.index.covering(path) === undefined);
+  const change = withAwakened(planning, { put, remove: input.change.remove }, before.findings);
+  const { operations, findings } = towards(planning, input.seal(changeTarget(observed, change)), observed);
+  const alone = new Set(findings.flatMap((each) => (each.kind === "left-alone" ? [each.path] : [])));
+  const drift = changeDrift(before.tree, observed, change, options).filter(
+    (each) => each.kind !== "left-alone" || !alone.has(each.path),
+  );
+  return { operations, findings: [...findings, ...drift] };
+}
+
+/** A deactivated node leaves the desired configuration. Other unmanaged nodes and unchanged secrets stay as stored. */
+function accept({ input, scope, whens, options }: Planning): AcceptedDrift {
+  const { unread } = scope;
+  const before = input.seal(unread.prune(input.goalBefore));
+  const accepted = acceptDrift({
+    ...driftOf(input, before),
+    compare: (desired, shown) => compareGoal(desired, shown, { ...options, towards: "desired-state" }),
+    possible: (goal) => withoutReserved(whens.possible(goal).tree, input.profile.quirks),
+  });
+  if (before.roots === input.goalBefore.roots) return accepted;
+  const goal = withStoredNodes(accepted.goal, input.goalBefore, (_stored, taken, path) => {
+    if (taken === undefined) return unread.covering(formatInstancePath(path)) !== undefined;
+    if (taken.kind !== "leaf" || taken.value.kind !== "sealed") return false;
+    const sealed = findNode(before, path);
+    return sealed?.kind === "leaf" && valuesEqual(sealed.value, taken.value);
+  });
+  return { ...accepted, goal, change: changeOfItems(itemsOf(input.goalBefore), itemsOf(goal)) };
+}
+
+function driftOf({ observed, paths, profile }: PlanningInput, goal: DataTree): Omit<DriftRequest, "compare"> {
+  return { goal, observed: observed.tree, paths, softReferences: profile.quirks.softReferences };
+}
+
+/** The change, with the nodes of desired state that waited for a condition which it makes true again. */
+function withAwakened({ goalAfter, whens }: Planning, change: DeviceChange, found: readonly Finding[]): DeviceChange {
+  const waitingIn = (findings: readonly Finding[]): readonly string[] =>
+    findings.flatMap((each) => (each.kind === "when-false" ? [each.path] : []));
+  const waited = waitingIn(found);
+  if (waited.length === 0) return change;
+  const waiting = new Set(waitingIn(whens.possible(goalAfter).findings));
+  const awake = new Set(waited.filter((path) => !waiting.has(path)));
+  const known = new Set(change.put.map(({ path }) => path));
+  const more = awake.size === 0 ? [] : itemsOf(goalAfter);
+  return {
+    put: [...change.put, ...more.filter(({ path }) => !known.has(path) && isWithin(path, awake))],
+    remove: change.remove,
+  };
+}
