@@ -13,9 +13,15 @@ export interface TextFile {
  * such file, and `not-utf8` with the place of the first octet that is none: nothing is ever replaced.
  */
 export async function readTextFile(path: string): Promise<TextFile> {
-  const name = path === "-" ? "standard input" : path;
-  const bytes = path === "-" ? await readStandardInput() : await readBytes(path);
+  const { name, bytes } = await readFileBytes(path);
   return { name, text: textOf(bytes, name) };
+}
+
+/** `readTextFile` without decoding. */
+export async function readFileBytes(path: string): Promise<{ readonly name: string; readonly bytes: Uint8Array }> {
+  return path === "-"
+    ? { name: "standard input", bytes: await readStandardInput() }
+    : { name: path, bytes: await readBytes(path) };
 }
 
 async function readBytes(path: string): Promise<Uint8Array> {

@@ -1,9 +1,18 @@
 import type { Command } from "commander";
-import type { DefaultsMode } from "../../../codec/data-reading.ts";
+import type { ReadTree } from "../../../codec/data-scope.ts";
+import type { Diagnostic } from "../../../model/diagnostic.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { DataTree } from "../../../model/tree.ts";
-import { type ServerDefaultsMode, compare } from "../../../plan/compare/compare.ts";
-import type { Finding } from "../../../plan/finding.ts";
+import type { ServerDefaultsMode } from "../../../plan/compare/compare.ts";
+import { applyOperations } from "../../../plan/compare/apply-operations.ts";
+import { compareGoal } from "../../../plan/device/compare-device.ts";
+import { DesiredScope } from "../../../plan/device/desired-scope.ts";
+import { plainDevice } from "../../../plan/device/device-words.ts";
+import { endangeredNodes } from "../../../plan/device/unmanaged-guard.ts";
+import { withoutReserved } from "../../../plan/device/without-nodes.ts";
+import { unmanagedDeletes } from "../../../plan/section/scope-checks.ts";
+import { type Finding, isUndecided } from "../../../plan/finding.ts";
 import { type Operation, operationPath } from "../../../plan/operation.ts";
 import { operationToLine } from "../../../plan/documents/operation-json.ts";
 import { sentSecrets } from "../../../plan/device/written-secrets.ts";
@@ -20,15 +29,17 @@ import { type TextFile, readTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
 import { PROTOCOL_NAMES, wholeListLines } from "../request-text.ts";
 import type { Session } from "../session.ts";
-import { type CliRun, addVerb, argument, choice } from "../verb.ts";
-import { fitting, formatOfFile, readDataOrGoal } from "./data-file.ts";
+import { type CliRun, addVerb, argument, choice, repeated } from "../verb.ts";
+import { type FileReading, TOLERANT_READ, fitting, formatOfFile, readDataOrGoal } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { secretConcealer } from "./marked-secrets.ts";
 import { type SchemaOptions, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 
-interface CompareOptions extends SchemaOptions {
+interface CompareOptions extends SchemaOptions, ProfileOptions {
   readonly defaults: ServerDefaultsMode;
+  readonly allowDeleteUnmanaged?: readonly string[];
   readonly as: "ops" | ProtocolForm;
 }
 
@@ -48,6 +59,7 @@ export function addCompare(program: Command, cli: CliRun): void {
     ],
     options: [
       yangOption(),
+      profileOption("read and compare the observed file as a drift check would"),
       moduleOption(),
       featuresOption(),
       choice("--defaults <mode>", "how the server reported defaults in OBSERVED (RFC 6243)", DEFAULTS).default(
@@ -57,45 +69,102 @@ export function addCompare(program: Command, cli: CliRun): void {
         "ops",
         ...PROTOCOL_FORMS,
       ]).default("ops"),
+      repeated("--allow-delete-unmanaged <path>", "with --as: allow the request to delete this unmanaged node"),
     ],
     run: async ({ session, args, options }) => {
       const names = [argument(args, 0), argument(args, 1)] as const;
       if (names[0] === "-" && names[1] === "-") throw usageError("only one of the files can be standard input");
-      const files = [await readTextFile(names[0]), await readTextFile(names[1])] as const;
+      const profile = await chosenProfile(options);
+      const files = [await readTextFile(names[0]), await readDeviceFile(names[1], profile)] as const;
       const schema = await loadSchema(session, options);
-      const desired = readConfiguration(session, schema, files[0], "explicit");
-      const observed = readConfiguration(session, schema, files[1], options.defaults);
-      const between = (one: DataTree, other: DataTree): Compared => {
-        const compared = compare(one, other, { defaultsMode: options.defaults });
-        const ordered = orderOperations(schema, compared.operations);
-        return { operations: ordered.operations, findings: [...compared.findings, ...ordered.findings] };
-      };
-      const clear = between(desired, observed);
-      const conceal = secretConcealer([desired, observed]);
-      const shown = clear.operations.length === 0 ? clear : between(conceal(desired), conceal(observed));
+      const desired = await readConfiguration(session, schema, files[0], {
+        role: "desired",
+        defaultsMode: "explicit",
+        profile,
+      });
+      const read = await readConfiguration(session, schema, files[1], {
+        role: "observed",
+        defaultsMode: options.defaults,
+        profile,
+      });
+      const { observed, clear, shown, scopeErrors } = compareFiles(desired, read, profile, options);
       if (options.as === "ops") printOperations(session, shown);
-      else {
-        const operations = sendable(clear, shown);
-        printRequests(session, shown, options.as, { observed, operations, patchId: "compare" });
-      }
-      if (shown.operations.length === 0) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
+      else if (scopeErrors.length > 0) {
+        throw new CliError({
+          code: "refused",
+          message: "the request would delete unmanaged nodes",
+          diagnostics: scopeErrors,
+        });
+      } else
+        printRequests(session, shown, options.as, { observed, operations: sendable(clear, shown), patchId: "compare" });
+      const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
+      if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
       for (const finding of shown.findings) session.remark(describeFinding(finding, "enforce"));
-      return shown.operations.length === 0 ? ExitCode.ok : ExitCode.drift;
+      return differs ? ExitCode.drift : ExitCode.ok;
     },
   });
 }
 
-function readConfiguration(session: Session, schema: Schema, file: TextFile, defaultsMode: DefaultsMode): DataTree {
-  const read = readDataOrGoal(schema, file, { format: formatOfFile(file), nodes: "config", defaultsMode });
-  const tree = fitting(read, file);
+async function readConfiguration(
+  session: Session,
+  schema: Schema,
+  file: TextFile,
+  reading: Omit<FileReading, "format" | "nodes">,
+): Promise<ReadTree> {
+  const read = readDataOrGoal(schema, file, { ...reading, format: formatOfFile(file), nodes: "config" });
   if (read.kind === "ok") reportWarnings(session, read.warnings);
-  return tree;
+  return fitting(read, file, reading.role === "observed" ? TOLERANT_READ : undefined);
+}
+
+interface FileComparison {
+  readonly observed: DataTree;
+  readonly clear: Compared;
+  /** With secrets redacted. */
+  readonly shown: Compared;
+  readonly scopeErrors: readonly Diagnostic[];
+}
+
+function compareFiles(
+  whole: DataTree,
+  read: ReadTree,
+  profile: DeviceProfile | undefined,
+  options: CompareOptions,
+): FileComparison {
+  const { unmanaged = [], readWarnings = [] } = read;
+  const device = profile === undefined ? plainDevice : { ...plainDevice, quirks: profile.quirks };
+  const scope = new DesiredScope(profile, unmanaged, [whole]);
+  const [desired, observed] = [scope.index.prune(whole), withoutReserved(read, device.quirks)];
+  const between = (one: DataTree, other: DataTree): Compared => {
+    const compared = compareGoal(one, other, { defaultsMode: options.defaults, device });
+    const ordered = orderOperations(one.schema, compared.operations, { softReferences: device.quirks.softReferences });
+    return { operations: ordered.operations, findings: [...compared.findings, ...ordered.findings] };
+  };
+  const clear = between(desired, observed);
+  const { operations } = clear;
+  const conceal = secretConcealer([desired, observed], profile);
+  const shown = operations.length + clear.findings.length === 0 ? clear : between(conceal(desired), conceal(observed));
+  const endangered = endangeredNodes(
+    { planned: observed, expected: applyOperations(observed, operations), operations },
+    unmanaged,
+    options.as,
+  );
+  const findings = [
+    ...shown.findings,
+    ...scope.findings(whole, new Set(endangered.keys())),
+    ...readWarnings.map((warning): Finding => ({ kind: "read-warning", ...warning })),
+  ];
+  return {
+    observed,
+    clear,
+    shown: { ...shown, findings },
+    scopeErrors: unmanagedDeletes(endangered, options.allowDeleteUnmanaged ?? []),
+  };
 }
 
 const UNKNOWN = ", but for what cannot be compared";
 
 function isAllKnown({ findings }: Compared): boolean {
-  return findings.every(({ kind }) => kind !== "unverifiable");
+  return findings.every(({ kind }) => kind !== "unverifiable" && kind !== "unmanaged");
 }
 
 /**

@@ -8,11 +8,12 @@ import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { parseGoal } from "../../../goal/device-goal.ts";
 import { type Diagnostic, type Result, formatPlace } from "../../../model/diagnostic.ts";
 import type { Item } from "../../../model/item.ts";
-import type { Schema } from "../../../model/schema.ts";
+import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { displayValue } from "../../../model/value.ts";
 import type { ValidationFinding } from "../../../model/validation/finding.ts";
-import type { ValidationPolicy } from "../../../model/validation/policy.ts";
+import { type ValidationPolicy, withExemptions } from "../../../model/validation/policy.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
 import { CompileBudget } from "../../../services/compile-budget.ts";
 import { compileDefinition } from "../../../services/compile-definition.ts";
@@ -29,15 +30,16 @@ import { explanationText } from "../proposal-text.ts";
 import type { Session } from "../session.ts";
 import { table } from "../table.ts";
 import { fitting, formatOfFile, readData } from "./data-file.ts";
-import { findingLine, plural } from "./findings.ts";
+import { findingLine, plural, reportWarnings } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
+import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
-import { isMarkedSecret } from "./marked-secrets.ts";
+import { isOfflineSecret } from "./marked-secrets.ts";
 import type { SchemaOptions } from "./schema-options.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
 
-export interface ServiceCompileOptions extends SchemaOptions {
+export interface ServiceCompileOptions extends SchemaOptions, ProfileOptions {
   readonly base?: string;
   /** How the base is written; undefined: as its first character tells. */
   readonly from?: BaseFormat;
@@ -91,11 +93,13 @@ export async function compileOffline(
   const submission = accepted(readSubmission(files));
   const policy = options.policy === undefined ? undefined : await readPolicyFile(options.policy);
   const schema = await loadSchema(session, options);
-  const base = await readBase(schema, options);
-  const changes = await compileChanges(submission, schema);
+  const profile = await chosenProfile(options);
+  const base = await readBase(schema, options, profile);
+  reportWarnings(session, scopeWarnings(base));
+  const changes = await compileChanges(submission, schema, profile);
   const configuration = options.base === undefined ? "unknown" : "known";
   const { state, proposal } = proposalOf(submission, { base, changes, configuration });
-  const result = resultOf({ base, changes, state, proposal }, policy);
+  const result = resultOf({ base, changes, state, proposal }, withExemptions(policy, profile?.quirks.exemptions));
   const findings = result.devices.flatMap((each) => each.findings);
   const refused = policy !== undefined && findings.some((each) => each.severity === "error");
   return { result, text: textOf(result, refused ? policy.name : undefined), refused };
@@ -114,18 +118,26 @@ function refusal(diagnostics: readonly Diagnostic[]): CliError {
   });
 }
 
-async function readBase(schema: Schema, { base, from }: ServiceCompileOptions): Promise<DataTree> {
+async function readBase(
+  schema: Schema,
+  { base, from }: ServiceCompileOptions,
+  profile: DeviceProfile | undefined,
+): Promise<DataTree> {
   if (base === undefined) return accepted(treeFromItems(schema, []));
-  const file = await readTextFile(base);
+  const file = await readDeviceFile(base, profile);
   return fitting(
     from === "goal"
       ? parseGoal(schema, file.text, { source: file.name })
-      : readData(schema, file, { format: from ?? formatOfFile(file), nodes: "config" }),
+      : readData(schema, file, { format: from ?? formatOfFile(file), nodes: "config", profile }),
     file,
   );
 }
 
-async function compileChanges({ definitions, instances }: Submission, schema: Schema): Promise<readonly PutInstance[]> {
+async function compileChanges(
+  { definitions, instances }: Submission,
+  schema: Schema,
+  profile: DeviceProfile | undefined,
+): Promise<readonly PutInstance[]> {
   const errors: Diagnostic[] = [];
   const known = new Map<InstanceDocument, KnownDefinition>();
   for (const definition of definitions) {
@@ -145,7 +157,13 @@ async function compileChanges({ definitions, instances }: Submission, schema: Sc
   if (errors.length > 0 || prepared.kind === "error")
     throw refusal([...new Map(errors.map((each) => [JSON.stringify(each), each])).values()]);
   const budget = new CompileBudget();
-  const targetOf = (name: string) => ({ id: name, device: name, schema, budget, isSecret: isMarkedSecret });
+  const targetOf = (name: string) => ({
+    id: name,
+    device: name,
+    schema,
+    budget,
+    isSecret: (node: DataSchemaNode) => isOfflineSecret(node, profile),
+  });
   return accepted(
     await compileInstances(prepared.value, { targetOf, canonicalText, breathe: () => Promise.resolve() }),
   );

@@ -9,16 +9,16 @@ import { renderGoal } from "../../../goal/device-goal.ts";
 import type { Result } from "../../../model/diagnostic.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { CliError, usageError } from "../../cli-error.ts";
-import { readTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addVerb, argument, choice } from "../verb.ts";
-import { DATA_FORMATS, type DataFormat, fitting, formatOfFile, readData } from "./data-file.ts";
+import { DATA_FORMATS, type DataFormat, TOLERANT_READ, fitting, formatOfFile, readData } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { countSecrets } from "./marked-secrets.ts";
 import { type SchemaOptions, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 
-interface ConvertOptions extends SchemaOptions {
+interface ConvertOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;
   readonly to: DataFormat | "goal";
   readonly envelope?: Envelope;
@@ -37,6 +37,7 @@ export function addConvert(program: Command, cli: CliRun): void {
     ],
     options: [
       yangOption(),
+      profileOption("read the file as an import would, and list unmanaged nodes"),
       moduleOption(),
       featuresOption(),
       choice("--from <format>", "how the file is written; without it the file's first character tells", DATA_FORMATS),
@@ -52,14 +53,15 @@ export function addConvert(program: Command, cli: CliRun): void {
     ],
     run: async ({ session, args, options }) => {
       if (options.envelope !== undefined && options.to !== "xml") throw usageError("--envelope goes with --to xml");
-      const file = await readTextFile(argument(args, 0));
+      const profile = await chosenProfile(options);
+      const file = await readDeviceFile(argument(args, 0), profile);
       const schema = await loadSchema(session, options);
       const nodes = options.to === "goal" ? "config" : "all";
-      const read = readData(schema, file, { format: options.from ?? formatOfFile(file), nodes });
-      const tree = fitting(read, file);
+      const read = readData(schema, file, { format: options.from ?? formatOfFile(file), nodes, profile });
+      const tree = await fitting(read, file, TOLERANT_READ);
       const text = written(tree, options, file.name);
-      if (read.kind === "ok") reportWarnings(session, read.warnings);
-      const secrets = countSecrets(tree);
+      if (read.kind === "ok") reportWarnings(session, [...read.warnings, ...scopeWarnings(tree)]);
+      const secrets = countSecrets(tree, profile);
       if (secrets > 0) session.remark(`${String(secrets)} secret(s) stand in clear in it`);
       // A goal is the bytes that a digest is of; only a reader gets a final newline.
       if (options.to === "goal" && session.form === "text") {
@@ -67,7 +69,12 @@ export function addConvert(program: Command, cli: CliRun): void {
         return ExitCode.ok;
       }
       session.result(
-        { form: options.to, content: options.to === "xml" ? text : (JSON.parse(text) as unknown) },
+        {
+          form: options.to,
+          content: options.to === "xml" ? text : (JSON.parse(text) as unknown),
+          unmanaged: tree.unmanaged,
+          warnings: tree.readWarnings,
+        },
         () => text,
       );
       return ExitCode.ok;

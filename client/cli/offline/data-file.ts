@@ -6,7 +6,10 @@ import { dataFromXmlText } from "../../../codec/xml/data-from-xml-text.ts";
 import type { ReadDataOptions } from "../../../codec/data-reading.ts";
 import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
-import type { DataTree } from "../../../model/tree.ts";
+import type { ReadScope, ReadTree } from "../../../codec/data-scope.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import { deviceReadOptions } from "../../../plan/device/managed-scope.ts";
+import { withProfileHints } from "./device-profile.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import type { TextFile } from "../../text-file.ts";
 
@@ -27,20 +30,32 @@ export function formatOfFile({ name, text }: TextFile): DataFormat {
  * Reads a file as `readData` does, and JSON also in the form of goal files and observations: fingerprints in the place of secrets, opaque
  * content.
  */
-export function readDataOrGoal(schema: Schema, file: TextFile, options: FileReading): Result<DataTree> {
-  if (options.format !== "json" || RESTCONF_DATA.test(file.text)) return readData(schema, file, options);
+export function readDataOrGoal(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
+  if (options.format !== "json" || RESTCONF_DATA.test(file.text) || GNMIC_OUTPUT.test(file.text))
+    return readData(schema, file, options);
   const goal = dataFromJsonText(schema, file.text, { ...readingOf(file, options), dialect: "tenure" });
-  if (goal.kind === "ok") return goal;
+  const unread = ({ unmanaged = [] }: ReadTree): number => unmanaged.length;
+  if (goal.kind === "ok" && unread(goal.value) === 0) return goal;
   const plain = readData(schema, file, options);
+  if (goal.kind === "ok") return plain.kind === "ok" && unread(plain.value) < unread(goal.value) ? plain : goal;
   // What is wrong with the file and not with the form that it does not have.
   return plain.kind === "error" && goal.diagnostics.length < plain.diagnostics.length ? goal : plain;
 }
 
+export const TOLERANT_READ =
+  "for a device's output, use a profile with unknownNodes: warn and invalidValues: warn, such as --profile netconf-generic";
+
 /** The tree that was read. Throws `invalid-data` with everything that does not fit. */
-export function fitting(read: Result<DataTree>, { name }: TextFile): DataTree {
+export async function fitting(result: Result<ReadTree>, { name }: TextFile, remedy?: string): Promise<ReadTree> {
+  const read = await withProfileHints(result);
   if (read.kind === "ok") return read.value;
   const message = `${name} does not fit the modules`;
-  throw new CliError({ code: "invalid-data", message, diagnostics: read.diagnostics });
+  throw new CliError({
+    code: "invalid-data",
+    message,
+    diagnostics: read.diagnostics,
+    ...(remedy === undefined ? {} : { remedy }),
+  });
 }
 
 /**
@@ -51,10 +66,11 @@ export function fitting(read: Result<DataTree>, { name }: TextFile): DataTree {
  * An empty configuration is `<data/>` or `<config/>` of NETCONF, or `{}`, never an empty file.
  * Errors: those of the readers, each with its place in the file.
  */
-export function readData(schema: Schema, file: TextFile, options: FileReading): Result<DataTree> {
+export function readData(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
   const { text } = file;
   const reading = readingOf(file, options);
   if (options.format === "json") {
+    if (GNMIC_OUTPUT.test(text)) return refuseGnmicOutput(file);
     return RESTCONF_DATA.test(text) ? readRestconfJson(schema, text, reading) : dataFromJsonText(schema, text, reading);
   }
   const document = dataFromXmlText(schema, text, reading);
@@ -69,15 +85,48 @@ export function readData(schema: Schema, file: TextFile, options: FileReading): 
 
 const RESTCONF_DATA = /^\s*\{\s*"ietf-restconf:data"/;
 
-type FileReading = Pick<ReadDataOptions, "nodes"> &
-  Partial<Pick<ReadDataOptions, "defaultsMode">> & { readonly format: DataFormat };
-type Reading = ReadDataOptions & { readonly source: string };
+/** A notification, alone or in an array. RFC 7951 data never starts with an unqualified name. */
+const GNMIC_OUTPUT = /^\s*(?:\[\s*)?\{\s*"(?:source|timestamp|time|prefix|updates)"(?=\s*:)(?:[^]*?"(?:Path|values)")/;
 
-function readingOf({ name }: TextFile, { nodes, defaultsMode = "report-all-tagged" }: FileReading): Reading {
-  return { unknown: "error", nodes, defaultsMode, source: name };
+function refuseGnmicOutput({ name }: TextFile): Result<never> {
+  const diagnostic: Diagnostic = {
+    code: "wrong-json-type",
+    severity: "error",
+    message: "this is gnmic output (gNMI notifications), not configuration data",
+    places: [{ kind: "source", position: { source: name, line: 1, column: 1 } }],
+    expected: 'RFC 7951 data from the root: {"MODULE:NODE": ...}',
+    remedy: "get the path / in JSON_IETF encoding and extract its value: jq '.[0].updates[0].values[]'",
+  };
+  return { kind: "error", diagnostics: [diagnostic] };
 }
 
-function readRestconfJson(schema: Schema, text: string, reading: Reading): Result<DataTree> {
+export type FileReading = Pick<ReadDataOptions, "nodes"> &
+  Partial<Pick<ReadDataOptions, "defaultsMode">> & {
+    readonly format: DataFormat;
+    readonly profile?: DeviceProfile | undefined;
+    /** A profile makes the read tolerant, except of a `desired` file. An `observed` one may always have deactivated nodes. */
+    readonly role?: "desired" | "observed";
+  };
+type Reading = ReadDataOptions & { readonly source: string };
+
+const DEACTIVATED_ONLY: ReadScope = {
+  tolerated: new Set(["deactivated"]),
+  exclusionOf: () => undefined,
+  isSecret: () => false,
+};
+
+function readingOf(
+  { name }: TextFile,
+  { nodes, defaultsMode = "report-all-tagged", profile, role }: FileReading,
+): Reading {
+  const strict: Reading = { unknown: "error", nodes, defaultsMode, source: name };
+  if (profile === undefined) return role === "observed" ? { ...strict, scope: DEACTIVATED_ONLY } : strict;
+  return role === "desired"
+    ? { ...strict, encoding: profile }
+    : { ...deviceReadOptions(profile, defaultsMode), ...strict };
+}
+
+function readRestconfJson(schema: Schema, text: string, reading: Reading): Result<ReadTree> {
   const json = parseJson(text, reading);
   if (json.kind === "error") return json;
   const data = json.value.kind === "object" ? memberOf(json.value, "ietf-restconf:data") : undefined;

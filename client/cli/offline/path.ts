@@ -9,10 +9,14 @@ import type { Schema } from "../../../model/schema.ts";
 import { CliError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addVerb, argument, choice } from "../verb.ts";
+import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
+import { exclusionsOf } from "../../../plan/device/managed-scope.ts";
+import { schemaAlong } from "../../../plan/schema-along.ts";
+import { type ProfileOptions, chosenProfile, profileOption } from "./device-profile.ts";
 import { type SchemaOptions, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 import { loadSchema } from "./schema.ts";
 
-interface PathOptions extends SchemaOptions {
+interface PathOptions extends SchemaOptions, ProfileOptions {
   readonly from: PathForm;
   readonly to: PathForm;
 }
@@ -33,6 +37,7 @@ export function addPath(program: Command, cli: CliRun): void {
     ],
     options: [
       yangOption(),
+      profileOption("report whether the node is unmanaged or a secret"),
       moduleOption(),
       featuresOption(),
       choice("--from <form>", "how the path is written", PATH_FORMS).makeOptionMandatory(),
@@ -52,12 +57,19 @@ export function addPath(program: Command, cli: CliRun): void {
       const path = options.to === "restconf" ? RESTCONF_DATA + written.value : written.value;
       const namespaces = options.to === "xpath" ? namespacesOf(schema, path) : undefined;
       const node = read.value.schema;
+      const profile = await chosenProfile(options);
+      const unmanaged = profile && schemaAlong(schema, read.value.path).map(exclusionsOf(profile)).find(Boolean);
+      const secret = profile && node && isSecretLeaf(profile, node);
+      if (unmanaged !== undefined) session.remark(`Unmanaged: ${unmanaged.message}`);
+      if (secret === true) session.remark("The value of this node is a secret.");
       session.result(
         {
           path,
           instance: formatInstancePath(read.value.path),
           ...(node === undefined ? {} : { schemaPath: node.schemaPath, kind: node.kind, config: node.config }),
           ...(namespaces === undefined ? {} : { namespaces }),
+          unmanaged,
+          secret,
         },
         () => path,
       );

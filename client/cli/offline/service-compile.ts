@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addVerb, choice, option } from "../verb.ts";
 import type { BaseFormat, ServiceCompileOptions } from "./compile-offline.ts";
+import { profileOption } from "./device-profile.ts";
 import { featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 
 const BASE_FORMATS: readonly BaseFormat[] = ["xml", "json", "goal"];
@@ -21,6 +22,7 @@ export function addServiceCompile(service: Command, cli: CliRun): void {
     ],
     options: [
       yangOption(),
+      profileOption("its rules for reading the base, its secrets and its validation exemptions apply"),
       moduleOption(),
       featuresOption(),
       option("--base <file>", "the configuration that the targets have; without it they have none"),

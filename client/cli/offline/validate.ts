@@ -1,25 +1,33 @@
 import type { Command } from "commander";
 import type { ReadDataOptions } from "../../../codec/data-reading.ts";
-import type { DiagnosticSeverity } from "../../../model/diagnostic.ts";
-import type { Schema } from "../../../model/schema.ts";
+import type { DiagnosticSeverity, Result } from "../../../model/diagnostic.ts";
+import type { ReadTree } from "../../../codec/data-scope.ts";
 import {
   type JudgedFinding,
   type PolicyJudgement,
   type ValidationPolicy,
   applyValidationPolicy,
   defaultValidationPolicy,
+  withExemptions,
 } from "../../../model/validation/policy.ts";
 import { validateTree } from "../../../model/validation/validate-tree.ts";
-import { type TextFile, readTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addVerb, argument, choice, option } from "../verb.ts";
 import { DATA_FORMATS, type DataFormat, formatOfFile, readData } from "./data-file.ts";
 import { findingLine, plural } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
 import { type SchemaOptions, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import {
+  type ProfileOptions,
+  chosenProfile,
+  profileOption,
+  readDeviceFile,
+  scopeWarnings,
+  withProfileHints,
+} from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 
-interface ValidateOptions extends SchemaOptions {
+interface ValidateOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;
   readonly nodes: ReadDataOptions["nodes"];
   readonly failOn: DiagnosticSeverity;
@@ -39,6 +47,7 @@ export function addValidate(program: Command, cli: CliRun): void {
     ],
     options: [
       yangOption(),
+      profileOption("read the file as an import would, and list unmanaged nodes"),
       moduleOption(),
       featuresOption(),
       choice("--from <format>", "how the file is written; without it the file's first character tells", DATA_FORMATS),
@@ -52,10 +61,14 @@ export function addValidate(program: Command, cli: CliRun): void {
       ),
     ],
     run: async ({ session, args, options }) => {
-      const file = await readTextFile(argument(args, 0));
+      const profile = await chosenProfile(options);
+      const file = await readDeviceFile(argument(args, 0), profile);
       const policy = options.policy === undefined ? defaultValidationPolicy : await readPolicyFile(options.policy);
       const schema = await loadSchema(session, options);
-      const judged = judgedBy(policy, schema, file, options);
+      const { nodes, from: format = formatOfFile(file) } = options;
+      const read = await withProfileHints(readData(schema, file, { format, nodes, profile }));
+      const all = judgedBy(withExemptions(policy, profile?.quirks.exemptions) ?? policy, read, nodes);
+      const judged = { ...all, unused: all.unused.filter((each) => policy.exemptions.includes(each)) };
       const { findings } = judged;
       const errors = findings.filter((each) => each.severity === "error").length;
       const warnings = findings.length - errors;
@@ -94,11 +107,13 @@ interface Judgement extends PolicyJudgement<JudgedFinding> {
  * What the readers find goes alone: a tree that is not whole would fail rules that the whole one keeps. No policy makes
  * their errors less, since that would call data valid that nobody has looked at.
  */
-function judgedBy(policy: ValidationPolicy, schema: Schema, file: TextFile, options: ValidateOptions): Judgement {
-  const { nodes } = options;
-  const read = readData(schema, file, { format: options.from ?? formatOfFile(file), nodes });
+function judgedBy(policy: ValidationPolicy, read: Result<ReadTree>, nodes: ValidateOptions["nodes"]): Judgement {
   if (read.kind === "ok") {
-    const found: readonly JudgedFinding[] = [...read.warnings, ...validateTree(read.value, { nodes })];
+    const found: readonly JudgedFinding[] = [
+      ...read.warnings,
+      ...scopeWarnings(read.value),
+      ...validateTree(read.value, { nodes }),
+    ];
     return { ...applyValidationPolicy(policy, found), constraints: "checked" };
   }
   const errors = read.diagnostics.filter((each) => each.severity === "error");

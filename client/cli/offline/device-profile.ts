@@ -1,0 +1,67 @@
+/** What `--profile` means for the data files of offline commands. */
+import type { Option } from "commander";
+import type { ReadTree } from "../../../codec/data-scope.ts";
+import { decodeLossy } from "../../../codec/decode-text.ts";
+import { repairXml } from "../../../codec/xml/repair-xml.ts";
+import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import { profileCatalog } from "../../../plan/device/profile-catalog.ts";
+import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
+import { type TextFile, readFileBytes, readTextFile } from "../../text-file.ts";
+import { option } from "../verb.ts";
+import { loadProfile } from "./profile-file.ts";
+
+export interface ProfileOptions {
+  readonly profile?: string;
+}
+
+export const profileOption = (effect: string): Option => option("--profile <name|file>", `a device profile; ${effect}`);
+
+export async function chosenProfile({ profile }: ProfileOptions): Promise<DeviceProfile | undefined> {
+  return profile === undefined ? undefined : loadProfile(profile);
+}
+
+/** With a profile, an undecodable byte costs one value and not the file. */
+export async function readDeviceFile(path: string, profile: DeviceProfile | undefined): Promise<TextFile> {
+  if (profile === undefined) return readTextFile(path);
+  const { name, bytes } = await readFileBytes(path);
+  const text = decodeLossy(bytes);
+  return { name, text: /^\s*</.test(text) ? repairXml(bytes) : text };
+}
+
+/** The unmanaged nodes and warnings of a tolerant read. */
+export function scopeWarnings({ unmanaged = [], readWarnings = [] }: ReadTree): readonly Diagnostic[] {
+  const warning = (code: string, path: string, message: string): Diagnostic => ({
+    code,
+    severity: "warning",
+    message,
+    places: [{ kind: "instance", path }],
+  });
+  return [
+    ...unmanaged.map(({ path, message }) => warning("unmanaged", path, `left out: ${message}`)),
+    ...readWarnings.map(({ code, path, message, count }) =>
+      warning(code, path, count === 1 ? message : `${message} (${String(count)} times)`),
+    ),
+  ];
+}
+
+/** Names the built-in profile that can read a refused top-level node. */
+export async function withProfileHints<T>(read: Result<T>): Promise<Result<T>> {
+  if (read.kind === "ok") return read;
+  const profiles = profileCatalog(await readBuiltInProfiles()).vendors.map(({ profile }) => profile);
+  const diagnostics = read.diagnostics.map((each) => {
+    const [place] = each.places;
+    const profile = place?.kind === "instance" ? profiles.find((one) => knowsNode(one, place.path)) : undefined;
+    if (profile === undefined) return each;
+    const hint = profile.xmlDialect?.hint;
+    return { ...each, remedy: `--profile ${profile.name}${hint === undefined ? "" : `, or on the device: ${hint}`}` };
+  });
+  return { kind: "error", diagnostics };
+}
+
+function knowsNode({ xmlDialect, ignoredNodes = [] }: DeviceProfile, path: string): boolean {
+  return (
+    ignoredNodes.includes(path.slice(1)) ||
+    (xmlDialect?.namespaces ?? []).some((uri) => uri !== "" && path.startsWith(`/{${uri}}`))
+  );
+}
