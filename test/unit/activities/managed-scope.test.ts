@@ -1,0 +1,118 @@
+/** Imports, drift checks and plans on a device with unmanaged nodes and secrets. */
+import { afterEach, expect, test } from "vitest";
+import { deviceScope } from "../../../graph/device-scope.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import { noQuirks } from "../../../plan/device/device-quirks.ts";
+import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
+import { reply, scopeModules, setting, sys, tolerant, view } from "../../support/scope-model.ts";
+
+let lab: PlanningLab;
+afterEach(() => lab.close());
+
+async function open(xml: string, profile: Partial<DeviceProfile> = {}): Promise<void> {
+  lab = await PlanningLab.open({ modules: scopeModules, profile: { ...tolerant, ...profile } }, reply(xml));
+}
+
+async function desired(): Promise<string> {
+  return JSON.stringify([...((await lab.store.desiredDevice(DEVICE))?.items.values() ?? [])]);
+}
+
+async function storedText(): Promise<string> {
+  let text = "";
+  for await (const { name } of lab.store.documents.list()) text += await lab.store.documents.getText(name);
+  return text;
+}
+
+const rule = (name: string, content = "", attribute = ""): string => `<rule${attribute}><name>${name}</name>${content}</rule>`;
+const user = (hash: string): string => `<user><name>ops</name><hash>${hash}</hash></user>`;
+const COMMUNITY = "<community><name>quince</name><access>ro</access></community>";
+
+test("cases 107, 143: an unreadable node is listed, not absent and not written", async () => {
+  await open(sys(`<mtu>1500</mtu>${rule("a")}${rule("b")}${rule("c")}`));
+  const faulty = `<mtu>0</mtu>${rule("a")}${rule("b")}${rule("b", "<action>x</action>")}${rule("c")}`;
+  lab.show(reply(sys(faulty)));
+  expect(await lab.drift()).toMatchObject({ kind: "in-sync", unmanaged: 2 });
+  expect(await lab.import()).toMatchObject({ kind: "unchanged", unmanaged: 2 });
+  expect((await deviceScope(lab.store, DEVICE))?.unmanaged[0]).toMatchObject({ path: "/box:sys/mtu" });
+  expect((await lab.plan({ kind: "accept" })).nothingToDo).toBe(true);
+  await expect(lab.plan({ kind: "put", yaml: setting("/box:sys/mtu", 9000) })).rejects.toThrow("would write the unmanaged node /box:sys/mtu");
+  const { section } = await lab.plan({ kind: "put", yaml: setting("/box:sys/rule[name='d']/action", "x") });
+  expect(section.operations).toMatchObject([{ op: "create", path: "/box:sys/rule[name='d']" }]);
+  expect(section.findings).toContainEqual(expect.objectContaining({ path: "/box:sys/mtu", effect: "unverified" }));
+  lab.show(reply(sys("<mtu>1500</mtu>")));
+  await lab.import();
+  expect(await deviceScope(lab.store, DEVICE)).toBeUndefined();
+});
+
+test("deleting an ancestor is drift, and is planned only when allowed by name", async () => {
+  await open(sys("<host>r1</host>"));
+  lab.show(reply(sys(`<host>r1</host>${rule("a", "<extra/>")}`)));
+  expect(await lab.drift()).toMatchObject({ kind: "drift", operations: 1 });
+  for (const allowDeleteUnmanaged of [[], ["/"], [""], ["/box:sys/rule[name='b']"]]) {
+    await expect(lab.plan({ kind: "enforce" }, { allowDeleteUnmanaged })).rejects.toThrow("would delete the unmanaged");
+  }
+  const path = "/box:sys/rule[name='a']/extra";
+  const { section } = await lab.plan({ kind: "enforce" }, { allowDeleteUnmanaged: [path] });
+  expect(section.findings).toContainEqual(expect.objectContaining({ path, effect: "deleted" }));
+});
+
+test("case 136: deactivation is drift that no plan activates or deletes", async () => {
+  await open(sys(rule("a") + rule("b")));
+  lab.show(reply(sys(rule("a", "", ' inactive="inactive"') + rule("b"))));
+  expect(await lab.drift()).toMatchObject({ kind: "drift", operations: 0, undecided: 1 });
+  expect((await lab.plan({ kind: "enforce" })).section.operations).toEqual([]);
+  expect((await lab.plan({ kind: "accept", paths: ["/box:sys/rule[name='a']"] })).nothingToDo).toBe(false);
+  await lab.import();
+  expect(await lab.drift()).toMatchObject({ kind: "in-sync", unmanaged: 1 });
+});
+
+test("case 142: desired nodes of another model family are neither drift nor written", async () => {
+  await open(sys("<mtu>1500</mtu>") + view(1500));
+  lab.changeProfile({ unmanagedModules: ["*-view"] });
+  lab.show(reply(sys("<mtu>1500</mtu>")));
+  expect((await lab.drift()).kind).toBe("in-sync");
+  await expect(lab.plan({ kind: "put", yaml: setting("/box-view:view/mtu", 9000) })).rejects.toThrow("managedModules");
+  expect(await lab.import()).toMatchObject({ kind: "imported", evidence: 0 });
+  expect(await desired()).not.toContain("box-view");
+});
+
+test("cases 111, 126: secrets are not stored, and a preview stores no look-alike", async () => {
+  await open(sys(`${user("$0$damson")}<user><name>short</name><hash>qzx</hash></user>${COMMUNITY}`));
+  lab.show(reply(sys("<user><name>ops</name><password>medlar</password></user>")));
+  expect((await lab.import("preview")).scopeReport).toBeDefined();
+  expect(await storedText()).not.toMatch(/damson|qzx|quince|medlar/);
+  await lab.import();
+  expect((await deviceScope(lab.store, DEVICE))?.possibleSecrets).toEqual(["/box:sys/box:user/box:password"]);
+  expect((await lab.import("preview")).kind).toBe("unchanged");
+});
+
+test("values stored in clear text are no drift, are not printed, and are encrypted by the next import", async () => {
+  await open(sys(user("$0$damson") + COMMUNITY), { quirks: noQuirks });
+  lab.changeProfile({ quirks: tolerant.quirks });
+  expect((await lab.drift()).kind).toBe("in-sync");
+  expect((await lab.plan({ kind: "accept" })).nothingToDo).toBe(true);
+  for (const running of [user("$0$medlar"), "<host>r1</host>"]) {
+    lab.show(reply(sys(running)));
+    for (const kind of ["enforce", "accept"] as const) {
+      const plan = await lab.plan({ kind });
+      expect(plan.nothingToDo).toBe(false);
+      expect(JSON.stringify(plan)).not.toMatch(/damson|medlar|quince/);
+    }
+  }
+  lab.show(reply(sys(user("$0$medlar") + COMMUNITY)));
+  const outcome = await lab.import();
+  if (outcome.kind !== "imported") throw new Error(outcome.kind);
+  expect((await lab.store.documents.getText(outcome.report)) + (await desired())).not.toMatch(/damson|medlar|quince/);
+  const rollback = await lab.plan({ kind: "rollback", to: 1 });
+  expect(rollback.section.operations).toHaveLength(1);
+  expect(JSON.stringify(rollback)).not.toMatch(/damson|quince/);
+});
+
+test("a service that set a secret in clear text stays consistent, and its removal prints none", async () => {
+  await open(sys(user("$0$damson")), { quirks: noQuirks });
+  await lab.record(setting("/box:sys/user[name='ops']/hash", "medlar"));
+  lab.show(reply(sys(user("medlar"))));
+  lab.changeProfile({ quirks: tolerant.quirks });
+  expect((await lab.import()).kind).toBe("unchanged");
+  expect(JSON.stringify(await lab.plan({ kind: "remove", service: "one" }))).not.toMatch(/damson|medlar/);
+});
