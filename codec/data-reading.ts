@@ -72,6 +72,8 @@ const MAX_SHOWN_KEY = 200;
 export class TreeAssembler {
   readonly root: OpenParent;
   readonly #findings = new DataFindings();
+  /** Top-level nodes whose name occurred in another namespace. */
+  readonly #namesakes = new Set<DataSchemaNode>();
   readonly #log = new ScopeLog();
   readonly #warnedAnnotations = new Set<string>();
   readonly #schema: Schema;
@@ -88,6 +90,11 @@ export class TreeAssembler {
   }
 
   result(): Result<ReadTree> {
+    // If nothing else was read, the device probably sent its configuration in a namespace of its own.
+    for (const root of this.root.children.size === 0 ? this.#namesakes : []) {
+      const message = "returned in another namespace than its module's (xmlDialect)";
+      this.#log.unmanaged("unknown-node", { message, place: namePlace(this.root, root) });
+    }
     const tree = { schema: this.#schema, roots: this.root.children };
     return this.#findings.result(this.#options.scope === undefined ? tree : this.#log.finish(tree));
   }
@@ -190,6 +197,8 @@ export class TreeAssembler {
       qualifier.kind === "module" ? { name, module: qualifier.module } : { name, namespace: qualifier.uri },
     );
     if (this.tolerates("unknown-node")) {
+      if (parent === this.root && absence === undefined)
+        for (const root of parent.names.get(name) ?? []) this.#namesakes.add(root);
       this.#log.unmanaged("unknown-node", {
         message: absence?.reason ?? "not in the device's YANG modules",
         place: parent,

@@ -41,7 +41,8 @@ export function dataFromJson(schema: Schema, json: JsonValue, options: DataFromJ
  * of `parseJson` alone.
  */
 export function dataFromJsonText(schema: Schema, text: string, options: DataFromJsonTextOptions): Result<ReadTree> {
-  return readJson(text, options, (cursor, lines) =>
+  const tolerant = options.scope?.tolerated.has("invalid-value") === true;
+  return readJson(text, { ...options, tolerant }, (cursor, lines) =>
     new JsonDataReader(schema, options, (offset) => lines.positionOf(offset)).read(cursor),
   );
 }

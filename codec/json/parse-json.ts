@@ -3,6 +3,7 @@
  * numbers keep their digits, and what is wrong is told with its line and column.
  */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { UNREADABLE } from "../decode-text.ts";
 import { TextLines } from "../text-lines.ts";
 import type { JsonCursor, JsonScalar } from "./json-cursor.ts";
 import type { JsonMember, JsonValue } from "./json-value.ts";
@@ -32,6 +33,8 @@ export interface ParseJsonOptions {
   /** Name of the text in diagnostics, such as a file name. */
   readonly source: string;
   readonly limits?: Partial<JsonLimits>;
+  /** For a device's reply: keeps duplicate members, and reads a string with a raw control character or a bad escape as `UNREADABLE`. */
+  readonly tolerant?: boolean;
 }
 
 /** Reads one JSON text. Stops at the first syntax error; reports every duplicate member before it. */
@@ -103,6 +106,7 @@ class JsonReader implements JsonCursor {
   readonly duplicates: Diagnostic<JsonDiagnosticCode>[] = [];
   readonly lines: TextLines;
   readonly #text: string;
+  readonly #tolerant: boolean;
   readonly #limits: JsonLimits;
   /** The names of each open object that is read as a value; who reads members one by one looks for duplicates too. */
   readonly #open: (Set<string> | undefined)[] = [];
@@ -114,6 +118,7 @@ class JsonReader implements JsonCursor {
 
   constructor(text: string, options: ParseJsonOptions) {
     this.#text = text;
+    this.#tolerant = options.tolerant ?? false;
     this.#limits = { ...defaultJsonLimits, ...options.limits };
     this.lines = new TextLines(text, options.source);
   }
@@ -228,7 +233,7 @@ class JsonReader implements JsonCursor {
   }
 
   #noteDuplicate(name: string): void {
-    if (this.duplicates.length === MAX_DUPLICATES) return;
+    if (this.#tolerant || this.duplicates.length === MAX_DUPLICATES) return;
     const message = `the member ${JSON.stringify(name)} stands twice in one object`;
     this.duplicates.push(this.#diagnostic("json-duplicate-member", message, this.#name));
   }
@@ -295,6 +300,7 @@ class JsonReader implements JsonCursor {
   #longString(from: number): string {
     const text = this.#text;
     let start = from;
+    let isReadable = true;
     for (;;) {
       STRING_END.lastIndex = start;
       const end = STRING_END.exec(text)?.index ?? text.length;
@@ -302,12 +308,22 @@ class JsonReader implements JsonCursor {
       const character = text[end];
       if (character === '"') {
         this.#at = end + 1;
-        return JSON.parse(text.slice(from - 1, end + 1)) as string;
+        return isReadable ? (JSON.parse(text.slice(from - 1, end + 1)) as string) : UNREADABLE;
       }
-      if (character !== "\\") this.#fail("a closing double quote (control characters are written as escapes)");
       ESCAPE.lastIndex = end;
-      if (!ESCAPE.test(text)) this.#fail("an escape of JSON");
-      start = ESCAPE.lastIndex;
+      if (ESCAPE.test(text)) {
+        start = ESCAPE.lastIndex;
+        continue;
+      }
+      if (!this.#tolerant || character === undefined) {
+        this.#fail(
+          character === "\\"
+            ? "an escape of JSON"
+            : "a closing double quote (control characters are written as escapes)",
+        );
+      }
+      isReadable = false;
+      start = end + 1;
     }
   }
 

@@ -10,11 +10,13 @@ import { shellWord } from "../device/scope-text.ts";
 import type { Finding } from "../finding.ts";
 import type { PlanningInput } from "./planning-input.ts";
 
+export type ScopeDiagnosticCode = "unmanaged" | "unmanaged-write" | "unmanaged-delete" | "filter-rejected";
+
 /** Errors for new values at unmanaged paths. A rollback restores what it can and lists the rest. */
 export function unmanagedWrites(
   { change, goalBefore, cause }: PlanningInput,
   { index }: DesiredScope,
-): readonly Diagnostic[] {
+): readonly Diagnostic<ScopeDiagnosticCode>[] {
   const covered = change.put.filter(({ path }) => index.covering(path) !== undefined);
   if (covered.length === 0 || cause?.kind === "rollback") return [];
   const stored = new Map(itemsOf(goalBefore).map((item) => [item.path, item]));
@@ -38,7 +40,7 @@ export function unmanagedWrites(
 export function unmanagedDeletes(
   endangered: ReadonlyMap<UnmanagedNode, string>,
   allowed: readonly string[],
-): readonly Diagnostic[] {
+): readonly Diagnostic<ScopeDiagnosticCode>[] {
   return [...endangered]
     .filter(([{ path }]) => !allowed.some((name) => name.length > 1 && isAtOrBelow(path, name)))
     .map(([{ path }, cause]) => ({

@@ -30,8 +30,13 @@ const BOX = `module box { yang-version 1.1; namespace "urn:t:box"; prefix b;
 }`;
 const VIEW = `module box-view { namespace "urn:t:view"; prefix v; container view { leaf mtu { type uint16; } } }`;
 
-export const scopeModules = [{ name: "box.yang", text: BOX }, { name: "box-view.yang", text: VIEW }];
-export const scopeSchema = valueOf(compileYang(scopeModules, { implement: [{ name: "box" }, { name: "box-view" }], features: "all" }));
+export const scopeModules = [
+  { name: "box.yang", text: BOX },
+  { name: "box-view.yang", text: VIEW },
+];
+export const scopeSchema = valueOf(
+  compileYang(scopeModules, { implement: [{ name: "box" }, { name: "box-view" }], features: "all" }),
+);
 export const tolerant = standardProfile("netconf");
 
 export const sys = (content: string): string => `<sys xmlns="urn:t:box">${content}</sys>`;
@@ -49,5 +54,7 @@ export function setting(path: string, value: string | number): string {
   return [
     { kind: "definition", name: "one", version: "1", parameters: { type: "object" }, rules: [{ path, value }] },
     { kind: "service", name: "one", definition: "one", version: "1", targets: ["r1"], parameters: {} },
-  ].map((document) => JSON.stringify(document)).join("\n---\n");
+  ]
+    .map((document) => JSON.stringify(document))
+    .join("\n---\n");
 }

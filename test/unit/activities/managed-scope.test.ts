@@ -23,7 +23,8 @@ async function storedText(): Promise<string> {
   return text;
 }
 
-const rule = (name: string, content = "", attribute = ""): string => `<rule${attribute}><name>${name}</name>${content}</rule>`;
+const rule = (name: string, content = "", attribute = ""): string =>
+  `<rule${attribute}><name>${name}</name>${content}</rule>`;
 const user = (hash: string): string => `<user><name>ops</name><hash>${hash}</hash></user>`;
 const COMMUNITY = "<community><name>quince</name><access>ro</access></community>";
 
@@ -35,7 +36,9 @@ test("cases 107, 143: an unreadable node is listed, not absent and not written",
   expect(await lab.import()).toMatchObject({ kind: "unchanged", unmanaged: 2 });
   expect((await deviceScope(lab.store, DEVICE))?.unmanaged[0]).toMatchObject({ path: "/box:sys/mtu" });
   expect((await lab.plan({ kind: "accept" })).nothingToDo).toBe(true);
-  await expect(lab.plan({ kind: "put", yaml: setting("/box:sys/mtu", 9000) })).rejects.toThrow("would write the unmanaged node /box:sys/mtu");
+  await expect(lab.plan({ kind: "put", yaml: setting("/box:sys/mtu", 9000) })).rejects.toThrow(
+    "would write the unmanaged node /box:sys/mtu",
+  );
   const { section } = await lab.plan({ kind: "put", yaml: setting("/box:sys/rule[name='d']/action", "x") });
   expect(section.operations).toMatchObject([{ op: "create", path: "/box:sys/rule[name='d']" }]);
   expect(section.findings).toContainEqual(expect.objectContaining({ path: "/box:sys/mtu", effect: "unverified" }));

@@ -6,8 +6,10 @@ import { UNKNOWN_EXPLICITNESS, configFromJson } from "../../../providers/read.ts
 import { reply, scopeSchema, sys, tolerant } from "../../support/scope-model.ts";
 
 const HOST_ONLY = '{"box:sys":{"host":"r1"}}';
-const listed = ({ unmanaged = [] }: Pick<ReadTree, "unmanaged">) => unmanaged.map(({ reason, path }) => `${reason} ${path.replace("/box:sys/", "")}`);
-const fromJson = (text: string, profile = tolerant) => configFromJson(scopeSchema, text, { target: "r1", profile, datastore: "running", ...UNKNOWN_EXPLICITNESS });
+const listed = ({ unmanaged = [] }: Pick<ReadTree, "unmanaged">) =>
+  unmanaged.map(({ reason, path }) => `${reason} ${path.replace("/box:sys/", "")}`);
+const fromJson = (text: string, profile = tolerant) =>
+  configFromJson(scopeSchema, text, { target: "r1", profile, datastore: "running", ...UNKNOWN_EXPLICITNESS });
 
 describe("cases 106, 107, 109, 143: one faulty node is listed and the rest is read", () => {
   test.each([
@@ -67,15 +69,24 @@ test("a container sent in parts is merged, with a warning", () => {
 
 test("case 136: annotations are counted by name unless the profile knows them", () => {
   const profile = { ...tolerant, ignoredAnnotations: ["time"], deactivationMarks: [{ name: "state", value: "off" }] };
-  const read = reply(sys('<host tag="a" time="1">r1</host><mtu tag="b">100</mtu><mode state="off"/>'))(scopeSchema, profile);
+  const read = reply(sys('<host tag="a" time="1">r1</host><mtu tag="b">100</mtu><mode state="off"/>'))(
+    scopeSchema,
+    profile,
+  );
   expect(read.readWarnings).toMatchObject([{ message: "annotation tag is ignored", path: "/box:sys/host", count: 2 }]);
   expect(listed(read)).toEqual(["deactivated mode"]);
 });
 
 test("case 143: a strict profile refuses and names its field", () => {
-  expect(() => fromJson('{"box:sys":{"mtu":0}}', { ...tolerant, invalidValues: "error" })).toThrow("invalidValues: warn");
+  expect(() => fromJson('{"box:sys":{"mtu":0}}', { ...tolerant, invalidValues: "error" })).toThrow(
+    "invalidValues: warn",
+  );
 });
 
 test.each(["[]", '{"box:sys":{"host":"r1"'])("a reply that is unreadable as a whole is never empty: %s", (text) => {
   expect(() => fromJson(text)).toThrow("does not fit");
+});
+
+test("case 108: a configuration in an unknown namespace is not an empty one", () => {
+  expect(listed(reply('<sys xmlns="urn:other"><host>r1</host></sys>')())).toContain("unknown-node /box:sys");
 });

@@ -30,7 +30,10 @@ test.each([
 test("a plan is stale if an unmanaged node appears where it deletes or writes", () => {
   const base = { ...edit(A, "<mtu>100</mtu>"), section: { findings: [] } };
   const later = reply(sys(`${ODD_A}<mtu>0</mtu><elsewhere/>`))();
-  expect(unmanagedStaleness(base, later).map(({ path }) => path)).toEqual(["/box:sys/rule[name='a']/x", "/box:sys/mtu"]);
+  expect(unmanagedStaleness(base, later).map(({ path }) => path)).toEqual([
+    "/box:sys/rule[name='a']/x",
+    "/box:sys/mtu",
+  ]);
   const findings = (later.unmanaged ?? []).map((node) => ({ ...node, kind: "unmanaged", effect: "deleted" }) as const);
   expect(unmanagedStaleness({ ...base, section: { findings } }, later)).toEqual([]);
 });
