@@ -14,11 +14,13 @@ export function toDialect(element: XmlElement, use: DialectUse): XmlElement {
   return { ...element, children, namespace: use.namespace ?? element.namespace };
 }
 
-/** The first list whose entry is positioned by keys that the dialect does not have. */
+/** The first list whose entry is positioned by `yang:insert`, which the dialect does not have. */
 export function unwritableInsert(elements: readonly XmlElement[], use: DialectUse): string | undefined {
   for (const element of elements) {
-    const hasAnchor = element.attributes.some(({ namespace, name }) => namespace === YANG_NAMESPACE && name === "key");
-    if (hasAnchor && (use.namespace !== undefined || keywordElements(element, use) !== undefined)) return element.name;
+    const isPlaced = element.attributes.some(
+      ({ namespace, name }) => namespace === YANG_NAMESPACE && name === "insert",
+    );
+    if (isPlaced && (use.namespace !== undefined || keywordElements(element, use) !== undefined)) return element.name;
     const below = unwritableInsert(childElements(element), use);
     if (below !== undefined) return below;
   }

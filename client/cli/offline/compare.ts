@@ -33,7 +33,7 @@ import { type CliRun, addVerb, argument, choice, repeated } from "../verb.ts";
 import { type FileReading, TOLERANT_READ, fitting, formatOfFile, readDataOrGoal } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { secretConcealer } from "./marked-secrets.ts";
-import { type SchemaOptions, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 
@@ -62,6 +62,7 @@ export function addCompare(program: Command, cli: CliRun): void {
       profileOption("read and compare the observed file as a drift check would"),
       moduleOption(),
       featuresOption(),
+      capabilitiesOption(),
       choice("--defaults <mode>", "how the server reported defaults in OBSERVED (RFC 6243)", DEFAULTS).default(
         "explicit",
       ),

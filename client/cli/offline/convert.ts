@@ -14,7 +14,7 @@ import { type CliRun, addVerb, argument, choice } from "../verb.ts";
 import { DATA_FORMATS, type DataFormat, TOLERANT_READ, fitting, formatOfFile, readData } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { countSecrets } from "./marked-secrets.ts";
-import { type SchemaOptions, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 
@@ -40,6 +40,7 @@ export function addConvert(program: Command, cli: CliRun): void {
       profileOption("read the file as an import would, and list unmanaged nodes"),
       moduleOption(),
       featuresOption(),
+      capabilitiesOption(),
       choice("--from <format>", "how the file is written; without it the file's first character tells", DATA_FORMATS),
       choice("--to <format>", "how to write it; goal leaves out state and defaults", [
         ...DATA_FORMATS,

@@ -13,7 +13,7 @@ import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { exclusionsOf } from "../../../plan/device/managed-scope.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
 import { type ProfileOptions, chosenProfile, profileOption } from "./device-profile.ts";
-import { type SchemaOptions, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 import { loadSchema } from "./schema.ts";
 
 interface PathOptions extends SchemaOptions, ProfileOptions {
@@ -40,6 +40,7 @@ export function addPath(program: Command, cli: CliRun): void {
       profileOption("report whether the node is unmanaged or a secret"),
       moduleOption(),
       featuresOption(),
+      capabilitiesOption(),
       choice("--from <form>", "how the path is written", PATH_FORMS).makeOptionMandatory(),
       choice("--to <form>", "how to write it", PATH_FORMS).makeOptionMandatory(),
     ],

@@ -3,7 +3,7 @@ import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addVerb, choice, option } from "../verb.ts";
 import type { BaseFormat, ServiceCompileOptions } from "./compile-offline.ts";
 import { profileOption } from "./device-profile.ts";
-import { featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 
 const BASE_FORMATS: readonly BaseFormat[] = ["xml", "json", "goal"];
 
@@ -25,6 +25,7 @@ export function addServiceCompile(service: Command, cli: CliRun): void {
       profileOption("its rules for reading the base, its secrets and its validation exemptions apply"),
       moduleOption(),
       featuresOption(),
+      capabilitiesOption(),
       option("--base <file>", "the configuration that the targets have; without it they have none"),
       choice("--from <format>", "how the base is written; without it its first character tells", BASE_FORMATS),
       option("--policy <file>", "a validation policy: its errors refuse, as they would on the pipeline"),

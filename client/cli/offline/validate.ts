@@ -16,7 +16,7 @@ import { type CliRun, addVerb, argument, choice, option } from "../verb.ts";
 import { DATA_FORMATS, type DataFormat, formatOfFile, readData } from "./data-file.ts";
 import { findingLine, plural } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
-import { type SchemaOptions, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 import {
   type ProfileOptions,
   chosenProfile,
@@ -50,6 +50,7 @@ export function addValidate(program: Command, cli: CliRun): void {
       profileOption("read the file as an import would, and list unmanaged nodes"),
       moduleOption(),
       featuresOption(),
+      capabilitiesOption(),
       choice("--from <format>", "how the file is written; without it the file's first character tells", DATA_FORMATS),
       choice("--nodes <which>", "config leaves state data alone; all holds it to its constraints too", [
         "config",

@@ -41,7 +41,8 @@ test("case 109: a deactivated node is a difference without a profile, and is nev
 test("case 108: a vendor namespace names its profile and the device setting", async () => {
   lab.write("xnm.xml", '<sys xmlns="http://xml.juniper.net/xnm/1.1/xnm"><host>r1</host></sys>');
   expect((await run("convert --to goal xnm.xml")).err).toMatch(/--profile juniper-junos.*yang-compliant/);
-  expect((await run("convert --to goal --profile juniper-junos xnm.xml")).out).toBe('{"box:sys":{"host":"r1"}}');
+  lab.write("j.yaml", "kind: device-profile\nname: j\nextends: juniper-junos\nmanagedModules: [box]\n");
+  expect((await run("convert --to goal --profile j.yaml xnm.xml")).out).toBe('{"box:sys":{"host":"r1"}}');
 });
 
 test("case 110: the feature that removed a node is named, and a profile skips a file header", async () => {

@@ -182,7 +182,7 @@ it("case 16: what says that it is an edit is never read as data, be it without i
   expect(problemsOf(xmlInC('<server operation="delete"><name>a</name></server>'))).toEqual([
     "edit-attribute /plant:c/plant:server",
   ]);
-  const other = xmlInC('<server inactive="inactive"><name>a</name></server>');
+  const other = xmlInC('<server colour="blue"><name>a</name></server>');
   expect(paths(other)).toContain("/plant:c/server[name='a']");
   expect(other).toMatchObject({ warnings: [{ code: "attribute-ignored" }] });
 });

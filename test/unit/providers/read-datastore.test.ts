@@ -4,7 +4,7 @@ import { type XmlElement, attributeValue } from "../../../codec/xml/xml-element.
 import { compare } from "../../../plan/compare/compare.ts";
 import { renderEditConfig } from "../../../plan/render/render-edit-config.ts";
 import { openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";
-import { inDeviceDialect, readDatastore } from "../../../providers/netconf/read-datastore.ts";
+import { dialectOperations, inDeviceDialect, readDatastore } from "../../../providers/netconf/read-datastore.ts";
 import { startScriptServer } from "../../support/netconf-script-server.ts";
 import { valueOf } from "../../support/results.ts";
 import { reply, scopeSchema, sys, tolerant, view } from "../../support/scope-model.ts";
@@ -80,15 +80,17 @@ test("case 108: an edit uses the dialect of the reply, or is refused", async () 
   const { tree } = await readDatastore(session, profile, "running", scopeSchema);
   const editTo = (desired: string): string => {
     const { operations } = compare(reply(sys(desired))(), tree, { defaultsMode: "explicit" });
-    return valueOf(renderEditConfig(scopeSchema, operations))
-      .flatMap(({ config }) => inDeviceDialect(session, profile, config))
+    return valueOf(renderEditConfig(scopeSchema, dialectOperations(session, tree, operations)))
+      .flatMap((config) => inDeviceDialect(session, profile, config))
       .map(xml)
       .join("");
   };
   expect(editTo(`<match>${standard}</match>`)).toBe("");
   expect(editTo("")).toContain(entry);
   expect(editTo("")).toContain('xmlns="urn:flat"');
-  expect(() => editTo(`<match>${standard}</match><match>${standard.replace("24", "25")}</match>`)).toThrow("use YANG");
+  const [present, added] = [`<match>${standard}</match>`, `<match>${standard.replace("24", "25")}</match>`];
+  expect(editTo(present + added)).toContain("<upto>/25</upto>");
+  expect(() => editTo(added + present)).toThrow("use YANG");
   await readDatastore(session, profile, "running", scopeSchema);
   expect(editTo("")).toContain(standard);
 });
