@@ -25,6 +25,7 @@ import {
 } from "../validation-policy.ts";
 import { instanceDifferences } from "../../services/instance-differences.ts";
 import { compileRevert } from "./compile-revert.ts";
+import { redacted } from "./taken-from-devices.ts";
 
 export function createProposalActivities(
   context: GraphContext,
@@ -157,7 +158,7 @@ async function storeProposal(
         effect: "removed" as const,
       })),
     ],
-    explanations: proposal.explanations,
+    explanations: await redacted(context, await schemasFor(context, state), proposal.explanations),
     wishes,
     statuses: proposal.body.statuses.map(({ service, status }) => ({ service, status: status.kind })),
     ...findingsOf(judged),

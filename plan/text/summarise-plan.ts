@@ -31,7 +31,7 @@ import { writeText, writeWarnings } from "./write-text.ts";
  */
 export function summarisePlan(header: PlanHeader, sections: readonly PlanSection[]): string {
   const sorted = [...sections].sort((a, b) => compareText(a.name, b.name));
-  const warnings = writeWarnings(sorted).map((text) => `Warning: ${text}`);
+  const warnings = [...sorted.flatMap(unmanagedDeletes), ...writeWarnings(sorted)].map((text) => `Warning: ${text}`);
   const lines = [
     ...conditionLines(header),
     ...wayInLines(sorted),
@@ -46,6 +46,14 @@ export function summarisePlan(header: PlanHeader, sections: readonly PlanSection
     ...(warnings.length === 0 ? [] : ["", ...warnings]),
   ];
   return lines.map((line) => `${visibleText(line)}\n`).join("");
+}
+
+function unmanagedDeletes({ name, findings }: PlanSection): readonly string[] {
+  return findings.flatMap((each) =>
+    each.kind === "unmanaged" && each.effect === "deleted"
+      ? [`${name}: deletes the unmanaged node ${each.path}, which Tenure cannot restore`]
+      : [],
+  );
 }
 
 /** A goal file is plain JSON: its paths have no keys, its members no other meaning than their own, and all of them are shown. */
