@@ -3,7 +3,7 @@ name: juniper-junos
 description: Juniper Junos, native models
 announces: ["http://xml.juniper.net/netconf/junos/1.0"]
 
-managedModules: [junos-*, configuration]
+unmanagedModules: [openconfig-*, ietf-*]
 # The namespace of <configuration> depends on the device's settings, so a filter could miss it.
 readFilter: none
 ignoredAnnotations: [changed-seconds, changed-localtime, commit-seconds, commit-localtime, commit-user, key]
