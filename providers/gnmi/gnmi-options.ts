@@ -10,23 +10,26 @@ const path = z.string().transform((text, context) => {
   return z.NEVER;
 });
 
+/** `--provider-option` gives every value as a string. */
+const flag = z.union([z.boolean(), z.stringbool()], "expected true or false").default(false);
+
 export const gnmiOptionsSchema = z
   .strictObject({
     origin: z
       .string()
       .refine((origin) => !/(^|_)cli$/u.test(origin), "a CLI origin carries commands, not YANG data")
       .default(""),
-    moduleAsOrigin: z.boolean().default(false),
+    moduleAsOrigin: flag,
     target: z.string().default(""),
     encoding: z.enum(["json_ietf", "json", "proto"]).optional(),
     read: z.enum(["root", "top-level", "subscribe"]).default("root"),
     dataType: z.enum(["config", "all"]).default("config"),
-    maxReplyMiB: z.int().min(1).max(256).default(64),
+    maxReplyMiB: z.coerce.number().int().min(1).max(256).default(64),
     names: z.enum(["shortest", "rfc7951"]).default("shortest"),
     identities: z.enum(["qualified", "alone"]).default("qualified"),
     keyQuotes: z.enum(["literal", "surrounding"]).default("literal"),
     features: z.strictObject({ module: z.string().min(1), path }).optional(),
-    commitConfirmed: z.boolean().default(false),
+    commitConfirmed: flag,
     setFirst: z.array(path).default([]),
   })
   .refine(({ commitConfirmed, setFirst }) => !commitConfirmed || setFirst.length === 0, {

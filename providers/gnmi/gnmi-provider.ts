@@ -51,7 +51,7 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
     target: channel.target,
     address: channel.address,
     announcement: announcementOf(capabilities),
-    listModules: (profile: DeviceProfile = request.profile) => listModules(sessionFor(profile)),
+    listModules: () => listModules(session),
     readConfig: (schema) => read(session, schema),
     watchConfig: (schema) => watchConfig(session, schema),
     writer: (profile) => gnmiWriter(sessionFor(profile)),

@@ -6,6 +6,7 @@ import {
   Client,
   type MethodDefinition,
   type Metadata,
+  type ServiceError,
   status as Status,
 } from "@grpc/grpc-js";
 import type { Credentials, TlsEndpoint } from "../capability.ts";
@@ -13,7 +14,7 @@ import { ProviderError, ProviderErrorCode } from "../error.ts";
 import { RpcEffect } from "./classify-error.ts";
 import { secretsOf } from "./device-text.ts";
 import { HandshakeCredentials, loginMetadata } from "./grpc-credentials.ts";
-import { type GrpcStatus, type SentCall, grpcError, tooLargeError } from "./grpc-error.ts";
+import { type GrpcStatus, type SentCall, grpcError, malformedError, tooLargeError } from "./grpc-error.ts";
 import { type SessionLimits, formatSeconds, remainingMs } from "./limits.ts";
 import { connectTls, connectionError, targetOf } from "./tls-connection.ts";
 
@@ -43,6 +44,7 @@ export interface GrpcStreamCall<Response> extends GrpcCall<Response> {
 interface Attempt {
   readonly options: CallOptions;
   readonly timeoutMs: number;
+  readonly noteHeaders: (headers: Metadata) => void;
   readonly describe: () => SentCall;
   readonly errorOf: (status: GrpcStatus) => ProviderError;
 }
@@ -97,6 +99,7 @@ export class GrpcChannel {
     this.#socket?.destroy();
   };
 
+  /** Reads the reply as a stream: the unary call of grpc-js hangs until its deadline if a second message arrives. */
   unary<Request, Response>(
     { path, requestSerialize, responseDeserialize }: MethodDefinition<Request, Response>,
     request: Request,
@@ -105,10 +108,26 @@ export class GrpcChannel {
     return new Promise((resolve, reject) => {
       const attempt = this.#attempt(call);
       const options = { ...attempt.options, deadline: Date.now() + attempt.timeoutMs };
-      this.#client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, options, (error, value) => {
-        const response = value as Response;
-        const failure = error ?? call.failureIn?.(response);
-        if (failure === undefined) resolve(response);
+      const stream = this.#client.makeServerStreamRequest(
+        path,
+        requestSerialize,
+        responseDeserialize,
+        request,
+        options,
+      );
+      const responses: Response[] = [];
+      stream.on("metadata", attempt.noteHeaders);
+      stream.on("error", (status: ServiceError) => reject(attempt.errorOf(status)));
+      stream.on("data", (response: Response) => {
+        if (responses.push(response) === 1) return;
+        reject(malformedError(attempt.describe(), "more than one message"));
+        stream.cancel();
+      });
+      stream.on("end", () => {
+        const [response] = responses;
+        const failure = response === undefined ? undefined : call.failureIn?.(response);
+        if (response === undefined) reject(malformedError(attempt.describe(), "no complete message"));
+        else if (failure === undefined) resolve(response);
         else reject(attempt.errorOf(failure));
       });
     });
@@ -123,6 +142,7 @@ export class GrpcChannel {
     const attempt = this.#attempt(call);
     const decode = (bytes: Buffer): [Response, number] => [method.responseDeserialize(bytes), bytes.length];
     const stream = this.#client.makeBidiStreamRequest(method.path, method.requestSerialize, decode, attempt.options);
+    stream.on("metadata", attempt.noteHeaders);
     // The cancellation below arrives as an error event after the loop has ended.
     stream.on("error", () => undefined);
     const timer = setTimeout(() => {
@@ -171,6 +191,10 @@ export class GrpcChannel {
   #attempt<Response>(call: GrpcCall<Response>): Attempt {
     const timeoutMs = remainingMs(this.target, this.#limits(), call.timeoutMs);
     let isSent = false;
+    let contentType: string | undefined;
+    const noteHeaders = (headers: Metadata): void => {
+      contentType = headers.get("content-type")[0]?.toString();
+    };
     // grpc-js asks for the metadata when the call has a verified connection, right before it sends.
     const credentials = CallCredentials.createFromMetadataGenerator((_call, done) => {
       isSent = true;
@@ -183,11 +207,12 @@ export class GrpcChannel {
       secrets: [...secretsOf(this.#options.credentials), ...(call.secrets ?? [])],
       timeoutMs,
       maxReplyBytes: this.#options.maxReplyBytes,
+      contentType,
       cancelled: this.#closed.signal.aborted,
     });
     const errorOf = (status: GrpcStatus): ProviderError =>
       isSent || this.#closed.signal.aborted ? grpcError(describe(), status) : this.#connectError(status, timeoutMs);
-    return { options: { credentials }, timeoutMs, describe, errorOf };
+    return { options: { credentials }, timeoutMs, noteHeaders, describe, errorOf };
   }
 
   #connectError({ code, details }: GrpcStatus, timeoutMs: number): ProviderError {

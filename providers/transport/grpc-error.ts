@@ -18,6 +18,8 @@ export interface SentCall {
   readonly secrets: readonly string[];
   readonly timeoutMs: number;
   readonly maxReplyBytes: number;
+  /** Of the reply, once its headers have arrived. */
+  readonly contentType: string | undefined;
   readonly cancelled: boolean;
 }
 
@@ -26,8 +28,10 @@ export function grpcError(call: SentCall, { code, details }: GrpcStatus): Provid
   if (call.cancelled) return replyError(call, "cancelled", "cancelled");
   if (code === Status.DEADLINE_EXCEEDED)
     return replyError(call, "lost", `no complete reply within ${formatSeconds(call.timeoutMs)}`);
+  if (call.contentType?.startsWith("application/grpc") === false && !details.startsWith("Received HTTP status"))
+    return malformedError(call, `content type ${deviceText(call.contentType, call.secrets)}`);
   if (LOCAL_SIZE_LIMIT.exec(details)?.[1] === String(call.maxReplyBytes)) return tooLargeError(call);
-  if (MALFORMED_REPLY.test(details)) return replyError(call, "malformed", `the reply is not valid gRPC (${text})`);
+  if (MALFORMED_REPLY.test(details)) return malformedError(call, text);
   if (RESET_STREAM.test(details)) return replyError(call, "lost", text);
   const tag = code in Status ? Status[code] : "UNKNOWN";
   return new ProviderError({
@@ -41,8 +45,12 @@ export function grpcError(call: SentCall, { code, details }: GrpcStatus): Provid
 const LOCAL_SIZE_LIMIT =
   /^Received message (?:larger than max \(\d+ vs|that decompresses to a size larger than) (\d+)/u;
 const MALFORMED_REPLY =
-  /^(No message received|Too many responses|Response message parsing error|No status information|Failed to decompress|Received message compressed|Received HTTP status code (?!401|429|50[234]))/u;
+  /^(Response message parsing error|No status information|Failed to decompress|Received message compressed|Received HTTP status code (?!401|429|50[234]))/u;
 const RESET_STREAM = /^(Bandwidth exhausted|Protocol not secure enough|Connection dropped)/u;
+
+export function malformedError(call: SentCall, problem: string): ProviderError {
+  return replyError(call, "malformed", `the reply is not valid gRPC (${problem})`);
+}
 
 export function tooLargeError(call: SentCall): ProviderError {
   return replyError(call, "too-large", `the reply exceeds ${String(call.maxReplyBytes / 2 ** 20)} MiB`);

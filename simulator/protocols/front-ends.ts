@@ -1,10 +1,13 @@
 import { z } from "zod";
 import type { FrontEnd, FrontEndContext } from "./front-end.ts";
+import { gnmiServer } from "./gnmi/gnmi-server.ts";
+import { gnmiOptionsSchema } from "./gnmi/options.ts";
 import { netconfTlsOptionsSchema, netconfTlsServer } from "./netconf/tls-server.ts";
 
 /** The protocols served in addition to NETCONF over SSH. Each is off unless its field is present. */
 export const frontEndOptionsSchema = z.strictObject({
   netconfTls: netconfTlsOptionsSchema.exactOptional(),
+  gnmi: gnmiOptionsSchema.exactOptional(),
 });
 export type FrontEndOptions = Readonly<z.input<typeof frontEndOptionsSchema>>;
 export type FrontEndName = keyof FrontEndOptions;
@@ -16,5 +19,6 @@ export function createFrontEnds(
 ): ReadonlyMap<FrontEndName, FrontEnd> {
   const servers = new Map<FrontEndName, FrontEnd>();
   if (options.netconfTls !== undefined) servers.set("netconfTls", netconfTlsServer(context, options.netconfTls));
+  if (options.gnmi !== undefined) servers.set("gnmi", gnmiServer(context, options.gnmi));
   return servers;
 }

@@ -31,12 +31,17 @@ interface Source extends NameHints {
   readonly isIetf: boolean;
 }
 
+const WARNINGS = {
+  "key-mismatch": "the key in the gNMI path differs from the key in the value, which is used (options.keyQuotes)",
+  "order-unknown": "a user-ordered list arrived as a JSON object, which may not keep its order (options.encoding)",
+};
+
 export class MergedDocument {
   readonly #root: Branch = { kind: "members", parts: new Map() };
   readonly #names: NodeNames;
   readonly #values: LeafValues;
   readonly #options: GnmiKeyOptions;
-  readonly #keyConflicts = new Map<LeafSchema, number>();
+  readonly #warnings = new Map<DataSchemaNode, ReadWarning>();
   #unidentified = 0;
 
   constructor(schema: Schema, names: NodeNames, options: GnmiKeyOptions) {
@@ -50,13 +55,7 @@ export class MergedDocument {
   }
 
   warnings(): readonly ReadWarning[] {
-    const message = "the key in the gNMI path differs from the key in the value, which is used (options.keyQuotes)";
-    return [...this.#keyConflicts].map(([key, count]) => ({
-      code: "key-mismatch",
-      path: key.schemaPath,
-      message,
-      count,
-    }));
+    return [...this.#warnings.values()];
   }
 
   /** Throws MalformedReply. */
@@ -144,7 +143,7 @@ export class MergedDocument {
       this.#mergeEntries(
         branchIn(parent, node.id, "entries"),
         node,
-        json.kind === "array" ? json.items : entriesIn(json),
+        json.kind === "array" ? json.items : this.#entriesIn(node, json),
         source,
       );
     else parent.parts.set(node.id, json);
@@ -167,6 +166,19 @@ export class MergedDocument {
     }
   }
 
+  /** A list sent as an object is either one entry or, in ygot's plain JSON, a map from key to entry. */
+  #entriesIn(list: ListSchema, json: JsonObject): readonly JsonValue[] {
+    const values = json.members.map(({ value }) => value);
+    if (values.some(({ kind }) => kind !== "object")) return [json];
+    if (list.orderedBy === "user" && values.length > 1) this.#warn(list, "order-unknown");
+    return values;
+  }
+
+  #warn(node: DataSchemaNode, code: keyof typeof WARNINGS): void {
+    const count = (this.#warnings.get(node)?.count ?? 0) + 1;
+    this.#warnings.set(node, { code, path: node.schemaPath, message: WARNINGS[code], count });
+  }
+
   #setLeaf(parent: Branch, leaf: LeafSchema, json: JsonValue, { isIetf }: Source): void {
     const value = isIetf ? json : this.#values.value(leaf, json);
     if (value === undefined) {
@@ -175,7 +187,7 @@ export class MergedDocument {
     }
     const known = leaf.isKey ? parent.parts.get(leaf.id) : undefined;
     if (known !== undefined && this.#values.canonical(leaf, toJson(known)) !== this.#values.canonical(leaf, value))
-      this.#keyConflicts.set(leaf, (this.#keyConflicts.get(leaf) ?? 0) + 1);
+      this.#warn(leaf, "key-mismatch");
     parent.parts.set(leaf.id, value);
   }
 
@@ -197,12 +209,6 @@ function allKeys(list: ListSchema, valueOf: (key: LeafSchema) => JsonValue | und
     return value === undefined ? [] : [[key, value] as const];
   });
   return keys.length === list.keys.length ? keys : undefined;
-}
-
-/** A list sent as an object is either one entry or, in ygot's plain JSON, a map from key to entry. */
-function entriesIn(json: JsonObject): readonly JsonValue[] {
-  const values = json.members.map(({ value }) => value);
-  return values.every(({ kind }) => kind === "object") ? values : [json];
 }
 
 /** A list entry may come as an array of one. */
