@@ -22,6 +22,8 @@ export default defineConfig({
   test: {
     pool: "forks",
     reporters: ["default", "./test/support/counts-reporter.ts"],
+    // Tests never read the SSH settings of whoever runs them.
+    env: { TENURE_SSH_CONFIG: "none" },
     setupFiles: ["./test/support/file-setup.ts"],
     server: { deps: { external: [/\/dist\/.*\.js$/u] } },
     testTimeout: PATIENCE_MS * 2,

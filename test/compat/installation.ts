@@ -22,7 +22,13 @@ export class Installation {
 
   constructor(checkout: string, home: string) {
     this.checkout = checkout;
-    this.#env = { PATH: process.env["PATH"], ...CREDENTIALS_ENV, TENURE_HOME: home, TENURE_ACTOR: "operator" };
+    this.#env = {
+      PATH: process.env["PATH"],
+      ...CREDENTIALS_ENV,
+      TENURE_HOME: home,
+      TENURE_ACTOR: "operator",
+      TENURE_SSH_CONFIG: "none",
+    };
     if (process.env["TEMPORAL_CLI"] !== undefined) this.#env["TEMPORAL_CLI"] = process.env["TEMPORAL_CLI"];
   }
 
