@@ -68,7 +68,7 @@ function reasonLine(reason: StaleReason): string {
         .map((each) => `${each.path} (expected ${textOf(each.expected)}, found ${textOf(each.found)})`)
         .join(", ");
       const rest = reason.paths.length - SHOWN_PATHS;
-      return `the device moved since the plan: ${shown}${rest > 0 ? ` and ${String(rest)} more` : ""}`;
+      return `the running configuration changed since the plan: ${shown}${rest > 0 ? ` and ${String(rest)} more` : ""}`;
     }
   }
 }

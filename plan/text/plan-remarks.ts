@@ -20,7 +20,7 @@ export function countSection({ device, name, impact, write, operations, findings
 }
 
 const DANGERS: readonly (readonly [ImpactClass, string])[] = [
-  ["management-path", "on what Tenure itself comes in through"],
+  ["management-path", "on management access"],
   ["whole-device", "on a whole device"],
   ["session-reset", "that may end sessions"],
 ];

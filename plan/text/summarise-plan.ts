@@ -90,12 +90,12 @@ function wayInLines(sections: readonly PlanSection[]): readonly string[] {
   for (const { name, findings } of sections)
     for (const finding of findings) {
       if (finding.kind !== "management-path-unknown") continue;
-      const missing = finding.missing.join(" and the ");
+      const missing = finding.missing.join(" and ");
       devices.set(missing, [...(devices.get(missing) ?? []), name]);
     }
   return [...devices].map(
     ([missing, names]) =>
-      `look for yourself that no operation locks Tenure out: the configuration of ${namesText(names)} does not show the ${missing} by which it comes in`,
+      `Warning: cannot identify the management ${missing} on ${namesText(names)}. Check that this plan keeps management access.`,
   );
 }
 
