@@ -1,10 +1,9 @@
 import type { StorePlanRequest } from "../../contract/activities/plan.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
-import type { GraphStore } from "../../graph/store.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { recordCondition, recordSeen } from "./record-condition.ts";
-import { type SyncAfterPlan, syncAfterPlan } from "./sync-after-plan.ts";
+import { syncAfterPlan } from "./sync-after-plan.ts";
 
 /** What became of the devices of a plan, and the revision that desired state took with it. */
 export interface PlanEnd {
@@ -13,10 +12,7 @@ export interface PlanEnd {
   readonly retry?: string | undefined;
 }
 
-/**
- * Journals what became of each device in this state of the plan, and whether the device is in sync since. What others found out of a later
- * revision meanwhile stands.
- */
+/** Journals the outcome of each device, and whether it is in sync. */
 export async function recordOutcomes(
   context: GraphContext,
   { plan: { plan, contents }, state }: Pick<PlanView, "plan" | "state">,
@@ -32,19 +28,13 @@ export async function recordOutcomes(
         ? `${plan}/${device}/${retry ?? state}`
         : `${transaction}/${device}/${outcome.kind}/${String(outcome.warnings?.length ?? 0)}`;
     await store.recordOutcome({ plan, transaction, device, outcome, key });
-    // Nothing was written: what was known of the device still holds.
-    if (outcome.kind === "not-applied") continue;
-    const section = stored.sections.find((each) => each.device === device);
-    // That nothing was to be written, as in a plan that accepts, leaves nothing open: the device was read, and stood as planned.
-    const message = section?.operations === 0 ? undefined : outcome.message;
     const sync = await syncAfterPlan(context, {
-      outcome: { device, kind: outcome.kind, message },
-      section: section?.section,
+      outcome: { device, ...outcome },
+      section: stored.sections.find((each) => each.device === device)?.section,
       revision: verified,
-      taken: revision === undefined ? "meanwhile" : "by-plan",
       unrelated: stored.options.unrelated,
     });
-    if (outcome.kind === "applied" && (await isKnownBetter(store, device, { sync, verified }))) continue;
+    if (sync === undefined) continue;
     await recordCondition(store, {
       ...sync,
       ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation, mode: "record" },
@@ -59,15 +49,4 @@ export async function contentsOf(
   contents: string,
 ): Promise<Pick<StorePlanRequest, "sections" | "options">> {
   return JSON.parse(await read(contents)) as Pick<StorePlanRequest, "sections" | "options">;
-}
-
-/** The devices of a long plan are judged at its end: others may have come to one of them since, and read it. */
-async function isKnownBetter(
-  store: GraphStore,
-  device: string,
-  { sync, verified }: { readonly sync: SyncAfterPlan; readonly verified: number },
-): Promise<boolean> {
-  const known = await store.condition({ kind: "device", id: device }, "InSync");
-  if (known?.revision === undefined || known.status === "unknown") return false;
-  return known.revision > verified || (known.revision === verified && sync.reason === "GoalMoved");
 }

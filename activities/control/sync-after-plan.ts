@@ -1,82 +1,92 @@
-/** What is known of a device once a plan was applied to it. */
+/** Whether a device is in sync after a plan's outcome. */
+import { treeFromItems } from "../../codec/items.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
+import { readMemory } from "../../graph/device-memory.ts";
 import { isStoreError } from "../../graph/store-error.ts";
+import { withExemptions } from "../../model/validation/policy.ts";
+import { WhenRules } from "../../plan/compare/when-rules.ts";
+import { compareGoal } from "../../plan/device/compare-device.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { type Finding, isUndecided } from "../../plan/finding.ts";
+import { readKnowledge } from "../device-knowledge.ts";
+import { must, readObservation, treeOfContent } from "../documents.ts";
+import { comparableGoal } from "./comparable-goal.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { hasMovedGoal } from "./moved-goals.ts";
 import type { DeviceCondition } from "./record-condition.ts";
 
 export type SyncAfterPlan = Pick<DeviceCondition, "status" | "reason" | "message">;
 
-/** An outcome, with the section that was applied and the revision that desired state is at since. */
 export interface PlanOutcome {
-  readonly outcome: Pick<DeviceOutcome, "device" | "kind" | "message">;
-  /** Digest; undefined where the plan has none for the device. */
+  readonly outcome: Pick<DeviceOutcome, "device" | "kind" | "message" | "observation">;
+  /** Digest; undefined if the plan has no section for the device. */
   readonly section: string | undefined;
+  /** The revision of desired state to compare with. */
   readonly revision: number;
-  /** Is the revision the plan's own, taken under its locks? Otherwise other plans may have come to the device since. */
-  readonly taken: "by-plan" | "meanwhile";
-  /** Might the device change elsewhere while the plan waited? */
   readonly unrelated: PlanOptions["unrelated"];
 }
 
-/**
- * Is the device in sync with the revision? Only where it was read back as expected, the plan left no drift alone, and nothing
- * else became desired state while the plan waited: that was never sent.
- */
-export async function syncAfterPlan(context: GraphContext, applied: PlanOutcome): Promise<SyncAfterPlan> {
-  const { kind, message } = applied.outcome;
-  if (kind === "unknown") {
+/** Undefined if the device was neither written nor read, so that what was known of it still holds. */
+export async function syncAfterPlan(context: GraphContext, planned: PlanOutcome): Promise<SyncAfterPlan | undefined> {
+  const { kind, message, observation } = planned.outcome;
+  if (kind === "unknown" || kind === "compensation-refused")
     return { status: "unknown", reason: "OutcomeUnknown", message: message ?? "the outcome is not known" };
+  try {
+    if (await isAsPlanned(context, planned))
+      return { status: "true", reason: "Applied", message: "verified against the expected state" };
+    const compared = observation === undefined ? undefined : await compareRead(context, observation, planned.revision);
+    if (compared !== undefined) return compared;
+  } catch (error) {
+    // The revision may have been pruned, or be missing from a restored backup.
+    if (!isStoreError(error, "pruned") && !isStoreError(error, "unknown-revision")) throw error;
   }
-  if (kind !== "applied") {
-    return { status: "unknown", reason: "NotApplied", message: message ?? "the plan was not applied" };
-  }
-  const section =
-    applied.section === undefined ? undefined : (JSON.parse(await context.read(applied.section)) as PlanSection);
-  if (section?.findings.some(isLeftDrift) === true) {
-    return {
-      status: "false",
-      reason: "Drift",
-      message: "the plan was applied and left drift elsewhere alone, as it said",
-    };
-  }
-  if (message !== undefined) return { status: "unknown", reason: "Applied", message };
-  return (
-    (section && (await unsentSince(context, applied, section))) ?? {
-      status: "true",
-      reason: "Applied",
-      message: "verified against the expected state",
-    }
-  );
+  if (kind === "not-applied") return undefined;
+  const reason = kind === "applied" ? "Applied" : "NotApplied";
+  return {
+    status: "unknown",
+    reason,
+    message: message ?? "not compared with the desired configuration since the plan",
+  };
 }
 
-/** What is to be said where the device is wanted otherwise by now than the plan knew. */
-async function unsentSince(
+/** The usual case, which needs no comparison: the plan covered every difference and nothing else changed. */
+async function isAsPlanned(
   context: GraphContext,
-  { outcome: { device }, revision, taken, unrelated }: PlanOutcome,
-  { goalAfter }: PlanSection,
-): Promise<SyncAfterPlan | undefined> {
-  // Nobody can tell of a revision that was pruned, or that a restored backup does not have.
-  const moved = await hasMovedGoal(context, { device, goalAfter, revision }).catch((error: unknown) => {
-    if (isStoreError(error, "pruned") || isStoreError(error, "unknown-revision")) return undefined;
-    throw error;
-  });
-  if (moved === false) return undefined;
-  // Another plan may have sent it.
-  if (moved === undefined || taken === "meanwhile" || unrelated === "allow") {
-    const message = "the plan was applied; what else is wanted of the device may have changed since it was made";
-    return { status: "unknown", reason: "GoalMoved", message };
-  }
-  return {
-    status: "false",
-    reason: "Unsent",
-    message: "the plan was applied; what was recorded since it was made is not on the device yet",
-  };
+  { outcome, section, revision, unrelated }: PlanOutcome,
+): Promise<boolean> {
+  if (outcome.kind !== "applied" || section === undefined || unrelated === "allow") return false;
+  const { operations, findings, goalAfter } = JSON.parse(await context.read(section)) as PlanSection;
+  // After a write, a message reports a difference from the expected state.
+  if ((operations.length > 0 && outcome.message !== undefined) || findings.some(isLeftDrift)) return false;
+  return !(await hasMovedGoal(context, { device: outcome.device, goalAfter, revision }));
 }
 
 function isLeftDrift(finding: Finding): boolean {
   return (finding.kind === "drift" && finding.scope === "unrelated") || isUndecided(finding);
+}
+
+/** The comparison of a drift check, on the transaction's last read. Undefined if the modules differ. */
+async function compareRead(
+  context: GraphContext,
+  observation: string,
+  revision: number,
+): Promise<SyncAfterPlan | undefined> {
+  const { store, read } = context;
+  const observed = await readObservation(read, observation);
+  const desired = await store.desiredDevice(observed.device, { revision });
+  if (desired?.moduleSet !== observed.moduleSet || observed.knowledge === undefined) return undefined;
+  const schema = await context.schemaOf(observed.moduleSet);
+  const { profile } = await readKnowledge(read, observed.knowledge);
+  const running = treeOfContent(schema, await read(observed.content));
+  const items = [...desired.items.values()].map(({ item }) => item);
+  const goal = await comparableGoal(context, observed, profile, must("desired state", treeFromItems(schema, items)));
+  const whens = new WhenRules(running, withExemptions(context.validationPolicy, profile.quirks.exemptions));
+  const { operations, findings } = compareGoal(whens.possible(goal).tree, running, {
+    defaultsMode: observed.basicMode,
+    device: { quirks: profile.quirks, memory: await readMemory(store, observed.device) },
+  });
+  return operations.length === 0 && !findings.some(isUndecided)
+    ? { status: "true", reason: "NoDrift", message: "the device shows its desired configuration" }
+    : { status: "false", reason: "Drift", message: "the device differs from its desired configuration" };
 }
