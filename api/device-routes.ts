@@ -4,6 +4,7 @@ import { z } from "zod";
 import type { DeviceDetail, DeviceView } from "../contract/api/devices.ts";
 import type { DiscoveryDocument } from "../contract/module-documents.ts";
 import { workflowId } from "../contract/workflows.ts";
+import { deviceScope } from "../graph/device-scope.ts";
 import { readFormat } from "../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import type { GraphStore } from "../graph/store.ts";
@@ -67,6 +68,7 @@ async function deviceDetail(store: GraphStore, device: DeviceRecord): Promise<De
       device.discovery === undefined
         ? undefined
         : await readFormat<DiscoveryDocument>(read, device.discovery, "tenure-discovery/1"),
+    scope: await deviceScope(store, device.id),
     needsImport: imported !== device.moduleSet,
     conditions: (await store.conditions({ kind: "device", id: device.id })).map(conditionLine),
     services: await servicesOf(store, device.id),

@@ -73,7 +73,8 @@ export function profileOf(
   });
 }
 
-function withOverrides(profile: DeviceProfile, { timeouts, providerOptions }: DeviceReference): DeviceProfile {
+/** The profile with the time-outs and options of one device. */
+export function withOverrides(profile: DeviceProfile, { timeouts, providerOptions }: DeviceReference): DeviceProfile {
   return {
     ...profile,
     ...(timeouts === undefined ? {} : { timeouts: { ...profile.timeouts, ...timeouts } }),

@@ -96,7 +96,9 @@ export interface DeviceDetail
   extends DeviceView,
     ContactView,
     Pick<DeviceReference, "providerOptions" | "timeouts" | "save"> {
-  /** The module set changed since the last import. */
+  /** What the last read left unmanaged. */
+  readonly scope?: ScopeReport | undefined;
+  /** The device has not been imported with its present module set. */
   readonly needsImport?: boolean | undefined;
   readonly conditions: readonly ConditionLine[];
   readonly services: readonly string[];

@@ -14,7 +14,7 @@ import {
 import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
 import { type GivenProfiles, readProfiles } from "../../device-knowledge.ts";
 import type { ReadDocument } from "../../documents.ts";
-import { type SessionRequest, profileOf, withDevice } from "../device-session.ts";
+import { type SessionRequest, profileOf, withDevice, withOverrides } from "../device-session.ts";
 import { readModuleFolder } from "./module-folder.ts";
 import { isProtocolModule } from "./resolve-modules.ts";
 import { endpointCandidates, firstAnswering } from "./select-provider.ts";
@@ -74,7 +74,8 @@ async function identify<T>(search: Search, candidate: DeviceReference, work: Wor
       moduleLines = [...moduleLines, ...[...list.modules, ...(isSilent ? search.folder : [])].map(moduleLine)];
       if (!keeps(profile, connection)) return undefined;
       const advertised = [...connection.announcement, ...moduleLines];
-      return { result: await work({ ...chosen, device, connection, list, advertised, profiles }) };
+      const identified = { ...chosen, device, connection, list, advertised, profiles };
+      return { result: await work({ ...identified, profile: withOverrides(profile, device) }) };
     });
     if (done !== undefined) return done.result;
   }

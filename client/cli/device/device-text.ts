@@ -16,9 +16,7 @@ export function addedText(detail: DeviceDetail, modules: number): string {
     `device ${detail.name} (${detail.id}): ${String(modules)} modules, profile ${detail.profile.name ?? "none"}, ${trust}`,
     ...factLines([["provider", `${detail.provider} at ${detail.address}`], ...writeFacts(detail)]),
     ...discoveryLines(detail.discovery),
-    ...(detail.sync.kind === "not-imported" || detail.needsImport === true
-      ? [`next: tenure import ${detail.name}`]
-      : []),
+    ...(detail.needsImport === true ? [`next: tenure import ${detail.name}`] : []),
   ]);
 }
 
@@ -38,7 +36,8 @@ export function deviceText(detail: DeviceDetail): string {
     ["services", detail.services.join(", ") || "none"],
     ["open plans", detail.openPlans.join(", ") || "none"],
   ]);
-  const text = joined([...facts, ...discoveryLines(detail.discovery)]);
+  const scope = detail.scope === undefined ? [] : scopeLines(detail.scope, Infinity);
+  const text = joined([...facts, ...discoveryLines(detail.discovery), ...scope]);
   if (detail.conditions.length === 0) return text;
   return `${text}\n${table(CONDITION_HEADS, detail.conditions.map(conditionRow), "")}`;
 }
