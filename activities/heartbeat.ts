@@ -6,15 +6,26 @@ import { Context } from "@temporalio/activity";
 
 const HEARTBEAT_MS = 2_000;
 
-export async function withHeartbeat<T>(work: () => Promise<T>): Promise<T> {
+/** Attempts that heartbeat already: a nested call must not overwrite their details. */
+const beatingNow = new WeakSet<Context>();
+
+/** `details` is sent as it is at each heartbeat. */
+export async function withHeartbeat<T>(work: () => Promise<T>, details?: object): Promise<T> {
   const context = Context.current();
-  const timer = setInterval(() => {
-    context.heartbeat();
-  }, HEARTBEAT_MS);
+  if (beatingNow.has(context)) return work();
+  beatingNow.add(context);
+  const timeoutMs = context.info.heartbeatTimeoutMs ?? 0;
+  const timer = setInterval(
+    () => {
+      context.heartbeat(details);
+    },
+    Math.min(HEARTBEAT_MS, timeoutMs > 0 ? timeoutMs / 4 : HEARTBEAT_MS),
+  );
   try {
     return await work();
   } finally {
     clearInterval(timer);
+    beatingNow.delete(context);
   }
 }
 

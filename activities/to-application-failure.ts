@@ -2,6 +2,7 @@
  * The one translator from our errors to Temporal's: which type crosses the boundary, whether a retry makes sense, and a
  * page of diagnostics. Everything a workflow knows of a failure comes through here.
  */
+import { asyncLocalStorage } from "@temporalio/activity";
 import { ApplicationFailure } from "@temporalio/common";
 import { type FailureDetails, FailureType, MAX_FAILURE_DIAGNOSTICS } from "../contract/failure.ts";
 import { type StoreError, isStoreError } from "../graph/store-error.ts";
@@ -39,18 +40,12 @@ export class RefusedError extends Error {
   }
 }
 
-/** The fence said no: nothing was sent. */
-export class FencedError extends Error {
-  constructor(reason: string) {
-    super(`nothing was sent: ${reason}`);
-    this.name = "FencedError";
-  }
-}
+/** An unexpected exception is probably a defect. Retrying it for ever would hold the workflow's locks for ever. */
+const UNEXPECTED_ATTEMPTS = 20;
 
-export function toApplicationFailure(error: unknown): ApplicationFailure {
+export function toApplicationFailure(error: unknown, attempt = 1): ApplicationFailure {
   if (error instanceof ApplicationFailure) return error;
   if (error instanceof RefusedError) return make(error.message, error.type, "never", error.diagnostics, error);
-  if (error instanceof FencedError) return make(error.message, FailureType.fenced, "never", [], error);
   if (isProviderError(error)) return ofProviderError(error);
   if (error instanceof CredentialsError && error.retryable)
     return make(error.message, FailureType.unreachable, "later", [], error);
@@ -59,7 +54,7 @@ export function toApplicationFailure(error: unknown): ApplicationFailure {
   if (isStoreError(error)) return ofStoreError(error);
   if (error instanceof OwnerError) return make(error.message, FailureType.internal, "later", [], error);
   const message = error instanceof Error ? error.message : String(error);
-  return make(message, FailureType.internal, "later", [], error);
+  return make(message, FailureType.internal, attempt < UNEXPECTED_ATTEMPTS ? "later" : "never", [], error);
 }
 
 /** Only what may pass by itself is worth another try; a wrong state or an unknown plan stays what it is. */
@@ -129,7 +124,7 @@ export function translated<T extends object>(activities: T): T {
         try {
           return await activity(...args);
         } catch (error) {
-          throw toApplicationFailure(error);
+          throw toApplicationFailure(error, asyncLocalStorage.getStore()?.info.attempt);
         }
       },
     ]),

@@ -2,8 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { z } from "zod";
 import type { Lesson } from "../contract/documents.ts";
 import { recordLesson } from "../graph/device-memory.ts";
-import type { DeviceWrite } from "./fence.ts";
-import { fenceRefusal } from "./fence.ts";
+import { addTransactionRoutes } from "./transaction-routes.ts";
 import type { ApiContext } from "./context.ts";
 import { findDevice } from "./find-device.ts";
 import { parameter, readInput } from "./request.ts";
@@ -13,13 +12,6 @@ const MAX_DOCUMENTS_BYTES = 256 * 1024 * 1024;
 const MAX_CIPHERTEXT_BYTES = 1024 * 1024;
 
 const documentsSchema = z.strictObject({ contents: z.array(z.string()) });
-const fenceSchema: z.ZodType<DeviceWrite> = z.object({
-  transaction: z.string().min(1),
-  token: z.number().int(),
-  device: z.string().min(1),
-  persistId: z.string(),
-  phase: z.enum(["first", "again"]),
-});
 
 const fingerprintSchema = z.strictObject({ keyId: z.string(), hmac: z.string() });
 const lessonSchema: z.ZodType<Lesson> = z.strictObject({
@@ -50,15 +42,7 @@ export function addInternalRoutes(app: FastifyInstance, { store }: ApiContext): 
     return { digests: await store.documents.putAll(contents) };
   });
 
-  app.post("/internal/v1/fence", async (request) => {
-    const refusal = await fenceRefusal(store, readInput(fenceSchema, request.body, "body"));
-    return refusal === undefined ? {} : { refusal };
-  });
-
-  app.get("/internal/v1/decisions/:transaction", async (request) => {
-    const decision = await store.decision(parameter(request, "transaction"));
-    return decision === undefined ? {} : { value: decision.value };
-  });
+  addTransactionRoutes(app, store);
 
   app.post("/internal/v1/devices/:device/lessons", async (request, reply) => {
     const device = await findDevice(store, parameter(request, "device"));

@@ -1,4 +1,6 @@
 /** States of a plan and outcomes of a device: the same words in CLI, API, journal and Temporal. */
+import type { PathDifference } from "../plan/apply/differences.ts";
+
 export const PlanState = {
   planning: "planning",
   waiting: "waiting",
@@ -52,10 +54,5 @@ export interface DeviceOutcome {
   readonly transaction?: string | undefined;
 }
 
-export interface PathDifference {
-  readonly path: string;
-  readonly expected: string | undefined;
-  readonly found: string | undefined;
-}
-
+export type { PathDifference };
 export type { DevicePlanDirection, PlanDirection, TransactionPolicy } from "../plan/documents/plan-document.ts";

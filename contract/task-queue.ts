@@ -9,6 +9,8 @@ export const TaskQueue = {
   control: "tenure-control",
   /** Activities that speak to devices. */
   devices: "tenure-devices",
+  /** Device activities of transactions: a confirm must not queue behind a fleet's reads. */
+  writes: "tenure-device-writes",
 } as const;
 export type TaskQueue = (typeof TaskQueue)[keyof typeof TaskQueue];
 

@@ -12,6 +12,7 @@ export const WorkflowName = {
   planAndApply: "planAndApply",
   applyTransaction: "applyTransaction",
   recoverTransaction: "recoverTransaction",
+  saveDevice: "saveDevice",
 } as const;
 
 /** Workflow ids are made of business ids, so that the same submission cannot run twice. */
@@ -23,6 +24,7 @@ export const workflowId = {
   changeService: (submission: string) => `change/${submission}`,
   planAndApply: (plan: string) => `plan/${plan}`,
   applyTransaction: (transaction: string) => `apply/${transaction}`,
+  saveDevice: (deviceId: string, cause: string) => `save/${deviceId}/${cause}`,
   recoverTransaction: (transaction: string) => `recover/${transaction}`,
 } as const;
 

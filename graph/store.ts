@@ -21,6 +21,7 @@ import { acquireOwnerLock } from "./owner-lock.ts";
 import { type StoreReads, createReads } from "./reads.ts";
 import type { StandstillWatch } from "./standstill.ts";
 import { type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
+import { type TransactionJournal, openTransactionJournal } from "./transactions/transaction-journal.ts";
 import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
 
 export interface StoreOptions {
@@ -47,6 +48,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly documents: DocumentStore;
   readonly sealedDocuments: SealedDocuments;
   readonly locks: Locks;
+  readonly transactions: TransactionJournal;
   /** Tells a second opener where the API of this owner answers. */
   announce(api: string): Promise<void>;
   /** Invariants that do not hold; none when all is well. */
@@ -112,6 +114,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     closers.push(() => journal.close());
     const locks = await openLocks({ folder: paths.locks, files, clock });
     closers.push(() => locks.close());
+    const transactions = await openTransactionJournal({ folder: paths.locks, files, clock });
+    closers.push(() => transactions.close());
     const graph = await openGraphDatabase({
       folder: paths.graph,
       journal,
@@ -133,6 +137,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       clock,
       checkBasis: options.checkBasis,
       reserveBytes,
+      isUnresolved: (device) => transactions.unresolved(device) !== undefined,
     });
     closers.push(() => exclusive(() => Promise.resolve()));
     const sealedDocuments = openSealedDocuments(paths.sealedDocuments, files);
@@ -164,6 +169,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
         },
       },
       locks,
+      transactions,
       announce: (api) => owner.announce(api),
       check: () => upkeep.run(() => checkStore(checking)),
       prune: (request) =>

@@ -90,6 +90,8 @@ export interface WritesOptions {
   readonly checkBasis: CheckBasis | undefined;
   /** LadybugDB half-commits on a full disk, so writing stops while there still is room. */
   readonly reserveBytes: number;
+  /** Has a transaction written to this device (id) and not resolved it? */
+  readonly isUnresolved: (device: string) => boolean;
 }
 
 const REPEAT: Written = { alreadyThere: true };
@@ -307,8 +309,9 @@ export function createWrites(options: WritesOptions): Writes {
         return { kind: "outcome", body: outcome };
       }),
 
-    recordCondition: (condition) =>
+    recordCondition: (asked) =>
       once(undefined, async () => {
+        const condition = withoutFalseSync(asked, options.isUnresolved);
         const present = await reads.condition(condition.subject, condition.type);
         if (present !== undefined) {
           const { time: _time, describes: _describes, ...stored } = present;
@@ -341,6 +344,19 @@ function stateWith(
   const all = [...given, own];
   if (stillNeeded(needs, all).approvals > 0) return "waiting";
   return all.some((each) => each.hold === "hold") ? "held" : "applying";
+}
+
+/** Whatever a read shows, a device is not in sync while a transaction on it is unresolved. */
+function withoutFalseSync(condition: ConditionEntry, isUnresolved: WritesOptions["isUnresolved"]): ConditionEntry {
+  const { subject, type, status } = condition;
+  if (type !== "InSync" || status !== "true" || subject.kind !== "device" || !isUnresolved(subject.id))
+    return condition;
+  return {
+    ...condition,
+    status: "unknown",
+    reason: "OutcomeUnknown",
+    message: "a transaction on the device is unresolved",
+  };
 }
 
 function withFormerNames(device: DeviceRecord, before: DeviceRecord): DeviceRecord {

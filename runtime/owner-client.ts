@@ -1,19 +1,10 @@
 /**
  * What device workers ask the owner of the graph: documents by digest, ciphertexts of secrets, the fence before a
- * write, and decisions. They share no disk with it; every answer comes over the owner's API.
+ * write, and each device's state. They share no disk with it; every answer comes over the owner's API.
  */
-import type { DecisionValue } from "../contract/activities/transaction.ts";
+import type { Claim, DeviceFacts, FenceQuestion, JobAnswer } from "../contract/transaction-record.ts";
 import type { Lesson } from "../contract/documents.ts";
 import type { ApiAccess } from "./api-access.ts";
-
-export interface FenceQuestion {
-  readonly transaction: string;
-  readonly token: number;
-  /** Device id. */
-  readonly device: string;
-  readonly persistId: string;
-  readonly phase: "first" | "again";
-}
 
 export interface SealedName {
   readonly keyId: string;
@@ -25,9 +16,12 @@ export interface OwnerClient {
   getDocument(digest: string): Promise<string>;
   /** Durable when it returns; digests in the order of the contents. */
   putDocuments(contents: readonly string[]): Promise<readonly string[]>;
-  /** Undefined: go on. Otherwise why nothing may be sent any more. */
-  fence(question: FenceQuestion): Promise<string | undefined>;
-  decision(transaction: string): Promise<DecisionValue | undefined>;
+  /** Takes over a device of a transaction from any earlier attempt. */
+  claim(device: Omit<Claim, "claim">): Promise<JobAnswer & Pick<Claim, "claim">>;
+  /** May this write be sent now? If so, it is journalled. */
+  fence(question: FenceQuestion): Promise<JobAnswer>;
+  /** Durable when it returns. */
+  report(claim: Claim, facts: Partial<DeviceFacts>): Promise<JobAnswer>;
   /** Later plans know what the device (its id) taught; durable when it returns. */
   teach(device: string, lesson: Lesson): Promise<void>;
   putCiphertext(name: SealedName, ciphertext: Uint8Array): Promise<void>;
@@ -79,6 +73,9 @@ export function ownerClient(access: () => Promise<ApiAccess | undefined>): Owner
       );
     return response;
   }
+  async function post<Answer>(path: string, body: object): Promise<Answer> {
+    return (await (await call(path, { method: "POST", body: JSON.stringify(body) })).json()) as Answer;
+  }
   const sealedPath = (name: SealedName): string =>
     `/ciphertexts/${encodeURIComponent(name.keyId)}/${encodeURIComponent(name.hmac)}`;
   return {
@@ -89,14 +86,9 @@ export function ownerClient(access: () => Promise<ApiAccess | undefined>): Owner
       const response = await call("/documents", { method: "POST", body: JSON.stringify({ contents }) });
       return ((await response.json()) as { readonly digests: readonly string[] }).digests;
     },
-    fence: async (question) => {
-      const response = await call("/fence", { method: "POST", body: JSON.stringify(question) });
-      return ((await response.json()) as { readonly refusal?: string }).refusal;
-    },
-    decision: async (transaction) => {
-      const response = await call(`/decisions/${encodeURIComponent(transaction)}`, { method: "GET" });
-      return ((await response.json()) as { readonly value?: DecisionValue }).value;
-    },
+    claim: (device) => post("/claims", device),
+    fence: (question) => post("/fence", question),
+    report: (claim, facts) => post("/reports", { ...claim, facts }),
     teach: async (device, lesson) => {
       await call(`/devices/${encodeURIComponent(device)}/lessons`, { method: "POST", body: JSON.stringify(lesson) });
     },

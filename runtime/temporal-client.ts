@@ -56,6 +56,11 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
     ui: options.ui,
     start: (request) => engine(address, () => start(client, request)),
     state: (id) => engine(address, () => state(client.workflow.getHandle(id))),
+    signal: (id, name) => engine(address, () => client.workflow.getHandle(id).signal(name).catch(ignoreClosed)),
+    terminate: (id, reason) =>
+      engine(address, async () => {
+        await client.workflow.getHandle(id).terminate(reason).catch(ignoreClosed);
+      }),
     update: ({ id, name, updateId, args }) =>
       engine(address, () =>
         client.withDeadline(Date.now() + (options.updateTimeoutMs ?? UPDATE_TIMEOUT_MS), () =>
@@ -74,6 +79,10 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
         .catch(() => []),
     close: () => connection.close(),
   };
+}
+
+function ignoreClosed(error: unknown): void {
+  if (!isNamed(error, "WorkflowNotFoundError")) throw error;
 }
 
 async function start(client: Client, request: Parameters<TemporalPort["start"]>[0]): Promise<StartAnswer> {

@@ -8,8 +8,11 @@ import type { MessageAnswer } from "../contract/messages.ts";
 import type { ChangeServiceInput, PlanAndApplyInput } from "../contract/workflows.ts";
 import type { CheckDriftInput, ImportDevicesInput } from "../contract/workflows/observation.ts";
 import type { AddDeviceInput } from "../contract/workflows/inventory.ts";
+import type { RecoverTransactionInput, SaveDeviceInput } from "../contract/workflows/transaction.ts";
 
 interface WorkflowInputs {
+  readonly recoverTransaction: RecoverTransactionInput;
+  readonly saveDevice: SaveDeviceInput;
   readonly addDevice: AddDeviceInput;
   readonly probeDevice: AddDeviceInput;
   readonly importDevices: ImportDevicesInput;
@@ -65,6 +68,10 @@ export interface TemporalPort {
   start(request: StartRequest): Promise<StartAnswer>;
   /** Undefined: no workflow of that id. */
   state(id: string): Promise<RunState | undefined>;
+  /** Does nothing if the workflow is closed or unknown. */
+  signal(id: string, name: string): Promise<void>;
+  /** Does nothing if the workflow is closed or unknown. */
+  terminate(id: string, reason: string): Promise<void>;
   update(request: UpdateRequest): Promise<UpdateAnswer>;
   /** Undefined when nobody answers within a moment: progress is a courtesy, never a reason to wait. */
   query(request: { readonly id: string; readonly name: string }): Promise<unknown>;

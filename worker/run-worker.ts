@@ -6,21 +6,20 @@
 import { DefaultLogger, NativeConnection, Runtime, Worker, type WorkerOptions } from "@temporalio/worker";
 import type { Logger } from "pino";
 import { createDeviceActivities } from "../activities/device/device-activities.ts";
-import { type GivenProfiles, profilesDocument } from "../activities/device-knowledge.ts";
+import { profilesDocument } from "../activities/device-knowledge.ts";
 import { createGraphActivities } from "../activities/control/graph-activities.ts";
+import { type GraphActivityOptions, GraphContext } from "../activities/control/graph-context.ts";
 import { createLockActivities } from "../activities/control/lock-activities.ts";
 import { type ServedApi, serveApi } from "../api/create-api.ts";
 import { TaskQueue } from "../contract/task-queue.ts";
 import type { FileOperations } from "../graph/files.ts";
 import { type GraphStore, openStore } from "../graph/store.ts";
-import type { ValidationPolicy } from "../model/validation/policy.ts";
-import type { ApprovalPolicy } from "../plan/approval/approval-policy.ts";
 import type { ProviderRegistry } from "../providers/registry.ts";
 import { readApiAccess } from "../runtime/api-access.ts";
 import { createLogger } from "../runtime/logging.ts";
 import { ownerClient } from "../runtime/owner-client.ts";
 import { dataPaths } from "../runtime/paths.ts";
-import { openSecretBox } from "../runtime/secrets.ts";
+import { type SecretBox, openSecretBox } from "../runtime/secrets.ts";
 import { connectTemporal } from "../runtime/temporal-client.ts";
 import type { TemporalPort } from "../runtime/temporal-port.ts";
 import { checkBasis } from "../services/basis.ts";
@@ -30,6 +29,7 @@ import { dataConverterPaths } from "./data-converter.ts";
 import { readGivenProfiles } from "./device-profiles.ts";
 import { createRegistry } from "./providers.ts";
 import { endAtStandstill } from "./end-at-standstill.ts";
+import { superviseRecovery } from "./recovery-supervisor.ts";
 
 export const ROLES = ["graph", "devices", "workflows", "all"] as const;
 export type Role = (typeof ROLES)[number];
@@ -40,6 +40,8 @@ export interface RunWorkerOptions {
   readonly temporal: { readonly address: string; readonly ui: string | undefined };
   /** File operations of the store; a test of crashes watches and ends them. */
   readonly files?: FileOperations;
+  /** Default: the providers of this build. */
+  readonly registry?: ProviderRegistry;
 }
 
 export interface RunningWorker {
@@ -51,7 +53,7 @@ export interface RunningWorker {
 }
 
 type Closer = () => Promise<unknown>;
-type Base = Pick<WorkerOptions, "connection" | "namespace" | "dataConverter">;
+type Base = Pick<WorkerOptions, "connection" | "namespace" | "dataConverter" | "maxHeartbeatThrottleInterval">;
 
 /** Starts one worker process's work. Rejects, with everything closed again, when a part cannot start. */
 export async function runWorker(options: RunWorkerOptions): Promise<RunningWorker> {
@@ -74,8 +76,15 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
     closers.push(() => temporal.close());
     const connection = await NativeConnection.connect({ address });
     closers.push(() => connection.close());
-    const base: Base = { connection, namespace: config.temporal.namespace, dataConverter: dataConverterPaths };
-    const registry = createRegistry();
+    const base: Base = {
+      connection,
+      namespace: config.temporal.namespace,
+      dataConverter: dataConverterPaths,
+      // By default the SDK holds heartbeats back for 80% of their time-out, which leaves a busy worker no margin.
+      maxHeartbeatThrottleInterval: "1s",
+    };
+    const registry = options.registry ?? createRegistry();
+    registry.enableOnly(config.providers);
     const has = (wanted: Exclude<Role, "all">): boolean => role === "all" || role === wanted;
     const workers: Worker[] = [];
     let api: ServedApi | undefined;
@@ -83,21 +92,25 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
       const profiles = await readGivenProfiles(dataFolder, config, registry);
       const store = await openOwnedStore(dataFolder, logger, options.files);
       closers.push(() => store.close());
+      const openSecrets = (): Promise<SecretBox> => openSecretBox(dataPaths(dataFolder).secretKeys);
+      const graph = { store, registry, profiles, approval, validationPolicy, openSecrets };
+      closers.push(
+        await superviseRecovery({ context: new GraphContext(graph), temporal, logger, timing: timingOf(config) }),
+      );
       const served = await serveApi({
         store,
         temporal,
         logger,
         port: config.api.port,
         timing: timingOf(config),
+        transactionLimit: config.transaction.maxDevices,
         profiles: profilesDocument(profiles),
       });
       closers.push(() => served.close());
       api = served;
-      workers.push(
-        await controlWorker(base, { store, registry, profiles, temporal, config, approval, validationPolicy }),
-      );
+      workers.push(await controlWorker(base, { graph, temporal, config }));
     }
-    if (has("devices")) workers.push(await deviceWorker(base, registry, dataFolder, logger));
+    if (has("devices")) workers.push(...(await deviceWorkers(base, registry, dataFolder, logger)));
     if (has("workflows")) workers.push(await workflowWorker(base));
     logger.info({ role, api: api?.address, temporal: address }, "worker runs");
     return {
@@ -134,16 +147,12 @@ async function openOwnedStore(
 }
 
 interface Control {
-  readonly store: GraphStore;
-  readonly registry: ProviderRegistry;
-  readonly profiles: GivenProfiles;
+  readonly graph: GraphActivityOptions;
   readonly temporal: TemporalPort;
   readonly config: TenureConfig;
-  readonly approval: ApprovalPolicy;
-  readonly validationPolicy: ValidationPolicy | undefined;
 }
 
-function controlWorker(base: Base, { temporal, config, ...graph }: Control): Promise<Worker> {
+function controlWorker(base: Base, { graph, temporal, config }: Control): Promise<Worker> {
   const { store } = graph;
   return Worker.create({
     ...base,
@@ -162,24 +171,22 @@ function controlWorker(base: Base, { temporal, config, ...graph }: Control): Pro
   });
 }
 
-async function deviceWorker(
+async function deviceWorkers(
   base: Base,
   registry: ProviderRegistry,
   dataFolder: string,
   logger: Logger,
-): Promise<Worker> {
+): Promise<readonly Worker[]> {
   const secrets = await openSecretBox(dataPaths(dataFolder).secretKeys);
   if (secrets.key === "made") {
     logger.info({ keyId: secrets.keyId }, "made a key for configuration secrets in the data folder; backups omit it");
   }
   const owner = ownerClient(() => readApiAccess(dataFolder));
-  return Worker.create({
-    ...base,
-    taskQueue: TaskQueue.devices,
-    activities: createDeviceActivities({ registry, secrets, owner }),
-    maxConcurrentActivityTaskExecutions: 200,
-    shutdownGraceTime: "5s",
-  });
+  const activities = createDeviceActivities({ registry, secrets, owner });
+  const options = { ...base, activities, maxConcurrentActivityTaskExecutions: 200, shutdownGraceTime: "5s" } as const;
+  return Promise.all(
+    [TaskQueue.devices, TaskQueue.writes].map((taskQueue) => Worker.create({ ...options, taskQueue })),
+  );
 }
 
 function workflowWorker(base: Base): Promise<Worker> {
@@ -189,6 +196,12 @@ function workflowWorker(base: Base): Promise<Worker> {
     workflowBundle: { codePath: workflowBundlePath },
     // After a crash the next worker takes over within seconds instead of ten.
     stickyQueueScheduleToStartTimeout: "1s",
+    // A transaction that another version began fails instead of hanging, and recovery finishes it from the journal.
+    workflowFailureErrorTypes: {
+      "*": [],
+      applyTransaction: ["NondeterminismError"],
+      recoverTransaction: ["NondeterminismError"],
+    },
   });
 }
 

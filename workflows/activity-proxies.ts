@@ -7,9 +7,11 @@
  */
 import { ActivityCancellationType, type ActivityOptions, proxyActivities } from "@temporalio/workflow";
 import type { DeviceActivities, GraphActivities } from "../contract/activities.ts";
-import type { LockActivities } from "../contract/activities/transaction.ts";
+import type { DeviceWrites, LockActivities, TransactionControl } from "../contract/activities/transaction.ts";
+import type { DeviceReference } from "../contract/device-reference.ts";
 import { FailureType } from "../contract/failure.ts";
 import { TaskQueue } from "../contract/task-queue.ts";
+import type { TransactionTiming } from "../contract/workflows/transaction.ts";
 
 const TERMINAL: string[] = [
   FailureType.refused,
@@ -43,7 +45,6 @@ const control: ActivityOptions = {
 
 const deviceRead: ActivityOptions = {
   taskQueue: TaskQueue.devices,
-  startToCloseTimeout: "5 minutes",
   heartbeatTimeout: "10 seconds",
   retry: {
     initialInterval: "1 second",
@@ -54,12 +55,16 @@ const deviceRead: ActivityOptions = {
   },
 };
 
-const deviceWrite: ActivityOptions = {
-  taskQueue: TaskQueue.devices,
-  startToCloseTimeout: "3 minutes",
-  heartbeatTimeout: "10 seconds",
-  retry: { maximumAttempts: 1 },
-};
+const HEARTBEAT_MS = 10_000;
+const DEFAULT_REPLY_SECONDS = 60;
+
+type Timed = Pick<DeviceReference, "timeouts">;
+
+/** Room for this many of the slowest replies that the devices' time-outs allow, in milliseconds. */
+function timeFor(replies: number, devices: readonly Timed[]): number {
+  const seconds = devices.flatMap(({ timeouts = {} }) => Object.values(timeouts));
+  return Math.ceil(replies * 1000 * Math.max(DEFAULT_REPLY_SECONDS, ...seconds));
+}
 
 /**
  * Waiting for locks takes as long as the holders take: only the heartbeat bounds an attempt. A cancelled wait is over
@@ -82,11 +87,29 @@ export function waitForLocks(summary: string): Pick<LockActivities, "acquireLock
 }
 
 /** Device reads, named in Temporal's UI by what they do and to whom. No two of one name may run at once in a workflow. */
-export function readFrom(summary: string): ReturnType<typeof proxyActivities<DeviceActivities>> {
-  return proxyActivities<DeviceActivities>({ ...deviceRead, summary, activityId: summary });
+export function readFrom(summary: string, device: Timed = {}): DeviceActivities {
+  return proxyActivities<DeviceActivities>({
+    ...deviceRead,
+    startToCloseTimeout: timeFor(5, [device]),
+    summary,
+    activityId: summary,
+  });
 }
 
 /** One attempt at a device write, e.g. `prepare r1`, named as reads are. */
-export function writeTo(summary: string): ReturnType<typeof proxyActivities<DeviceActivities>> {
-  return proxyActivities<DeviceActivities>({ ...deviceWrite, summary, activityId: summary });
+export function writeTo(summary: string, devices: readonly Timed[], heartbeatMs = HEARTBEAT_MS): DeviceWrites {
+  return proxyActivities<DeviceWrites>({
+    taskQueue: TaskQueue.writes,
+    startToCloseTimeout: timeFor(10, devices),
+    heartbeatTimeout: heartbeatMs,
+    retry: { maximumAttempts: 1 },
+    summary,
+    activityId: summary,
+  });
+}
+
+export function transactionControl({
+  heartbeatMs = HEARTBEAT_MS,
+}: TransactionTiming): TransactionControl & LockActivities {
+  return proxyActivities<TransactionControl & LockActivities>({ ...control, heartbeatTimeout: 2 * heartbeatMs });
 }

@@ -1,9 +1,7 @@
-/** 1 s, 2 s, 4 s .. 30 s: between attempts that a deadline ends. */
-export function backoffMs(attempt: number): number {
-  return Math.min(1000 * 2 ** attempt, 30_000);
-}
+import { uuid4 } from "@temporalio/workflow";
 
-/** 1 s, 2 s, 4 s .. 5 min: between questions to a device that does not answer. */
-export function settleBackoffMs(attempt: number): number {
-  return Math.min(1000 * 2 ** attempt, 300_000);
+/** 1 s, 2 s, 4 s .. up to the limit, shortened by up to a quarter so that devices do not retry in step. */
+export function backoffMs(attempt: number, limitMs = 30_000): number {
+  const jitter = Number.parseInt(uuid4().slice(0, 2), 16) / 1024;
+  return Math.round(Math.min(1000 * 2 ** attempt, limitMs) * (1 - jitter));
 }

@@ -1,7 +1,9 @@
 /** The workflows of Tenure: a durable pipeline from a device's first contact to an approved, applied change. */
-export { addDevice } from "./add-device.ts";
+export * from "./add-device.ts";
 export { applyTransaction } from "./transaction/apply-transaction.ts";
 export { changeService } from "./plan/change-service.ts";
 export { checkDrift } from "./check-drift.ts";
 export { importDevices } from "./import-devices.ts";
 export { planAndApply } from "./plan/plan-and-apply.ts";
+export { recoverTransaction } from "./transaction/recover-transaction.ts";
+export { saveDevice } from "./transaction/save-device.ts";

@@ -1,11 +1,23 @@
-/** Locks and decisions: short questions to the owner's store, and one long wait that heartbeats. */
+/** Locks and decisions. For an open transaction, none of them waits for the graph database. */
 import { Context } from "@temporalio/activity";
-import type { InheritedPlan, LockActivities, LockGrant } from "../../contract/activities/transaction.ts";
+import type {
+  DecideRequest,
+  DecisionValue,
+  LockActivities,
+  LockGrant,
+  LockRequest,
+} from "../../contract/activities/transaction.ts";
+import { FailureType } from "../../contract/failure.ts";
+import type { LockEntry } from "../../graph/lock-table.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { translated } from "../to-application-failure.ts";
+import { isRecoverable, isTouched, quarantineMessage } from "../../graph/transactions/device-progress.ts";
+import { RefusedError, translated } from "../to-application-failure.ts";
+import { participantOf } from "./open-transaction.ts";
+
+type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide">;
 
 export interface LockActivityOptions {
-  readonly store: GraphStore;
+  readonly store: LockStore;
   /** Is the workflow closed (or unknown)? Only then may its lock be taken away. */
   readonly isClosed: (workflowId: string) => Promise<boolean>;
   /** How often a waiter looks whether those before it still live; 60 s unless a test says otherwise. */
@@ -16,8 +28,7 @@ const POLL_MS = 200;
 const REAP_EVERY_MS = 60_000;
 
 export function createLockActivities(options: LockActivityOptions): LockActivities {
-  const { store, isClosed } = options;
-  const reapEveryMs = options.reapEveryMs ?? REAP_EVERY_MS;
+  const { store, reapEveryMs = REAP_EVERY_MS } = options;
   return translated<LockActivities>({
     async acquireLocks(request): Promise<LockGrant> {
       const context = Context.current();
@@ -25,45 +36,52 @@ export function createLockActivities(options: LockActivityOptions): LockActiviti
       for (;;) {
         const answer = await store.locks.request(request);
         if (answer.kind === "granted") {
-          const inherited = [];
-          for (const each of answer.inherited) {
-            const stood = await store.decision(each.transaction);
-            // The first value stands: what its own workflow decided, or else abort.
-            const decision = await store.decide({ transaction: each.transaction, value: "abort" });
-            // Where nothing was sent and nothing decided there is nothing to tell of its plan.
-            const isUntouched = stood === undefined && each.devices.length === 0;
-            const plan = isUntouched ? undefined : await inheritedPlan(store, each.transaction);
-            inherited.push({ transaction: each.transaction, decision, devices: each.devices, plan });
-          }
-          return { token: answer.token, inherited };
+          refuseUnstable(store, request);
+          return { token: answer.token };
         }
         if (performance.now() >= nextReap) {
           nextReap = performance.now() + reapEveryMs;
-          for (const before of answer.behind) {
-            if (await isClosed(before.request.workflowId)) await store.locks.reap(before.request.request);
-          }
+          await reapClosed(options, answer.behind);
         }
         context.heartbeat({ waitingBehind: answer.behind.map((each) => each.request.request).slice(0, 5) });
         await context.sleep(POLL_MS);
       }
     },
 
-    async releaseLocks({ request, token }) {
-      // A wait was given up. Should it have been granted meanwhile, then what it inherited is not settled yet.
-      if (token === 0) await store.locks.reap(request);
-      else await store.locks.release({ request, token });
-    },
+    releaseLocks: ({ request, token }) => store.locks.release({ request, token: token === 0 ? undefined : token }),
 
-    async decide({ transaction, value, deadline }) {
-      return store.decide({ transaction, value, deadline });
+    decide: (request) => decide(store, request),
+
+    async decideTransaction(request) {
+      const decision = await decide(store, request);
+      const touched = Object.values(store.transactions.get(request.transaction).devices)
+        .filter((each) => isTouched(each) && isRecoverable(each))
+        .sort((a, b) => (a.sentAt ?? 0) - (b.sentAt ?? 0));
+      return { decision, touched: touched.map(participantOf) };
     },
   });
 }
 
-/** An all-or-nothing transaction has its plan's id; a per-device one committed its revision at the approval. */
-async function inheritedPlan(store: GraphStore, transaction: string): Promise<InheritedPlan | undefined> {
-  const view = await store.plan(transaction);
-  if (view === undefined) return undefined;
-  const { plan, body, author, direction } = view.plan;
-  return { plan, body, author, cause: direction === "accept" ? "accept" : "change" };
+async function decide(store: LockStore, request: DecideRequest): Promise<DecisionValue> {
+  const open = await store.transactions.decide(request);
+  if (open !== undefined) return open;
+  // A cancel may come before the transaction begins, or while it does.
+  const value = await store.decide(request);
+  return (await store.transactions.decide({ ...request, value })) ?? value;
+}
+
+/** The locks of an open transaction are left to its recovery. */
+async function reapClosed({ store, isClosed }: LockActivityOptions, entries: readonly LockEntry[]): Promise<void> {
+  for (const { request } of entries) {
+    const record = request.transaction === undefined ? undefined : store.transactions.find(request.transaction);
+    if (record !== undefined && record.concluded !== true) continue;
+    if (await isClosed(request.workflowId)) await store.locks.reap(request.request);
+  }
+}
+
+/** A device that may still roll back or be compensated would show a configuration that does not last. */
+function refuseUnstable({ transactions }: LockStore, { reads }: LockRequest): void {
+  const open = reads === undefined ? undefined : transactions.unresolved(reads);
+  if (open === undefined || open.progress.blocked === "conflict") return;
+  throw new RefusedError(quarantineMessage(open.record, open.progress), [], FailureType.failedPrecondition);
 }

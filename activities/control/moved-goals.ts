@@ -1,3 +1,10 @@
+import { treeFromItems } from "../../codec/items.ts";
+import { parseGoal } from "../../goal/device-goal.ts";
+import { touchedBy } from "../../plan/apply/touched.ts";
+import { compare } from "../../plan/compare/compare.ts";
+import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
+import { operationPath } from "../../plan/operation.ts";
+import { must } from "../documents.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { GraphContext } from "./graph-context.ts";
 
@@ -17,6 +24,41 @@ export async function movedGoals(
     reasons.push(`what is wanted of ${name} has changed since the plan was made`);
   }
   return reasons;
+}
+
+/** For a plan whose revision is committed already: has desired state changed since, at a path that a section writes? */
+export async function unwantedWrites(
+  context: GraphContext,
+  sections: readonly { readonly device: string; readonly section: string }[],
+): Promise<readonly string[]> {
+  const reasons: string[] = [];
+  for (const { device, section } of sections) {
+    const path = await changedPath(context, JSON.parse(await context.read(section)) as PlanSection);
+    if (path === undefined) continue;
+    const { name } = await context.device(device);
+    reasons.push(
+      `the desired configuration of ${name} changed at ${path}. Nothing was sent. Run: tenure plan create --device ${name}`,
+    );
+  }
+  return reasons;
+}
+
+async function changedPath(context: GraphContext, section: PlanSection): Promise<string | undefined> {
+  if (section.operations.length === 0) return undefined;
+  const desired = await context.store.desiredDevice(section.device);
+  if (desired?.moduleSet !== section.moduleSet) return "/";
+  const schema = await context.schemaOf(section.moduleSet);
+  const planned = must("goal", parseGoal(schema, await context.read(section.goalAfter), { source: "goal" }));
+  const now = must(
+    "desired state",
+    treeFromItems(
+      schema,
+      [...desired.items.values()].map(({ item }) => item),
+    ),
+  );
+  const isTouched = touchedBy(must("operations", operationsFromDocuments(schema, section.operations)));
+  const change = compare(now, planned, { defaultsMode: "explicit" }).operations.find(isTouched);
+  return change && operationPath(change);
 }
 
 export interface PlannedGoal extends Pick<PlanSection, "device" | "goalAfter"> {

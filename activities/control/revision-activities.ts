@@ -12,19 +12,13 @@ import type { GraphContext } from "./graph-context.ts";
 import { fewReasons } from "../stale-reasons.ts";
 import { learnFromRevision } from "./taken-from-devices.ts";
 
-export function createRevisionActivities(
-  context: GraphContext,
-): Pick<GraphActivities, "commitRevision" | "recordPrepared"> {
+export function createRevisionActivities(context: GraphContext): Pick<GraphActivities, "commitRevision"> {
   return {
     commitRevision: (request) => commitBody(context, request),
-
-    async recordPrepared({ transaction, prepared }) {
-      await context.store.locks.recordPrepared(transaction, prepared);
-    },
   };
 }
 
-async function commitBody(context: GraphContext, request: CommitRequest): Promise<CommitResult> {
+export async function commitBody(context: GraphContext, request: CommitRequest): Promise<CommitResult> {
   const body = request.body === undefined ? emptyBody : (JSON.parse(await context.read(request.body)) as RevisionBody);
   const adopted = await Promise.all(
     (request.adopted ?? []).map((digest) => readFormat<AdoptedDocument>(context.read, digest, "tenure-adopted/1")),

@@ -1,53 +1,57 @@
 /** Control activities of a transaction. */
-import type { GraphActivities } from "../../contract/activities.ts";
-import { PlanState } from "../../contract/plan-state.ts";
-import { assertedBody, movedBasis } from "../../graph/moved-basis.ts";
-import { pausedReasons } from "../../graph/paused-writes.ts";
+import { Context } from "@temporalio/activity";
+import type { TransactionControl } from "../../contract/activities/transaction.ts";
+import { isRecoverable } from "../../graph/transactions/device-progress.ts";
+import { hasFailedSave, quarantineOf, recordSaving } from "../../graph/transactions/quarantine.ts";
+import { INTERRUPTED, transactionResult } from "../../graph/transactions/transaction-result.ts";
+import { RefusedError } from "../to-application-failure.ts";
+import { checkBase } from "./check-base.ts";
+import { commitDecision, concludeTransaction, releaseDevices } from "./conclude-transaction.ts";
 import type { GraphContext } from "./graph-context.ts";
-import { movedGoals } from "./moved-goals.ts";
-import { IMPORTED } from "./record-condition.ts";
-import { contentsOf } from "./record-outcomes.ts";
-import { fewReasons } from "../stale-reasons.ts";
+import { adoptTransaction, beginTransaction, refreshReferences } from "./open-transaction.ts";
 
-export function createTransactionActivities(
-  context: GraphContext,
-): Pick<GraphActivities, "recordSettledPlan" | "checkBase"> {
+const POLL_MS = 200;
+
+export function createTransactionActivities(context: GraphContext): Omit<TransactionControl, "commitRevision"> {
+  const { store } = context;
   return {
-    async recordSettledPlan({ plan, state, revision, reason }) {
-      const view = await context.store.plan(plan);
-      if (view?.state !== PlanState.applying) return;
-      await context.store.recordPlanState({ plan, state, actor: undefined, comment: undefined, reason, revision });
+    beginTransaction: ({ input, parent }) => beginTransaction(context, input, parent),
+
+    async checkBase(question) {
+      // The wait for locks may have been long.
+      if (question.transaction !== undefined) await refreshReferences(context, question.transaction);
+      return checkBase(context, question);
     },
 
-    async checkBase({ plan, digest, body, devices, writes }) {
-      const view = await context.store.plan(plan);
-      const reasons: string[] = [];
-      if (view?.plan.digest !== digest) reasons.push(`plan ${plan} has another digest than the one approved`);
-      const judged = body ?? (view && (await assertedBody(context.store, view.plan)));
-      if (judged !== undefined) reasons.push(...(await movedBasis(context.store, judged)));
-      if (view?.plan.direction === "enforce") {
-        const { sections } = await contentsOf(context, view.plan.contents);
-        reasons.push(
-          ...(await movedGoals(
-            context,
-            sections.filter(({ device }) => devices.includes(device)),
-          )),
-        );
-      }
-      const records = await Promise.all(devices.map((id) => context.device(id)));
-      for (const { id, name } of records) {
-        const imported = await context.store.condition({ kind: "device", id }, IMPORTED);
-        if (imported?.status !== "false") continue;
-        reasons.push(
-          `${name}: its last import failed, our copy may be older than the device; try: tenure import ${name}`,
-        );
-      }
-      if (reasons.length > 0) return { kind: "stale", reasons: fewReasons(reasons) };
-      if (view === undefined || writes.length === 0) return { kind: "valid" };
-      const { sections } = await contentsOf(context, view.plan.contents);
-      const written = sections.filter(({ device }) => writes.includes(device));
-      const paused = await pausedReasons(context.store, written);
-      return paused.length === 0 ? { kind: "valid" } : { kind: "paused", reasons: fewReasons(paused) };
+    refreshDevices: ({ transaction }) => refreshReferences(context, transaction),
+    commitDecision: ({ transaction }) => commitDecision(context, transaction),
+    releaseDevices: (request) => releaseDevices(context, request),
+    recordSaving: ({ device, result }) => recordSaving(store, device, result),
+
+    async deviceToSave({ device, mode }) {
+      if (mode === "retry" && !(await hasFailedSave(store, device))) return undefined;
+      const record = await context.device(device);
+      const refusal =
+        record.state === "managed" ? await quarantineOf(store, device) : `${record.name} is ${record.state}`;
+      if (refusal !== undefined) throw new RefusedError(`not saved: ${refusal}`, []);
+      return context.referenceOf(record);
+    },
+
+    async concludeTransaction({ transaction, abort = INTERRUPTED }) {
+      await concludeTransaction(context, transaction, abort);
+      const record = store.transactions.get(transaction);
+      return {
+        result: transactionResult(record, abort),
+        recoverable: Object.values(record.devices).some(isRecoverable),
+      };
+    },
+
+    async awaitRecovery({ input, parent }) {
+      const { transaction } = input;
+      if (store.transactions.find(transaction) === undefined)
+        await adoptTransaction(context, input, { parent, commits: [] });
+      while (store.transactions.get(transaction).concluded !== true) await Context.current().sleep(POLL_MS);
+      return transactionResult(store.transactions.get(transaction));
     },
   };
 }

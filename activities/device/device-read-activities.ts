@@ -13,8 +13,6 @@ import type { OwnerClient } from "../../runtime/owner-client.ts";
 import type { DeviceDocuments } from "./device-documents.ts";
 import { withDevice } from "./device-session.ts";
 import { type SectionRequest, makeSection } from "./plan-section.ts";
-import { fewReasons, staleReasons } from "../stale-reasons.ts";
-import { unmanagedStaleness } from "../../plan/device/unmanaged-guard.ts";
 
 export interface DeviceReadOptions {
   readonly registry: ProviderRegistry;
@@ -22,10 +20,7 @@ export interface DeviceReadOptions {
   readonly documents: DeviceDocuments;
 }
 
-export type DeviceReadActivities = Pick<
-  DeviceActivities,
-  "observeDevice" | "planDevice" | "checkDriftOf" | "checkDevice"
->;
+export type DeviceReadActivities = Pick<DeviceActivities, "observeDevice" | "planDevice" | "checkDriftOf">;
 
 export function createDeviceReadActivities({ registry, documents }: DeviceReadOptions): DeviceReadActivities {
   async function section(
@@ -68,18 +63,6 @@ export function createDeviceReadActivities({ registry, documents }: DeviceReadOp
       return found.operations === 0 && found.undecided === undefined
         ? { kind: "in-sync", device, revision, observation: found.observation, ...scope }
         : { kind: "drift", device, revision, ...found, ...scope };
-    },
-
-    checkDevice: async ({ device, section: digest, unrelated }) => {
-      const base = await documents.section(digest);
-      return withDevice({ registry, device, profile: base.profile, documents }, async (connection) => {
-        const { tree, read } = await documents.observe(device, connection, base);
-        const reasons = [
-          ...staleReasons({ base, device, tree, basicMode: read.basicMode, unrelated }),
-          ...fewReasons(unmanagedStaleness(base, read).map(({ message }) => message)),
-        ];
-        return reasons.length === 0 ? { kind: "fresh" } : { kind: "stale", reasons };
-      });
     },
   };
 }

@@ -1,7 +1,9 @@
 /** Activities of a transaction: locks, the decision and device writes. */
 import type { DeviceReference } from "../device-reference.ts";
-import type { PathDifference, PlanState } from "../plan-state.ts";
-import type { TransactionTiming } from "../workflows/transaction.ts";
+import type { CommitClass } from "../../plan/device/write-rules.ts";
+import type { DeviceOutcome } from "../plan-state.ts";
+import type { SaveResult } from "../transaction-record.ts";
+import type { ApplyTransactionInput, ApplyTransactionResult, SaveDeviceInput } from "../workflows/transaction.ts";
 
 export interface LockRequest {
   /** Idempotency key of the request; the transaction, import or commit it is for. */
@@ -10,31 +12,25 @@ export interface LockRequest {
   readonly keys: readonly string[];
   /** Workflow whose end frees the lock when it forgot to. */
   readonly workflowId: string;
-  /** Set when the holder is a transaction that may leave devices prepared. */
+  /** Set when the holder is a transaction. If its workflow ends early, recovery frees the locks. */
   readonly transaction: string | undefined;
+  /** The plan of that transaction. */
+  readonly plan?: string;
+  /** Id of a device whose running configuration the holder relies on. Refused while that may still be rolled back. */
+  readonly reads?: string;
 }
 export interface LockGrant {
   readonly token: number;
-  /** Transactions that held one of the keys and ended without releasing: settle their devices first. */
-  readonly inherited: readonly InheritedTransaction[];
 }
-export interface InheritedTransaction {
-  readonly transaction: string;
-  readonly decision: DecisionValue;
-  readonly devices: readonly PreparedReference[];
-  /** The plan of an all-or-nothing transaction: decided confirm, its revision has to be committed too. */
-  readonly plan: InheritedPlan | undefined;
-}
-export interface InheritedPlan {
-  readonly plan: string;
-  readonly body: string | undefined;
-  readonly author: string;
-  readonly cause: "change" | "accept";
-}
-export interface PreparedReference {
+
+/** A device of a transaction, as its workflow knows it. */
+export interface Participant {
+  /** Device id. */
   readonly device: string;
-  readonly section: string;
-  readonly persistId: string;
+  readonly name: string;
+  readonly commitClass: CommitClass;
+  readonly operations: number;
+  readonly timeouts: DeviceReference["timeouts"];
 }
 
 export type DecisionValue = "confirm" | "abort";
@@ -48,10 +44,18 @@ export interface DecideRequest {
 export interface LockActivities {
   /** Waits (heartbeating) until every key is granted together. Idempotent by `request`. */
   acquireLocks(request: LockRequest): Promise<LockGrant>;
-  /** Says that all is settled. Token 0 gives up a wait instead: should it have been granted, the next holder settles. */
+  /** Token 0 gives up a wait, whether or not it was granted meanwhile. */
   releaseLocks(request: { readonly request: string; readonly token: number }): Promise<void>;
   /** Compare-and-set in the journal: the first value stands and is returned. */
   decide(request: DecideRequest): Promise<DecisionValue>;
+  /** The same for the workflow that carries out the decision. */
+  decideTransaction(request: DecideRequest): Promise<Decided>;
+}
+
+export interface Decided {
+  readonly decision: DecisionValue;
+  /** The devices to resolve, in the order in which they were written. */
+  readonly touched: readonly Participant[];
 }
 
 export interface CommitRequest {
@@ -79,81 +83,97 @@ export type BaseVerdict =
   | { readonly kind: "stale"; readonly reasons: readonly string[] }
   | { readonly kind: "paused"; readonly reasons: readonly string[] };
 
-export interface TransactionControl {
-  /** The end of a plan whose own workflow cannot record it any more; a plan that has ended already stays as it is. */
-  recordSettledPlan(request: {
-    readonly plan: string;
-    readonly state: PlanState;
-    readonly revision: number | undefined;
-    readonly reason: string;
-  }): Promise<void>;
-  /**
-   * Is the revision body still valid, the approval still good? Asked at step 0, under the locks. Also: may all that the
-   * plan writes be written now? Nothing is written to a paused device or for a paused service.
-   */
-  checkBase(request: {
-    readonly devices: readonly string[];
-    /** Those of them that the transaction writes to. */
-    readonly writes: readonly string[];
-    readonly plan: string;
-    readonly digest: string;
-    readonly body: string | undefined;
-  }): Promise<BaseVerdict>;
-  commitRevision(request: CommitRequest): Promise<CommitResult>;
-  /** Journals that a device is about to be prepared under this persist id, before anything is sent. */
-  recordPrepared(request: { readonly transaction: string; readonly prepared: PreparedReference }): Promise<void>;
+export interface BaseQuestion {
+  readonly transaction?: string;
+  readonly plan: string;
+  readonly digest: string;
+  /** The revision body, if it is still to be committed. */
+  readonly body: string | undefined;
+  readonly devices: readonly string[];
+  /** Those of them that the transaction writes to. */
+  readonly writes: readonly string[];
 }
 
-/** Everything a write activity needs to prove its right to write. */
-export interface WriteTicket {
+/** Why a transaction is aborted. */
+export interface Abort {
+  readonly kind: Exclude<ApplyTransactionResult["kind"], "applied" | "partial">;
+  readonly reason: string;
+}
+
+export interface BeginRequest {
+  readonly input: ApplyTransactionInput;
+  /** Id of the workflow that waits for the result. */
+  readonly parent: string;
+}
+export type BeginResult = { readonly kind: "open"; readonly participants: readonly Participant[] } | Abort;
+
+export interface Conclusion {
+  readonly result: ApplyTransactionResult;
+  /** An unresolved device is left that another attempt may resolve. */
+  readonly recoverable: boolean;
+}
+
+interface OfTransaction {
   readonly transaction: string;
-  readonly token: number;
-  readonly persistId: string;
-  readonly section: string;
-  /** `first`: the transaction must be undecided. `again`: it must be decided confirm (a device that reverted). */
-  readonly phase: "first" | "again";
 }
 
-export type PrepareResult =
+export interface TransactionControl {
+  /** Checks the input against the approved plan and journals every device as `intended`. */
+  beginTransaction(request: BeginRequest): Promise<BeginResult>;
+  /** Under the locks: does desired state still want the plan, and is no device paused or quarantined? */
+  checkBase(request: BaseQuestion): Promise<BaseVerdict>;
+  commitRevision(request: CommitRequest): Promise<CommitResult>;
+  /** Picks up changed addresses and credentials. */
+  refreshDevices(request: OfTransaction): Promise<void>;
+  /** Copies the decision to the main journal and, after a confirm, commits the revision. */
+  commitDecision(request: OfTransaction): Promise<void>;
+  /** Journals the outcomes of these devices and frees their locks. Unresolved ones are quarantined. */
+  releaseDevices(
+    request: OfTransaction & { readonly devices: readonly string[]; readonly abort: Abort | undefined },
+  ): Promise<void>;
+  /** Releases all remaining devices. */
+  concludeTransaction(request: OfTransaction & { readonly abort: Abort | undefined }): Promise<Conclusion>;
+  /** Waits until recovery has concluded a transaction whose workflow ended without a result. */
+  awaitRecovery(request: BeginRequest): Promise<ApplyTransactionResult>;
+  /** Refused for a paused, removed or quarantined device. Undefined: a retry is no longer needed. */
+  deviceToSave(request: SaveDeviceInput): Promise<DeviceReference | undefined>;
+  recordSaving(request: { readonly device: string; readonly result: SaveResult }): Promise<void>;
+}
+
+export interface Batch extends OfTransaction {
+  /** Lock token; 0 after the decision, which needs none. */
+  readonly token: number;
+  /** Device ids. Results come in the same order. */
+  readonly devices: readonly string[];
+}
+
+export type StepResult =
+  | { readonly kind: "done" }
+  /** `busy` is worth waiting for until the deadline, `unreachable` for a few attempts. The others are final. */
+  | { readonly kind: "busy" | "unreachable" | "failed" | "stale" | "expired"; readonly message: string };
+
+export type Resolution =
+  | { readonly kind: "resolved"; readonly outcome: DeviceOutcome; readonly saveFailed: boolean }
   | {
-      readonly kind: "prepared";
-      readonly readBack: string;
-      /** Digest of an AdoptedDocument, where the device made nodes of its own. */
-      readonly adopted?: string;
-    }
-  /** Written, read back, and different from the expected state: cancelled by the same session, or to be cancelled. */
-  | { readonly kind: "unverified"; readonly readBack: string; readonly differences: readonly PathDifference[] }
-  | { readonly kind: "stale"; readonly reasons: readonly string[] }
-  /** Nothing was sent, or nothing stands: the device refused. `message` carries its words. */
-  | { readonly kind: "refused"; readonly code: string; readonly message: string; readonly retry: "later" | "never" };
+      /** `login-rejected`: do not try again before the timer has fired. */
+      readonly kind: "unresolved" | "login-rejected";
+      readonly message: string;
+      /** As it was when the attempt began. Undefined: the journal could not be read. */
+      readonly timerLeftMs: number | undefined;
+    };
 
-export type ConfirmResult =
-  | { readonly kind: "confirmed"; readonly observation: string; readonly foreign: readonly PathDifference[] }
-  /** The timer or somebody else took the provisional commit back: the device shows its earlier state. */
-  | { readonly kind: "reverted"; readonly observation: string }
-  /** Neither the planned nor the earlier state. */
-  | { readonly kind: "unsettled"; readonly observation: string; readonly differences: readonly PathDifference[] };
-
-export type CancelResult =
-  | { readonly kind: "clean"; readonly observation: string }
-  | { readonly kind: "unsettled"; readonly observation: string; readonly differences: readonly PathDifference[] };
-
+/**
+ * Each activity runs once and sends nothing after its deadline. It starts from the device's journalled state, so the
+ * workflow may call it again after a lost attempt.
+ */
 export interface DeviceWrites {
-  /** Step 0: observe again and compare with the section's base. */
-  checkDevice(request: {
-    readonly device: DeviceReference;
-    readonly section: string;
-    readonly unrelated: "refuse" | "allow";
-  }): Promise<{ readonly kind: "fresh" } | { readonly kind: "stale"; readonly reasons: readonly string[] }>;
-  /** Step 1. One attempt; sends nothing once its time (start-to-close, on a monotonic clock) is over or it is cancelled. */
-  prepareDevice(request: {
-    readonly device: DeviceReference;
-    readonly ticket: WriteTicket;
-    readonly timing: TransactionTiming;
-    readonly unrelated: "refuse" | "allow";
-  }): Promise<PrepareResult>;
-  /** Step 4. Asks the owner for the decision first. */
-  confirmDevice(request: { readonly device: DeviceReference; readonly ticket: WriteTicket }): Promise<ConfirmResult>;
-  /** Step 5, and after a lost prepare: cancel by id, read back, prove clean. */
-  cancelDevice(request: { readonly device: DeviceReference; readonly ticket: WriteTicket }): Promise<CancelResult>;
+  /** Refuses a stale plan and, where there is a candidate, tries the edit on it. Commits nothing. */
+  preflightDevices(batch: Batch): Promise<readonly StepResult[]>;
+  /** Two-phase: sends the confirmed commit. Self-guarded and direct: writes, and verifies from a new login. */
+  writeDevices(batch: Batch): Promise<readonly StepResult[]>;
+  /** Logs in anew and compares running with the expected state. */
+  verifyDevices(batch: Batch): Promise<readonly StepResult[]>;
+  /** Carries out the decision: confirms and saves, or cancels and compensates. */
+  resolveDevices(batch: Batch): Promise<readonly Resolution[]>;
+  saveRunning(request: { readonly device: DeviceReference }): Promise<SaveResult>;
 }

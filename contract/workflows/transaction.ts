@@ -40,3 +40,18 @@ export interface ApplyTransactionResult {
   /** Why nothing was done, in one line, for stale, aborted and cancelled. */
   readonly reason: string | undefined;
 }
+
+export interface RecoverTransactionInput extends Pick<ApplyTransactionInput, "transaction" | "plan" | "timing"> {
+  /** Counts the runs of the workflow; the pause between them grows with it. */
+  readonly round?: number;
+}
+
+/** Signal to a transaction or its recovery: try unresolved devices again now. */
+export const RESOLVE_SIGNAL = "resolve";
+
+export interface SaveDeviceInput {
+  /** Device id. */
+  readonly device: string;
+  /** `retry`: a save has just failed; try again several times, with growing pauses. */
+  readonly mode: "once" | "retry";
+}

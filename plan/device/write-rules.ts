@@ -57,7 +57,7 @@ export interface ReplyTimeouts {
 
 const DEFAULT_REQUEST_SECONDS = 60;
 
-export function replyTimeouts({ timeouts = {} }: Pick<WriteRules, "timeouts">): ReplyTimeouts {
+export function replyTimeouts({ timeouts = {} }: { readonly timeouts?: WriteRules["timeouts"] }): ReplyTimeouts {
   const { request = DEFAULT_REQUEST_SECONDS, read = request, commit = request } = timeouts;
   return { requestMs: request * 1000, readMs: read * 1000, commitMs: commit * 1000 };
 }

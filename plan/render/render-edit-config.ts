@@ -26,6 +26,11 @@ const yangNamespace = "urn:ietf:params:xml:ns:yang:1";
 /** What one `<edit-config>` carries: the children of its `<config>`. */
 export type EditConfig = readonly XmlElement[];
 
+export interface EditConfigOptions extends SecretOptions {
+  /** Content to send with a move. Without it a moved entry carries only its keys. */
+  readonly moved?: ReadonlyMap<Operation, DataNode>;
+}
+
 /**
  * Renders the operations of one plan section, in plan order. Normally one edit-config: operations below one node share its element, all edits
  * of one list stand side by side, and entries of user-ordered lists stand in the order in which they have to be inserted. Another one is begun
@@ -45,7 +50,7 @@ export type EditConfig = readonly XmlElement[];
 export function renderEditConfig(
   schema: Schema,
   operations: readonly Operation[],
-  options: SecretOptions = {},
+  options: EditConfigOptions = {},
 ): Result<readonly EditConfig[]> {
   const renderer = new Renderer(schema, options);
   for (const operation of operations) renderer.add(operation);
@@ -65,11 +70,11 @@ interface Draft {
 
 class Renderer {
   readonly #schema: Schema;
-  readonly #options: SecretOptions;
+  readonly #options: EditConfigOptions;
   readonly #documents: Map<string, Draft>[] = [new Map<string, Draft>()];
   readonly #errors: Diagnostic[] = [];
 
-  constructor(schema: Schema, options: SecretOptions) {
+  constructor(schema: Schema, options: EditConfigOptions) {
     this.#schema = schema;
     this.#options = options;
   }
@@ -106,17 +111,23 @@ class Renderer {
       const draft: Draft | undefined = siblings.get(segmentKey(segment));
       if (draft === undefined) return true;
       if (draft.role === "whole") return false;
-      if (index === operation.path.length - 1) return operation.op === "move" && draft.role === "way";
+      if (index === operation.path.length - 1) return this.#placesOnly(operation) && draft.role === "way";
       siblings = draft.children;
     }
     return true;
   }
 
+  #placesOnly(operation: Operation): boolean {
+    return operation.op === "move" && this.#options.moved?.has(operation) !== true;
+  }
+
   #write(operation: Operation, draft: Draft, siblings: Map<string, Draft>, key: string): void {
     const attributes = [operationAttribute(operation)];
+    const moved = this.#options.moved?.get(operation);
     if (operation.op === "create" || operation.op === "replace")
       draft.element = this.#content(operation.after, operation.path);
     else if (operation.op === "delete") draft.element = this.#removal(operation.before, operation.path);
+    else if (moved !== undefined) draft.element = this.#content(moved, operation.path);
     else if (draft.schema.kind === "leaf-list") draft.element = this.#movedValue(draft.schema, operation.path);
     if ((operation.op === "create" || operation.op === "move") && operation.insert !== undefined) {
       const scope = new Map(draft.element.scope);
@@ -127,7 +138,7 @@ class Renderer {
       siblings.set(key, draft);
     }
     draft.attributes = attributes;
-    draft.role = operation.op === "move" ? "placed" : "whole";
+    draft.role = this.#placesOnly(operation) ? "placed" : "whole";
   }
 
   #wayElement(schema: DataSchemaNode, segment: PathSegment): XmlElement {

@@ -3,6 +3,7 @@ import { xmlElement, xmlTextElement } from "../../codec/xml/xml-element.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { replyTimeouts } from "../../plan/device/write-rules.ts";
 import { type Operation, impliedDeletes } from "../../plan/operation.ts";
+import { movedEntries } from "../../plan/render/moved-entries.ts";
 import { type EditConfig, renderEditConfig } from "../../plan/render/render-edit-config.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import type {
@@ -18,7 +19,7 @@ import type {
 } from "../write.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
 import * as rpc from "./client/operations.ts";
-import { readDatastore } from "./read-datastore.ts";
+import { dialectOperations, inDeviceDialect, readDatastore } from "./read-datastore.ts";
 
 interface Target {
   readonly session: NetconfSession;
@@ -100,9 +101,13 @@ function hasTag({ reports }: ProviderError, tag: string): boolean {
   return reports.some((report) => report.tag === tag);
 }
 
-function render({ session }: Target, { base, operations, reveal }: Change): readonly EditConfig[] {
-  const edits = renderEditConfig(base.tree.schema, operations, { reveal });
-  if (edits.kind === "ok") return edits.value;
+function render({ session, profile }: Target, { base: { tree }, operations, reveal }: Change): readonly EditConfig[] {
+  const sent = dialectOperations(session, tree, operations);
+  const edits = renderEditConfig(tree.schema, sent, {
+    reveal,
+    moved: movedEntries(tree, sent, profile.quirks.secrets),
+  });
+  if (edits.kind === "ok") return edits.value.map((edit) => inDeviceDialect(session, profile, edit));
   throw new ProviderError({
     code: ProviderErrorCode.InvalidArgument,
     message: `cannot write the change as edit-config for ${session.target}: ${edits.diagnostics.map((each) => each.message).join("; ")}`,

@@ -1,5 +1,5 @@
 /** An approved plan becomes transactions: one of all its devices, or one of each. */
-import { ParentClosePolicy, startChild, workflowInfo } from "@temporalio/workflow";
+import { ParentClosePolicy, patched, startChild, workflowInfo } from "@temporalio/workflow";
 import { Message } from "../../contract/messages.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { workflowId } from "../../contract/workflows.ts";
@@ -10,6 +10,7 @@ import type {
 } from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
 import { applyTransaction } from "../transaction/apply-transaction.ts";
+import { recoveredResult } from "../transaction/recovered-result.ts";
 import { cutOutcomes, cutText } from "../cut-outcomes.ts";
 import { failureWords } from "../failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
@@ -139,7 +140,8 @@ async function runTransaction(run: PlanRun, input: ApplyTransactionInput): Promi
     if (isCancelRequested(run)) await child.signal(Message.cancel).catch(() => undefined);
     return await child.result();
   } catch (error) {
-    // Terminated, or failed: its decision stands, and the next holder of its locks settles what it left.
+    // Terminated, failed, or begun by another version: recovery finishes it from the journal.
+    if (patched("recovered-result")) return await recoveredResult(input);
     return withoutAnswer(input, {
       kind: "partial",
       outcome: "unknown",

@@ -1,179 +1,142 @@
-/** What a transaction knows of its devices, and how it shows it: query, current details, outcomes. */
-import { setCurrentDetails } from "@temporalio/workflow";
-import type { WriteTicket } from "../../contract/activities/transaction.ts";
-import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { DevicePhase, TransactionProgress } from "../../contract/messages.ts";
-import type { DeviceOutcome, PathDifference } from "../../contract/plan-state.ts";
-import type {
-  ApplyTransactionInput,
-  ApplyTransactionResult,
-  TransactionDevice,
+/** What the workflow of a transaction knows about its devices, and how it shows that: query, details, search attribute. */
+import { defineQuery, defineSignal, setCurrentDetails, setHandler, upsertSearchAttributes } from "@temporalio/workflow";
+import type { Abort, DecisionValue, Participant } from "../../contract/activities/transaction.ts";
+import { cutOutcomes, cutText } from "../../contract/cut-outcomes.ts";
+import { type DevicePhase, Message, type TransactionProgress } from "../../contract/messages.ts";
+import type { DeviceOutcome } from "../../contract/plan-state.ts";
+import {
+  type ApplyTransactionResult,
+  RESOLVE_SIGNAL,
+  type RecoverTransactionInput,
 } from "../../contract/workflows/transaction.ts";
-import { graph } from "../activity-proxies.ts";
-import { cutOutcomes, cutText } from "../cut-outcomes.ts";
 
-export interface DeviceRun {
-  readonly target: TransactionDevice;
-  /** Known from step 0 on. */
-  reference: DeviceReference | undefined;
+export interface DeviceRun extends Participant {
   phase: DevicePhase;
-  attempts: number;
-  /** The ticket under which something may stand on the device. */
-  ticket: WriteTicket | undefined;
-  /** Digest of what the device made itself beyond the plan, as its read-back showed. */
-  adopted: string | undefined;
-  /** Why it could not be prepared. */
-  failure: string | undefined;
-  outcome: DeviceOutcome | undefined;
-  /** What its last attempt was told, while there is to be another. */
+  /** Failed attempts at the current step, and why the latest failed. */
+  failures: number;
   trouble: string | undefined;
+  outcome: DeviceOutcome | undefined;
 }
+
+export type TransactionStep =
+  | "waiting for locks"
+  | "preflight"
+  | "preparing"
+  | "verifying"
+  | "writing"
+  | "confirming"
+  | "aborting"
+  | "recovering";
 
 export interface TransactionState {
-  readonly input: ApplyTransactionInput;
-  readonly runs: readonly DeviceRun[];
-  cancelRequested: boolean;
-  /** A device failed for good: the others start no further attempt. */
-  failed: boolean;
-  decided: "confirm" | "abort" | undefined;
+  readonly input: Pick<RecoverTransactionInput, "transaction" | "plan" | "timing">;
+  runs: readonly DeviceRun[];
+  step: string;
+  /** The first reason to abort. Once it is set, no further step is started. */
+  abort: Abort | undefined;
+  decided: DecisionValue | undefined;
+  /** Devices in running activities. */
+  active: number;
+  /** Counts the requests to try unresolved devices again now. */
+  wakeUps: number;
 }
 
-export function newState(input: ApplyTransactionInput): TransactionState {
-  const runs = input.devices.map(
-    (target): DeviceRun => ({
-      target,
-      reference: undefined,
-      phase: "waiting",
-      attempts: 0,
-      ticket: undefined,
-      adopted: undefined,
-      failure: undefined,
-      outcome: undefined,
-      trouble: undefined,
-    }),
-  );
-  return { input, runs, cancelRequested: false, failed: false, decided: undefined };
+const SHOWN_DEVICES = 30;
+const TROUBLE_CHARACTERS = 600;
+
+/** Also installs the handlers that read and wake it. */
+export function newState(input: TransactionState["input"]): TransactionState {
+  const state: TransactionState = {
+    input,
+    runs: [],
+    step: "starting",
+    abort: undefined,
+    decided: undefined,
+    active: 0,
+    wakeUps: 0,
+  };
+  setHandler(defineQuery<TransactionProgress>(Message.progress), () => progressOf(state));
+  setHandler(defineSignal(RESOLVE_SIGNAL), () => {
+    state.wakeUps += 1;
+  });
+  return state;
 }
 
-/** A flag that handlers set while the caller awaits; read through a call, because the compiler keeps what it saw before. */
-export function isCancelRequested(state: TransactionState): boolean {
-  return state.cancelRequested;
+export function newRun(participant: Participant): DeviceRun {
+  return { ...participant, phase: "waiting", failures: 0, trouble: undefined, outcome: undefined };
 }
 
-export function progressOf(state: TransactionState): TransactionProgress {
-  const outcomes = new Map(outcomesOf(state).map((outcome) => [outcome.device, outcome]));
+/** Read through a call, because handlers and other batches set it while the caller awaits. */
+export function isAborting(state: TransactionState): boolean {
+  return state.abort !== undefined;
+}
+
+export function enterStep(state: TransactionState, step: TransactionStep | ApplyTransactionResult["kind"]): void {
+  state.step = step;
+  upsertSearchAttributes({ TenurePhase: [step] });
+  show(state);
+}
+
+export function enterPhase(state: TransactionState, runs: readonly DeviceRun[], phase: DevicePhase): void {
+  for (const run of runs) Object.assign(run, { phase, failures: 0, trouble: undefined });
+  show(state);
+}
+
+export function noteTrouble(state: TransactionState, run: DeviceRun, message: string): void {
+  run.failures += 1;
+  run.trouble = cutText(message, TROUBLE_CHARACTERS);
+  show(state);
+}
+
+export function noteOutcomes(state: TransactionState, outcomes: readonly DeviceOutcome[]): void {
+  const byDevice = new Map(outcomes.map((outcome) => [outcome.device, outcome]));
+  const runs = state.runs.filter(({ device }) => byDevice.has(device));
+  for (const run of runs) run.outcome = byDevice.get(run.device);
+  enterPhase(state, runs, "done");
+}
+
+function progressOf({ input, decided, runs }: TransactionState): TransactionProgress {
+  const outcomes = new Map(cutOutcomes(runs.flatMap((run) => run.outcome ?? [])).map((each) => [each.device, each]));
+  const troubled = new Set(runs.filter(({ trouble }) => trouble !== undefined).slice(0, SHOWN_DEVICES));
   return {
-    transaction: state.input.transaction,
-    decided: state.decided,
-    devices: state.runs.map(({ target: { device }, phase, trouble }) => ({
-      device,
-      phase,
-      outcome: outcomes.get(device),
-      ...(trouble === undefined ? {} : { trouble }),
+    transaction: input.transaction,
+    decided,
+    devices: runs.map((run) => ({
+      device: run.device,
+      phase: run.phase,
+      outcome: outcomes.get(run.device),
+      ...(troubled.has(run) ? { trouble: run.trouble } : {}),
     })),
   };
 }
 
-export function enterPhase(state: TransactionState, run: DeviceRun, phase: DevicePhase): void {
-  run.phase = phase;
-  if (phase === "prepared" || phase === "done") run.trouble = undefined;
-  show(state);
-}
-
-/** Before another attempt: whoever waits is told why. */
-export function tellTrouble(state: TransactionState, run: DeviceRun, message: string): void {
-  run.trouble = cutText(message, 300);
-  show(state);
-}
-
-export interface FinishOptions {
-  readonly message?: string | undefined;
-  readonly observation?: string | undefined;
-  readonly differences?: readonly PathDifference[];
-}
-
-export function finish(
-  state: TransactionState,
-  run: DeviceRun,
-  kind: DeviceOutcome["kind"],
-  options: FinishOptions = {},
-): void {
-  const { message, observation, differences = [] } = options;
-  run.outcome = { device: run.target.device, kind, message, observation, differences };
-  enterPhase(state, run, "done");
-}
-
-/** Ends the transaction: a device that has no outcome yet was not touched. */
-export function ended(
-  state: TransactionState,
-  kind: ApplyTransactionResult["kind"],
-  { reason, revision }: { readonly reason?: string | undefined; readonly revision?: number | undefined } = {},
-): ApplyTransactionResult {
-  for (const run of state.runs) if (run.outcome === undefined) finish(state, run, "not-applied", { message: reason });
-  return {
-    kind,
-    revision,
-    reason: reason === undefined ? undefined : cutText(reason, 2_000),
-    outcomes: outcomesOf(state),
-  };
-}
-
-function outcomesOf(state: TransactionState): readonly DeviceOutcome[] {
-  return cutOutcomes(state.runs.map((run) => run.outcome).filter((outcome) => outcome !== undefined));
-}
-
-/** The persist id is made before anything is sent, and known to the owner before that: a successor can always find it. */
-export async function newTicket(
-  state: TransactionState,
-  run: DeviceRun,
-  token: number,
-  phase: WriteTicket["phase"],
-): Promise<WriteTicket> {
-  run.attempts += 1;
-  const { device, section } = run.target;
-  const { transaction } = state.input;
-  const ticket: WriteTicket = {
-    transaction,
-    token,
-    persistId: `${transaction}/${device}/${run.attempts}`,
-    section,
-    phase,
-  };
-  await graph.recordPrepared({ transaction, prepared: { device, section, persistId: ticket.persistId } });
-  return ticket;
-}
-
-export function referenceOf(run: DeviceRun): DeviceReference {
-  if (run.reference === undefined) throw new Error(`device ${run.target.device} has no reference yet`);
-  return run.reference;
-}
-
-export function nameOf(run: DeviceRun): string {
-  return run.reference?.name ?? run.target.device;
-}
-
-export function differencesLine(differences: readonly PathDifference[]): string {
-  const first = differences
-    .slice(0, 3)
-    .map((each) => `${each.path} (expected ${each.expected ?? "nothing"}, found ${each.found ?? "nothing"})`);
-  return first.join(", ") + (differences.length > 3 ? ` and ${differences.length - 3} more` : "");
-}
-
-const SHOWN_DEVICES = 30;
-
-/** For someone who has only Temporal's UI: what stands, and what is waited for. */
-function show(state: TransactionState): void {
-  const open = state.runs.filter((run) => run.phase !== "done");
-  const lines = open.slice(0, SHOWN_DEVICES).map((run) => {
-    const attempt = run.attempts > 1 ? ` (attempt ${run.attempts})` : "";
-    return `- ${nameOf(run)}: ${run.phase}${attempt}${run.trouble === undefined ? "" : `: ${run.trouble}`}`;
-  });
-  if (open.length > SHOWN_DEVICES) lines.push(`- and ${open.length - SHOWN_DEVICES} more`);
+/** For someone who has only Temporal's UI. Devices in trouble come first, finished ones last. */
+function show({ input, step, decided, abort, runs }: TransactionState): void {
+  const rank = ({ trouble, phase }: DeviceRun): number => (trouble === undefined ? Number(phase === "done") : -1);
+  const lines = [...runs]
+    .sort((a, b) => rank(a) - rank(b))
+    .slice(0, SHOWN_DEVICES)
+    .map(deviceLine);
+  if (runs.length > SHOWN_DEVICES) lines.push(`- and ${runs.length - SHOWN_DEVICES} more`);
+  const done = runs.filter(({ phase }) => phase === "done").length;
   setCurrentDetails(
     [
-      `**Transaction ${state.input.transaction}** of plan ${state.input.plan}: ${state.decided === undefined ? "undecided" : `decided ${state.decided}`}`,
-      `${state.runs.length - open.length} of ${state.runs.length} device(s) done`,
-      ...lines,
-    ].join("\n"),
+      `**Transaction ${input.transaction}** of plan ${input.plan}: ${step}, ${decided === undefined ? "undecided" : `decided ${decided}`}`,
+      ...(abort === undefined || decided === "confirm"
+        ? []
+        : [`Reason: ${literal(cutText(abort.reason, TROUBLE_CHARACTERS))}`]),
+      `Devices done: ${done} of ${runs.length}`,
+      lines.join("\n"),
+    ].join("\n\n"),
   );
+}
+
+function deviceLine({ name, commitClass, phase, outcome, failures, trouble }: DeviceRun): string {
+  const retry = trouble === undefined ? "" : `, attempt ${failures} failed: ${literal(trouble)}`;
+  return `- ${name} (${commitClass}): ${outcome?.kind ?? phase}${retry}`;
+}
+
+/** The UI renders Markdown; a device's text must stay text. */
+function literal(text: string): string {
+  return `\`${text.replace(/[`\s]+/gu, " ")}\``;
 }

@@ -8,8 +8,16 @@ import {
 } from "../../../codec/xml/xml-element.ts";
 import type { XmlHandler } from "../../../codec/xml/read-xml.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode } from "../../error.ts";
-import { type NetconfCapabilities, supportsWithDefaults, type WithDefaultsMode } from "./capabilities.ts";
-import { monitoringNamespace, netconfBaseNamespace as base, withDefaultsNamespace } from "./namespaces.ts";
+import {
+  type NetconfCapabilities,
+  supportsWithDefaults,
+  type WithDefaultsMode,
+} from "../../../codec/netconf/capabilities.ts";
+import {
+  monitoringNamespace,
+  netconfBaseNamespace as base,
+  withDefaultsNamespace,
+} from "../../../codec/netconf/namespaces.ts";
 import type { NetconfSession } from "./netconf-session.ts";
 import { RpcEffect } from "./rejection.ts";
 

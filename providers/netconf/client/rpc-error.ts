@@ -1,6 +1,6 @@
 import { childElements, findChild, textOf, type XmlElement } from "../../../codec/xml/xml-element.ts";
 import type { DeviceReport, DeviceReportInfo } from "../../error.ts";
-import { netconfBaseNamespace as base } from "./namespaces.ts";
+import { netconfBaseNamespace as base } from "../../../codec/netconf/namespaces.ts";
 
 /**
  * All rpc-errors of a reply in document order, errors and warnings (RFC 6241, 4.3). They are found by namespace and

@@ -1,0 +1,54 @@
+/** The server's part of preflight: does desired state still want the plan, and may its devices be written now? */
+import type { BaseQuestion, BaseVerdict } from "../../contract/activities/transaction.ts";
+import type { PlanRecord } from "../../graph/journal/plan-record.ts";
+import { assertedBody, movedBasis } from "../../graph/moved-basis.ts";
+import { pausedReasons } from "../../graph/paused-writes.ts";
+import { quarantineOf } from "../../graph/transactions/quarantine.ts";
+import { fewReasons } from "../stale-reasons.ts";
+import type { GraphContext } from "./graph-context.ts";
+import { movedGoals, unwantedWrites } from "./moved-goals.ts";
+import { IMPORTED } from "./record-condition.ts";
+import { contentsOf } from "./record-outcomes.ts";
+
+export async function checkBase(context: GraphContext, question: BaseQuestion): Promise<BaseVerdict> {
+  const { store } = context;
+  const { plan, digest, devices, writes } = question;
+  const view = await store.plan(plan);
+  if (view?.plan.digest !== digest)
+    return { kind: "stale", reasons: [`plan ${plan} has another digest than the one approved`] };
+  const stale = [...(await desiredChanges(context, view.plan, question)), ...(await failedImports(context, devices))];
+  if (stale.length > 0) return { kind: "stale", reasons: fewReasons(stale) };
+  const { sections } = await contentsOf(context, view.plan.contents);
+  const quarantined = await Promise.all(devices.map((device) => quarantineOf(store, device)));
+  const blocked = [
+    ...quarantined.filter((reason) => reason !== undefined).slice(0, 3),
+    ...fewReasons(
+      await pausedReasons(
+        store,
+        sections.filter(({ device }) => writes.includes(device)),
+      ),
+    ),
+  ];
+  return blocked.length === 0 ? { kind: "valid" } : { kind: "paused", reasons: blocked };
+}
+
+async function desiredChanges(
+  context: GraphContext,
+  plan: PlanRecord,
+  { body, devices }: BaseQuestion,
+): Promise<readonly string[]> {
+  const uncommitted = body ?? (await assertedBody(context.store, plan));
+  if (uncommitted !== undefined) return movedBasis(context.store, uncommitted);
+  const sections = (await contentsOf(context, plan.contents)).sections.filter(({ device }) => devices.includes(device));
+  return plan.direction === "enforce" ? movedGoals(context, sections) : unwantedWrites(context, sections);
+}
+
+async function failedImports(context: GraphContext, devices: readonly string[]): Promise<readonly string[]> {
+  const reasons: string[] = [];
+  for (const id of devices) {
+    if ((await context.store.condition({ kind: "device", id }, IMPORTED))?.status !== "false") continue;
+    const { name } = await context.device(id);
+    reasons.push(`${name}: its last import failed, our copy may be older than the device; try: tenure import ${name}`);
+  }
+  return reasons;
+}

@@ -1,0 +1,71 @@
+/** The shared candidate: other people's uncommitted edits are never discarded or committed. */
+import { differencesLine } from "../../../plan/apply/differences.ts";
+import {
+  type PlannedChange,
+  changesSince,
+  isOwnCandidate,
+  touchedMismatches,
+} from "../../../plan/apply/verify-change.ts";
+import type { Change } from "../../../providers/write.ts";
+import type { Snapshot } from "./device-attempt.ts";
+import { StepError } from "./step-error.ts";
+import type { WriteSession } from "./write-session.ts";
+
+/**
+ * Discards what an earlier session of this transaction left in the candidate. Returns a description of anybody else's
+ * edits, which stay. Undefined: the candidate equals running, or there is none.
+ */
+export async function foreignEdits({ attempt, writer }: WriteSession, running: Snapshot): Promise<string | undefined> {
+  if (writer.candidate === undefined) return undefined;
+  const { base, progress } = attempt;
+  const candidate = attempt.snapshot(await writer.candidate.read(base.schema));
+  const edits = changesSince(base, running.tree, candidate);
+  const known = new Set([...running.unmanaged, ...attempt.deletedUnmanaged]);
+  const unmanaged = candidate.unmanaged.find((path) => !known.has(path));
+  if (edits.length === 0 && unmanaged === undefined) return undefined;
+  if (progress.edited === true && unmanaged === undefined) {
+    const seen = await Promise.all([attempt.observed(progress.written), attempt.observed(progress.seen)]);
+    const own = [...seen, progress.compensations === undefined ? undefined : base.planned].filter(
+      (tree) => tree !== undefined,
+    );
+    if (isOwnCandidate(base, { candidate, running: running.tree, own })) {
+      await writer.candidate.discard();
+      return undefined;
+    }
+  }
+  return `the candidate holds uncommitted changes of somebody else: ${unmanaged ?? differencesLine(edits)}`;
+}
+
+/** Edits and validates the candidate, and checks that it holds the expected state. Needs the locks and a clean candidate. */
+export async function stage({ attempt, writer }: WriteSession, change: Change, planned: PlannedChange): Promise<void> {
+  const { candidate } = writer;
+  if (candidate === undefined) {
+    await writer.check?.(change);
+    return;
+  }
+  attempt.noteWarnings(await candidate.edit(change));
+  attempt.noteWarnings(await candidate.validate());
+  const mismatches = touchedMismatches(planned, attempt.snapshot(await candidate.read(attempt.base.schema)));
+  if (mismatches.length > 0)
+    throw new StepError(
+      "failed",
+      `the candidate differs from the plan after the edit, so it was not committed: ${differencesLine(mismatches)}`,
+    );
+}
+
+/** Needs the locks, held since the candidate was found clean. */
+export async function discardOwn({ attempt, writer }: WriteSession): Promise<void> {
+  if (writer.candidate === undefined) return;
+  await writer.candidate.discard();
+  if (attempt.progress.state === "intended") await attempt.report({ edited: false });
+}
+
+/** Runs work that edits the candidate. If the discard after a failure fails too, the next session repeats it. */
+export async function discardingOnError(session: WriteSession, work: () => Promise<void>): Promise<void> {
+  try {
+    await work();
+  } catch (error) {
+    await discardOwn(session).catch(() => undefined);
+    throw error;
+  }
+}

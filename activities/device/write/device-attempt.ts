@@ -1,0 +1,195 @@
+/** One worker's turn at one device of a transaction: its journalled state, its plan section, and the ways to advance both. */
+import { cutText } from "../../../contract/cut-outcomes.ts";
+import type { DeviceReference } from "../../../contract/device-reference.ts";
+import type {
+  Claim,
+  DeviceFacts,
+  DeviceJob,
+  DeviceProgress,
+  FenceRefusal,
+  JobAnswer,
+  WriteKind,
+} from "../../../contract/transaction-record.ts";
+import type { DataTree } from "../../../model/tree.ts";
+import { type Live, rebased } from "../../../plan/apply/verify-change.ts";
+import type { Operation } from "../../../plan/operation.ts";
+import { type DeviceReport, isProviderError } from "../../../providers/error.ts";
+import type { ConfigRead } from "../../../providers/read.ts";
+import type { ProviderRegistry } from "../../../providers/registry.ts";
+import type { Change } from "../../../providers/write.ts";
+import type { OwnerClient } from "../../../runtime/owner-client.ts";
+import type { SecretBox } from "../../../runtime/secrets.ts";
+import { readObservation, treeOfContent } from "../../documents.ts";
+import type { DeviceDocuments, SectionBase } from "../device-documents.ts";
+import { type Revealer, revealer } from "../reveal-secrets.ts";
+
+export interface WriteServices {
+  readonly registry: ProviderRegistry;
+  readonly owner: OwnerClient;
+  readonly secrets: SecretBox;
+  readonly documents: DeviceDocuments;
+}
+
+export interface AttemptRequest extends Omit<Claim, "claim"> {
+  readonly token: number;
+  /** On the clock of `performance.now()`. */
+  readonly deadline: number;
+}
+
+export interface Snapshot extends Live {
+  /** With secrets as the device showed them. */
+  readonly read: ConfigRead;
+  /** Paths of its unmanaged nodes. */
+  readonly unmanaged: readonly string[];
+}
+
+/** The server refused: nothing was sent. */
+export class FencedError extends Error {
+  readonly code: FenceRefusal["code"];
+
+  constructor({ code, message }: FenceRefusal) {
+    super(message);
+    this.name = "FencedError";
+    this.code = code;
+  }
+}
+
+const MAX_WARNINGS = 20;
+const WARNING_CHARACTERS = 600;
+const MESSAGE_CHARACTERS = 1_200;
+
+export class DeviceAttempt {
+  readonly services: WriteServices;
+  readonly request: AttemptRequest;
+  /** The state when the attempt began. Every read of the attempt is later than its times. */
+  readonly job: DeviceJob;
+  /** The plan section as it was approved. */
+  readonly approved: SectionBase;
+  /** The same, on top of unrelated changes that the plan allows. */
+  base: SectionBase;
+  #progress: DeviceProgress;
+  readonly #claim: Claim;
+  readonly #warnings: Set<string>;
+  readonly #revealers: Revealer[] = [];
+
+  static async claim(services: WriteServices, request: AttemptRequest): Promise<DeviceAttempt> {
+    const { transaction, device } = request;
+    const answer = await services.owner.claim({ transaction, device });
+    const job = granted(answer);
+    const section = await services.documents.section(job.progress.section);
+    const attempt = new DeviceAttempt(services, request, {
+      job,
+      section,
+      claim: { transaction, device, claim: answer.claim },
+    });
+    const before = await attempt.observed(job.progress.before);
+    if (before !== undefined) attempt.base = rebased(section, before);
+    return attempt;
+  }
+
+  private constructor(
+    services: WriteServices,
+    request: AttemptRequest,
+    { job, section, claim }: { readonly job: DeviceJob; readonly section: SectionBase; readonly claim: Claim },
+  ) {
+    this.services = services;
+    this.request = request;
+    this.job = job;
+    this.approved = section;
+    this.base = section;
+    this.#progress = job.progress;
+    this.#claim = claim;
+    this.#warnings = new Set(job.progress.warnings);
+  }
+
+  get progress(): DeviceProgress {
+    return this.#progress;
+  }
+
+  get device(): DeviceReference {
+    return this.#progress.reference;
+  }
+
+  /** Unmanaged nodes that the plan was allowed to delete. */
+  get deletedUnmanaged(): readonly string[] {
+    return this.approved.section.findings.flatMap((each) =>
+      each.kind === "unmanaged" && each.effect === "deleted" ? [each.path] : [],
+    );
+  }
+
+  /** Call right before the write. Throws FencedError. */
+  async fence(write: WriteKind): Promise<void> {
+    this.#progress = granted(
+      await this.services.owner.fence({ ...this.#claim, token: this.request.token, write }),
+    ).progress;
+  }
+
+  /** Journals the facts, and the warnings so far. */
+  async report(facts: Partial<DeviceFacts>): Promise<void> {
+    const warnings = this.#warnings.size === 0 ? {} : { warnings: [...this.#warnings] };
+    this.#progress = granted(await this.services.owner.report(this.#claim, { ...facts, ...warnings })).progress;
+  }
+
+  warn(text: string): void {
+    this.#warnings.add(cutText(this.conceal(text), WARNING_CHARACTERS));
+  }
+
+  noteWarnings({ warnings }: { readonly warnings: readonly DeviceReport[] }): void {
+    for (const { message, tag, path } of warnings) {
+      if (this.#warnings.size >= MAX_WARNINGS) this.warn("further device warnings are omitted");
+      else this.warn(`the device reported: ${message ?? tag}${path === undefined ? "" : ` (${path})`}`);
+    }
+  }
+
+  async change(operations: readonly Operation[], { read }: Snapshot): Promise<Change> {
+    const revealed = await revealer(operations, { ...this.services, device: this.device.id });
+    this.#revealers.push(revealed);
+    return {
+      id: `${this.job.plan}-${this.#claim.claim}-${this.#revealers.length}`,
+      operations,
+      base: read,
+      reveal: revealed.reveal,
+    };
+  }
+
+  /** Some devices repeat the value that they refuse. */
+  conceal(text: string): string {
+    return this.#revealers.reduce((left, { conceal }) => conceal(left), text);
+  }
+
+  describe(error: unknown): string {
+    return cutText(this.conceal(errorText(error)), MESSAGE_CHARACTERS);
+  }
+
+  snapshot(read: ConfigRead): Snapshot {
+    return {
+      read,
+      unmanaged: read.unmanaged?.map(({ path }) => path) ?? [],
+      basicMode: read.basicMode,
+      tree: this.services.documents.fingerprint(this.device, this.base.profile, read.tree),
+    };
+  }
+
+  /** Stores a read; returns the digest of its observation. */
+  async keep({ read }: Snapshot): Promise<string> {
+    return (await this.services.documents.keep(this.device, this.base, read)).observation;
+  }
+
+  /** The tree of a stored observation. */
+  async observed(digest: string | undefined): Promise<DataTree | undefined> {
+    if (digest === undefined) return undefined;
+    const { documents } = this.services;
+    const { content } = await readObservation((each) => documents.get(each), digest);
+    return treeOfContent(this.base.schema, await documents.get(content));
+  }
+}
+
+function granted(answer: JobAnswer): DeviceJob {
+  if ("refusal" in answer) throw new FencedError(answer.refusal);
+  return answer.job;
+}
+
+export function errorText(error: unknown): string {
+  if (isProviderError(error) && error.code !== "OutcomeUnknown") return `${error.message} (${error.remedy})`;
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,59 @@
+/** Journals the final outcome of a device. */
+import { cutOutcomes } from "../../../contract/cut-outcomes.ts";
+import type { DeviceOutcomeKind } from "../../../contract/plan-state.ts";
+import type { DeviceFacts } from "../../../contract/transaction-record.ts";
+import { differencesLine, differencesOf } from "../../../plan/apply/differences.ts";
+import { lostInRollback } from "../../../plan/apply/verify-change.ts";
+import type { Operation } from "../../../plan/operation.ts";
+import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
+
+export interface Ending {
+  readonly kind: DeviceOutcomeKind;
+  /** Sentences of the message. */
+  readonly says?: readonly (string | undefined)[];
+  readonly running?: Snapshot;
+  readonly mismatches?: readonly Operation[];
+}
+
+const FACTS: Readonly<Record<DeviceOutcomeKind, Partial<DeviceFacts>>> = {
+  applied: { state: "confirmed" },
+  "not-applied": { state: "undone" },
+  "rolled-back": { state: "undone" },
+  compensated: { state: "undone" },
+  "compensation-refused": { blocked: "conflict" },
+  unknown: { blocked: "conflict" },
+};
+
+export async function finish(
+  attempt: DeviceAttempt,
+  { kind, says = [], running, mismatches = [] }: Ending,
+): Promise<void> {
+  const { id: device, name } = attempt.device;
+  const facts: Partial<DeviceFacts> = { blocked: "no", ...FACTS[kind] };
+  const next = `${name} is quarantined. Inspect it with: tenure drift ${name}; then run: tenure device resolve ${name}`;
+  const message = [...says, facts.blocked === "conflict" ? next : undefined].filter(Boolean).join(". ");
+  if (kind === "rolled-back" && running !== undefined) await warnOfLostChanges(attempt, running);
+  const observation = running === undefined ? attempt.progress.seen : await attempt.keep(running);
+  const [outcome] = cutOutcomes([
+    {
+      device,
+      kind,
+      message: message === "" ? undefined : message,
+      observation,
+      differences: differencesOf(mismatches),
+    },
+  ]);
+  await attempt.report({ ...facts, ...(outcome && { outcome }) });
+}
+
+/** Keeps a read of a device whose commit is pending: a rollback also undoes what others changed meanwhile. */
+export async function keepPending(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
+  const seen = await attempt.keep(running);
+  if (seen !== attempt.progress.seen) await attempt.report({ seen, commit: "effective" });
+}
+
+async function warnOfLostChanges(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
+  const seen = await attempt.observed(attempt.progress.seen);
+  const lost = seen === undefined ? [] : lostInRollback(attempt.base, seen, running);
+  if (lost.length > 0) attempt.warn(`the rollback also undid out-of-band changes: ${differencesLine(lost)}`);
+}

@@ -1,0 +1,51 @@
+/** Confirming and cancelling a pending confirmed commit, each behind the fence. */
+import { replyTimeouts } from "../../../plan/device/write-rules.ts";
+import { capabilityMissing } from "../../../providers/capability.ts";
+import type { PendingCommitReply } from "../../../providers/write.ts";
+import type { DeviceAttempt } from "./device-attempt.ts";
+import { StepError, asRefusal } from "./step-error.ts";
+import { type WriteSession, lockTargets } from "./write-session.ts";
+
+export type ConfirmReply = PendingCommitReply | { readonly kind: "refused"; readonly message: string };
+
+/** How long a request may still be on its way after its connection was lost. */
+const IN_FLIGHT_MS = 3_000;
+
+export function pendingId({ progress }: DeviceAttempt): string | undefined {
+  return progress.commitClass === "two-phase" ? progress.commitId : undefined;
+}
+
+function refused(error: unknown): ConfirmReply {
+  return { kind: "refused", message: asRefusal(error).message };
+}
+
+export async function sendConfirm({ attempt, writer, connection }: WriteSession): Promise<ConfirmReply> {
+  if (writer.confirmedCommit === undefined) throw capabilityMissing(connection, "confirmed commit");
+  const { confirm: earlier = "none" } = attempt.progress;
+  await attempt.fence("confirm");
+  const reply = await writer.confirmedCommit.confirm(pendingId(attempt)).catch(refused);
+  if (reply.kind === "done") attempt.noteWarnings(reply);
+  await attempt.report(reply.kind === "done" ? { state: "confirmed" } : { confirm: earlier });
+  return reply;
+}
+
+/** A refusal is no error: only a read shows whether the change is gone. Returns the device's refusal, if any. */
+export async function cancelPending({ attempt, writer }: WriteSession): Promise<string | undefined> {
+  const cancel = writer.confirmedCommit?.cancel;
+  if (cancel === undefined || attempt.progress.commitClass === "direct") return undefined;
+  await attempt.fence("undo");
+  const reply = await cancel(pendingId(attempt)).catch(refused);
+  if (reply.kind === "refused") return reply.message;
+  await attempt.report({ cancelled: true });
+  return undefined;
+}
+
+/** Throws while an unanswered commit may still take effect, so that a read of the previous state proves nothing yet. */
+export function awaitLateCommit(session: WriteSession): void {
+  const { job, progress, device } = session.attempt;
+  const isInFlight =
+    progress.commit === "unanswered" && lockTargets(session).length === 0 && job.sinceSentMs < IN_FLIGHT_MS;
+  const isSlow = progress.commit === "timed-out" && job.sinceSentMs < 2 * replyTimeouts(device).commitMs;
+  if (isInFlight || isSlow)
+    throw new StepError("busy", progress.failure ?? "the commit was not answered and may still take effect");
+}

@@ -1,0 +1,74 @@
+/** Preflight: everything that can be checked without a commit. A write repeats it under the locks that it commits with. */
+import { changesSince, rebased } from "../../../plan/apply/verify-change.ts";
+import { unmanagedStaleness } from "../../../plan/device/unmanaged-guard.ts";
+import { COMMIT_CLASSES } from "../../../plan/device/write-rules.ts";
+import { type Change, commitClassOf } from "../../../providers/write.ts";
+import { fewReasons, staleReasons } from "../../stale-reasons.ts";
+import { refuseOtherModules } from "../device-documents.ts";
+import { discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
+import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
+import { StepError } from "./step-error.ts";
+import { type WriteSession, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
+
+export function preflight(attempt: DeviceAttempt): Promise<void> {
+  if (attempt.progress.operations > 0)
+    return withWriteSession(attempt, (session) => withStagedChange(session, () => discardOwn(session)));
+  return withReadSession(attempt, async ({ connection, readRunning }) => {
+    refuseOtherModules(attempt.device, connection);
+    const running = await readRunning();
+    await refuseStale(attempt, running);
+    await attempt.report({ seen: await attempt.keep(running) });
+  });
+}
+
+/** Locks the device, refuses a stale plan, stages the change, and calls `next` while the locks are held. */
+export async function withStagedChange(session: WriteSession, next: (change: Change) => Promise<void>): Promise<void> {
+  const { attempt, writer, connection } = session;
+  refuseOtherModules(attempt.device, connection);
+  refuseLowerClass(session);
+  await tryLocks(session, async (refusal) => {
+    if (refusal?.retryable === false) throw refusal;
+    const running = await session.readRunning();
+    // A modified candidate is one reason for a refused lock, and the edit may be our own.
+    const foreign = await foreignEdits(session, running);
+    if (refusal !== undefined)
+      throw foreign === undefined ? refusal : new StepError("busy", `${refusal.message}; ${foreign}`);
+    await refuseStale(attempt, running);
+    if (foreign !== undefined) throw new StepError("stale", `${foreign}; nothing was discarded, nothing sent`);
+    await rebase(attempt, running);
+    const change = await attempt.change(attempt.base.operations, running);
+    if (writer.candidate !== undefined) await attempt.fence("edit");
+    await discardingOnError(session, async () => {
+      await stage(session, change, attempt.base);
+      await next(change);
+    });
+  });
+}
+
+function refuseLowerClass({ attempt: { progress, base, job }, writer }: WriteSession): void {
+  const offered = commitClassOf(writer, base.profile);
+  if (COMMIT_CLASSES.indexOf(offered) <= COMMIT_CLASSES.indexOf(progress.commitClass)) return;
+  throw new StepError(
+    "stale",
+    `the plan was approved for commit class ${progress.commitClass}, but the device is ${offered}. Run: tenure plan refresh ${job.plan}`,
+  );
+}
+
+async function refuseStale(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
+  const { approved: base, device, job } = attempt;
+  const reasons = [
+    ...staleReasons({ ...running, base, device, unrelated: job.unrelated }),
+    ...fewReasons(unmanagedStaleness(base, running.read).map(({ message }) => message)),
+  ];
+  if (reasons.length === 0) return;
+  await attempt.report({ seen: await attempt.keep(running) });
+  throw new StepError("stale", reasons.join("; "));
+}
+
+/** Unrelated changes that the plan allows become part of the state to verify against, and to return to. */
+async function rebase(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
+  const { base, approved, job } = attempt;
+  if (job.unrelated === "refuse" || changesSince(base, base.planned, running).length === 0) return;
+  await attempt.report({ before: await attempt.keep(running) });
+  attempt.base = rebased(approved, running.tree);
+}

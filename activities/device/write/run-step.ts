@@ -1,0 +1,96 @@
+/** Runs one step for one device. Every error becomes a result, so that the other devices of the batch are not affected. */
+import type { Resolution, StepResult } from "../../../contract/activities/transaction.ts";
+import { cutText } from "../../../contract/cut-outcomes.ts";
+import { ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
+import { MESSAGE_CHARACTERS, refusedDeletes } from "../../lessons.ts";
+import { confirmDevice } from "./confirm-device.ts";
+import { type AttemptRequest, DeviceAttempt, FencedError, type WriteServices, errorText } from "./device-attempt.ts";
+import { finish } from "./outcome.ts";
+import { failureKind, isLoginRejected } from "./step-error.ts";
+import { undoDevice } from "./undo-device.ts";
+
+/** Attempts to remove our edit from the candidate of a device that committed nothing. */
+const CLEANUP_ATTEMPTS = 3;
+
+export async function runStep(
+  services: WriteServices,
+  request: AttemptRequest,
+  step: (attempt: DeviceAttempt) => Promise<void>,
+): Promise<StepResult> {
+  let attempt: DeviceAttempt | undefined;
+  try {
+    attempt = await DeviceAttempt.claim(services, request);
+    await step(attempt);
+    if (attempt.progress.failure !== undefined) await attempt.report({ failure: "" });
+    return { kind: "done" };
+  } catch (error) {
+    if (attempt === undefined) return { kind: failureKind(error), message: errorText(error) };
+    const message = (await learnRefusedDeletes(attempt, error)) ?? attempt.describe(error);
+    // The abort has its own reason. If the report fails, the workflow still gets the message.
+    if (!(error instanceof FencedError && error.code === "decided"))
+      await attempt.report({ failure: message }).catch(() => undefined);
+    return { kind: failureKind(error), message };
+  }
+}
+
+/** Later plans leave out a delete that the device refused. Returns the message that says so. */
+async function learnRefusedDeletes(attempt: DeviceAttempt, error: unknown): Promise<string | undefined> {
+  if (!isProviderError(error) || error.code !== ProviderErrorCode.DeviceRejected) return undefined;
+  const refused = refusedDeletes(attempt.base, error.reports).map(({ path, message }) => ({
+    path,
+    message: attempt.conceal(message).slice(0, MESSAGE_CHARACTERS),
+  }));
+  if (refused.length === 0) return undefined;
+  const paths = refused.map(({ path }) => path).join(", ");
+  return attempt.services.owner.teach(attempt.device.id, { refusedDeletes: refused }).then(
+    () =>
+      attempt.describe(
+        `${error.message} (nothing was written; plan again: the new plan leaves ${paths} alone and carries the rest)`,
+      ),
+    () => undefined,
+  );
+}
+
+/** The one way in which a decision is carried out, by the transaction and by recovery alike. */
+export async function resolveDevice(services: WriteServices, request: AttemptRequest): Promise<Resolution> {
+  try {
+    const attempt = await DeviceAttempt.claim(services, request);
+    const { decision, progress } = attempt.job;
+    if (decision === undefined) throw new Error(`transaction ${request.transaction} is undecided`);
+    try {
+      if (progress.outcome === undefined) await (decision === "confirm" ? confirmDevice(attempt) : undoDevice(attempt));
+      return resolutionOf(attempt, "unresolved");
+    } catch (error) {
+      await recordTrouble(attempt, error);
+      return resolutionOf(attempt, isLoginRejected(error) ? "login-rejected" : "unresolved");
+    }
+  } catch (error) {
+    return { kind: "unresolved", message: errorText(error), timerLeftMs: undefined };
+  }
+}
+
+async function recordTrouble(attempt: DeviceAttempt, error: unknown): Promise<void> {
+  const { state, failure, troubles = 0, rollbackBy = 0 } = attempt.progress;
+  const cause = attempt.describe(error);
+  if (state === "intended" && (troubles + 1 >= CLEANUP_ATTEMPTS || isLoginRejected(error))) {
+    attempt.warn(`the candidate may still hold this plan's uncommitted edit: ${cause}`);
+    return finish(attempt, { kind: "not-applied", says: [failure] });
+  }
+  const isPending = attempt.job.timerLeftMs > 0 && state !== "confirmed";
+  const fires = Math.min(rollbackBy, (attempt.progress.sentAt ?? rollbackBy) + attempt.job.timing.confirmWindowMs);
+  const trouble = isPending
+    ? `${cause}. An unconfirmed commit rolls back at about ${new Date(fires).toISOString().slice(0, 19)}Z`
+    : cause;
+  await attempt.report({
+    trouble,
+    troubles: troubles + 1,
+    blocked: isLoginRejected(error) && !isPending ? "login" : "no",
+  });
+}
+
+function resolutionOf({ progress, job }: DeviceAttempt, otherwise: "unresolved" | "login-rejected"): Resolution {
+  const { outcome, saving, trouble = "" } = progress;
+  if (outcome === undefined) return { kind: otherwise, message: trouble, timerLeftMs: job.timerLeftMs };
+  const message = outcome.message === undefined ? undefined : cutText(outcome.message, MESSAGE_CHARACTERS);
+  return { kind: "resolved", outcome: { ...outcome, message, differences: [] }, saveFailed: saving?.kind === "failed" };
+}

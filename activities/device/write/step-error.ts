@@ -1,0 +1,67 @@
+/** Classifies the errors of a transaction step. */
+import type { StepResult } from "../../../contract/activities/transaction.ts";
+import { FailureType } from "../../../contract/failure.ts";
+import { type ProviderError, ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
+import { CredentialsError } from "../../../runtime/credentials.ts";
+import { OwnerError } from "../../../runtime/owner-client.ts";
+import { RefusedError } from "../../to-application-failure.ts";
+import { FencedError } from "./device-attempt.ts";
+
+export type FailureKind = Exclude<StepResult["kind"], "done">;
+
+/** Ends a step with a verdict of the safety sequence itself. */
+export class StepError extends Error {
+  readonly kind: FailureKind;
+
+  constructor(kind: FailureKind, message: string) {
+    super(message);
+    this.name = "StepError";
+    this.kind = kind;
+  }
+}
+
+const PROVIDER_KINDS: Readonly<Partial<Record<ProviderErrorCode, FailureKind>>> = {
+  LockDenied: "busy",
+  FailedPrecondition: "busy",
+  Unreachable: "unreachable",
+  Cancelled: "unreachable",
+  OutcomeUnknown: "unreachable",
+};
+const FENCE_KINDS: Readonly<Partial<Record<FencedError["code"], FailureKind>>> = {
+  superseded: "busy",
+  expired: "expired",
+};
+
+export function failureKind(error: unknown): FailureKind {
+  if (error instanceof StepError) return error.kind;
+  if (error instanceof FencedError) return FENCE_KINDS[error.code] ?? "failed";
+  if (isProviderError(error)) return PROVIDER_KINDS[error.code] ?? "failed";
+  if (error instanceof CredentialsError) return error.retryable ? "unreachable" : "failed";
+  if (error instanceof OwnerError) return (error.status ?? 500) >= 500 ? "busy" : "failed";
+  return error instanceof RefusedError && error.type === FailureType.stale ? "stale" : "failed";
+}
+
+function hasCode(error: unknown, codes: readonly ProviderErrorCode[]): boolean {
+  return isProviderError(error) && codes.includes(error.code);
+}
+
+/** Repeating such a login locks accounts. */
+export function isLoginRejected(error: unknown): boolean {
+  return hasCode(error, [
+    ProviderErrorCode.AuthenticationFailed,
+    ProviderErrorCode.HostKeyMismatch,
+    ProviderErrorCode.HostKeyUnknown,
+  ]);
+}
+
+const NO_ANSWER = [ProviderErrorCode.Unreachable, ProviderErrorCode.Cancelled, ProviderErrorCode.OutcomeUnknown];
+
+/** For `catch`: returns the error if the request was refused and the session is still usable. Rethrows any other. */
+export function asRefusal(error: unknown): ProviderError {
+  if (isProviderError(error) && !hasCode(error, NO_ANSWER) && !isLoginRejected(error)) return error;
+  throw error;
+}
+
+export function isTimeout({ details }: ProviderError): boolean {
+  return details.some(({ fieldPath }) => fieldPath.startsWith("timeouts."));
+}

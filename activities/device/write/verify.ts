@@ -1,0 +1,75 @@
+/** Verification always uses a new login: ACL, AAA and SSH changes spare the session that made them. */
+import { Context } from "@temporalio/activity";
+import type { AdoptedDocument } from "../../../contract/documents.ts";
+import { touchedMismatches, verificationFailure, verifyExpected } from "../../../plan/apply/verify-change.ts";
+import { canonicalText } from "../../documents.ts";
+import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
+import { StepError, failureKind } from "./step-error.ts";
+import {
+  type WriteSession,
+  isRunningLockRefused,
+  lockTargets,
+  withReadSession,
+  withWriteSession,
+} from "./write-session.ts";
+
+const LOGIN_ATTEMPTS = 3;
+const LOGIN_PAUSE_MS = 1_000;
+
+/** Verifies a prepared device. Of a verified one, checks that it still accepts a login and holds the change. */
+export async function verifyDevice(attempt: DeviceAttempt): Promise<void> {
+  const { state, commitClass, pendingBlocksLock } = attempt.progress;
+  const probes = commitClass === "two-phase" && pendingBlocksLock === undefined;
+  const running = await withWriteSession(attempt, async (session) => {
+    if (probes) await attempt.report({ pendingBlocksLock: await isRunningLockRefused(session) });
+    return session.readRunning();
+  }).catch((error: unknown) => {
+    throw loginFailure(attempt, error);
+  });
+  if (state === "sent") return verifyRead(attempt, running, "unlocked");
+  const mismatches = touchedMismatches(attempt.base, running);
+  if (mismatches.length > 0) throw new StepError("failed", verificationFailure(attempt.base, mismatches));
+}
+
+/** Verifies from a second login while the session that wrote stays open. */
+export async function verifyBeside(session: WriteSession): Promise<void> {
+  const { attempt } = session;
+  await verifyRead(attempt, await readFromNewLogin(attempt), lockTargets(session).length > 0 ? "locked" : "unlocked");
+}
+
+async function readFromNewLogin(attempt: DeviceAttempt): Promise<Snapshot> {
+  for (let count = 1; ; count += 1) {
+    try {
+      return await withReadSession(attempt, ({ readRunning }) => readRunning());
+    } catch (error) {
+      if (count === LOGIN_ATTEMPTS || failureKind(error) === "failed") throw loginFailure(attempt, error);
+      await Context.current().sleep(LOGIN_PAUSE_MS);
+    }
+  }
+}
+
+function loginFailure(attempt: DeviceAttempt, error: unknown): StepError {
+  return new StepError(
+    failureKind(error),
+    `verification from a new login failed; the change may block management access: ${attempt.describe(error)}`,
+  );
+}
+
+/** `locked`: nobody else can have written since our commit, so even an unexpected value is ours to undo. */
+export async function verifyRead(
+  attempt: DeviceAttempt,
+  running: Snapshot,
+  guard: "locked" | "unlocked",
+): Promise<void> {
+  const { base, device, progress, services } = attempt;
+  const seen = await attempt.keep(running);
+  const { mismatches, adopted: items } = verifyExpected(base, running);
+  if (mismatches.length > 0) {
+    await attempt.report(guard === "locked" ? { seen, written: seen } : { seen });
+    throw new StepError("failed", verificationFailure(base, mismatches));
+  }
+  const document: AdoptedDocument = { format: "tenure-adopted/1", device: device.id, items };
+  const adopted = items.length === 0 ? {} : { adopted: await services.documents.put(canonicalText(document)) };
+  const state = progress.commitClass === "direct" ? "confirmed" : "verified";
+  await attempt.report({ state, commit: "effective", seen, written: seen, ...adopted });
+}

@@ -1,0 +1,72 @@
+/** The routes by which device workers read and advance the transaction journal. */
+import type { FastifyInstance } from "fastify";
+import { z } from "zod";
+import { type DeviceFacts, WRITE_KINDS, WRITE_STATES } from "../contract/transaction-record.ts";
+import type { GraphStore } from "../graph/store.ts";
+import { askFence, reportFacts } from "../graph/transactions/fence.ts";
+import { readInput } from "./request.ts";
+
+const deviceSchema = z.strictObject({ transaction: z.string().min(1), device: z.string().min(1) });
+const claimSchema = deviceSchema.extend({ claim: z.string().min(1) });
+const fenceSchema = claimSchema.extend({ token: z.number().int(), write: z.enum(WRITE_KINDS) });
+
+const text = z.string().exactOptional();
+const flag = z.boolean().exactOptional();
+const count = z.number().int().min(0).exactOptional();
+const maybeText = z.string().optional();
+
+const differenceSchema = z
+  .object({ path: z.string(), expected: maybeText, found: maybeText })
+  .transform(({ path, expected, found }) => ({ path, expected, found }));
+
+const outcomeSchema = z
+  .object({
+    device: z.string(),
+    kind: z.enum(["applied", "not-applied", "rolled-back", "compensated", "compensation-refused", "unknown"]),
+    message: maybeText,
+    observation: maybeText,
+    differences: z.array(differenceSchema),
+  })
+  .transform(({ message, observation, ...rest }) => ({ ...rest, message, observation }));
+
+const factsSchema: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
+  state: z.enum(WRITE_STATES).exactOptional(),
+  edited: flag,
+  commits: count,
+  commit: z.enum(["unanswered", "timed-out", "rejected", "effective"]).exactOptional(),
+  confirm: z.enum(["none", "unanswered"]).exactOptional(),
+  cancelled: flag,
+  compensations: count,
+  pendingBlocksLock: flag,
+  before: text,
+  written: text,
+  seen: text,
+  adopted: text,
+  warnings: z.array(z.string()).exactOptional(),
+  failure: text,
+  trouble: text,
+  troubles: count,
+  blocked: z.enum(["no", "login", "conflict"]).exactOptional(),
+  saving: z
+    .union([
+      z.object({ kind: z.literal("saved") }),
+      z.object({ kind: z.enum(["failed", "disabled", "unsupported"]), message: z.string() }),
+    ])
+    .exactOptional(),
+  outcome: outcomeSchema.exactOptional(),
+});
+const reportSchema = claimSchema.extend({ facts: factsSchema });
+
+export function addTransactionRoutes(app: FastifyInstance, store: GraphStore): void {
+  app.post("/internal/v1/claims", (request) => {
+    const { transaction, device } = readInput(deviceSchema, request.body, "body");
+    return store.transactions.claim(transaction, device);
+  });
+
+  app.post("/internal/v1/fence", (request) => askFence(store, readInput(fenceSchema, request.body, "body")));
+
+  app.post("/internal/v1/reports", (request) => {
+    const { facts, ...claim } = readInput(reportSchema, request.body, "body");
+    return reportFacts(store, claim, facts);
+  });
+}

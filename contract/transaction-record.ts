@@ -1,0 +1,115 @@
+/** An open transaction as the transaction journal holds it, and the requests that device workers make about it. */
+import type { CommitClass } from "../plan/device/write-rules.ts";
+import type { DecisionValue } from "./activities/transaction.ts";
+import type { DeviceReference } from "./device-reference.ts";
+import type { DeviceOutcome } from "./plan-state.ts";
+import type { ApplyTransactionInput, TransactionDevice } from "./workflows/transaction.ts";
+
+/** `sent` is journalled before the commit leaves. `confirmed`: the change is in effect and no timer runs. */
+export const WRITE_STATES = ["intended", "sent", "verified", "confirmed", "undone"] as const;
+export type WriteState = (typeof WRITE_STATES)[number];
+
+/** The facts that a worker reports about a device. */
+export interface DeviceFacts {
+  readonly state: WriteState;
+  /** The candidate may hold an edit of this transaction. */
+  readonly edited?: boolean;
+  /** Commits that may have taken effect. */
+  readonly commits: number;
+  /** The latest commit. `rejected`: the device answered with an error. `effective`: acknowledged, or seen in a read. */
+  readonly commit?: "unanswered" | "timed-out" | "rejected" | "effective";
+  /** `unanswered`: a confirm may have reached the device. */
+  readonly confirm?: "none" | "unanswered";
+  readonly cancelled?: boolean;
+  /** Compensating writes that were sent. */
+  readonly compensations?: number;
+  /** The device refused the running lock while the commit was pending, so a granted lock shows that none is. */
+  readonly pendingBlocksLock?: boolean;
+  /** Digest of the observation before the write, if it is not the plan's. */
+  readonly before?: string;
+  /** Digest of an observation that shows the result of the write and nobody else's changes. */
+  readonly written?: string;
+  /** Digest of the latest observation before the device was confirmed or undone. */
+  readonly seen?: string;
+  /** Digest of an AdoptedDocument. */
+  readonly adopted?: string;
+  readonly warnings?: readonly string[];
+  /** Why the device failed before the decision. Empty: a later attempt succeeded. */
+  readonly failure?: string;
+  /** Why the latest attempt to resolve the device failed, and how many have. */
+  readonly trouble?: string;
+  readonly troubles?: number;
+  /** Recovery waits for a person. `login`: it was rejected. `conflict`: the device holds neither state. */
+  readonly blocked?: "no" | "login" | "conflict";
+  readonly saving?: SaveResult;
+  readonly outcome?: DeviceOutcome;
+}
+
+export type SaveResult =
+  | { readonly kind: "saved" }
+  | { readonly kind: "failed" | "disabled" | "unsupported"; readonly message: string };
+
+export interface DeviceProgress extends TransactionDevice, DeviceFacts {
+  readonly commitClass: CommitClass;
+  /** Kept here so that a confirm needs nothing from the graph database. */
+  readonly reference: DeviceReference;
+  /** Persist id of the latest commit. */
+  readonly commitId?: string;
+  /** Epoch milliseconds on the server's clock. */
+  readonly sentAt?: number;
+  /** By this time the device's rollback timer has certainly fired. */
+  readonly rollbackBy?: number;
+  /** Its final outcome is in the main journal. */
+  readonly recorded?: boolean;
+}
+
+export interface TransactionHeader extends Omit<ApplyTransactionInput, "devices" | "keys"> {
+  /** The workflow that waits for the result and records the plan's state. */
+  readonly parent: string;
+  readonly openedAt: number;
+  readonly decision?: DecisionValue;
+  /** The deadline that turned a confirm into an abort. */
+  readonly missedDeadline?: number;
+  readonly revision?: number;
+  /** Why desired state did not take a confirmed change. */
+  readonly revisionError?: string;
+  /** Its locks are released and every device has an outcome, perhaps `unknown`. */
+  readonly concluded?: boolean;
+  readonly recovered?: boolean;
+}
+
+export interface TransactionRecord extends TransactionHeader {
+  /** By device id. */
+  readonly devices: Readonly<Record<string, DeviceProgress>>;
+}
+
+/** Identifies one worker's turn at a device. A later claim ends it. */
+export interface Claim {
+  readonly transaction: string;
+  readonly device: string;
+  readonly claim: string;
+}
+
+/** Times are relative, because the worker's clock is not the server's. */
+export interface DeviceJob extends Pick<TransactionHeader, "plan" | "unrelated" | "timing" | "decision"> {
+  readonly progress: DeviceProgress;
+  readonly sinceSentMs: number;
+  /** 0: no rollback timer of this transaction can be running. */
+  readonly timerLeftMs: number;
+}
+
+export const WRITE_KINDS = ["edit", "commit", "confirm", "undo"] as const;
+export type WriteKind = (typeof WRITE_KINDS)[number];
+
+export interface FenceQuestion extends Claim {
+  /** Lock token. Needed for writes before the decision. */
+  readonly token: number;
+  readonly write: WriteKind;
+}
+
+export interface FenceRefusal {
+  readonly code: "superseded" | "decided" | "lock-lost" | "unapproved" | "expired" | "paused";
+  readonly message: string;
+}
+
+export type JobAnswer = { readonly job: DeviceJob } | { readonly refusal: FenceRefusal };

@@ -1,0 +1,105 @@
+/** The inverse of a change, derived from the before-image and judged operation by operation. */
+import { formatInstancePath, isAtOrBelow } from "../../model/path.ts";
+import { type DataTree, findNode } from "../../model/tree.ts";
+import { applyOperations } from "../compare/apply-operations.ts";
+import { secretReturnOf } from "../device/secret-rule.ts";
+import { writtenSecrets } from "../device/written-secrets.ts";
+import { type Operation, operationPath } from "../operation.ts";
+import { orderOperations } from "../order/order.ts";
+import { pathsOf, touchedBy } from "./touched.ts";
+import { type Live, type PlannedChange, changesSince, verifyExpected } from "./verify-change.ts";
+
+export interface CompensationFacts {
+  readonly live: Live;
+  /** The device right after the write, if it was read then. Otherwise the expected state shows which values are ours. */
+  readonly written: DataTree | undefined;
+  /** Paths of unmanaged nodes: those that the plan deleted, and those that the device has now. */
+  readonly unmanaged: { readonly deleted: readonly string[]; readonly live: readonly string[] };
+}
+
+export interface RefusedInverse {
+  readonly path: string;
+  readonly reason: "changed-since" | "unreadable-secret" | "incomplete-before-image";
+}
+
+export interface Compensation {
+  /** In execution order. An operation that never took effect has no inverse. */
+  readonly operations: readonly Operation[];
+  readonly refused: readonly RefusedInverse[];
+}
+
+export function planCompensation(change: PlannedChange, facts: CompensationFacts): Compensation {
+  const { tree } = facts.live;
+  const reasonAgainst = judge(change, facts);
+  const refused = [...overwrittenSecrets(change)];
+  const allowed = changesSince(change, change.planned, facts.live)
+    .filter(touchedBy(change.operations))
+    .filter((inverse) => {
+      const reason = reasonAgainst(inverse);
+      if (reason !== undefined) refused.push({ path: operationPath(inverse), reason });
+      return reason === undefined;
+    });
+  const { softReferences } = change.device.quirks;
+  const { operations } = orderOperations(tree.schema, allowed, { observed: tree, softReferences });
+  if (fits(tree, operations)) return { operations, refused };
+  // An entry that gives another its position is gone.
+  const placed = operations.filter((each) => "insert" in each);
+  return {
+    operations: operations.filter((each) => !("insert" in each)),
+    refused: [
+      ...refused,
+      ...placed.map((each): RefusedInverse => ({ path: operationPath(each), reason: "changed-since" })),
+    ],
+  };
+}
+
+function judge(
+  change: PlannedChange,
+  { live, written, unmanaged }: CompensationFacts,
+): (inverse: Operation) => RefusedInverse["reason"] | undefined {
+  const foreign = written === undefined ? verifyExpected(change, live).mismatches : changesSince(change, written, live);
+  const isForeign = touchedBy(foreign);
+  // Deleting an entry that merely lacks some of our nodes destroys nothing newer.
+  const holdsForeign = touchedBy(foreign.filter(({ op }) => op !== "create"));
+  return (inverse) => {
+    const covers = (path: string): boolean =>
+      pathsOf(inverse).some((own) => isAtOrBelow(path, formatInstancePath(own)));
+    if (inverse.op === "delete" ? holdsForeign(inverse) : isForeign(inverse)) return "changed-since";
+    if (inverse.op !== "move" && unmanaged.live.some(covers)) return "changed-since";
+    if (unmanaged.deleted.some(covers)) return "incomplete-before-image";
+    const secrets = [...writtenSecrets([inverse])];
+    const isReadable = secrets.every(({ schema }) => secretReturnOf(change.device.quirks.secrets, schema) === "stable");
+    return isReadable ? undefined : "unreadable-secret";
+  };
+}
+
+/** A secret that reads differently every time never shows up in a comparison, but its previous value is lost. */
+function overwrittenSecrets({ operations, planned, device }: PlannedChange): readonly RefusedInverse[] {
+  return [...writtenSecrets(operations)]
+    .filter(
+      ({ schema, at }) =>
+        secretReturnOf(device.quirks.secrets, schema) === "opaque" && findNode(planned, at) !== undefined,
+    )
+    .map(({ path }) => ({ path, reason: "unreadable-secret" }));
+}
+
+function fits(tree: DataTree, operations: readonly Operation[]): boolean {
+  try {
+    applyOperations(tree, operations);
+    return true;
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}
+
+const REASONS: Readonly<Record<RefusedInverse["reason"], string>> = {
+  "changed-since": "was changed out of band",
+  "unreadable-secret": "held a secret that the device does not reveal",
+  "incomplete-before-image": "held unmanaged nodes, of which Tenure has no copy",
+};
+
+export function refusalsLine(refused: readonly RefusedInverse[]): string {
+  const shown = refused.slice(0, 3).map(({ path, reason }) => `${path} ${REASONS[reason]}`);
+  return shown.join("; ") + (refused.length > shown.length ? ` and ${refused.length - shown.length} more` : "");
+}

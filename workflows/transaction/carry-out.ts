@@ -1,0 +1,172 @@
+/** The steps after the decision, shared by a transaction and its recovery. Trouble with one device never holds up another. */
+import { condition } from "@temporalio/workflow";
+import type { Conclusion, Decided, Resolution } from "../../contract/activities/transaction.ts";
+import { transactionControl } from "../activity-proxies.ts";
+import { backoffMs } from "../backoff.ts";
+import { workflowNow } from "../clock.ts";
+import { failureWords } from "../failure-words.ts";
+import { activitiesFor, batchesOf, inWindow } from "./batches.ts";
+import { retrySave } from "./save-device.ts";
+import {
+  type DeviceRun,
+  type TransactionState,
+  enterPhase,
+  enterStep,
+  noteOutcomes,
+  noteTrouble,
+} from "./transaction-state.ts";
+
+/** After this many failed attempts a device is quarantined and its lock freed. The attempts go on. */
+const ATTEMPTS_UNDER_LOCK = 3;
+/** Attempts stay frequent while a rollback timer runs. */
+const LONGEST_PAUSE_MS = 10_000;
+
+interface Resolving {
+  readonly state: TransactionState;
+  /** The decision is in the main journal, with its revision. */
+  readonly committed: Promise<void>;
+  /** Epoch milliseconds. From then on, a device without a running timer is left to recovery. */
+  readonly giveUpAt: number;
+}
+
+/** What is known about a device that is not resolved yet. Times are epoch milliseconds. */
+interface Open {
+  readonly run: DeviceRun;
+  readonly timerEndsAt: number;
+  readonly dueAt: number;
+  readonly quarantined: boolean;
+}
+
+export async function carryOut(
+  state: TransactionState,
+  { decision, touched }: Decided,
+  patienceMs: number,
+): Promise<Conclusion> {
+  const { transaction, timing } = state.input;
+  const control = transactionControl(timing);
+  state.decided = decision;
+  enterStep(state, decision === "confirm" ? "confirming" : "aborting");
+  // Confirms do not wait for it. Its failure is thrown below, after them.
+  const committed = control.commitDecision({ transaction });
+  committed.catch(() => undefined);
+  const resolving: Resolving = { state, committed, giveUpAt: workflowNow() + patienceMs };
+  const byId = new Map(state.runs.map((run) => [run.device, run]));
+  const runs = touched.flatMap(({ device }) => byId.get(device) ?? []);
+  const isCompensated = ({ commitClass }: DeviceRun): boolean => decision === "abort" && commitClass !== "two-phase";
+  const work: Promise<void>[] = [];
+  for (const batch of batchesOf(runs.filter(isCompensated).reverse())) {
+    enterPhase(state, batch, "compensating");
+    const first = await attemptBatch(state, batch);
+    work.push(followUp(resolving, batch, first));
+  }
+  for (const batch of batchesOf(runs.filter((run) => !isCompensated(run)))) {
+    enterPhase(state, batch, decision === "confirm" ? "confirming" : "cancelling");
+    work.push(attemptBatch(state, batch).then((first) => followUp(resolving, batch, first)));
+  }
+  const busy = new Set(runs);
+  if (runs.length > 0)
+    work.push(
+      release(
+        resolving,
+        state.runs.filter((run) => !busy.has(run)),
+      ),
+    );
+  await Promise.all(work);
+  await committed;
+  const conclusion = await control.concludeTransaction({ transaction, abort: state.abort });
+  noteOutcomes(state, conclusion.result.outcomes);
+  enterStep(state, conclusion.result.kind);
+  return conclusion;
+}
+
+function attemptBatch(state: TransactionState, batch: readonly DeviceRun[]): Promise<readonly Resolution[]> {
+  const undo = batch[0]?.commitClass === "two-phase" ? "cancel" : "compensate";
+  const request = { transaction: state.input.transaction, token: 0, devices: batch.map(({ device }) => device) };
+  return inWindow(state, batch, () =>
+    activitiesFor(state, state.decided === "confirm" ? "confirm" : undo, batch).resolveDevices(request),
+  ).catch((error: unknown) =>
+    batch.map(
+      (): Resolution => ({
+        kind: "unresolved",
+        message: `the worker was lost: ${failureWords(error).message}`,
+        timerLeftMs: undefined,
+      }),
+    ),
+  );
+}
+
+/** Repeats the attempt for the unresolved devices of a batch, until each is resolved or left to recovery. */
+async function followUp(
+  resolving: Resolving,
+  batch: readonly DeviceRun[],
+  first: readonly Resolution[],
+): Promise<void> {
+  const { state } = resolving;
+  const timerEndsAt = workflowNow() + state.input.timing.confirmWindowMs;
+  const bookkeeping: Promise<void>[] = [];
+  let open: readonly Open[] = batch.map((run) => ({ run, timerEndsAt, dueAt: 0, quarantined: false }));
+  for (let asked = open, results = first, { wakeUps } = state; ; ) {
+    const { again, released } = digest(resolving, asked, results);
+    const unsaved = asked.filter((_, index) => results[index]?.kind === "resolved" && results[index].saveFailed);
+    // In order, so that a quarantine is never recorded after the outcome that ends it.
+    bookkeeping.push(Promise.resolve(bookkeeping.at(-1)).then(() => release(resolving, released)));
+    await Promise.all(unsaved.map(({ run }) => retrySave(run, state.input.transaction)));
+    open = [...open.filter((each) => !asked.includes(each)), ...again];
+    if (open.length === 0) break;
+    asked = await nextDue(state, open, wakeUps);
+    ({ wakeUps } = state);
+    results = await attemptBatch(
+      state,
+      asked.map(({ run }) => run),
+    );
+  }
+  await Promise.all(bookkeeping);
+}
+
+/** Sorts the results of an attempt: the devices to try again, and those whose locks can be freed. */
+function digest(
+  { state, giveUpAt }: Resolving,
+  asked: readonly Open[],
+  results: readonly Resolution[],
+): { readonly again: readonly Open[]; readonly released: readonly DeviceRun[] } {
+  const now = workflowNow();
+  const pauseMs = backoffMs(asked[0]?.run.failures ?? 0, LONGEST_PAUSE_MS);
+  const again: Open[] = [];
+  const released: DeviceRun[] = [];
+  noteOutcomes(
+    state,
+    results.flatMap((result) => (result.kind === "resolved" ? [result.outcome] : [])),
+  );
+  for (const [index, open] of asked.entries()) {
+    const result = results[index];
+    if (result === undefined || result.kind === "resolved") {
+      released.push(open.run);
+      continue;
+    }
+    noteTrouble(state, open.run, result.message);
+    const isRejected = result.kind === "login-rejected";
+    const timerEndsAt = result.timerLeftMs === undefined ? open.timerEndsAt : now + result.timerLeftMs;
+    const goesOn = timerEndsAt > now || (!isRejected && now < giveUpAt);
+    const quarantined = open.quarantined || isRejected || !goesOn || open.run.failures >= ATTEMPTS_UNDER_LOCK;
+    if (quarantined && !open.quarantined) released.push(open.run);
+    if (goesOn) again.push({ ...open, timerEndsAt, quarantined, dueAt: isRejected ? timerEndsAt : now + pauseMs });
+  }
+  return { again, released };
+}
+
+async function nextDue(state: TransactionState, open: readonly Open[], wakeUps: number): Promise<readonly Open[]> {
+  const { transaction, timing } = state.input;
+  const earliest = Math.min(...open.map(({ dueAt }) => dueAt));
+  const isWoken = await condition(() => state.wakeUps !== wakeUps, Math.max(1, earliest - workflowNow()));
+  if (!isWoken) return open.filter(({ dueAt }) => dueAt <= earliest);
+  await transactionControl(timing).refreshDevices({ transaction });
+  return open;
+}
+
+/** Never throws: the conclusion releases whatever is left. */
+async function release({ state, committed }: Resolving, runs: readonly DeviceRun[]): Promise<void> {
+  if (runs.length === 0 || state.runs.every(({ phase }) => phase === "done")) return;
+  const { transaction, timing } = state.input;
+  const request = { transaction, devices: runs.map(({ device }) => device), abort: state.abort };
+  await committed.then(() => transactionControl(timing).releaseDevices(request)).catch(() => undefined);
+}

@@ -1,0 +1,149 @@
+/** The steps before the decision. A failure sets `state.abort`, after which every further step does nothing. */
+import { condition } from "@temporalio/workflow";
+import type { StepResult } from "../../contract/activities/transaction.ts";
+import type { DevicePhase } from "../../contract/messages.ts";
+import { backoffMs } from "../backoff.ts";
+import { workflowNow } from "../clock.ts";
+import { failureWords } from "../failure-words.ts";
+import { activitiesFor, batchesOf, inWindow } from "./batches.ts";
+import {
+  type DeviceRun,
+  type TransactionState,
+  type TransactionStep,
+  enterPhase,
+  enterStep,
+  isAborting,
+  noteTrouble,
+} from "./transaction-state.ts";
+
+interface Step {
+  readonly verb: string;
+  readonly name: TransactionStep;
+  readonly activity: "preflightDevices" | "writeDevices" | "verifyDevices";
+  readonly during: DevicePhase;
+  readonly after: DevicePhase;
+}
+
+const PREFLIGHT: Step = {
+  verb: "preflight",
+  name: "preflight",
+  activity: "preflightDevices",
+  during: "checking",
+  after: "waiting",
+};
+const PREPARE: Step = {
+  verb: "prepare",
+  name: "preparing",
+  activity: "writeDevices",
+  during: "preparing",
+  after: "prepared",
+};
+const VERIFY: Step = {
+  verb: "verify",
+  name: "verifying",
+  activity: "verifyDevices",
+  during: "verifying",
+  after: "prepared",
+};
+const WRITE: Step = { verb: "write", name: "writing", activity: "writeDevices", during: "writing", after: "prepared" };
+
+const UNREACHABLE_ATTEMPTS = 4;
+
+interface Pass {
+  readonly state: TransactionState;
+  readonly token: number;
+  /** Epoch milliseconds. */
+  readonly deadline: number;
+}
+
+/** Preflights, writes and verifies all devices. Returns the deadline of the decision. */
+export async function writeAll(state: TransactionState, token: number): Promise<number> {
+  const {
+    runs,
+    input: { timing },
+  } = state;
+  const startPass = (): Pass => ({ state, token, deadline: workflowNow() + timing.confirmWindowMs - timing.reserveMs });
+  const writing = runs.filter(({ operations }) => operations > 0);
+  const ofClass = (wanted: DeviceRun["commitClass"]): readonly DeviceRun[] =>
+    writing.filter(({ commitClass }) => commitClass === wanted);
+  // A write begins with the checks of the preflight, which is enough for a single one.
+  await runStep(startPass(), PREFLIGHT, writing.length > 1 ? runs : runs.filter(({ operations }) => operations === 0));
+
+  const pass = startPass();
+  await runStep(pass, PREPARE, ofClass("two-phase"));
+  await runStep(pass, VERIFY, ofClass("two-phase"));
+  for (const group of [ofClass("self-guarded"), ofClass("direct")]) {
+    await runStep(pass, WRITE, group.slice(0, 1));
+    await runStep(pass, WRITE, group.slice(1));
+  }
+  // A later write may have cut off a device that was verified earlier.
+  if (writing.length > 1 && ofClass("two-phase").length < writing.length) await runStep(pass, VERIFY, writing);
+  return pass.deadline;
+}
+
+async function runStep(pass: Pass, step: Step, runs: readonly DeviceRun[]): Promise<void> {
+  if (runs.length === 0 || isAborting(pass.state)) return;
+  enterStep(pass.state, step.name);
+  await Promise.all(batchesOf(runs).map((batch) => runBatch(pass, step, batch)));
+}
+
+async function runBatch(pass: Pass, step: Step, batch: readonly DeviceRun[]): Promise<void> {
+  const { state, deadline } = pass;
+  const unreachable = new Map<DeviceRun, number>();
+  enterPhase(state, batch, step.during);
+  for (let open = batch, attempt = 0; open.length > 0 && !isAborting(state); attempt += 1) {
+    if (attempt > 0)
+      await condition(() => isAborting(state), Math.max(1, Math.min(backoffMs(attempt - 1), deadline - workflowNow())));
+    const asked = open;
+    open = await inWindow(state, asked, async () => {
+      const results = await attemptBatch(pass, step, asked);
+      enterPhase(
+        state,
+        asked.filter((_, index) => results[index]?.kind === "done"),
+        step.after,
+      );
+      return asked.filter((run, index) => needsRetry(state, run, results[index], unreachable));
+    });
+  }
+}
+
+async function attemptBatch(
+  { state, token, deadline }: Pass,
+  step: Step,
+  batch: readonly DeviceRun[],
+): Promise<readonly StepResult[]> {
+  if (isAborting(state)) return [];
+  if (workflowNow() >= deadline)
+    return batch.map(({ trouble = "raise transaction.confirmWindow" }) => ({
+      kind: "failed",
+      message: `${step.verb} did not finish in time: ${trouble}`,
+    }));
+  const request = { transaction: state.input.transaction, token, devices: batch.map(({ device }) => device) };
+  try {
+    return await activitiesFor(state, step.verb, batch)[step.activity](request);
+  } catch (error) {
+    return batch.map(() => ({ kind: "unreachable", message: `the worker was lost: ${failureWords(error).message}` }));
+  }
+}
+
+function needsRetry(
+  state: TransactionState,
+  run: DeviceRun,
+  result: StepResult | undefined,
+  unreachable: Map<DeviceRun, number>,
+): boolean {
+  if (result === undefined || result.kind === "done") return false;
+  const { kind, message } = result;
+  if (kind === "unreachable") unreachable.set(run, (unreachable.get(run) ?? 0) + 1);
+  if (kind === "busy" || (kind === "unreachable" && unreachable.get(run) !== UNREACHABLE_ATTEMPTS)) {
+    noteTrouble(state, run, message);
+    return true;
+  }
+  // A stale plan cannot be retried, whatever else failed.
+  if (state.abort === undefined || (kind === "stale" && state.abort.kind === "aborted"))
+    state.abort = {
+      kind: kind === "stale" || kind === "expired" ? kind : "aborted",
+      reason: `${run.name}: ${message}`,
+    };
+  return false;
+}
