@@ -28,6 +28,7 @@ import { addRunRoutes } from "./run-routes.ts";
 import { addServiceRoutes } from "./service-routes.ts";
 import { addStatusRoutes } from "./status-routes.ts";
 import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
+import { addRecoveryRoutes } from "./recovery-routes.ts";
 
 export interface ApiOptions {
   readonly store: GraphStore;
@@ -116,6 +117,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addServiceRoutes(app, context);
   addRollbackRoutes(app, context);
   addPlanRoutes(app, context);
+  addRecoveryRoutes(app, context);
   addDesiredRoutes(app, context);
   addHistoryRoutes(app, context, logger);
   addHostRoutes(app, context);

@@ -13,6 +13,7 @@ import { findPlan } from "./find-plan.ts";
 import { actorOf, parameter, readInput } from "./request.ts";
 import { waitsFor } from "./views.ts";
 import { durationField, windowTime } from "./plan-times.ts";
+import { appliedDevices, committedRevision } from "../graph/plans/stored-plan.ts";
 
 const comment = z.string().max(4000).optional();
 const approveSchema = z.strictObject({
@@ -120,16 +121,32 @@ async function decide({ store, temporal }: ApiContext, plan: string, decision: D
  * Whatever workflow comes back finds that it may not be approved any more. Undefined for every other decision and state.
  */
 async function endOrphan(store: GraphStore, plan: string, decision: Decision): Promise<DecisionAnswer | undefined> {
-  const end = endOf(await findPlan(store, plan), decision);
+  const view = await findPlan(store, plan);
+  const isIdle = decision.name === Message.cancel && isBetweenTransactions(store, view);
+  const end = isIdle ? await idleEnd(store, view) : endOf(view, decision);
   if (end === undefined) return undefined;
   const { actor, args } = decision;
-  await store.recordPlanState({ plan, ...end, actor, comment: args.comment, revision: undefined });
+  await store.recordPlanState({ plan, revision: undefined, ...end, actor, comment: args.comment });
   return { plan, state: end.state };
 }
 
 interface PlanEnd {
   readonly state: PlanState;
   readonly reason: string | undefined;
+  readonly revision?: number | undefined;
+}
+
+/** While it waits for devices, for example. Recovery ends only plans that have an open transaction. */
+function isBetweenTransactions(store: GraphStore, view: PlanView): boolean {
+  if (view.state !== PlanState.applying || isCutExport(view)) return false;
+  return !store.transactions.list().some(({ plan }) => plan === view.plan.plan);
+}
+
+async function idleEnd(store: GraphStore, view: PlanView): Promise<PlanEnd> {
+  const revision = await committedRevision(store, view);
+  const hasChanged = revision !== undefined || (await appliedDevices(store, view.plan.plan)).size > 0;
+  const reason = "its workflow ended before the plan did; check its devices with tenure drift";
+  return { state: hasChanged ? PlanState.partial : PlanState.cancelled, reason, revision };
 }
 
 function endOf(view: PlanView, { name, args }: Decision): PlanEnd | undefined {

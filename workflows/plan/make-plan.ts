@@ -4,7 +4,7 @@ import type { StoredPlan } from "../../contract/activities/plan.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
 import { graph, readFrom } from "../activity-proxies.ts";
-import { cutText } from "../cut-outcomes.ts";
+import { cutText } from "../../contract/cut-outcomes.ts";
 import { failureWords } from "../failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import { recordSilent } from "../record-reach.ts";
@@ -31,7 +31,12 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
     const target = await graph.planTarget({ device, proposal });
     run.names.set(device, target.device.name);
     try {
-      const section = await readFrom(`plan ${target.device.name}`).planDevice({ target, direction, options, paths });
+      const section = await readFrom(`plan ${target.device.name}`, target.device).planDevice({
+        target,
+        direction,
+        options,
+        paths,
+      });
       return { device, section };
     } catch (error) {
       const refused = failureWords(error);

@@ -8,7 +8,7 @@ import { graph } from "../activity-proxies.ts";
 import type { applyTransaction } from "../transaction/apply-transaction.ts";
 import { ANY_TIME, type ApprovalWindow, heldText, utcText, windowText } from "../../plan/approval/approval-window.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
-import { cutText } from "../cut-outcomes.ts";
+import { cutText } from "../../contract/cut-outcomes.ts";
 
 export interface PlanRun {
   readonly input: PlanAndApplyInput;

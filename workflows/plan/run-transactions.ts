@@ -11,7 +11,7 @@ import type {
 import { graph } from "../activity-proxies.ts";
 import { applyTransaction } from "../transaction/apply-transaction.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";
-import { cutOutcomes, cutText } from "../cut-outcomes.ts";
+import { cutOutcomes, cutText } from "../../contract/cut-outcomes.ts";
 import { failureWords } from "../failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import type { MadePlan } from "./make-plan.ts";
