@@ -4,6 +4,7 @@ import type { Schema } from "../model/schema.ts";
 import { parseCanonicalPath } from "../model/values/canonical-value.ts";
 import type { Attribution } from "../plan/attribute.ts";
 import type { SectionService } from "../plan/documents/plan-document.ts";
+import type { Finding } from "../plan/finding.ts";
 import type { OperationCause } from "../plan/operation.ts";
 import type { Explanation } from "../services/explanation.ts";
 import { serviceLines } from "./device/service-lines.ts";
@@ -72,4 +73,10 @@ export function servicesOf(proposal: ProposalDocument, device: string): readonly
     .filter((each) => !named.has(each.service))
     .map((each) => ({ service: each.service, effect: "affected" as const, lines: [] }));
   return [...own, ...affected];
+}
+
+export function secretLiterals(proposal: ProposalDocument | undefined, device: string): readonly Finding[] {
+  return (proposal?.findings ?? [])
+    .filter((each) => each.device === device && each.code === "rule-secret-literal")
+    .map(({ path, message }) => ({ kind: "secret-literal", path, message }));
 }

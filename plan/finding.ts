@@ -56,6 +56,8 @@ export type Finding =
    */
   | (UnmanagedNode & { readonly kind: "unmanaged"; readonly effect?: (typeof UNMANAGED_EFFECTS)[number] })
   | (ReadWarning & { readonly kind: "read-warning" })
+  /** A service gives this secret as a literal, which its stored document keeps. */
+  | { readonly kind: "secret-literal"; readonly path: string; readonly message: string }
   /** The number of modules outside the profile's model family. */
   | { readonly kind: "excluded-modules"; readonly path: string; readonly count: number }
   /** The operations on these paths need each other in a circle: only one atomic edit can carry them. */

@@ -7,7 +7,7 @@ import { type InstancePath, type PathSegment, formatInstancePath } from "../mode
 import { canonicalisePath } from "../model/paths/canonical-path.ts";
 import { parseInstancePath } from "../model/paths/parse-path.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../model/schema.ts";
-import type { PlainValue } from "../model/value.ts";
+import type { PlainValue, Value } from "../model/value.ts";
 import { parseValue, simpleTypesOf } from "../model/values/canonical-value.ts";
 import { CompileBudget } from "./compile-budget.ts";
 import { type CompiledRule, compileDefinition } from "./compile-definition.ts";
@@ -15,6 +15,7 @@ import type { LinkRelation, LinkScope, OnRemove } from "./desired-state.ts";
 import type { DefinitionDocument, InstanceDocument, Rule } from "./documents.ts";
 import { type Scope, evaluate, fill } from "./expression.ts";
 import { SERVICE_LIMITS } from "./limits.ts";
+import { secretReferenceOf } from "./secret-reference.ts";
 
 /** One item that a rule yields on one device. */
 export interface Yield {
@@ -23,7 +24,9 @@ export interface Yield {
   readonly text: string;
   readonly schema: DataSchemaNode;
   /** Leaf and leaf-list entry: the value (undefined for a depends without one). */
-  readonly value: PlainValue | undefined;
+  readonly value: Value | undefined;
+  /** Where a secret comes from; `sealYields` fills in the value. */
+  readonly secretRef?: string;
   readonly relation: LinkRelation;
   readonly scope: LinkScope | undefined;
   readonly onRemove: OnRemove;
@@ -34,8 +37,9 @@ export interface Yield {
 export interface CompileTarget {
   readonly device: string;
   readonly schema: Schema;
-  /** Secret leafs take no literal. */
+  /** Secret leafs take no literal, unless `acceptsLiteral` says so. */
   readonly isSecret: (node: DataSchemaNode) => boolean;
+  readonly acceptsLiteral?: (node: DataSchemaNode) => boolean;
   /** Shared by what is compiled for one submission; without it this device has one of its own. */
   readonly budget?: CompileBudget;
 }
@@ -248,6 +252,9 @@ function yieldOf(compiled: CompiledRule, round: Round, target: CompileTarget, bu
     onRemove: rule.onRemove,
     writer: rule.value?.position ?? rule.position,
   };
+  const takesValue = path.value.at(-1)?.kind === "node";
+  const reference = takesValue ? secretReferenceOf(compiled, target.isSecret(schema), round.scope, budget) : undefined;
+  if (reference !== undefined) return reference.kind === "ok" ? ok({ ...made, secretRef: reference.value }) : reference;
   const value = (of: LeafSchema | LeafListSchema): Result<PlainValue> =>
     valueOf(compiled, { made, schema: of, scope: round.scope }, target, budget);
   switch (schema.kind) {
@@ -257,7 +264,7 @@ function yieldOf(compiled: CompiledRule, round: Round, target: CompileTarget, bu
         if (rule.relation === "depends") return ok(made);
         return failure([problem("rule-value-missing", `${made.text} needs a value`, rule.position, "value: ..")]);
       }
-      if (target.isSecret(schema)) return failure([secretProblem(schema, made.writer)]);
+      if (refusesLiteral(target, schema)) return failure([secretProblem(schema, made.writer)]);
       const read = value(schema);
       return read.kind === "error" ? read : ok({ ...made, value: read.value });
     }
@@ -279,7 +286,7 @@ function leafListYield(
   target: CompileTarget,
 ): Result<Yield> {
   const { rule, schema } = by;
-  if (target.isSecret(schema)) return failure([secretProblem(schema, made.writer)]);
+  if (refusesLiteral(target, schema)) return failure([secretProblem(schema, made.writer)]);
   const last = made.path.at(-1);
   if (last?.kind === "leaf-list-entry") {
     if (rule.value !== undefined)
@@ -328,8 +335,15 @@ function valueProblems(
   );
 }
 
+function refusesLiteral({ isSecret, acceptsLiteral }: CompileTarget, schema: DataSchemaNode): boolean {
+  return isSecret(schema) && acceptsLiteral?.(schema) !== true;
+}
+
 function secretProblem(schema: DataSchemaNode, position: SourcePosition): Diagnostic {
-  const expected = "value given by reference (secretRef), which this version does not resolve yet";
+  const expected =
+    schema.kind === "leaf" && schema.isKey
+      ? "a profile rule with returned: clear, since a list key cannot be encrypted"
+      : "value: { secretRef: env:NAME }";
   return problem("rule-secret-literal", `${schema.schemaPath} is a secret; a literal is refused`, position, expected);
 }
 

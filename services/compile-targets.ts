@@ -5,6 +5,7 @@ import type { DeviceId } from "./desired-state.ts";
 import type { DefinitionDocument, InstanceDocument } from "./documents.ts";
 import { checkParameters } from "./parameters.ts";
 import type { PutInstance } from "./propose.ts";
+import { type SecretKeeper, sealYields } from "./secret-values.ts";
 
 /** A definition, and the digest of its canonical document. */
 export interface KnownDefinition {
@@ -70,6 +71,8 @@ export async function compileInstances(
 
 export interface InstanceTarget extends CompileTarget {
   readonly id: DeviceId;
+  /** Required if the device has secret leafs. */
+  readonly secrets?: SecretKeeper;
 }
 
 /** What the instance yields by device; errors name their devices. */
@@ -82,7 +85,8 @@ async function compileOnTargets(
   const errors = new Map<string, { readonly diagnostic: Diagnostic; readonly devices: string[] }>();
   for (const target of targets) {
     await breathe();
-    const compiled = compileInstance(definition, instance, parameters, target);
+    const clear = compileInstance(definition, instance, parameters, target);
+    const compiled = clear.kind === "ok" ? await sealYields(clear.value, target) : clear;
     if (compiled.kind === "ok") yields.set(target.id, compiled.value);
     else
       for (const diagnostic of compiled.diagnostics) {

@@ -13,8 +13,15 @@ const name = z
 const version = z.union([z.string().min(1).max(40), integer.transform(String)]);
 const description = z.string().optional().describe("For people.");
 const scalar = z.union(
-  [z.string(), integer, z.boolean()],
-  "a text, an integer or a boolean (a secretRef is not resolved yet)",
+  [
+    z.string(),
+    integer,
+    z.boolean(),
+    z.strictObject({
+      secretRef: z.string().min(1).describe("env:NAME, file:/PATH or command:/PATH on the Tenure server."),
+    }),
+  ],
+  "a string, an integer, a boolean or { secretRef: REF }",
 );
 
 /** A variable may not hide what every expression sees, nor begin as our own names do. */

@@ -43,6 +43,8 @@ export interface RuleLoop {
 export interface RuleValue {
   /** What a scalar says as text: `9000`, `true`, or a template. */
   readonly template: string;
+  /** The template gives a reference to the value. */
+  readonly isSecretRef?: true;
   readonly position: SourcePosition;
 }
 
@@ -311,7 +313,15 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
       return {
         path: rule.path,
         pathPosition: at("path"),
-        value: rule.value === undefined ? undefined : { template: String(rule.value), position: at("value") },
+        value:
+          rule.value === undefined
+            ? undefined
+            : {
+                ...(typeof rule.value === "object"
+                  ? { template: rule.value.secretRef, isSecretRef: true }
+                  : { template: String(rule.value) }),
+                position: at("value"),
+              },
         relation: rule.relation,
         for:
           typeof rule.for === "string"

@@ -3,13 +3,16 @@
  * ownership rules applied. Reads the graph; writes only documents.
  */
 import { setImmediate } from "node:timers/promises";
-import type { SubmissionDocument } from "../../contract/documents.ts";
+import type { ProposalFinding, SubmissionDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { Diagnostic, Result } from "../../model/diagnostic.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
+import { acceptsLiteral } from "../../plan/device/secret-rule.ts";
+import type { SecretBox } from "../../runtime/secrets.ts";
 import { CompileBudget } from "../../services/compile-budget.ts";
 import { compileDefinition } from "../../services/compile-definition.ts";
 import {
@@ -25,6 +28,7 @@ import { type Change, type Proposal, propose } from "../../services/propose.ts";
 import { canonicalText } from "../documents.ts";
 import { type DesiredNow, desiredNow } from "./desired-now.ts";
 import { linksElsewhere } from "./links-elsewhere.ts";
+import { literalWarnings, secretKeepers } from "./service-secrets.ts";
 import { storedDefinition } from "./stored-definition.ts";
 import { RefusedError } from "../to-application-failure.ts";
 
@@ -32,12 +36,15 @@ export interface CompileContext {
   readonly store: GraphStore;
   readonly schemaOf: (moduleSet: string) => Promise<Schema>;
   readonly isSecret: (device: DeviceRecord, node: DataSchemaNode) => boolean;
+  readonly quirksOf?: (device: DeviceRecord) => DeviceQuirks;
+  readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
 }
 
 export interface CompiledSubmission {
   /** What it was compiled from. */
   readonly state: DesiredState;
   readonly proposal: Proposal;
+  readonly warnings?: readonly ProposalFinding[];
 }
 
 /**
@@ -61,11 +68,20 @@ export async function compilePut(context: CompileContext, submission: Submission
   );
   const schemas = await schemasFor(context, state);
   const budget = new CompileBudget();
+  const keeperOf = secretKeepers(context.store, context.openSecrets);
   const targetOf = (name: string): InstanceTarget | undefined => {
     const record = devices.get(name)?.record;
     const schema = record === undefined ? undefined : schemas.get(record.id);
     if (record === undefined || schema === undefined) return undefined;
-    return { id: record.id, device: name, schema, budget, isSecret: (node) => context.isSecret(record, node) };
+    return {
+      id: record.id,
+      device: name,
+      schema,
+      budget,
+      isSecret: (node) => context.isSecret(record, node),
+      acceptsLiteral: (node) => acceptsLiteral(context.quirksOf?.(record).secrets ?? [], node),
+      secrets: keeperOf(record.id),
+    };
   };
   const changes = must(
     await compileInstances(prepared, {
@@ -76,7 +92,11 @@ export async function compilePut(context: CompileContext, submission: Submission
   );
   const writes = await definitionWrites(store, definitions);
   const options = { linksElsewhere: await linksElsewhere(store, state, changes) };
-  return { state, proposal: must(propose(state, schemas, changes, writes, options)) };
+  return {
+    state,
+    proposal: must(propose(state, schemas, changes, writes, options)),
+    warnings: literalWarnings(state, changes),
+  };
 }
 
 export async function compileRemove(context: CompileContext, service: string): Promise<CompiledSubmission> {

@@ -1,4 +1,9 @@
 /** What a plan makes of service instances, as its reviewer reads it. */
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
+import { redactParameters } from "../../services/secret-parameters.ts";
+import type { GraphContext } from "./graph-context.ts";
+import { storedDefinition } from "./stored-definition.ts";
+import type { Rule } from "../../services/documents.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { PlainJson } from "../../plan/documents/plain-json.ts";
 import type { InstanceText, PlannedInstance } from "../../plan/documents/plan-document.ts";
@@ -25,4 +30,49 @@ export function instanceChanges(
       return [{ service: write.name, ...was, after: textOf(write) }];
     })
     .sort((a, b) => compareText(a.service, b.service));
+}
+
+/** `instanceChanges` without the parameters that hold secrets. */
+export async function redactedInstanceChanges(
+  context: GraphContext,
+  body: Pick<RevisionBody, "services">,
+  present: ReadonlyMap<string, ServiceState>,
+  names: ReadonlyMap<string, string>,
+): Promise<readonly PlannedInstance[]> {
+  const rulesOf = secretRules(context);
+  const put = new Map(body.services.flatMap((write) => (write.kind === "put" ? [[write.name, write] as const] : [])));
+  const changes: PlannedInstance[] = [];
+  for (const { service, before, after } of instanceChanges(body, present, names)) {
+    const rules = [...(await rulesOf(present.get(service))), ...(await rulesOf(put.get(service)))];
+    const redact = (text: InstanceText): InstanceText => ({
+      ...text,
+      parameters: redactParameters(text.parameters, rules),
+    });
+    changes.push({ service, ...(before && { before: redact(before) }), ...(after && { after: redact(after) }) });
+  }
+  return changes;
+}
+
+/** Finds the rules of an instance that set a secret on any of its targets. */
+function secretRules(context: GraphContext): (instance: InstanceContent | undefined) => Promise<ReadonlySet<Rule>> {
+  const known = new Map<string, readonly Rule[]>();
+  const onDevice = async ({ document, name }: InstanceContent["definition"], id: string): Promise<readonly Rule[]> => {
+    const device = await context.store.device(id);
+    if (device?.moduleSet === undefined) return [];
+    const key = JSON.stringify([document, device.moduleSet, device.chosenProfile ?? device.profile]);
+    const schema = await context.schemaOf(device.moduleSet);
+    const setsSecret = ({ path }: Rule): boolean => {
+      const parsed = parseInstancePath(schema, path);
+      return parsed.kind === "ok" && parsed.value.schema !== undefined && context.isSecret(device, parsed.value.schema);
+    };
+    const rules = known.get(key) ?? storedDefinition(await context.read(document), name).rules.filter(setsSecret);
+    known.set(key, rules);
+    return rules;
+  };
+  return async (instance) => {
+    const rules = new Set<Rule>();
+    if (instance === undefined) return rules;
+    for (const id of instance.targets) for (const rule of await onDevice(instance.definition, id)) rules.add(rule);
+    return rules;
+  };
 }

@@ -20,7 +20,7 @@ import { tellOwners } from "../owners.ts";
 import { RefusedError } from "../to-application-failure.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../validation-policy.ts";
 import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
-import { attributions, causeOfAll, servicesOf } from "../proposal-causes.ts";
+import { attributions, causeOfAll, secretLiterals, servicesOf } from "../proposal-causes.ts";
 
 export interface SectionRequest {
   /** The section of a drift check is only displayed, so nothing in it is refused. */
@@ -141,7 +141,7 @@ async function storeSection(
     completeness: "complete",
     operations: owners === undefined ? plan.operations : tellOwners(plan.operations, owners),
     services: proposal === undefined ? [] : servicesOf(proposal, target.device.id),
-    findings: plan.findings,
+    findings: [...plan.findings, ...secretLiterals(proposal, target.device.id)],
   });
   return documents.put(sectionDocument(section));
 }

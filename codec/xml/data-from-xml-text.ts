@@ -34,14 +34,18 @@ const wrappers: ReadonlySet<string> = new Set([
 export function dataFromXmlText(schema: Schema, text: string, options: DataFromXmlTextOptions): Result<ReadTree> {
   const lines = new TextLines(text, options.source);
   const locate = (end: number): ReturnType<TextLines["positionOf"]> => lines.positionOf(startOfTag(text, end));
-  const reader = new DocumentReader(new XmlDataReader(schema, { ...options, locate }));
+  const reader = new DocumentReader(
+    new XmlDataReader(schema, { ...options, locate }),
+    options.encoding?.xmlDialect?.namespaces ?? [],
+  );
   const read = readXml(text, reader, options.limits === undefined ? {} : { limits: options.limits });
   if (read.kind === "failed") return failure([xmlDiagnostic(read.error, options.source)]);
-  if (reader.found === "nothing") {
+  const result = reader.data.result();
+  if (reader.found === "nothing" && result.kind === "ok") {
     const places = [{ kind: "source", position: lines.positionOf(0) }] as const;
     return failure([{ code: "no-data", severity: "error", message: "the reply carries no data", places }]);
   }
-  return reader.data.result();
+  return result;
 }
 
 /** Passes on what stands within the wrappers. */
@@ -49,15 +53,21 @@ class DocumentReader implements XmlHandler {
   readonly data: XmlDataReader;
   found: "nothing" | "data" = "nothing";
 
-  constructor(data: XmlDataReader) {
+  readonly #dialectNamespaces: readonly string[];
+
+  constructor(data: XmlDataReader, dialectNamespaces: readonly string[]) {
+    this.#dialectNamespaces = dialectNamespaces;
     this.data = data;
   }
 
   open(start: XmlElementStart, end: number): void {
-    if (this.data.isAtTop && wrappers.has(`${start.namespace} ${start.name}`)) {
+    const namespace = this.#dialectNamespaces.includes(start.namespace) ? netconfBase : start.namespace;
+    if (this.data.isAtTop && wrappers.has(`${namespace} ${start.name}`)) {
       if (start.name !== "rpc-reply") this.found = "data";
     } else {
-      this.found = "data";
+      // A tolerant read must not take an error reply for an empty configuration.
+      if (this.data.isAtTop && !(namespace === netconfBase && (start.name === "rpc-error" || start.name === "ok")))
+        this.found = "data";
       this.data.open(start, end);
     }
   }

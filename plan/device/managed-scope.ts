@@ -33,9 +33,9 @@ export function exclusionsOf(profile: DeviceProfile): ReadScope["exclusionOf"] {
     if (node.parent === undefined && !isManaged(node.module)) {
       return { reason: "other-model", message: "outside the model family of the profile (managedModules)" };
     }
-    if (node.kind !== "list" || profile.secretKeys === "clear") return undefined;
+    if (node.kind !== "list") return undefined;
     const key = node.keys.find((each) => isSecretLeaf(profile, each));
-    return key && { reason: "secret-key", message: `the list key ${key.name} is a secret (secretKeys)` };
+    return key && { reason: "secret-key", message: `the list key ${key.name} is a secret` };
   };
   const known = new Map<DataSchemaNode, ReturnType<typeof exclusion>>();
   return (node) => {

@@ -2,7 +2,8 @@
 import type { DataSchemaNode } from "../../model/schema.ts";
 import { type Children, type DataTree, hasChildren } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
-import { type DeviceProfile, isSecretLeaf } from "./device-profile.ts";
+import type { DeviceProfile } from "./device-profile.ts";
+import { hasSecretRule } from "./secret-rule.ts";
 
 const SECRET_NAME =
   /(?:passw(?:or)?d|pwd|pass-?phrase|secret|psk|token|key-?string|community-?string|(?:auth(?:entication)?|priv(?:ate|acy)?|shared|secret|encrypt(?:ed|ion)|md5|api)[-_]?key)(?:[-_]?(?:value|text|string|hash(?:ed)?|encrypted|\d+))?$/i;
@@ -31,5 +32,7 @@ export function possibleSecrets(tree: DataTree, profile: DeviceProfile): readonl
     }
   };
   visit(tree.roots);
-  return [...suspect].flatMap(([node, is]) => (is && !isSecretLeaf(profile, node) ? [node.schemaPath] : [])).sort();
+  return [...suspect]
+    .flatMap(([node, is]) => (is && !hasSecretRule(profile.quirks.secrets, node) ? [node.schemaPath] : []))
+    .sort();
 }

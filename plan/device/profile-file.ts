@@ -51,7 +51,9 @@ const secretRule = z
       .regex(/^([\w.*-]+:)?[\w.*-]+(\/([\w.*-]+:)?[\w.*-]+)*$/, "name or parent/name; * matches any text")
       .exactOptional()
       .describe("In place of a path: all string and binary leafs whose schema path ends in these steps."),
-    returned: z.enum(SECRET_RETURNS).describe("How the device shows the secret once it was written."),
+    returned: z
+      .enum(SECRET_RETURNS)
+      .describe("How the device shows the secret once it was written; clear: not a secret."),
   })
   .transform(({ returned, ...selector }, context): SecretRule => {
     if (Object.keys(selector).length === 1) return { ...selector, returned } as SecretRule;
@@ -190,7 +192,15 @@ export function checkProfilePaths(
 ): readonly Diagnostic<ProfileDiagnosticCode>[] {
   const named: readonly (readonly [field: readonly (string | number)[], pattern: string, kinds: Kinds])[] = [
     ...(own.secrets ?? []).flatMap((rule, at) =>
-      "path" in rule ? [[["secrets", at, "path"], rule.path, rule.returned === "stable" ? VALUES : LEAF] as const] : [],
+      "path" in rule
+        ? [
+            [
+              ["secrets", at, "path"],
+              rule.path,
+              rule.returned === "stable" || rule.returned === "clear" ? VALUES : LEAF,
+            ] as const,
+          ]
+        : [],
     ),
     ...(own.sameValues ?? []).map(({ path }, at) => [["sameValues", at, "path"], path, LEAF] as const),
     ...(own.softReferences ?? []).flatMap(({ from, to }, at) => [

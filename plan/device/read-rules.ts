@@ -22,10 +22,6 @@ export const readRules = z.object({
     .enum(["error", "warn"])
     .exactOptional()
     .describe("A value that its type forbids: refuse the read, or list the node as unmanaged."),
-  secretKeys: z
-    .enum(["unmanaged", "clear"])
-    .exactOptional()
-    .describe("A list whose key is a secret: leave it unmanaged (default), or manage it with its keys in clear text."),
   ignoredNodes: z
     .array(z.string().min(1))
     .exactOptional()

@@ -9,8 +9,9 @@ import { matchesWildcard } from "../../model/wildcard.ts";
  * - `stable`: as it was written. Fingerprints compare.
  * - `encoded-once`: another text than was written, and the same one until somebody changes it.
  * - `opaque`: another text at each read. Only whether there is one can be known.
+ * - `clear`: an exception to later rules; the leaf is not treated as a secret.
  */
-export const SECRET_RETURNS = ["stable", "encoded-once", "opaque"] as const;
+export const SECRET_RETURNS = ["stable", "encoded-once", "opaque", "clear"] as const;
 export type SecretReturn = (typeof SECRET_RETURNS)[number];
 
 export type SecretRule =
@@ -27,7 +28,25 @@ export type SecretRule =
 export const MARKED_SECRETS: SecretRule = { extension: "tenure-extensions:tenure-secret", returned: "stable" };
 
 /** How the device returns the secret that the node is; undefined where it is none. */
-export function secretReturnOf(rules: readonly SecretRule[], node: DataSchemaNode): SecretReturn | undefined {
+export function secretReturnOf(
+  rules: readonly SecretRule[],
+  node: DataSchemaNode,
+): Exclude<SecretReturn, "clear"> | undefined {
+  const returned = firstMatch(rules, node);
+  return returned === "clear" ? undefined : returned;
+}
+
+/** Whether any rule decides about the node, be it an exception. */
+export function hasSecretRule(rules: readonly SecretRule[], node: DataSchemaNode): boolean {
+  return firstMatch(rules, node) !== undefined;
+}
+
+/** A service may give a literal for a secret that is only recognised by its type or name. */
+export function acceptsLiteral(rules: readonly SecretRule[], node: DataSchemaNode): boolean {
+  return "type" in node && !rules.some((rule) => ("path" in rule || "extension" in rule) && applies(rule, node));
+}
+
+function firstMatch(rules: readonly SecretRule[], node: DataSchemaNode): SecretReturn | undefined {
   if (node.kind !== "leaf" && node.kind !== "leaf-list") return undefined;
   let known = verdicts.get(rules);
   if (known === undefined) verdicts.set(rules, (known = new WeakMap()));

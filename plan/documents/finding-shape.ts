@@ -34,6 +34,7 @@ export const findingShape = unionOf("kind", {
     { effect: oneOf(UNMANAGED_EFFECTS) },
   ),
   "read-warning": objectOf({ kind: text, code: text, path: text, message: text, count }),
+  "secret-literal": objectOf({ kind: text, path: text, message: text }),
   "excluded-modules": objectOf({ kind: text, path: text, count }),
   "reference-cycle": objectOf({ kind: text, paths: arrayOf(text) }),
   drift: objectOf(

@@ -41,6 +41,8 @@ function findingText(finding: Finding, direction: PlanDirection): string {
       return `${UNMANAGED[finding.effect ?? "none"]}: ${finding.path}: ${finding.message}`;
     case "read-warning":
       return warningText(finding);
+    case "secret-literal":
+      return `Warning: ${finding.path}: ${finding.message}`;
     case "excluded-modules":
       return `Not compared: ${counted(finding.count, "module")} outside the managed model family`;
     case "reference-cycle":

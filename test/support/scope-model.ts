@@ -24,6 +24,7 @@ const BOX = `module box { yang-version 1.1; namespace "urn:t:box"; prefix b;
     list match { key "address word argument"; ordered-by user; leaf address { type string; }
       leaf word { type enumeration { enum exact; enum upto; } } leaf argument { type string; } }
     choice clock { leaf fixed { type uint8; } leaf source { type string; } }
+    leaf-list token { type crypt-hash; }
     leaf mode { type string; }
     leaf speed { when "../mode = 'manual'"; type uint8; }
   }
@@ -50,10 +51,10 @@ export function reply(xml: string): (schema?: Schema, profile?: DeviceProfile) =
 }
 
 /** A service that sets one leaf of device r1. */
-export function setting(path: string, value: string | number): string {
+export function setting(path: string, value: unknown, parameters: object = {}): string {
   return [
     { kind: "definition", name: "one", version: "1", parameters: { type: "object" }, rules: [{ path, value }] },
-    { kind: "service", name: "one", definition: "one", version: "1", targets: ["r1"], parameters: {} },
+    { kind: "service", name: "one", definition: "one", version: "1", targets: ["r1"], parameters },
   ]
     .map((document) => JSON.stringify(document))
     .join("\n---\n");

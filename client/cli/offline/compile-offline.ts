@@ -8,7 +8,7 @@ import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { parseGoal } from "../../../goal/device-goal.ts";
 import { type Diagnostic, type Result, formatPlace } from "../../../model/diagnostic.ts";
 import type { Item } from "../../../model/item.ts";
-import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
+import type { Schema } from "../../../model/schema.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { displayValue } from "../../../model/value.ts";
 import type { ValidationFinding } from "../../../model/validation/finding.ts";
@@ -34,7 +34,7 @@ import { findingLine, plural, reportWarnings } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
-import { isOfflineSecret } from "./marked-secrets.ts";
+import { offlineSecrets, secretConcealer } from "./marked-secrets.ts";
 import type { SchemaOptions } from "./schema-options.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
@@ -94,8 +94,9 @@ export async function compileOffline(
   const policy = options.policy === undefined ? undefined : await readPolicyFile(options.policy);
   const schema = await loadSchema(session, options);
   const profile = await chosenProfile(options);
-  const base = await readBase(schema, options, profile);
-  reportWarnings(session, scopeWarnings(base));
+  const read = await readBase(schema, options, profile);
+  reportWarnings(session, scopeWarnings(read));
+  const base = secretConcealer([], profile)(read);
   const changes = await compileChanges(submission, schema, profile);
   const configuration = options.base === undefined ? "unknown" : "known";
   const { state, proposal } = proposalOf(submission, { base, changes, configuration });
@@ -162,7 +163,7 @@ async function compileChanges(
     device: name,
     schema,
     budget,
-    isSecret: (node: DataSchemaNode) => isOfflineSecret(node, profile),
+    ...offlineSecrets(profile),
   });
   return accepted(
     await compileInstances(prepared.value, { targetOf, canonicalText, breathe: () => Promise.resolve() }),

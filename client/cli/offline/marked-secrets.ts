@@ -2,13 +2,32 @@
 import { createHmac, randomBytes } from "node:crypto";
 import type { DataSchemaNode } from "../../../model/schema.ts";
 import { type DataTree, walkTree } from "../../../model/tree.ts";
+import type { PlainValue, SealedValue } from "../../../model/value.ts";
+import { acceptsLiteral } from "../../../plan/device/secret-rule.ts";
+import type { InstanceTarget } from "../../../services/compile-targets.ts";
 import { sealSecrets } from "../../../plan/device/seal-secrets.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { standardProfile } from "../../../plan/device/standard-profile.ts";
 
 const STANDARD = standardProfile("netconf");
+const KEY = randomBytes(32);
 
-export function isOfflineSecret(node: DataSchemaNode, profile: DeviceProfile | undefined): boolean {
+function fingerprint({ type, text }: PlainValue): SealedValue {
+  return { kind: "sealed", type, keyId: "this-run", hmac: createHmac("sha256", KEY).update(text).digest("hex") };
+}
+
+/** For compiling services. References are not resolved. */
+export function offlineSecrets(
+  profile: DeviceProfile = STANDARD,
+): Pick<InstanceTarget, "isSecret" | "acceptsLiteral" | "secrets"> {
+  return {
+    isSecret: (node) => isSecretLeaf(profile, node),
+    acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
+    secrets: { seal: (value) => Promise.resolve(fingerprint(value)) },
+  };
+}
+
+function isOfflineSecret(node: DataSchemaNode, profile: DeviceProfile | undefined): boolean {
   return isSecretLeaf(profile ?? STANDARD, node);
 }
 
@@ -17,17 +36,13 @@ export function isOfflineSecret(node: DataSchemaNode, profile: DeviceProfile | u
  * secret in all of them: a profile may have said so.
  */
 export function secretConcealer(trees: readonly DataTree[], profile?: DeviceProfile): (tree: DataTree) => DataTree {
-  const key = randomBytes(32);
   const sealed = new Set<DataSchemaNode>();
   for (const tree of trees)
     for (const { node } of walkTree(tree)) if ("value" in node && node.value.kind === "sealed") sealed.add(node.schema);
   return (tree) =>
     sealSecrets(tree, {
       isSecret: (node) => sealed.has(node) || isOfflineSecret(node, profile),
-      seal: ({ type, text }) => {
-        const hmac = createHmac("sha256", key).update(text).digest("hex");
-        return { kind: "sealed", type, keyId: "this-run", hmac };
-      },
+      seal: fingerprint,
     });
 }
 

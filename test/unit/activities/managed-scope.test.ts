@@ -1,5 +1,5 @@
 /** Imports, drift checks and plans on a device with unmanaged nodes and secrets. */
-import { afterEach, expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { deviceScope } from "../../../graph/device-scope.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { noQuirks } from "../../../plan/device/device-quirks.ts";
@@ -7,7 +7,10 @@ import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
 import { reply, scopeModules, setting, sys, tolerant, view } from "../../support/scope-model.ts";
 
 let lab: PlanningLab;
-afterEach(() => lab.close());
+afterEach(async () => {
+  vi.unstubAllEnvs();
+  await lab.close();
+});
 
 async function open(xml: string, profile: Partial<DeviceProfile> = {}): Promise<void> {
   lab = await PlanningLab.open({ modules: scopeModules, profile: { ...tolerant, ...profile } }, reply(xml));
@@ -118,4 +121,42 @@ test("a service that set a secret in clear text stays consistent, and its remova
   lab.changeProfile({ quirks: tolerant.quirks });
   expect((await lab.import()).kind).toBe("unchanged");
   expect(JSON.stringify(await lab.plan({ kind: "remove", service: "one" }))).not.toMatch(/damson|medlar/);
+});
+
+const HASH = "/box:sys/user[name='ops']/hash";
+
+test("case 126: a literal password is planned as a fingerprint, with a warning", async () => {
+  await open(sys(user("$6$damson")));
+  const plan = await lab.plan({
+    kind: "put",
+    yaml: setting(HASH, "$$0$$${params.word}", { word: "medlar", site: "north" }),
+  });
+  expect(plan.section).toMatchObject({ operations: [{ op: "replace" }] });
+  expect(plan.section.findings).toContainEqual(expect.objectContaining({ kind: "secret-literal", path: HASH }));
+  expect(JSON.stringify(plan)).not.toMatch(/damson|medlar/);
+  expect(JSON.stringify(plan)).toContain("north");
+});
+
+test("a secretRef is resolved on the server and never stored in clear text", async () => {
+  await open(sys(user("damson")));
+  vi.stubEnv("SAME", "damson").stubEnv("OTHER", "medlar").stubEnv("SHORT", "qzx");
+  const put = async (...rule: Parameters<typeof setting>) =>
+    (await lab.plan({ kind: "put", yaml: setting(...rule) })).section.operations;
+  expect(await put(HASH, { secretRef: "env:SAME" })).toEqual([]);
+  const operations = await put(HASH, { secretRef: "env:${params.name}" }, { name: "OTHER" });
+  expect(operations).toMatchObject([{ op: "replace" }]);
+  expect(await put(HASH, "${params.word}", { word: { secretRef: "env:OTHER" } })).toEqual(operations);
+  expect(await put("/box:sys/token", { secretRef: "env:OTHER" })).toMatchObject([{ op: "create" }]);
+  await expect(put(HASH, { secretRef: "env:SHORT" })).rejects.toThrow("not a valid value");
+  await expect(put(HASH, { secretRef: "env:TENURE_TEST_UNSET" })).rejects.toThrow("not set");
+  await expect(put(HASH, { secretRef: "file:relative" })).rejects.toThrow("invalid secretRef");
+  await expect(put("/box:sys/host", { secretRef: "env:OTHER" })).rejects.toThrow("not a secret");
+  expect(await storedText()).not.toMatch(/damson|medlar|qzx/);
+});
+
+test("returned: clear makes a list with a secret key managed", async () => {
+  const secrets = [{ leaf: "community/name", returned: "clear" } as const, ...tolerant.quirks.secrets];
+  await open(sys(COMMUNITY), { quirks: { ...noQuirks, secrets } });
+  expect(await desired()).toContain("quince");
+  expect(await deviceScope(lab.store, DEVICE)).toBeUndefined();
 });

@@ -62,6 +62,16 @@ test("path and service compile apply the profile's secret rules", async () => {
   lab.write("s.yaml", "kind: device-profile\nname: s\nsecrets: [{ leaf: password, returned: stable }]\n");
   lab.write("service.yaml", setting(path, "medlar"));
   expect((await run(`path --from instance --to gnmi --profile s.yaml ${path}`)).err).toContain("secret");
-  expect((await run("service compile service.yaml")).code).toBe(0);
-  expect((await run("service compile --profile s.yaml service.yaml")).err).toContain("secret");
+  expect((await run("service compile service.yaml")).out).toContain("medlar");
+  const { out } = await run("service compile --profile s.yaml service.yaml");
+  expect(out).toContain("secret this-run");
+  expect(out).not.toContain("medlar");
+});
+
+test("an error reply is not an empty configuration, and a reply saved from the CLI is unwrapped", async () => {
+  lab.write("flat.yaml", 'kind: device-profile\nname: flat\nxmlDialect: { namespaces: [""] }\n');
+  lab.write("error.xml", "<rpc-reply><rpc-error><error-tag>access-denied</error-tag></rpc-error></rpc-reply>");
+  lab.write("cli.xml", "<rpc-reply><sys><host>r1</host></sys></rpc-reply>");
+  expect((await run("convert --to goal --profile flat.yaml error.xml")).err).toContain("[no-data]");
+  expect((await run("convert --to goal --profile flat.yaml cli.xml")).out).toContain('"host":"r1"');
 });

@@ -135,7 +135,7 @@ describe("service documents", () => {
   });
 
   test("a secret reference is said to be not resolved yet", () => {
-    expect(documents(definition.replace("value: x", "value: {secretRef: env:X}"))).toEqual(["document-field 6:5"]);
+    expect(documents(definition.replace("value: x", "value: [x]"))).toEqual(["document-field 6:5"]);
   });
 
   test("a variable cannot hide what every expression sees, and a target stands once", () => {

@@ -101,7 +101,7 @@ describe("a table of documents", () => {
     ["null", { ...instance, parameters: { a: null } }],
     ["a fraction", { ...instance, parameters: { a: [0.5] } }],
     ["a list of parameters", { ...instance, parameters: ["a"] }],
-    ["a secret reference", withRule({ path: "/a:b", value: { secretRef: "env:X" } })],
+    ["an empty secret reference", withRule({ path: "/a:b", value: { secretRef: "" } })],
     ["an unknown relation", withRule({ path: "/a:b", relation: "own" })],
     ["a variable that hides params", withRule({ path: "/a:b", for: "params in params.n" })],
     ["a variable of ours", withRule({ path: "/a:b", for: "__x in params.n" })],
