@@ -2,7 +2,7 @@
 import { setCurrentDetails, upsertSearchAttributes, workflowInfo } from "@temporalio/workflow";
 import type { CheckDriftInput, CheckDriftResult, DriftOutcome } from "../contract/workflows/observation.ts";
 import { graph, readFrom } from "./activity-proxies.ts";
-import { cutText } from "./cut-outcomes.ts";
+import { cutText } from "../contract/cut-outcomes.ts";
 import { failureWords } from "./failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "./in-windows.ts";
 import { keywordList } from "./keyword-list.ts";
@@ -32,6 +32,7 @@ function checkUnderLock(input: CheckDriftInput, device: string): Promise<DriftOu
     keys: [`device/${device}`],
     workflowId: workflowInfo().workflowId,
     transaction: undefined,
+    reads: device,
   };
   return withLocks(request, () => checkOne(device)).catch((error: unknown): DriftOutcome => {
     const words = failureWords(error);
@@ -45,7 +46,9 @@ async function checkOne(device: string): Promise<DriftOutcome> {
     let outcome: DriftOutcome;
     let observation: string | undefined;
     try {
-      ({ observation, ...outcome } = await readFrom(`drift of ${target.device.name}`).checkDriftOf({ target }));
+      ({ observation, ...outcome } = await readFrom(`drift of ${target.device.name}`, target.device).checkDriftOf({
+        target,
+      }));
     } catch (error) {
       const words = await recordSilent(device, error);
       return { kind: "failed", device, code: words.type, message: words.message };

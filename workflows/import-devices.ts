@@ -2,7 +2,7 @@
 import { setCurrentDetails, upsertSearchAttributes, workflowInfo } from "@temporalio/workflow";
 import type { ImportDevicesInput, ImportDevicesResult, ImportOutcome } from "../contract/workflows/observation.ts";
 import { graph, readFrom } from "./activity-proxies.ts";
-import { cutText } from "./cut-outcomes.ts";
+import { cutText } from "../contract/cut-outcomes.ts";
 import { failureWords } from "./failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "./in-windows.ts";
 import { keywordList } from "./keyword-list.ts";
@@ -29,6 +29,7 @@ async function importOne(input: ImportDevicesInput, device: string): Promise<Imp
     keys: [`device/${device}`],
     workflowId: workflowInfo().workflowId,
     transaction: undefined,
+    reads: device,
   };
   return withLocks(request, () => readAndRecord(input, device).catch((error: unknown) => failed(device, error))).catch(
     (error: unknown) => failed(device, error),
@@ -39,7 +40,7 @@ async function readAndRecord(input: ImportDevicesInput, device: string): Promise
   const reference = await graph.deviceReference({ device });
   let observation: string;
   try {
-    ({ observation } = await readFrom(`read ${reference.name}`).observeDevice({
+    ({ observation } = await readFrom(`read ${reference.name}`, reference).observeDevice({
       device: reference,
       ...(input.mode === "preview" ? { preview: true } : {}),
     }));
