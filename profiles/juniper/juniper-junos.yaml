@@ -7,6 +7,7 @@ unmanagedModules: [openconfig-*, ietf-*]
 # The namespace of <configuration> depends on the device's settings, so a filter could miss it.
 readFilter: none
 ignoredAnnotations: [changed-seconds, changed-localtime, commit-seconds, commit-localtime, commit-user, key]
+ignoredNodes: [cli]
 xmlDialect:
   namespaces: ["http://xml.juniper.net/xnm/1.1/xnm", ""]
   keywordKeys: { keyword: choice-ident, value: choice-value }
