@@ -17,7 +17,7 @@ import type { RevisionBody } from "../../services/desired-state.ts";
 import { statusChanges } from "./status-changes.ts";
 import { canonicalText, readFormat } from "../documents.ts";
 import type { GraphContext } from "./graph-context.ts";
-import { instanceChanges } from "./instance-changes.ts";
+import { redactedInstanceChanges } from "./instance-changes.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
 import { storedPlan } from "./stored-plan.ts";
 import { createTransactionActivities } from "./transaction-activities.ts";
@@ -140,15 +140,16 @@ async function risksOf(
 
 /** What the plan makes of service instances and of the status of services; nothing where desired state does not change. */
 async function effectsOf(
-  { read, store }: GraphContext,
+  context: GraphContext,
   { body: digest }: StorePlanRequest,
 ): Promise<Pick<PlanHeader, "affected" | "instances">> {
   if (digest === undefined) return {};
+  const { read, store } = context;
   const body = JSON.parse(await read(digest)) as RevisionBody;
   const names = new Map((await store.devices()).map(({ id, name }) => [id, name]));
   const { services } = await store.desiredState({ devices: [], services: body.services.map(({ name }) => name) });
   const affected = statusChanges(body, names);
-  const instances = instanceChanges(body, services, names);
+  const instances = await redactedInstanceChanges(context, body, services, names);
   return { ...(affected.length === 0 ? {} : { affected }), ...(instances.length === 0 ? {} : { instances }) };
 }
 

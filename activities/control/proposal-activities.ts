@@ -145,6 +145,8 @@ async function storeProposal(
       wish: await context.store.documents.put(canonicalText(document)),
     });
   }
+  const validated = findingsOf(judged);
+  const findings = [...(compiled.warnings ?? []), ...(validated?.findings ?? [])];
   const document: ProposalDocument = {
     format: "tenure-proposal/1",
     kind: submission.kind === "revert" ? "rollback" : submission.kind,
@@ -161,7 +163,8 @@ async function storeProposal(
     explanations: await redacted(context, await schemasFor(context, state), proposal.explanations),
     wishes,
     statuses: proposal.body.statuses.map(({ service, status }) => ({ service, status: status.kind })),
-    ...findingsOf(judged),
+    ...validated,
+    ...(findings.length === 0 ? {} : { findings }),
     body,
   };
   return {

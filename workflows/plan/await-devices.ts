@@ -56,7 +56,8 @@ async function probe(
     summary,
     activityId: summary,
     retry,
-    startToCloseTimeout: "5 minutes",
+    // The device's own time-outs end an attempt.
+    startToCloseTimeout: "1 hour",
     heartbeatTimeout: "30 seconds",
     cancellationType: ActivityCancellationType.TRY_CANCEL,
   });
