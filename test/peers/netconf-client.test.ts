@@ -21,12 +21,13 @@ import {
   discardChanges,
   editConfig,
   getConfig,
-  getSchema,
   getState,
   lock,
   unlock,
 } from "../../providers/netconf/client/operations.ts";
-import { fetchModules } from "../../providers/netconf/fetch-modules.ts";
+import { getSchema } from "../../providers/netconf/client/get-schema.ts";
+import { netconfDiscovery } from "../../providers/netconf/discovery.ts";
+import { servedModules } from "../support/served-modules.ts";
 import { describeNetconfd } from "../support/netconfd-suite.ts";
 import { type NetconfdPeer, startNetconfd } from "../support/netconfd.ts";
 
@@ -106,17 +107,17 @@ describeNetconfd("the client against netconfd", () => {
     await session.close();
   });
 
-  it("a module text that does not come is an error: this server gives that of ietf-netconf once in its life", async () => {
+  it("a module text that does not come is no module: this server gives that of ietf-netconf once in its life", async () => {
     const once = await startNetconfd();
     try {
       const session = await open(once.hostKeyFingerprint, once);
-      expect((await fetchModules(session)).length).toBeGreaterThan(10);
+      const discovery = netconfDiscovery(session, {});
+      expect((await servedModules(discovery)).length).toBeGreaterThan(10);
       // What follows differs from run to run: an empty text, or the end of the session. It never passes for a module.
-      const refusal = await fetchModules(session).then(
-        (modules) => modules.map((module) => module.text.trim()).filter((text) => text === ""),
-        (error: unknown) => error,
-      );
-      expect(refusal).toMatchObject({ code: expect.stringMatching(/^(ProtocolError|Unreachable)$/) as string });
+      const second = await discovery
+        .fetchModule({ name: "ietf-netconf" })
+        .catch((error: unknown) => (error as { code: string }).code);
+      expect([undefined, "ProtocolError", "Unreachable"]).toContain(second);
       await session.close();
     } finally {
       await once.stop();

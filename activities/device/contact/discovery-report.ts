@@ -30,8 +30,8 @@ export function discoveryReport(identified: IdentifiedDevice, set: ModuleSet | u
     ],
     warnings: [...(list.warnings ?? []), ...warnings],
     moduleWarnings: diagnostics
-      .map(({ places, message }) => [...places.slice(0, 1).map(formatPlace), message].join(": "))
-      .filter((line) => !missing.has(line.split(/[@:]/u)[0] ?? "")),
+      .filter(({ code }) => code !== "module-set-aside")
+      .map(({ places, message }) => [...places.slice(0, 1).map(formatPlace), message].join(": ")),
     saveMethod,
     saved: saveMethod === "by-commit" || (saveMethod !== "none" && isSavingEnabled(device.save, profile)),
     advice: (profile.advice ?? [])

@@ -8,7 +8,7 @@ import { digestOf } from "../../../graph/canonical-json.ts";
 import { readModuleHeader } from "../../../model/yang/compile-yang.ts";
 import type { FetchModule, ModuleList } from "../../../providers/capability.ts";
 import { type ReadDocument, canonicalText, readFormat } from "../../documents.ts";
-import { moduleLabel } from "./resolve-modules.ts";
+import { isProtocolModule, moduleLabel } from "./resolve-modules.ts";
 
 export function releaseDigest(announcement: readonly string[], { modules, release, contentId }: ModuleList): string {
   return digestOf(canonicalText({ announcement, release, contentId, modules: modules.map(canonicalText).sort() }));
@@ -53,14 +53,12 @@ export class DownloadCache {
       shared,
       fetch: async (module) => {
         const label = moduleLabel(module);
-        const text = shared.get(label) ?? (await cached(label)) ?? (await fetch(module));
-        if (text === undefined) return undefined;
-        // A module without a revision can change without any sign in the module list.
-        if (readModuleHeader({ name: label, text })?.revision !== undefined) {
+        const text = shared.get(label) ?? (await cached(label)) ?? (await fetch(module)) ?? "";
+        if (isShareable(module.name, text)) {
           shared.set(label, text);
           this.#recent.set(`${release}/${label}`, text);
         }
-        return text;
+        return text === "" ? undefined : text;
       },
     };
   }
@@ -73,6 +71,15 @@ export class DownloadCache {
       .map(({ texts }) => readFormat<DownloadsDocument>(this.#read, texts, "tenure-module-downloads/1"));
     return (await Promise.all(documents)).map(({ texts }) => new Map(Object.entries(texts)));
   }
+}
+
+/**
+ * A module without a revision can change with no sign in the module list. A refusal (empty text) can be due to one
+ * device's access rules, so it is remembered only for the protocol's own modules.
+ */
+function isShareable(name: string, text: string): boolean {
+  if (text === "") return isProtocolModule(name) && !name.endsWith("-types");
+  return readModuleHeader({ name, text })?.revision !== undefined;
 }
 
 export function downloadsDocument(shared: Downloader["shared"]): string {

@@ -67,13 +67,19 @@ export async function resolveModules(sources: ModuleSources): Promise<ResolvedMo
     for (const dependency of outline?.dependencies ?? []) await add({ ...dependency, role: "import" });
   checkSelection(found, named, selection);
   const modules = new Map<string, ResolvedModule>();
-  for (const module of found.map((each) => resolved(each, found, selection)))
+  for (const module of found.filter(isNeeded).map((each) => resolved(each, found, selection)))
     if (!modules.has(moduleLabel(module))) modules.set(moduleLabel(module), module);
   const sortKey = ({ name, revision = "" }: ModuleName): string => name + revision;
   return {
     modules: [...modules.values()].sort((a, b) => compareText(sortKey(a), sortKey(b))),
     warnings: [...warnings, ...found.flatMap(revisionWarning), ...featureWarnings(found, selection)],
   };
+}
+
+/** Servers often advertise protocol modules that they do not serve. Without configuration nodes, nothing is lost. */
+function isNeeded({ wanted: { name }, source }: Found, _index: number, all: readonly Found[]): boolean {
+  if (source !== "none" || !isProtocolModule(name) || /-(acm|server)$/u.test(name)) return true;
+  return all.some(({ outline }) => outline?.dependencies.some((dependency) => dependency.name === name) === true);
 }
 
 /** Only one revision of a module is implemented; others can be imported. */

@@ -1,7 +1,8 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { StatusView } from "../../../contract/api.ts";
 import type { DeviceDetail, DeviceView, StartedDevice } from "../../../contract/api/devices.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
+import { digestOf } from "../../../graph/canonical-json.ts";
 import { importDevice, putMtuService, putPlan } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { body, commit, deviceRecord, writesOf } from "../../support/graph-bodies.ts";
@@ -45,10 +46,37 @@ describe("adding", () => {
     });
     const modules = started?.workflow === "addDevice" ? started.input.modules : undefined;
     expect(JSON.parse(await api.store.documents.getText(modules ?? ""))).toEqual({
-      format: "tenure-given-modules/1",
-      modules: [{ name: "lab", text: "module lab {}" }],
+      format: "tenure-module-folder/1",
+      files: [{ path: "lab", name: "lab", text: digestOf("module lab {}") }],
     });
     expect(await api.store.devices()).toEqual([]);
+  });
+
+  test("case 105: a folder may be larger than other requests, and its limit names the setting", async () => {
+    vi.stubEnv("TENURE_MAX_YANG_MB", "18");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const api = await openTestApi();
+    const add = (megabytes: number) => {
+      const modules = [{ name: "big", text: `module big { description "${"x".repeat(megabytes * 2 ** 20)}"; }` }];
+      return api.post("/v1/devices", { name: "r1", address: "r1.example", credentials: "env:R1", modules });
+    };
+    expect(await add(17)).toMatchObject({ status: 202 });
+    expect(await add(19)).toMatchObject({
+      status: 413,
+      body: { remedy: expect.stringContaining("TENURE_MAX_YANG_MB") },
+    });
+  });
+
+  test("device set leaves saving and the SSH configuration off for a device recorded without them", async () => {
+    const api = await openTestApi();
+    await api.store.putDevice({ device: deviceRecord("d1"), actor: "ada", key: "add" });
+    await api.post("/v1/devices/d1/settings", { credentials: "env:NEW" });
+    await api.post("/v1/devices", { name: "new", address: "new.example", credentials: "env:NEW" });
+    const devices = api.temporal.started.flatMap((run) => (run.workflow === "addDevice" ? [run.input.device] : []));
+    expect(devices.map(({ save, ssh }) => [save, ssh?.useConfig])).toEqual([
+      [undefined, undefined],
+      [true, true],
+    ]);
   });
 
   test.each([
@@ -60,6 +88,9 @@ describe("adding", () => {
     ["a name that is an id", { name: "d-aaaaaaaa" }],
     ["a name with a slash", { name: "a/b" }],
     ["a fingerprint of another form", { hostKey: { kind: "pinned", sha256: "MD5:00" } }],
+    ["a CA that is no certificate", { tls: { ca: "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----" } }],
+    ["a short TLS pin", { tls: { pin: "SHA256:ab" } }],
+    ["a pin without verification", { tls: { mode: "insecure", pin: `sha256:${"a".repeat(64)}` } }],
     ["an unknown member", { pasword: "x" }],
   ])("%s is refused, and nothing is started", async (_name, wrong) => {
     const api = await openTestApi();

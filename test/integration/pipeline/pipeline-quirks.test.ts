@@ -154,7 +154,7 @@ rules:
   expect(await site.drift(["s2"])).toMatchObject([{ kind: "in-sync" }]);
   const shown = await runInProcess(["device", "show", "s2"], { TENURE_HOME: site.folder });
   expect(shown.out).toContain(`refuses to delete ${path}`);
-  expect(shown.out).toContain("box (the device announces module=box)");
+  expect(shown.out).toContain("box (the device advertises module=box)");
 
   // The device lets go: who names the node tries again.
   device.setFaults([]);

@@ -36,9 +36,14 @@ describe("hello", () => {
     expect(parseHello(hello)).toEqual({ kind: "ok", hello: { kind: "client", capabilities: [v10] } });
   });
 
+  it("accepts a hello in no namespace", () => {
+    const text = "<hello><capabilities><capability>urn:a</capability></capabilities><session-id>1</session-id></hello>";
+    expect(parseHello(parsed(text))).toMatchObject({ hello: { capabilities: ["urn:a"], sessionId: 1 } });
+  });
+
   it.each([
     ["another element", `<rpc-reply xmlns="${base}"/>`],
-    ["no namespace", `<hello><capabilities/><session-id>1</session-id></hello>`],
+    ["another namespace", `<hello xmlns="urn:other"><capabilities/><session-id>1</session-id></hello>`],
     ["no capabilities", `<hello xmlns="${base}"><session-id>1</session-id></hello>`],
     ["session id 0", `<hello xmlns="${base}"><capabilities/><session-id>0</session-id></hello>`],
     ["a session id that is no number", `<hello xmlns="${base}"><capabilities/><session-id>0x1</session-id></hello>`],

@@ -196,7 +196,10 @@ describe("hellos", () => {
     ["no session id", helloText(usual, "")],
     ["no common base", helloText(["urn:ietf:params:netconf:base:2.0"], "<session-id>1</session-id>")],
     ["another message", "<rpc-reply/>"],
-    ["no namespace", helloText(usual, "<session-id>1</session-id>").replace(` xmlns="${base}"`, "")],
+    [
+      "another namespace",
+      helloText(usual, "<session-id>1</session-id>").replace(` xmlns="${base}"`, ' xmlns="urn:other"'),
+    ],
     [
       "case 13: a document type",
       `<!DOCTYPE hello [<!ENTITY f SYSTEM "file:///etc/hostname">]>${helloText(usual, "<session-id>1</session-id>")}`,

@@ -1,0 +1,162 @@
+/** The SSH transport against OpenSSH's own server, agent and file formats. */
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { userInfo } from "node:os";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import type { JumpHost, SshFacts } from "../../providers/capability.ts";
+import { type SshConnectOptions, connectSsh } from "../../providers/transport/ssh-connection.ts";
+import { type KeyFile, OpenSshLab, missingOpenSsh } from "../support/openssh.ts";
+import { describePeer } from "../support/peer-suite.ts";
+
+describePeer("OpenSSH", missingOpenSsh(), () => {
+  const { username } = userInfo();
+  const host = "127.0.0.1";
+  const unknown = { hostKey: { kind: "refuse-unknown" } } as const;
+  const pin = ({ sha256 }: KeyFile) => ({ hostKey: { kind: "pinned", sha256 } }) as const;
+  let lab: OpenSshLab;
+  let keys: Record<"user" | "rsa" | "ecdsa" | "ed25519" | "bastion", KeyFile>;
+  let ports: Record<"device" | "bastion" | "old", number>;
+
+  beforeAll(async () => {
+    lab = new OpenSshLab();
+    keys = {
+      user: lab.key("user", "rsa"),
+      rsa: lab.key("rsa", "rsa"),
+      ecdsa: lab.key("ecdsa"),
+      ed25519: lab.key("ed25519", "ed25519"),
+      bastion: lab.key("bastion"),
+    };
+    const old = [
+      "KexAlgorithms diffie-hellman-group14-sha1",
+      "Ciphers aes128-cbc",
+      "MACs hmac-md5",
+      "HostKeyAlgorithms ssh-rsa",
+    ];
+    ports = {
+      device: await lab.startSshd([keys.rsa, keys.ecdsa, keys.ed25519], keys.user, ["AllowTcpForwarding no"]),
+      bastion: await lab.startSshd([keys.bastion], keys.user),
+      old: await lab.startSshd([keys.rsa], keys.user, old),
+    };
+    await lab.startAgent([keys.ecdsa, keys.user]);
+  });
+  afterAll(() => lab.stop());
+  beforeEach(() => {
+    lab.write("config", "");
+    lab.write("known_hosts", "");
+  });
+
+  const byKey = () =>
+    ({ username, proof: { kind: "private-key", privateKey: readFileSync(keys.user.path, "utf8") } }) as const;
+  const byAgent = (socket?: string) => ({ credentials: { username: "", proof: { kind: "agent", socket } } }) as const;
+  const bastion = (): JumpHost => ({ host, port: ports.bastion, credentials: byKey(), ...pin(keys.bastion) });
+  const known = (port: number, key: KeyFile): string => `[${host}]:${String(port)} ${key.publicKey}\n`;
+
+  /** Logs in and checks that the subsystem echoes `size` bytes. */
+  async function logIn(options: Partial<SshConnectOptions>, size = 10): Promise<SshFacts> {
+    const openSsh = { home: lab.home, agentSocket: lab.agentSocket };
+    const connection = await connectSsh({
+      host,
+      port: ports.device,
+      credentials: byKey(),
+      hostKey: { kind: "accept-new" },
+      openSsh,
+      ...options,
+    });
+    try {
+      const stream = await connection.openSubsystem("netconf");
+      let echoed = 0;
+      stream.on("data", (chunk: Buffer) => (echoed += chunk.length)).end(Buffer.alloc(size));
+      await once(stream, "end");
+      expect(echoed).toBe(size);
+      return connection.ssh;
+    } finally {
+      await connection.close();
+    }
+  }
+
+  it.each(["rsa", "ecdsa", "ed25519"] as const)("case 146: finds the pinned %s key among several", async (type) => {
+    const { hostKey } = await logIn(pin(keys[type]));
+    expect(hostKey).toEqual({ sha256: keys[type].sha256, type: keys[type].publicKey.split(" ")[0] });
+    expect(await logIn({ hostKey: { kind: "pinned", ...hostKey } })).toMatchObject({ hostKey });
+  });
+
+  it("case 146: a pin that matches none of the keys is a mismatch", async () => {
+    await expect(logIn(pin(keys.bastion))).rejects.toMatchObject({ code: "HostKeyMismatch" });
+  });
+
+  it("case 145: uses old algorithms only on request, and names the offer", async () => {
+    await expect(logIn({ port: ports.old })).rejects.toMatchObject({
+      message: expect.stringMatching(/offers diffie-hellman-group14-sha1$/),
+      remedy: expect.stringContaining("--ssh-legacy-algorithms"),
+    });
+    await logIn({ port: ports.old, legacyAlgorithms: true });
+    lab.write("config", "KexAlgorithms +diffie-hellman-group14-sha1");
+    await expect(logIn({ port: ports.old })).rejects.toThrow("cipher algorithm; it offers aes128-cbc");
+  });
+
+  it("case 145: carries megabytes through a chain of jump hosts", async () => {
+    const facts = await logIn({ jumpHosts: [bastion(), bastion()], ...pin(keys.rsa) }, 5_000_000);
+    expect(facts.jumpHostKeys.map(({ sha256 }) => sha256)).toEqual([keys.bastion.sha256, keys.bastion.sha256]);
+  });
+
+  it("says when the jump host is at fault", async () => {
+    await expect(logIn({ jumpHosts: [{ ...bastion(), ...pin(keys.rsa) }] })).rejects.toThrow("host key of jump host");
+    const noForwarding = { ...bastion(), port: ports.device, ...pin(keys.ed25519) };
+    await expect(logIn({ jumpHosts: [noForwarding] })).rejects.toThrow(/jump host .* did not forward/);
+  });
+
+  it("logs in with the agent, and honours IdentitiesOnly", async () => {
+    expect(await logIn(byAgent(lab.agentSocket))).toMatchObject({ user: username });
+    lab.write("config", "IdentitiesOnly yes\nIdentityFile ~/ecdsa.pub");
+    await expect(logIn(byAgent(lab.agentSocket))).rejects.toMatchObject({ code: "AuthenticationFailed" });
+  });
+
+  it("uses IdentityFile if the agent is gone", async () => {
+    await expect(logIn(byAgent(`${lab.agentSocket}-gone`))).rejects.toMatchObject({ retryable: true });
+    lab.write("config", "IdentityFile %d/user");
+    await logIn(byAgent(`${lab.agentSocket}-gone`));
+  });
+
+  it("trusts a hashed known_hosts entry and requests its key type", async () => {
+    await expect(logIn(unknown)).rejects.toMatchObject({ code: "HostKeyUnknown" });
+    lab.run("ssh-keygen", "-H", "-f", lab.write("known_hosts", known(ports.device, keys.rsa)));
+    expect((await logIn(unknown)).hostKey.sha256).toBe(keys.rsa.sha256);
+  });
+
+  it("refuses a key that known_hosts contradicts or revokes", async () => {
+    lab.write("known_hosts", `# lab\n${known(ports.device, keys.bastion)}@revoked * ${keys.rsa.publicKey}`);
+    await expect(logIn({})).rejects.toThrow(/listed in .*known_hosts:2/);
+    await logIn(pin(keys.ed25519));
+    await expect(logIn({ hostKey: { ...pin(keys.rsa).hostKey, type: "ssh-rsa" } })).rejects.toThrow("revoked");
+  });
+
+  it("follows Include, HostName, Port and ProxyJump", async () => {
+    lab.write("known_hosts", known(ports.device, keys.ecdsa) + known(ports.bastion, keys.bastion));
+    lab.write("lab.conf", `Host edge*\r\n\tport=${String(ports.device)} # NETCONF\r\n\tProxyJump gate\r\n`);
+    lab.write(
+      "config",
+      `HostName ${host}\nInclude ${lab.home}/.ssh/*.conf\nHost gate\n  Port ${String(ports.bastion)}\n`,
+    );
+    const facts = await logIn({ host: "edge1", port: ports.old, portIsDefault: true, ...unknown });
+    expect(facts).toMatchObject({ port: ports.device, jumpHostKeys: [{ sha256: keys.bastion.sha256 }] });
+    expect((await logIn({ host: "edge1", jumpHosts: [] })).jumpHostKeys).toEqual([]);
+  });
+
+  it("runs ProxyCommand and reports its failure", async () => {
+    const hosts = lab.write("known_hosts", known(ports.bastion, keys.bastion));
+    const ssh = `ssh -F none -oBatchMode=yes -oIdentityAgent=none -oUserKnownHostsFile=${hosts} -i ${keys.user.path}`;
+    lab.write("config", `ProxyCommand ${ssh} -W %h:%p -p ${String(ports.bastion)} ${host}`);
+    await logIn({});
+    lab.write("known_hosts", "");
+    await expect(logIn({})).rejects.toThrow(/ProxyCommand failed: .*verification failed/s);
+  });
+
+  it.each([
+    ["ProxyCommand true %h", "a;b", "not allowed in ProxyCommand"],
+    [`ProxyJump ${host}`, host, "ProxyJump forms a loop"],
+    ["Include config", host, "nested too deeply"],
+  ])("refuses %s for host %s", async (config, name, message) => {
+    lab.write("config", config);
+    await expect(logIn({ host: name })).rejects.toThrow(message);
+  });
+});
