@@ -26,7 +26,7 @@ export interface SessionRequest {
   readonly device: DeviceReference;
   readonly profile: DeviceProfile;
   /** Holds the certificates of a TLS endpoint. */
-  readonly documents?: { readonly get: ReadDocument };
+  readonly documents: { readonly get: ReadDocument };
   /** On the clock of `performance.now()`, for an attempt that opens several sessions. */
   readonly deadline?: number | undefined;
 }
@@ -38,10 +38,7 @@ export async function withDevice<T>(
 ): Promise<T> {
   const provider = registry.getEnabled(device.provider);
   return withAttempt(async ({ signal, deadline }) => {
-    const login = await resolveEndpoint(
-      device,
-      (digest) => documents?.get(digest) ?? Promise.reject(new RangeError("no documents")),
-    );
+    const login = await resolveEndpoint(device, (digest) => documents.get(digest));
     const connection = await provider.connect({
       ...login,
       profile: withOverrides(profile, device),

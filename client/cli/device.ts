@@ -4,6 +4,7 @@ import type { DeviceDetail, DeviceView, ProbeReport, StartedDevice } from "../..
 import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
 import { addedText, deviceText, probeText } from "./device/device-text.ts";
 import { type SettingOptions, settingOptions, settingsOf } from "./device/settings.ts";
+import { addDeviceRecoveryVerbs } from "./device-recovery.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
 import { table } from "./table.ts";
@@ -129,6 +130,8 @@ export function addDevice(program: Command, cli: CliRun): void {
       },
     });
   }
+
+  addDeviceRecoveryVerbs(device, cli);
 
   addVerb(device, cli, {
     usage: "remove <name>",

@@ -29,7 +29,7 @@ export interface IdentifiedDevice extends ChosenProfile {
   readonly profiles: GivenProfiles;
 }
 
-type Access = Required<Pick<SessionRequest, "registry" | "documents">>;
+type Access = Pick<SessionRequest, "registry" | "documents">;
 type Work<T> = (identified: IdentifiedDevice) => Promise<T>;
 
 export async function withIdentifiedDevice<T>(access: Access, request: ContactRequest, work: Work<T>): Promise<T> {
