@@ -55,9 +55,30 @@ secrets:
   - { leaf: api-key, returned: encoded-once }
   - { leaf: join-key, returned: encoded-once }
   - { leaf: md5, returned: encoded-once }
-  - { leaf: hex-string, returned: encoded-once }
+  - { leaf: md5/hex-string, returned: encoded-once }
   - { leaf: psk, returned: encoded-once }
   - { leaf: token, returned: encoded-once }
+  - { leaf: "encrypt*/hex-string", returned: encoded-once }
+  - { leaf: password-text, returned: encoded-once }
+  - { leaf: "password/key*", returned: encoded-once }
+  - { leaf: authentication/word, returned: encoded-once }
+  - { leaf: authentication/text, returned: encoded-once }
+  - { leaf: authentication/string, returned: encoded-once }
+  - { leaf: authenticate/pin, returned: encoded-once }
+  - { leaf: key/string, returned: encoded-once }
+  - { leaf: key/key-0, returned: encoded-once }
+  - { leaf: key/key-6, returned: encoded-once }
+  - { leaf: key/key-7, returned: encoded-once }
+  - { leaf: "key-address*/key", returned: encoded-once }
+  - { leaf: key-host/key, returned: encoded-once }
+  - { leaf: encryption-key, returned: encoded-once }
+  - { leaf: "*pwd", returned: encoded-once }
+  - { leaf: auth/sha, returned: encoded-once }
+  - { leaf: authpass, returned: encoded-once }
+  - { leaf: "*psk-key", returned: encoded-once }
+  - { leaf: wep-key, returned: encoded-once }
+  - { leaf: aaa-key, returned: encoded-once }
+  - { leaf: trust-key, returned: encoded-once }
   - { leaf: snmp-community-string, returned: stable }
   - { leaf: "snmp-server/community*/name", returned: stable }
   - { leaf: community-or-user, returned: stable }

@@ -29,5 +29,6 @@ secrets:
   - { leaf: password/encrypted, returned: encoded-once }
   - { leaf: encryption-aes, returned: encoded-once }
   - { leaf: authenticate-option/key, returned: encoded-once }
+  - { leaf: key/ascii, returned: encoded-once }
   - { leaf: community-string, returned: stable }
   - { leaf: "*-community/community-name", returned: stable }

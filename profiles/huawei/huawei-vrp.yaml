@@ -24,3 +24,4 @@ secrets:
   - { leaf: "*password", returned: encoded-once }
   - { leaf: secret-value, returned: encoded-once }
   - { leaf: string-key, returned: encoded-once }
+  - { leaf: key-string, returned: encoded-once }

@@ -44,4 +44,7 @@ secrets:
   - { leaf: secrets/key, returned: encoded-once }
   - { leaf: cak, returned: encoded-once }
   - { leaf: token, returned: encoded-once }
+  - { leaf: auth-token, returned: encoded-once }
+  - { leaf: radius-key, returned: encoded-once }
+  - { leaf: wpa-personal/key, returned: encoded-once }
   - { leaf: snmp/community/name, returned: stable }
