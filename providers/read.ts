@@ -48,7 +48,7 @@ export function configRead(read: Result<ReadTree>, { target, profile, ...facts }
   const remedy =
     strict.length === 0
       ? ""
-      : `\nTo list such nodes as unmanaged, set ${strict.map((field) => `${field}: warn`).join(" and ")} in profile ${profile.name} and run: tenure device set DEVICE`;
+      : `\nTo list such nodes as unmanaged, set ${strict.map((field) => `${field}: warn`).join(" and ")} in profile ${profile.name}`;
   const problems = read.diagnostics.slice(0, 3).map(formatDiagnostic).join("; ");
   throw new ProviderError({
     code: ProviderErrorCode.ProtocolError,

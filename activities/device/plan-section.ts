@@ -98,20 +98,14 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   };
 }
 
-function refuseUnsendable(
-  { target: { device }, write }: SectionRequest,
-  { operations, scopeErrors }: DevicePlan,
-): void {
+function refuseUnsendable({ write }: SectionRequest, { operations, scopeErrors }: DevicePlan): void {
   const [first] = scopeErrors;
   if (first !== undefined) {
     const more = scopeErrors.length > 1 ? ` (and ${scopeErrors.length - 1} more)` : "";
-    throw new RefusedError(
-      `${device.name}: ${first.message}${more}. Nothing was sent.`,
-      scopeErrors.slice(0, SHOWN_ERRORS),
-    );
+    throw new RefusedError(`${first.message}${more}. Nothing was sent.`, scopeErrors.slice(0, SHOWN_ERRORS));
   }
   if (write === undefined && operations.length > 0) {
-    throw new RefusedError(`${device.name} is read-only: it advertises no writable datastore. Nothing was sent.`, []);
+    throw new RefusedError("the device is read-only: it advertises no writable datastore. Nothing was sent.", []);
   }
 }
 

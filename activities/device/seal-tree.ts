@@ -13,13 +13,16 @@ export interface SealOptions {
   readonly owner: Pick<OwnerClient, "putCiphertext">;
 }
 
+/** A route reflector may have thousands of passwords. */
+const PARALLEL_WRITES = 16;
+
 /** The tree with all secrets sealed; ciphertexts are durable at the owner when it returns. */
 export async function sealTree(tree: DataTree, options: SealOptions): Promise<DataTree> {
-  const pending: Promise<void>[] = [];
-  const sealed = sealedTree(tree, options, (name, ciphertext) =>
-    pending.push(options.owner.putCiphertext(name, ciphertext)),
-  );
-  await Promise.all(pending);
+  const pending: Parameters<Keep>[] = [];
+  const sealed = sealedTree(tree, options, (...secret) => pending.push(secret));
+  for (let at = 0; at < pending.length; at += PARALLEL_WRITES) {
+    await Promise.all(pending.slice(at, at + PARALLEL_WRITES).map((secret) => options.owner.putCiphertext(...secret)));
+  }
   return sealed;
 }
 

@@ -1,8 +1,9 @@
 /** The part of a schema that a profile manages, and the reader options that follow from it. */
+import { setAsideModules } from "../../model/absence.ts";
 import type { DefaultsMode, ReadDataOptions } from "../../codec/data-reading.ts";
 import type { ReadScope } from "../../codec/data-scope.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
-import { UNMANAGED_REASONS } from "../../model/unmanaged.ts";
+import { type ReadWarning, UNMANAGED_REASONS } from "../../model/unmanaged.ts";
 import { matchesWildcard } from "../../model/wildcard.ts";
 import { type DeviceProfile, isSecretLeaf } from "./device-profile.ts";
 import type { ReadRules } from "./read-rules.ts";
@@ -24,6 +25,24 @@ export function excludedModules(schema: Schema, rules: ReadRules): readonly stri
   const isManaged = moduleTest(rules);
   const roots = [...schema.roots.values()].filter((root) => root.config && !isManaged(root.module));
   return [...new Set(roots.map(({ module }) => module))].sort();
+}
+
+/** A read of `managedRoots` does not return the top-level data of modules that did not compile. */
+export function unreadModules(schema: Schema, rules: ReadRules): readonly ReadWarning[] {
+  const names = setAsideModules(schema)
+    .map(({ name }) => name)
+    .filter(moduleTest(rules));
+  if (names.length === 0) return [];
+  const shown =
+    names.length > 3 ? `${names.slice(0, 3).join(", ")} and ${String(names.length - 3)} more` : names.join(", ");
+  return [
+    {
+      code: "module-set-aside",
+      path: "/",
+      count: 1,
+      message: `unusable modules were not read: ${shown}; see tenure device show`,
+    },
+  ];
 }
 
 /** Tests whether a schema node is unmanaged whatever the device returns. */

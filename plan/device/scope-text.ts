@@ -34,6 +34,7 @@ export function scopeLines(
 }
 
 export function warningText({ message, path, count }: ReadWarning): string {
+  if (path === "/" && count === 1) return `Warning: ${message}`;
   return `Warning: ${message} (${count === 1 ? "at" : `${String(count)} times, first at`} ${path})`;
 }
 

@@ -11,7 +11,7 @@ import { withImplicitAppends } from "../../plan/render/implicit-appends.ts";
 import type { Schema } from "../../model/schema.ts";
 import { type ConfigRead, configRead } from "../read.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { deviceReadOptions, excludedModules, managedRoots } from "../../plan/device/managed-scope.ts";
+import { deviceReadOptions, excludedModules, managedRoots, unreadModules } from "../../plan/device/managed-scope.ts";
 import { supportsWithDefaults } from "../../codec/netconf/capabilities.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
 import { type Datastore, type ReadOptions, getConfig } from "./client/operations.ts";
@@ -49,7 +49,8 @@ export async function readDatastore(
   const filter = subtreeFilter(schema, profile);
   if (filter === undefined) return read({});
   try {
-    return await read({ filter });
+    const family = await read({ filter });
+    return { ...family, warnings: [...(family.warnings ?? []), ...unreadModules(schema, profile)] };
   } catch (error) {
     // One top-level node that the device does not implement can make it reject the whole filter.
     if (!(error instanceof ProviderError) || error.reports.length === 0) throw error;
