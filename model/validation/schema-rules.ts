@@ -1,6 +1,6 @@
 /**
- * What has to be checked below each schema node, worked out once a schema. A walk over data then looks at nodes with
- * rules only: most leafs have none, and whole subtrees without any are passed over.
+ * What has to be checked below each schema node, worked out when data first reaches it. A walk over data looks at nodes
+ * with rules only: most leafs have none, and whole subtrees without any are passed over.
  */
 import { parseValue } from "../values/canonical-value.ts";
 import type {
@@ -16,6 +16,7 @@ import type {
   TypeSchema,
 } from "../schema.ts";
 import { childSchemas, isParentSchema } from "../schema.ts";
+import { hasConstraint, isCheckedIfAbsent } from "../subtree-summary.ts";
 import type { PlainValue } from "../value.ts";
 
 /** `config`: state data is left alone, even where it stands in the tree. `all`: it is held to its own constraints. */
@@ -110,7 +111,7 @@ class RuleCompiler {
     }
     const all = [...nodes.values()];
     const counted = all.filter(isCounted);
-    const absent = all.filter(matters);
+    const absent = all.filter((each) => (this.#nodes === "all" || isCheckedIfAbsent(each.schema)) && matters(each));
     const validated = choices.all.filter(({ choice }) => choice.config || this.#nodes === "all");
     const quiet =
       validated.length === 0 && counted.length === 0 && absent.length === 0 && all.every((each) => each.quiet);
@@ -118,7 +119,11 @@ class RuleCompiler {
   }
 
   #node(schema: DataSchemaNode, memberships: readonly Membership[]): NodeRules {
-    const level = isParentSchema(schema) ? this.level(schema) : undefined;
+    if (isParentSchema(schema)) {
+      // Subtree summaries cover configuration only.
+      const quiet = this.#nodes === "config" && !hasConstraint(schema);
+      return new ParentRules(schema, { memberships, quiet }, this);
+    }
     const hasValue = schema.kind === "leaf" || schema.kind === "leaf-list";
     const reference = hasValue ? referenceOf(schema.type) : undefined;
     const own = schema.whens.length === 0 && schema.musts.length === 0 && reference === undefined;
@@ -128,10 +133,10 @@ class RuleCompiler {
       memberships,
       reference,
       defaults: hasValue ? this.#defaultsOf(schema) : [],
-      uniques: schema.kind === "list" ? uniquesOf(schema) : [],
-      keys: schema.kind === "list" && level !== undefined ? keysWithRules(schema, level) : [],
-      level,
-      quiet: own && (level === undefined || level.quiet),
+      uniques: [],
+      keys: [],
+      level: undefined,
+      quiet: own,
     };
   }
 
@@ -142,6 +147,37 @@ class RuleCompiler {
       const read = parseValue(node.type, text, { schema: this.#schema, form: { kind: "canonical" } });
       return read.kind === "ok" ? [read.value] : [];
     });
+  }
+}
+
+/** The rules of a container or list. Those below it are compiled on first use: data reaches little of a vendor's schema. */
+class ParentRules implements NodeRules {
+  readonly schema: ParentSchemaNode;
+  readonly key: string;
+  readonly memberships: readonly Membership[];
+  readonly reference: undefined;
+  readonly defaults: readonly PlainValue[] = [];
+  readonly uniques: readonly UniqueRule[];
+  readonly quiet: boolean;
+  readonly #compiler: RuleCompiler;
+  #level: LevelRules | undefined;
+  #keys: NodeRules["keys"] | undefined;
+
+  constructor(schema: ParentSchemaNode, own: Pick<NodeRules, "memberships" | "quiet">, compiler: RuleCompiler) {
+    this.schema = schema;
+    this.key = schema.id;
+    this.memberships = own.memberships;
+    this.uniques = schema.kind === "list" ? uniquesOf(schema) : [];
+    this.quiet = own.quiet;
+    this.#compiler = compiler;
+  }
+
+  get level(): LevelRules {
+    return (this.#level ??= this.#compiler.level(this.schema));
+  }
+
+  get keys(): NodeRules["keys"] {
+    return (this.#keys ??= this.schema.kind === "list" ? keysWithRules(this.schema, this.level) : []);
   }
 }
 
@@ -187,7 +223,7 @@ function isCounted({ schema, uniques }: NodeRules): boolean {
 
 /** Does the absence of any instance need a look? Lists and their minimum are counted, not looked at here. */
 function matters(rules: NodeRules): boolean {
-  const { schema, reference, defaults, level } = rules;
+  const { schema, reference, defaults } = rules;
   switch (schema.kind) {
     case "leaf":
       if (schema.isKey) return false;
@@ -197,9 +233,11 @@ function matters(rules: NodeRules): boolean {
       return schema.mandatory;
     case "leaf-list":
       return defaults.length > 0 && (schema.musts.length > 0 || reference !== undefined);
-    case "container":
-      if (schema.presence || level === undefined) return false;
+    case "container": {
+      const level = schema.presence ? undefined : rules.level;
+      if (level === undefined) return false;
       return schema.musts.length > 0 || level.absent.length > 0 || level.choices.length > 0 || level.counted.length > 0;
+    }
     case "list":
       return false;
   }

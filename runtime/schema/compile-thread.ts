@@ -43,7 +43,7 @@ export function compileInThread(job: CompileJob): Promise<Result<string>> {
 }
 
 /** The folders of `model/` whose code decides the result of a compile. */
-const COMPILER = ["yang", "values", "patterns", "paths", "xpath"];
+const COMPILER = [".", "yang", "values", "patterns", "paths", "xpath"];
 
 /** A digest of the compiler's code, so that an upgrade never uses the schemas of an older compiler. */
 export async function compilerVersion(): Promise<string> {

@@ -1,10 +1,11 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { dataFromJsonText } from "../../../codec/json/data-from-json.ts";
 import { setAsideModules, whyAbsent } from "../../../model/absence.ts";
 import { patternMatcher } from "../../../model/patterns/xsd-pattern.ts";
 import type { Schema } from "../../../model/schema.ts";
 import { hasReference, hasWhen } from "../../../model/subtree-summary.ts";
 import { expressionWarnings } from "../../../model/validation/expression-warnings.ts";
+import { validateTree } from "../../../model/validation/validate-tree.ts";
 import {
   type CompileOptions,
   type YangSource,
@@ -227,6 +228,20 @@ it("a cached schema knows which subtrees have conditions and references", () => 
     [false, true, "current"],
     [false, false, "current"],
   ]);
+});
+
+it("validation builds only the parts of a cached schema that can affect the data", () => {
+  const { schema } = tolerated([
+    yangModule(
+      "m",
+      `container a { container b { leaf x { mandatory true; type int8; } } }
+    list unused { key k; leaf k { type int8; } leaf x { mandatory true; type int8; } }`,
+    ),
+  ]);
+  const children = vi.spyOn(listAt(schema, "/m:unused"), "children", "get");
+  const options = { unknown: "error", nodes: "config", defaultsMode: "explicit", source: "data" } as const;
+  expect(validateTree(valueOf(dataFromJsonText(schema, "{}", options)))).toMatchObject([{ code: "mandatory-missing" }]);
+  expect(children).not.toHaveBeenCalled();
 });
 
 it("reads a header without reading the body", () => {
