@@ -9,9 +9,10 @@ import { type Bench, type Figure, missingFigure } from "./figure.ts";
 import { graphBench } from "./graph.ts";
 import { modelBench } from "./model.ts";
 import { planBench } from "./plan.ts";
+import { protocolsBench } from "./protocols.ts";
 import { formatTable } from "./table.ts";
 
-const BENCHES: readonly Bench[] = [modelBench, graphBench, planBench];
+const BENCHES: readonly Bench[] = [modelBench, graphBench, planBench, protocolsBench];
 
 const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [--part PART].. [--json] [--strict]
   --runs N     measure each side N times, the median counts (5)
@@ -27,7 +28,7 @@ limits: growth and latency limits on the inputs of the tests; takes no options
 
 function describe({ name, about, parts, sizes }: Bench): string {
   const size = Object.entries(sizes).map(([unit, count]) => `${String(count)} ${unit}`);
-  return `${name}: ${about}\n  ${size.join(", ")}; parts: ${Object.keys(parts).join(", ")}`;
+  return `${name}: ${about}\n  ${size.length === 0 ? "" : `${size.join(", ")}; `}parts: ${Object.keys(parts).join(", ")}`;
 }
 
 async function main(args: readonly string[]): Promise<number> {

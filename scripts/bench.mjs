@@ -12,6 +12,8 @@ await runCommand(async () => {
   const inputs = [
     ...(asksFor(args, "model", "compile") ? await fetched(publicModules) : []),
     ...(asksFor(args, "plan", "ncdiff") ? await fetched(ncdiff) : []),
+    ...(asksFor(args, "protocols", "netconf") ? await fetched(ncclient) : []),
+    ...(asksFor(args, "protocols", "gnmi") ? await installedPeer("pygnmi") : []),
   ];
   const command = ["--import", "tsx", join(root, "bench", "main.ts"), ...args, ...inputs];
   return (await run(process.execPath, command, { cwd: root })).code;
@@ -56,4 +58,15 @@ async function publicModules() {
 async function ncdiff() {
   await setUp(["ncdiff"]);
   return ["--ncdiff", join(root, ".venv", "bin", "python")];
+}
+
+async function ncclient() {
+  await setUp(["tests"]);
+  return [];
+}
+
+/** If the installation fails, the bench reports the figure as missing. */
+async function installedPeer(name) {
+  await run(join(root, "scripts", "install-peers"), [name]);
+  return [];
 }
