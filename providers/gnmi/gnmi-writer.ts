@@ -41,6 +41,7 @@ async function send(session: GnmiSession, change: Change, commit: Commit | undef
         code: ProviderErrorCode.OutcomeUnknown,
         message: `${error.message}; the first Set of the change was applied (options.setFirst)`,
         reports: error.reports,
+        details: error.details,
       });
     }
   }

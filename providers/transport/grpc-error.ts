@@ -1,7 +1,7 @@
 /** Words a failed gRPC call as a ProviderError. */
 import { status as Status } from "@grpc/grpc-js";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
-import { type ReplyFailure, type RpcEffect, classifyGrpcStatus, classifyReplyFailure } from "./classify-error.ts";
+import { type ReplyFailure, RpcEffect, classifyGrpcStatus, classifyReplyFailure } from "./classify-error.ts";
 import { deviceText } from "./device-text.ts";
 import { formatSeconds } from "./limits.ts";
 
@@ -26,8 +26,7 @@ export interface SentCall {
 export function grpcError(call: SentCall, { code, details }: GrpcStatus): ProviderError {
   const text = deviceText(details, call.secrets);
   if (call.cancelled) return replyError(call, "cancelled", "cancelled");
-  if (code === Status.DEADLINE_EXCEEDED)
-    return replyError(call, "lost", `no complete reply within ${formatSeconds(call.timeoutMs)}`);
+  if (code === Status.DEADLINE_EXCEEDED) return timeoutError(call);
   if (call.contentType?.startsWith("application/grpc") === false && !details.startsWith("Received HTTP status"))
     return malformedError(call, `content type ${deviceText(call.contentType, call.secrets)}`);
   if (LOCAL_SIZE_LIMIT.exec(details)?.[1] === String(call.maxReplyBytes)) return tooLargeError(call);
@@ -47,6 +46,18 @@ const LOCAL_SIZE_LIMIT =
 const MALFORMED_REPLY =
   /^(Response message parsing error|No status information|Failed to decompress|Received message compressed|Received HTTP status code (?!401|429|50[234]))/u;
 const RESET_STREAM = /^(Bandwidth exhausted|Protocol not secure enough|Connection dropped)/u;
+
+/** The detail tells a time-out from a lost connection: the device may still be working, so a write is not repeated. */
+function timeoutError({ name, target, effect, timeoutMs }: SentCall): ProviderError {
+  const description = `no complete reply within ${formatSeconds(timeoutMs)}`;
+  return new ProviderError({
+    code: classifyReplyFailure("lost", effect),
+    message: `${name} on ${target} failed: ${description}`,
+    ...(effect === RpcEffect.None
+      ? { remedy: "check the device's load, or raise the limit with tenure device set --timeout" }
+      : { details: [{ fieldPath: "timeouts.commit", description }] }),
+  });
+}
 
 export function malformedError(call: SentCall, problem: string): ProviderError {
   return replyError(call, "malformed", `the reply is not valid gRPC (${problem})`);

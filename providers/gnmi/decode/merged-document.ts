@@ -2,7 +2,7 @@
  * Merges gNMI updates of any granularity into one RFC 7951 document. Nodes that the schema lacks and values of the
  * wrong type are kept, so that the data reader reports them as it does for every protocol.
  */
-import { type JsonObject, type JsonValue, jsonObject } from "../../../codec/json/json-value.ts";
+import { type JsonMember, type JsonObject, type JsonValue, jsonObject } from "../../../codec/json/json-value.ts";
 import type { GnmiPath, GnmiPathElem } from "../../../codec/path/gnmi-path-text.ts";
 import { type GnmiKeyOptions, unquoted } from "../../../codec/path/gnmi-path.ts";
 import {
@@ -24,6 +24,8 @@ import { MalformedReply, jsonOf } from "./update-value.ts";
 interface Branch {
   readonly kind: "members" | "entries";
   readonly parts: Map<string, Branch | JsonValue>;
+  /** Members that one JSON object had twice. */
+  repeated?: JsonMember[];
 }
 
 interface Source extends NameHints {
@@ -127,10 +129,13 @@ export class MergedDocument {
   }
 
   #mergeMembers(branch: Branch, parent: ParentSchemaNode | undefined, json: JsonObject, source: Source): void {
+    const seen = new Set<DataSchemaNode | undefined>();
     for (const { name, value } of json.members) {
       const node = this.#names.child(parent, name, source);
       if (node === undefined) branch.parts.set(name, value);
+      else if (seen.has(node)) (branch.repeated ??= []).push({ name: node.id, value });
       else if (node.config) this.#mergeNode(branch, node, value, source);
+      seen.add(node);
     }
   }
 
@@ -235,5 +240,7 @@ function toJson(part: Branch | JsonValue): JsonValue {
   if (!isBranch(part)) return part;
   return part.kind === "entries"
     ? { kind: "array", items: Array.from(part.parts.values(), toJson) }
-    : jsonObject(Array.from(part.parts, ([name, value]) => ({ name, value: toJson(value) })));
+    : jsonObject(
+        Array.from(part.parts, ([name, value]) => ({ name, value: toJson(value) })).concat(part.repeated ?? []),
+      );
 }

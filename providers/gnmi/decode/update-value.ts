@@ -26,7 +26,7 @@ export function jsonBytesOf(value: TypedValue): Uint8Array | undefined {
 export function jsonOf(value: TypedValue): JsonValue {
   const bytes = jsonBytesOf(value);
   if (bytes !== undefined) {
-    const parsed = parseJson(decodeLossy(bytes), { source: "reply" });
+    const parsed = parseJson(decodeLossy(bytes), { source: "reply", tolerant: true });
     if (parsed.kind === "ok") return parsed.value;
     throw new MalformedReply(parsed.diagnostics[0]?.message);
   }

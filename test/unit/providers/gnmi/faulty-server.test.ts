@@ -83,7 +83,10 @@ describe("a faulty gNMI server", () => {
         "no complete reply within",
       );
     }
-    await expect((await connect(port, { profile })).writer.commit(CHANGE)).rejects.toThrow("within 0.1 s");
+    await expect((await connect(port, { profile })).writer.commit(CHANGE)).rejects.toMatchObject({
+      code: "OutcomeUnknown",
+      details: [{ fieldPath: "timeouts.commit" }],
+    });
     await expect(connect(await listen(stall), { profile: { timeouts: { request: 0.1 } } })).rejects.toThrow(
       "no answer within 0.1 s",
     );

@@ -133,6 +133,11 @@ describe("the shapes of a Get reply", () => {
     expect(read.warnings).toMatchObject([{ code: "device-deviation" }]);
   });
 
+  it("does not choose between two values of one JSON member", () => {
+    const reply = one(at("/box", { jsonVal: Buffer.from('{"hostname":"a","hostname":"b"}') }));
+    expect(collect(reply).unmanaged).toMatchObject([{ path: "/tenure-peer:box/hostname", reason: "duplicate" }]);
+  });
+
   it("lists unknown nodes, invalid values and repeated entries as unmanaged", () => {
     const reply = one(
       at("/box/fan[id=1]/rpm", { uintVal: "1" }),
