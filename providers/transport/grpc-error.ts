@@ -31,7 +31,9 @@ export function grpcError(call: SentCall, { code, details }: GrpcStatus): Provid
     return malformedError(call, `content type ${deviceText(call.contentType, call.secrets)}`);
   if (LOCAL_SIZE_LIMIT.exec(details)?.[1] === String(call.maxReplyBytes)) return tooLargeError(call);
   if (MALFORMED_REPLY.test(details)) return malformedError(call, text);
-  if (RESET_STREAM.test(details)) return replyError(call, "lost", text);
+  // Without a report: these do not show that the device has finished with the request.
+  if (code === Status.UNAVAILABLE || code === Status.CANCELLED || RESET_STREAM.test(details))
+    return replyError(call, "lost", `${Status[code]}: ${text}`);
   const tag = code in Status ? Status[code] : "UNKNOWN";
   return new ProviderError({
     code: classifyGrpcStatus(tag, details, call.effect),
@@ -45,7 +47,7 @@ const LOCAL_SIZE_LIMIT =
   /^Received message (?:larger than max \(\d+ vs|that decompresses to a size larger than) (\d+)/u;
 const MALFORMED_REPLY =
   /^(Response message parsing error|No status information|Failed to decompress|Received message compressed|Received HTTP status code (?!401|429|50[234]))/u;
-const RESET_STREAM = /^(Bandwidth exhausted|Protocol not secure enough|Connection dropped)/u;
+const RESET_STREAM = /^(Bandwidth exhausted|Protocol not secure enough|Received RST_STREAM|Write error)/u;
 
 /** The detail tells a time-out from a lost connection: the device may still be working, so a write is not repeated. */
 function timeoutError({ name, target, effect, timeoutMs }: SentCall): ProviderError {

@@ -10,6 +10,8 @@ from pygnmi.client import gNMIclient, gNMIException, telemetryParser
 
 
 def run(client, method, arguments):
+    for name in arguments.keys() & {"update", "replace"}:
+        arguments[name] = [tuple(each) for each in arguments[name]]
     try:
         result = getattr(client, method)(**arguments)
         return [telemetryParser(each) for each in result] if method == "subscribe" else result

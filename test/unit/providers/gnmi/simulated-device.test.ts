@@ -49,7 +49,10 @@ describe("the gNMI provider against the simulator", () => {
     const { device, port } = await startDevice();
     const { writer, read } = await connect(port);
     device.setFaults([{ id: "cut", operation: "Set", occurrence: 1, action: { kind: "drop-session", when: "after" } }]);
-    await expect(writer.commit(changeOf(NOTHING, FIRST))).rejects.toMatchObject({ code: "OutcomeUnknown" });
+    await expect(writer.commit(changeOf(NOTHING, FIRST))).rejects.toMatchObject({
+      code: "OutcomeUnknown",
+      reports: [],
+    });
     expect(await (await connect(port)).read()).toEqual(FIRST);
     await device.setNetwork("unreachable");
     await expect(read()).rejects.toMatchObject({ code: "Unreachable" });
