@@ -33,7 +33,7 @@ test("every workflow has a history", () => {
 test("a history of other steps is noticed", async () => {
   const { history, workflowId } = histories.find((each) => each.name === "apply-transaction-applied")!;
   const other = JSON.parse(
-    JSON.stringify(history).replaceAll('"name":"prepareDevice"', '"name":"writeDevice"'),
+    JSON.stringify(history).replaceAll('"name":"writeDevices"', '"name":"prepareDevice"'),
   ) as unknown;
   await expect(replay(other, workflowId)).rejects.toMatchObject({ name: "DeterminismViolationError" });
 });

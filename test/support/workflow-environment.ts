@@ -71,6 +71,7 @@ export class WorkflowEnvironment {
         maxHeartbeatThrottleInterval: "200ms",
       }),
       await Worker.create({ ...base, taskQueue: TaskQueue.devices, activities: { ...world.deviceActivities() } }),
+      await Worker.create({ ...base, taskQueue: TaskQueue.writes, activities: { ...world.deviceActivities() } }),
     ];
     this.#workers = workers.map((worker) => ({ worker, ended: worker.run() }));
   }
@@ -110,6 +111,17 @@ export class WorkflowEnvironment {
     const handle = await this.waitingPlan(input);
     await handle.executeUpdate(Message.approve, { args: [approval(input.plan)] });
     return handle;
+  }
+
+  /** Terminates a transaction and starts its recovery, as the server would. */
+  async terminateAndRecover(transaction: string): Promise<void> {
+    await this.client.workflow.getHandle(workflowId.applyTransaction(transaction)).terminate();
+    const { plan, timing } = this.world.transactions.journal.get(transaction);
+    await this.client.workflow.start(WorkflowName.recoverTransaction, {
+      workflowId: workflowId.recoverTransaction(transaction),
+      taskQueue: TaskQueue.workflows,
+      args: [{ transaction, plan, timing }],
+    });
   }
 
   async untilState(plan: string, state: PlanProgress["state"]): Promise<void> {

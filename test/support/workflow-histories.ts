@@ -1,10 +1,10 @@
 /**
- * The runs whose histories are kept in `test/replay/` and must still replay after every change of a workflow. Recorded
- * anew by `UPDATE_HISTORIES=1 npx vitest run --project integration test/replay`: only for a new case, or when no running
- * workflow can be older than the change; a change that old histories do not survive needs a patch.
+ * The runs whose histories are kept in `test/replay/` and must still replay after every change of a workflow.
+ * `UPDATE_HISTORIES=1 npx vitest run test/replay` records those that have no file. Delete a file only when no running
+ * workflow can be older than the change, or if it is of a transaction: recovery finishes one that does not replay.
  */
-import { readFileSync, readdirSync } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { historyToJSON } from "@temporalio/common/lib/proto-utils.js";
 import { ApplicationFailure } from "@temporalio/common";
@@ -12,7 +12,7 @@ import { Message } from "../../contract/messages.ts";
 import { TaskQueue } from "../../contract/task-queue.ts";
 import { WorkflowName } from "../../contract/workflows.ts";
 import { WorkflowEnvironment, approval, gate, planInput, until } from "./workflow-environment.ts";
-import { loseReply } from "./workflow-world.ts";
+import { loseReply, neverAnswer } from "./workflow-world.ts";
 
 const folder = join(import.meta.dirname, "..", "replay");
 
@@ -42,13 +42,9 @@ export async function recordHistories(): Promise<void> {
   const environment = await WorkflowEnvironment.local();
   try {
     await environment.startWorkers();
-    await Promise.all(
-      readdirSync(folder)
-        .filter((file) => file.endsWith(".json"))
-        .map((file) => rm(join(folder, file))),
-    );
     for (const record of cases) {
       for (const [name, workflowId] of Object.entries(await record(environment))) {
+        if (existsSync(join(folder, `${name}.json`))) continue;
         const handle = environment.client.workflow.getHandle(workflowId);
         await until(`${workflowId} ends`, async () => (await handle.describe()).status.name !== "RUNNING");
         await writeFile(join(folder, `${name}.json`), anonymous(historyToJSON(await handle.fetchHistory())));
@@ -97,22 +93,19 @@ const lostPrepare: Case = async (environment) => {
 };
 
 const refused: Case = async (environment) => {
-  environment.world
-    .device("refused-r1")
-    .next("prepare", () => ({ kind: "refused", code: "DeviceRejected", message: "no", retry: "never" }));
+  environment.world.device("refused-r1").next("prepare", () => ({ kind: "failed", message: "no" }));
   await (await environment.approvedPlan(planInput({ name: "refused", devices: ["r1", "r2"] }))).result();
   return { "apply-transaction-aborted": "apply/refused" };
 };
 
-const revertedTwice: Case = async (environment) => {
+const rolledBack: Case = async (environment) => {
   const device = environment.world.device("reverted-r1");
-  for (let times = 0; times < 2; times += 1)
-    device.next("confirm", (proceed) => {
-      device.revert();
-      return proceed();
-    });
+  device.next("confirm", (proceed) => {
+    device.revert();
+    return proceed();
+  });
   await (await environment.approvedPlan(planInput({ name: "reverted", devices: ["r1", "r2"] }))).result();
-  return { "plan-and-apply-partial": "plan/reverted", "apply-transaction-reverted-twice": "apply/reverted" };
+  return { "plan-and-apply-partial": "plan/reverted", "apply-transaction-rolled-back": "apply/reverted" };
 };
 
 const cancelledInPrepare: Case = async (environment) => {
@@ -137,13 +130,15 @@ const cancelledByTemporal: Case = async (environment) => {
   return { "plan-and-apply-cancelled-by-temporal": "plan/native" };
 };
 
-const inherited: Case = async (environment) => {
-  environment.world.leaveBehind("earlier", ["heir-r1"]);
-  environment.world
-    .device("heir-r1")
-    .next("plan", () => ({ section: "before->after", operations: 1, observation: "seen-before" }));
-  await (await environment.approvedPlan(planInput({ name: "heir", devices: ["r1"] }))).result();
-  return { "apply-transaction-inherited": "apply/heir" };
+const recovered: Case = async (environment) => {
+  const { world } = environment;
+  world.device("orphan-r2").commitClass = "direct";
+  world.device("orphan-r2").next("verify", neverAnswer);
+  const handle = await environment.approvedPlan(planInput({ name: "orphan", devices: ["r1", "r2"] }));
+  await until("both are written", () => world.log.includes("verify orphan-r2"));
+  await environment.terminateAndRecover("orphan");
+  await handle.result();
+  return { "recover-transaction": "recover/orphan", "plan-and-apply-recovered": "plan/orphan" };
 };
 
 const heldThenRejected: Case = async (environment) => {
@@ -182,6 +177,8 @@ const others: Case = async (environment) => {
     actor: "ada",
     modules: undefined,
   });
+  await run(WorkflowName.probeDevice, "probe/edge-r1", { submission: "s1", device: reference, actor: "ada" });
+  await run(WorkflowName.saveDevice, "save/edge-r1/s1", { device: "edge-r1", mode: "retry" });
   world.device("edge-r2").next("observe", () => {
     throw ApplicationFailure.nonRetryable("no route", "HostKey");
   });
@@ -212,6 +209,8 @@ const others: Case = async (environment) => {
   return {
     "add-device": "device/edge-r1",
     "import-devices-one-silent": "import/s2",
+    "probe-device": "probe/edge-r1",
+    "save-device": "save/edge-r1/s1",
     "check-drift": "drift/s3",
     "change-service-record": "change/s4",
     "change-service-plan": "change/s5",
@@ -223,10 +222,10 @@ const cases: readonly Case[] = [
   perDevice,
   lostPrepare,
   refused,
-  revertedTwice,
+  rolledBack,
   cancelledInPrepare,
   cancelledByTemporal,
-  inherited,
+  recovered,
   heldThenRejected,
   approvedByTwo,
   goalOfHost,

@@ -5,65 +5,13 @@
  */
 import { ApplicationFailure } from "@temporalio/common";
 import { CompleteAsyncError } from "@temporalio/activity";
-import { createLockActivities } from "../../activities/control/lock-activities.ts";
 import type { DeviceActivities, GraphActivities } from "../../contract/activities.ts";
-import type {
-  CancelResult,
-  ConfirmResult,
-  DecisionValue,
-  LockActivities,
-  PrepareResult,
-  WriteTicket,
-} from "../../contract/activities/transaction.ts";
-import type { DeviceReference } from "../../contract/device-reference.ts";
+import type { DecisionValue, LockActivities } from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { PlanState } from "../../contract/plan-state.ts";
-import {
-  EMPTY_LOCKS,
-  type LockEvent,
-  type LockTable,
-  applyLockEvent,
-  findEntry,
-  holdsKey,
-} from "../../graph/lock-table.ts";
 import { mayFollow } from "../../graph/plan-transitions.ts";
-import type { PlanView } from "../../graph/reads.ts";
-import type { GraphStore } from "../../graph/store.ts";
-
-export type DeviceStep = "contact" | "observe" | "plan" | "drift" | "check" | "prepare" | "confirm" | "cancel";
-type Script = (proceed: () => unknown) => unknown;
-
-export class FakeDevice {
-  readonly id: string;
-  /** What `show running` would say. */
-  running = "before";
-  /** A provisional commit that has not been confirmed. */
-  pending: { readonly persistId: string; readonly before: string } | undefined;
-  readonly #scripts = new Map<DeviceStep, Script[]>();
-
-  constructor(id: string) {
-    this.id = id;
-  }
-
-  /** The next call of this step is answered by `script`, which may let the device do its work by `proceed`. */
-  next(step: DeviceStep, script: Script): void {
-    this.#scripts.set(step, [...(this.#scripts.get(step) ?? []), script]);
-  }
-
-  /** Its own timer, or a reboot. */
-  revert(): void {
-    if (this.pending === undefined) return;
-    this.running = this.pending.before;
-    this.pending = undefined;
-  }
-
-  async run<T>(step: DeviceStep, work: () => T): Promise<T> {
-    const [script, ...rest] = this.#scripts.get(step) ?? [];
-    if (script === undefined) return work();
-    this.#scripts.set(step, rest);
-    return (await script(work)) as T;
-  }
-}
+import { type DeviceStep, FakeDevice, referenceTo, sectionOf } from "./workflow-device.ts";
+import { FakeTransactions } from "./workflow-transactions.ts";
 
 /** Ends an attempt without an answer: the server notices only by its time-out. */
 export function neverAnswer(): never {
@@ -88,8 +36,7 @@ export interface PlanRecord {
 export class World {
   readonly #devices = new Map<string, FakeDevice>();
   readonly #plans = new Map<string, PlanRecord>();
-  readonly #decisions = new Map<string, DecisionValue>();
-  #locks: LockTable = EMPTY_LOCKS;
+  readonly transactions = new FakeTransactions(this);
   #revision = 0;
   /** `prepare alpha-r1`, `decide alpha confirm`, ...: in the order in which it happened. */
   readonly log: string[] = [];
@@ -120,7 +67,7 @@ export class World {
   }
 
   decision(transaction: string): DecisionValue | undefined {
-    return this.#decisions.get(transaction);
+    return this.transactions.decision(transaction);
   }
 
   /** Entries of the log about one scenario, without its name. */
@@ -128,100 +75,21 @@ export class World {
     return this.log.filter((line) => line.includes(scenario)).map((line) => line.replaceAll(`${scenario}-`, ""));
   }
 
-  /** As if a transaction had prepared these devices and its holder had vanished. */
-  leaveBehind(transaction: string, devices: readonly string[]): void {
-    const time = "2026-01-01T00:00:00Z";
-    const keys = devices.map((device) => `device/${device}`);
-    this.#lockEvent({
-      kind: "request",
-      request: { request: transaction, keys, workflowId: "gone", transaction },
-      time,
-    });
-    for (const id of devices) {
-      const persistId = `${transaction}/${id}/1`;
-      this.#lockEvent({
-        kind: "prepared",
-        transaction,
-        prepared: { device: id, section: "before->after", persistId },
-        time,
-      });
-      this.device(id).pending = { persistId, before: this.device(id).running };
-      this.device(id).running = "after";
-    }
-    this.#lockEvent({ kind: "reap", request: transaction, time });
-  }
-
   locked(): readonly string[] {
-    return this.#locks.entries.map(
-      (entry) => `${entry.request.request} ${entry.token === undefined ? "waits" : "holds"}`,
-    );
-  }
-
-  #lockEvent(event: LockEvent): void {
-    this.#locks = applyLockEvent(this.#locks, event);
-  }
-
-  #store(): Pick<GraphStore, "decide" | "decision" | "plan"> & {
-    readonly locks: Pick<GraphStore["locks"], "request" | "release" | "reap">;
-  } {
-    const time = "2026-01-01T00:00:00Z";
-    return {
-      plan: (plan) => {
-        const record = this.#plans.get(plan);
-        if (record === undefined) return Promise.resolve(undefined);
-        const { digest, body, state } = record;
-        const view = { plan: { plan, digest, body, author: "ada", direction: "change" as const }, state };
-        return Promise.resolve(view as unknown as PlanView);
-      },
-      decision: (transaction) => {
-        const value = this.#decisions.get(transaction);
-        const view = value === undefined ? undefined : { transaction, value };
-        return Promise.resolve(view as unknown as Awaited<ReturnType<GraphStore["decision"]>>);
-      },
-      decide: ({ transaction, value, deadline }) => {
-        const stands = this.#decisions.get(transaction);
-        if (stands !== undefined) return Promise.resolve(stands);
-        const decided = value === "confirm" && deadline !== undefined && Date.now() > deadline ? "abort" : value;
-        this.#decisions.set(transaction, decided);
-        this.log.push(`decide ${transaction} ${decided}`);
-        return Promise.resolve(decided);
-      },
-      locks: {
-        request: (request) => {
-          this.#lockEvent({ kind: "request", request, time });
-          const entry = findEntry(this.#locks, request.request);
-          if (entry?.token !== undefined) {
-            this.log.push(`grant ${request.request}`);
-            return Promise.resolve({ kind: "granted", token: entry.token, inherited: entry.inherited });
-          }
-          const { entries } = this.#locks;
-          const earlier = entries.slice(
-            0,
-            entries.findIndex((other) => other.request.request === request.request),
-          );
-          const behind = earlier.filter((other) => other.request.keys.some((key) => request.keys.includes(key)));
-          return Promise.resolve({ kind: "waiting", behind });
-        },
-        release: ({ request }) => {
-          this.log.push(`release ${request}`);
-          this.#lockEvent({ kind: "release", request, time });
-          return Promise.resolve();
-        },
-        reap: (request) => {
-          this.log.push(`reap ${request}`);
-          this.#lockEvent({ kind: "reap", request, time });
-          return Promise.resolve();
-        },
-      },
-    };
+    const { holders, waiters } = this.transactions.locks.list();
+    return [
+      ...holders.map(({ request }) => `${request.request} holds`),
+      ...waiters.map(({ request }) => `${request.request} waits`),
+    ];
   }
 
   lockActivities(): LockActivities {
-    return createLockActivities({
-      store: this.#store() as GraphStore,
-      isClosed: (workflowId) => this.isClosed(workflowId),
-      reapEveryMs: 300,
-    });
+    return this.transactions.lockActivities();
+  }
+
+  commit(body: string | undefined): number {
+    this.log.push(`commit ${body}`);
+    return ++this.#revision;
   }
 
   graphActivities(): GraphActivities {
@@ -327,22 +195,12 @@ export class World {
         this.#enter(plan, state, reason);
         return Promise.resolve();
       },
-      recordSettledPlan: ({ plan, state, reason }) => {
-        if (this.plan(plan).state === "applying") this.#enter(plan, state, reason);
-        return Promise.resolve();
-      },
+      ...this.transactions.control(),
       checkBase: ({ plan }) =>
         Promise.resolve(
           this.staleBases.has(plan) ? { kind: "stale", reasons: ["a value below changed"] } : { kind: "valid" },
         ),
-      commitRevision: ({ body }) => {
-        this.log.push(`commit ${body}`);
-        return Promise.resolve({ kind: "committed", revision: ++this.#revision });
-      },
-      recordPrepared: ({ transaction, prepared }) => {
-        this.#lockEvent({ kind: "prepared", transaction, prepared, time: "2026-01-01T00:00:00Z" });
-        return Promise.resolve();
-      },
+      commitRevision: ({ body }) => Promise.resolve({ kind: "committed", revision: this.commit(body) }),
       recordFailedImport: ({ device }) => Promise.resolve(void this.log.push(`import of ${device} failed`)),
       recordReach: ({ device, failure }) =>
         Promise.resolve(void this.log.push(`reach ${device} ${failure?.code ?? "yes"}`)),
@@ -394,80 +252,8 @@ export class World {
                 section: sectionOf(running, "before"),
               },
         ),
-      checkDevice: ({ device, section }) =>
-        on("check", device.id, ({ running }) =>
-          running === partsOf(section).base ? { kind: "fresh" } : { kind: "stale", reasons: [`found ${running}`] },
-        ),
-      prepareDevice: ({ device, ticket }) =>
-        on("prepare", device.id, (fake): PrepareResult => this.#prepare(fake, ticket)),
-      confirmDevice: ({ device, ticket }) =>
-        on("confirm", device.id, (fake): ConfirmResult => this.#confirm(fake, ticket)),
-      cancelDevice: ({ device, ticket }) => on("cancel", device.id, (fake): CancelResult => this.#cancel(fake, ticket)),
+      probeDevice: ({ device }) => on("contact", device.id, () => ({ report: "report" })),
+      ...this.transactions.writes(),
     };
   }
-
-  #prepare(device: FakeDevice, ticket: WriteTicket): PrepareResult {
-    const decision = this.#decisions.get(ticket.transaction);
-    const mayWrite =
-      holdsKey(this.#locks, ticket.token, `device/${device.id}`) &&
-      decision === (ticket.phase === "first" ? undefined : "confirm");
-    if (!mayWrite) return { kind: "refused", code: FailureType.fenced, message: "nothing was sent", retry: "never" };
-    // As a device does it: no running lock while a confirmed commit is pending.
-    if (device.pending !== undefined)
-      return { kind: "refused", code: "LockDenied", message: "a commit is pending", retry: "later" };
-    const { base, wanted } = partsOf(ticket.section);
-    if (device.running !== base) return { kind: "stale", reasons: [`found ${device.running}`] };
-    device.pending = { persistId: ticket.persistId, before: device.running };
-    device.running = wanted;
-    return { kind: "prepared", readBack: `seen-${wanted}` };
-  }
-
-  #confirm(device: FakeDevice, ticket: WriteTicket): ConfirmResult {
-    if (this.#decisions.get(ticket.transaction) !== "confirm")
-      throw ApplicationFailure.nonRetryable("not decided confirm", FailureType.fenced);
-    if (device.pending?.persistId === ticket.persistId) device.pending = undefined;
-    const observation = `seen-${device.running}`;
-    const { base, wanted } = partsOf(ticket.section);
-    if (device.running === wanted) return { kind: "confirmed", observation, foreign: [] };
-    if (device.running === base) return { kind: "reverted", observation };
-    return {
-      kind: "unsettled",
-      observation,
-      differences: [{ path: "/text", expected: wanted, found: device.running }],
-    };
-  }
-
-  #cancel(device: FakeDevice, ticket: WriteTicket): CancelResult {
-    if (this.#decisions.get(ticket.transaction) === "confirm")
-      throw ApplicationFailure.nonRetryable("decided confirm", FailureType.fenced);
-    if (device.pending?.persistId === ticket.persistId) device.revert();
-    const observation = `seen-${device.running}`;
-    const { base } = partsOf(ticket.section);
-    if (device.running === base) return { kind: "clean", observation };
-    return { kind: "unsettled", observation, differences: [{ path: "/text", expected: base, found: device.running }] };
-  }
-}
-
-function sectionOf(base: string, wanted: string): string {
-  return `${base}->${wanted}`;
-}
-
-function partsOf(section: string): { readonly base: string; readonly wanted: string } {
-  const [base = "", wanted = ""] = section.split("->");
-  return { base, wanted };
-}
-
-function referenceTo(id: string): DeviceReference {
-  return {
-    id,
-    name: id,
-    provider: "fake",
-    host: "127.0.0.1",
-    port: 830,
-    credentials: "env:NONE",
-    hostKey: { kind: "unknown" },
-    profile: undefined,
-    moduleSet: "modules",
-    announcement: undefined,
-  };
 }

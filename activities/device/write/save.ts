@@ -5,7 +5,7 @@ import type { SaveResult } from "../../../contract/transaction-record.ts";
 import { isSavingEnabled } from "../../../plan/device/write-rules.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { type Saving, type WriteReply, writerOf } from "../../../providers/write.ts";
-import { withDevice } from "../device-session.ts";
+import { withDevice, withOverrides } from "../device-session.ts";
 import type { WriteServices } from "./device-attempt.ts";
 import type { WriteSession } from "./write-session.ts";
 
@@ -32,7 +32,7 @@ export function saveAfterChange({ attempt, writer: { saving } }: WriteSession): 
 export async function saveRunning(services: WriteServices, device: DeviceReference): Promise<SaveResult> {
   const { profile } = await services.documents.knowledgeOf(device);
   return withDevice({ ...services, device, profile }, (connection) =>
-    save(device, writerOf(connection, profile)?.saving ?? { method: "none" }),
+    save(device, writerOf(connection, withOverrides(profile, device))?.saving ?? { method: "none" }),
   );
 }
 

@@ -3,7 +3,7 @@ import { type DeviceConnection, capabilityMissing } from "../../../providers/cap
 import type { ProviderError } from "../../../providers/error.ts";
 import { canReadConfig } from "../../../providers/read.ts";
 import { type DeviceWriter, type LockTarget, writerOf } from "../../../providers/write.ts";
-import { withDevice } from "../device-session.ts";
+import { withDevice, withOverrides } from "../device-session.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { asRefusal } from "./step-error.ts";
 
@@ -32,7 +32,7 @@ export function withReadSession<T>(attempt: DeviceAttempt, work: (session: ReadS
 
 export function withWriteSession<T>(attempt: DeviceAttempt, work: (session: WriteSession) => Promise<T>): Promise<T> {
   return withReadSession(attempt, (session) => {
-    const writer = writerOf(session.connection, attempt.base.profile);
+    const writer = writerOf(session.connection, withOverrides(attempt.base.profile, attempt.device));
     if (writer === undefined) throw capabilityMissing(session.connection, "a writable datastore");
     return work({ ...session, writer });
   });

@@ -1,4 +1,3 @@
-import { ApplicationFailure } from "@temporalio/common";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Message } from "../../../contract/messages.ts";
 import { TaskQueue } from "../../../contract/task-queue.ts";
@@ -30,16 +29,12 @@ describe("locks", () => {
     environment.waitingPlan(planInput({ name, devices: [], source: { devices, keys: [] } }));
   const approve = (handle: PlanHandle, name: string) =>
     handle.executeUpdate(Message.approve, { args: [approval(name)] });
-  const transactionLines = (...names: string[]) =>
-    environment.world.log.filter((line) =>
-      names.some((name) => [`grant ${name}`, `release ${name}`, `reap ${name}`].includes(line)),
-    );
 
   test("overlapping transactions run one after the other, in the order of asking", async () => {
     const { opened, open } = gate();
     environment.world.device("f-r2").next("prepare", async () => {
       await opened;
-      return { kind: "refused", code: "DeviceRejected", message: "no", retry: "never" };
+      return { kind: "failed", message: "no" };
     });
     const shapes = { first: ["f-r1", "f-r2"], second: ["f-r2", "f-r3"], third: ["f-r3", "f-r4"] };
     const handles: PlanHandle[] = [];
@@ -56,13 +51,13 @@ describe("locks", () => {
     const results = await Promise.all(handles.map((handle) => handle.result()));
     // The first leaves its devices as they were; the second changes f-r3, so the third's plan is stale.
     expect(results.map((result) => result.state)).toEqual(["aborted", "applied", "stale"]);
-    expect(transactionLines("first", "second", "third")).toEqual([
+    expect(environment.world.log.filter((line) => /^(grant|decide) (first|second|third)/.test(line))).toEqual([
       "grant first",
-      "release first",
+      "decide first abort",
       "grant second",
-      "release second",
+      "decide second confirm",
       "grant third",
-      "release third",
+      "decide third abort",
     ]);
   });
 
@@ -90,23 +85,25 @@ describe("locks", () => {
     await expect(holder.result()).resolves.toMatchObject({ state: "applied" });
   });
 
-  test("a holder terminated while devices stand provisionally: the next one decides abort and settles them first", async () => {
+  test("a holder terminated before its decision: recovery aborts it, and only then does the next one start", async () => {
     environment.world.device("t-r2").next("prepare", neverAnswer);
     const [gone, next] = [await plan("gone", ["t-r1", "t-r2"]), await plan("next", ["t-r1"])];
     await approve(gone, "gone");
     await until("t-r1 stands provisionally", () => environment.world.device("t-r1").pending !== undefined);
     await approve(next, "next");
     await until("the next one waits", () => environment.world.locked().includes("next waits"));
-    await environment.client.workflow.getHandle("apply/gone").terminate();
+    await environment.terminateAndRecover("gone");
     await expect(next.result()).resolves.toMatchObject({ state: "applied" });
     expect(environment.world.decision("gone")).toBe("abort");
     const lines = environment.world.log.filter((line) => /^(prepare|cancel|confirm) t-r1$/.test(line));
     expect(lines).toEqual(["prepare t-r1", "cancel t-r1", "prepare t-r1", "confirm t-r1"]);
-    expect(environment.world.log.filter((line) => line === "cancel t-r2")).toHaveLength(1);
-    await expect(gone.result()).resolves.toMatchObject({ state: "partial" });
+    await expect(gone.result()).resolves.toMatchObject({
+      state: "aborted",
+      outcomes: [{ kind: "rolled-back" }, { kind: "not-applied" }],
+    });
   });
 
-  test("a holder terminated after its decision: the next one confirms what it left", async () => {
+  test("a holder terminated after its decision: recovery confirms it", async () => {
     const { opened, open } = gate();
     environment.world.device("d-r1").next("confirm", async () => {
       await opened;
@@ -117,8 +114,9 @@ describe("locks", () => {
     await until("it is decided", () => environment.world.log.includes("confirm d-r1"));
     await approve(next, "heir");
     await until("the next one waits", () => environment.world.locked().includes("heir waits"));
-    await environment.client.workflow.getHandle("apply/decided").terminate();
+    await environment.terminateAndRecover("decided");
     open();
+    await expect(decided.result()).resolves.toMatchObject({ state: "applied" });
     // What it planned on is no longer there, because the earlier change was completed.
     await expect(next.result()).resolves.toMatchObject({ state: "stale" });
     expect(environment.world.device("d-r1")).toMatchObject({ running: "after", pending: undefined });
@@ -135,9 +133,7 @@ describe("devices that do not answer for a long time", () => {
   });
   afterAll(() => environment.end());
 
-  const silent = (): never => {
-    throw ApplicationFailure.nonRetryable("no route", "CapabilityMissing");
-  };
+  const silent = (timerLeftMs: number) => () => ({ kind: "unresolved", message: "no route", timerLeftMs });
   /** Time is skipped while this waits. */
   const run = (name: string, devices: readonly string[]): Promise<ApplyTransactionResult> =>
     environment.temporal.client.workflow.execute("applyTransaction", {
@@ -146,33 +142,50 @@ describe("devices that do not answer for a long time", () => {
       args: [transactionInput(name, devices)],
     });
 
-  test("after the decision it is asked for about an hour; then its outcome is unknown, and the other's is not", async () => {
-    for (let times = 0; times < 19; times += 1) environment.world.device("hour-r1").next("confirm", silent);
-    const result = await run("hour", ["hour-r1", "hour-r2"]);
-    const { startTime, closeTime } = await environment.client.workflow.getHandle("apply/hour").describe();
-    const minutes = ((closeTime?.getTime() ?? 0) - startTime.getTime()) / 60_000;
-    expect(result).toMatchObject({
-      kind: "partial",
-      outcomes: [{ kind: "unknown", message: "no route" }, { kind: "applied" }],
+  test("case 125: a device is asked for as long as its timer runs, and holds no lock meanwhile", async () => {
+    const { world } = environment;
+    let held: unknown;
+    for (let times = 0; times < 15; times += 1) world.device("long-r1").next("confirm", silent(60_000));
+    world.device("long-r1").next("confirm", (proceed) => {
+      held = world.transactions.locks.list().holders.flatMap(({ request }) => request.keys);
+      return proceed();
     });
-    expect(minutes).toBeGreaterThan(45);
-    expect(minutes).toBeLessThan(90);
+    await expect(run("long", ["long-r1", "long-r2"])).resolves.toMatchObject({ kind: "applied" });
+    expect(held).toEqual([]);
   });
 
-  test("what it left behind cannot be settled: nothing is written, and it is not forgotten", async () => {
-    environment.world.leaveBehind("earlier", ["left-r1"]);
-    const device = environment.world.device("left-r1");
-    for (let times = 0; times < 12; times += 1) device.next("cancel", silent);
-    device.next("observe", silent);
-    const result = await run("later", ["left-r1"]);
-    expect(result).toMatchObject({ kind: "aborted", outcomes: [{ kind: "not-applied" }] });
-    expect(result.reason).toContain("left-r1 does not answer, and transaction earlier may have left something on it");
-    expect(environment.world.log.filter((line) => line === "prepare left-r1")).toEqual([]);
-    // Its locks go on, once it is closed, to somebody who settles.
-    expect(environment.world.locked()).toContain("later holds");
-    environment.world.isClosed = () => Promise.resolve(true);
-    await expect(run("last", ["left-r1"])).resolves.toMatchObject({ kind: "applied" });
-    expect(device).toMatchObject({ running: "after", pending: undefined });
+  test("after its timer it ends unknown, and recovery goes on until it answers", async () => {
+    const { world, temporal } = environment;
+    for (let times = 0; times < 27; times += 1) world.device("left-r1").next("confirm", silent(0));
+    await expect(run("left", ["left-r1", "left-r2"])).resolves.toMatchObject({
+      kind: "partial",
+      outcomes: [
+        { kind: "unknown", message: expect.stringContaining("tenure device resolve left-r1") as string },
+        { kind: "applied" },
+      ],
+    });
+    expect(world.locked()).toEqual([]);
+    expect(world.transactions.journal.unresolved("left-r1")).toBeDefined();
+    await temporal.client.workflow.execute("recoverTransaction", {
+      workflowId: "recover/left",
+      taskQueue: TaskQueue.workflows,
+      args: [transactionInput("left", [])],
+    });
+    expect(world.transactions.journal.unresolved("left-r1")).toBeUndefined();
+    expect(world.log.filter((line) => line === "confirm left-r2")).toHaveLength(1);
+  });
+
+  test("a rejected login is tried once more, after the timer", async () => {
+    const { world } = environment;
+    for (const timerLeftMs of [100_000, 0])
+      world
+        .device("account-r1")
+        .next("confirm", () => ({ kind: "login-rejected", message: "password refused", timerLeftMs }));
+    await expect(run("account", ["account-r1"])).resolves.toMatchObject({
+      kind: "partial",
+      outcomes: [{ kind: "unknown" }],
+    });
+    expect(world.log.filter((line) => line === "confirm account-r1")).toHaveLength(2);
   });
 });
 
@@ -188,9 +201,7 @@ test("workers that stop and start again at any wait go on where they were", asyn
     const handle = await environment.waitingPlan(planInput({ name: "restart", devices: ["r1", "r2"] }));
     // While it waits for a person.
     await restart();
-    world
-      .device("restart-r1")
-      .next("prepare", () => ({ kind: "refused", code: "LockDenied", message: "held", retry: "later" }));
+    world.device("restart-r1").next("prepare", () => ({ kind: "busy", message: "held" }));
     world.device("restart-r1").next("confirm", (proceed) => {
       proceed();
       loseReply();

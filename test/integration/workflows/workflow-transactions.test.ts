@@ -1,7 +1,8 @@
 import { ApplicationFailure } from "@temporalio/common";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type DecisionArgs, Message } from "../../../contract/messages.ts";
-import type { PlanResult } from "../../../contract/workflows.ts";
+import { TaskQueue } from "../../../contract/task-queue.ts";
+import { type PlanResult, WorkflowName } from "../../../contract/workflows.ts";
 import {
   type PlanHandle,
   type PlanShape,
@@ -9,6 +10,7 @@ import {
   approval,
   gate,
   planInput,
+  transactionInput,
   until,
 } from "../../support/workflow-environment.ts";
 import { loseReply, neverAnswer } from "../../support/workflow-world.ts";
@@ -53,12 +55,7 @@ describe.concurrent("all-or-nothing", () => {
   });
 
   test("one device refuses: the others are taken back, nothing is confirmed, there is no revision", async () => {
-    device("refuse-r2").next("prepare", () => ({
-      kind: "refused",
-      code: "DeviceRejected",
-      message: "mtu too large",
-      retry: "never",
-    }));
+    device("refuse-r2").next("prepare", () => ({ kind: "failed", message: "mtu too large" }));
     const result = await (await approved({ name: "refuse", devices: ["r1", "r2", "r3"] })).result();
     expect(result).toMatchObject({ state: "aborted" });
     expect(result.revision).toBeUndefined();
@@ -71,14 +68,10 @@ describe.concurrent("all-or-nothing", () => {
   });
 
   test("what a device shows is not what was planned: its change is taken back", async () => {
-    device("differs-r1").next("prepare", (proceed) => {
-      proceed();
-      return {
-        kind: "unverified",
-        readBack: "seen",
-        differences: [{ path: "/text", expected: "after", found: "afterwards" }],
-      };
-    });
+    device("differs-r1").next("verify", () => ({
+      kind: "failed",
+      message: "/text (expected after, found afterwards)",
+    }));
     const result = await (await approved({ name: "differs", devices: ["r1"] })).result();
     expect(outcomesOf(result)).toEqual(["r1 rolled-back"]);
     expect(environment.world.plan("differs")).toMatchObject({
@@ -88,19 +81,14 @@ describe.concurrent("all-or-nothing", () => {
     expect(device("differs-r1").running).toBe("before");
   });
 
-  test("a prepare whose reply is lost is cancelled by its id, proven clean, and prepared again", async () => {
+  test("a prepare whose reply is lost is resumed from the journal", async () => {
     device("lost-r1").next("prepare", (proceed) => {
       proceed();
       loseReply();
     });
     const result = await (await approved({ name: "lost", devices: ["r1", "r2"] })).result();
     expect(outcomesOf(result)).toEqual(["r1 applied", "r2 applied"]);
-    expect(written("lost").filter((line) => line.endsWith("r1"))).toEqual([
-      "prepare r1",
-      "cancel r1",
-      "prepare r1",
-      "confirm r1",
-    ]);
+    expect(written("lost").filter((line) => line.endsWith("r1"))).toEqual(["prepare r1", "prepare r1", "confirm r1"]);
   });
 
   test("a prepare that never answers is noticed by its heartbeat time-out, and then the same", async () => {
@@ -108,18 +96,19 @@ describe.concurrent("all-or-nothing", () => {
       proceed();
       neverAnswer();
     });
-    const result = await (await approved({ name: "silent", devices: ["r1"] })).result();
+    const result = await (
+      await approved({
+        name: "silent",
+        devices: ["r1"],
+        timing: { confirmWindowMs: 120_000, reserveMs: 60_000, heartbeatMs: 4_000 },
+      })
+    ).result();
     expect(outcomesOf(result)).toEqual(["r1 applied"]);
-    expect(written("silent")).toEqual(["prepare r1", "cancel r1", "prepare r1", "confirm r1"]);
+    expect(written("silent")).toEqual(["prepare r1", "prepare r1", "confirm r1"]);
   });
 
   test("a lock denied by the device is waited for, and whoever asks is told so", async () => {
-    device("denied-r1").next("prepare", () => ({
-      kind: "refused",
-      code: "LockDenied",
-      message: "held by 7",
-      retry: "later",
-    }));
+    device("denied-r1").next("prepare", () => ({ kind: "busy", message: "held by 7" }));
     const progress = () => environment.client.workflow.getHandle("apply/denied").query(Message.progress);
     let meanwhile: unknown;
     device("denied-r1").next("prepare", async (proceed) => {
@@ -135,8 +124,8 @@ describe.concurrent("all-or-nothing", () => {
   });
 
   test("verified only after the deadline: a confirm is answered abort", async () => {
-    const timing = { confirmWindowMs: 1_500, reserveMs: 1_000 };
-    device("late-r1").next("prepare", async (proceed) => {
+    const timing = { confirmWindowMs: 6_000, reserveMs: 1_000 };
+    device("late-r1").next("verify", async (proceed) => {
       const result = proceed();
       const end = Date.now() + timing.confirmWindowMs - timing.reserveMs;
       await until("the deadline has passed", () => Date.now() > end + 50);
@@ -150,41 +139,35 @@ describe.concurrent("all-or-nothing", () => {
     expect(written("late").filter((line) => line.startsWith("confirm"))).toEqual([]);
   });
 
-  test("a device that took its commit back after the decision is applied once more", async () => {
+  test("a device that rolled back after the decision is not written again; the other keeps the change", async () => {
     device("revert-r1").next("confirm", (proceed) => {
       device("revert-r1").revert();
       return proceed();
     });
     const result = await (await approved({ name: "revert", devices: ["r1", "r2"] })).result();
-    expect(result.state).toBe("applied");
-    expect(written("revert").filter((line) => line.endsWith("r1"))).toEqual([
-      "prepare r1",
-      "confirm r1",
-      "prepare r1",
-      "confirm r1",
-    ]);
-    expect(device("revert-r1")).toMatchObject({ running: "after", pending: undefined });
-  });
-
-  test("a device that takes it back twice makes the plan partial, by name; the other keeps the change", async () => {
-    const revert = (proceed: () => unknown): unknown => {
-      device("twice-r1").revert();
-      return proceed();
-    };
-    device("twice-r1").next("confirm", revert);
-    device("twice-r1").next("confirm", revert);
-    const result = await (await approved({ name: "twice", devices: ["r1", "r2"] })).result();
     expect(result.state).toBe("partial");
     expect(result.revision).toBeTypeOf("number");
-    expect(result.outcomes).toMatchObject([
-      {
-        device: "twice-r1",
-        kind: "rolled-back",
-        message: "the device took the change back twice",
-        observation: "seen-before",
-      },
-      { device: "twice-r2", kind: "applied" },
+    expect(outcomesOf(result)).toEqual(["r1 rolled-back", "r2 applied"]);
+    expect(written("revert").filter((line) => line.endsWith("r1"))).toEqual(["prepare r1", "confirm r1"]);
+  });
+
+  test("classes are written from the safest to the least safe, and undone in reverse", async () => {
+    for (const name of ["a", "b"]) device(`mixed-${name}`).commitClass = "direct";
+    device("mixed-c").commitClass = "self-guarded";
+    device("mixed-d").next("verify", (proceed) => proceed());
+    device("mixed-d").next("verify", () => ({ kind: "failed", message: "cut off by a later write" }));
+    const result = await (await approved({ name: "mixed", devices: ["a", "b", "c", "d"] })).result();
+    expect(written("mixed")).toEqual([
+      "prepare d",
+      "prepare c",
+      "prepare a",
+      "prepare b",
+      "cancel b",
+      "cancel a",
+      "cancel c",
+      "cancel d",
     ]);
+    expect(outcomesOf(result)).toEqual(["a compensated", "b compensated", "c compensated", "d rolled-back"]);
   });
 
   test("a confirm whose reply is lost is sent again", async () => {
@@ -197,15 +180,6 @@ describe.concurrent("all-or-nothing", () => {
     expect(written("again")).toEqual(["prepare r1", "confirm r1", "confirm r1"]);
   });
 
-  test("refused credentials after the decision are tried once, and the outcome is unknown", async () => {
-    device("account-r1").next("confirm", () => {
-      throw ApplicationFailure.nonRetryable("password refused", "AuthenticationFailed");
-    });
-    const result = await (await approved({ name: "account", devices: ["r1"] })).result();
-    expect(result).toMatchObject({ state: "partial", outcomes: [{ kind: "unknown", message: "password refused" }] });
-    expect(written("account")).toEqual(["prepare r1", "confirm r1"]);
-  });
-
   test("one stale device at step 0: nothing is written anywhere", async () => {
     const handle = await environment.waitingPlan(planInput({ name: "stale", devices: ["r1", "r2"] }));
     device("stale-r2").running = "somebody else's";
@@ -214,7 +188,7 @@ describe.concurrent("all-or-nothing", () => {
     expect(result.state).toBe("stale");
     expect(outcomesOf(result)).toEqual(["r1 not-applied", "r2 not-applied"]);
     expect(written("stale")).toEqual([]);
-    expect(environment.world.decision("stale")).toBeUndefined();
+    expect(environment.world.decision("stale")).toBe("abort");
     expect(environment.world.plan("stale").reason).toContain("stale-r2: found somebody else's");
   });
 
@@ -234,16 +208,24 @@ describe.concurrent("all-or-nothing", () => {
       cause: { type: "HostKey", message: "absent-r2: connection refused" },
     });
   });
+});
 
-  test("a transaction that is terminated leaves its devices unknown, not forgotten", async () => {
-    device("killed-r1").next("prepare", neverAnswer);
-    const handle = await approved({ name: "killed", devices: ["r1"] });
-    await until("it prepares", () => written("killed").includes("prepare r1"));
-    await environment.client.workflow.getHandle("apply/killed").terminate();
-    const result = await handle.result();
-    expect(result).toMatchObject({ state: "partial", outcomes: [{ device: "killed-r1", kind: "unknown" }] });
-    expect(environment.world.locked()).toContain("killed holds");
+test("500 devices take 80 device activities, with at most 50 devices at once", async () => {
+  const devices = Array.from({ length: 500 }, (_, index) => `fleet-${index}`);
+  const handle = await environment.client.workflow.start(WorkflowName.applyTransaction, {
+    workflowId: "apply/fleet",
+    taskQueue: TaskQueue.workflows,
+    args: [transactionInput("fleet", devices)],
   });
+  await expect(handle.result()).resolves.toMatchObject({ kind: "applied", outcomes: { length: 500 } });
+  const open = new Set<string>();
+  const concurrent: number[] = [];
+  for (const event of (await handle.fetchHistory()).events ?? []) {
+    if (event.activityTaskScheduledEventAttributes?.taskQueue?.name === TaskQueue.writes)
+      concurrent.push(open.add(String(event.eventId)).size);
+    open.delete(String(event.activityTaskCompletedEventAttributes?.scheduledEventId));
+  }
+  expect([concurrent.length, Math.max(...concurrent)]).toEqual([80, 2]);
 });
 
 describe.concurrent("per-device", () => {
@@ -262,12 +244,7 @@ describe.concurrent("per-device", () => {
   });
 
   test("no device applied, but desired state took the change: partial", async () => {
-    device("none-r1").next("prepare", () => ({
-      kind: "refused",
-      code: "DeviceRejected",
-      message: "no",
-      retry: "never",
-    }));
+    device("none-r1").next("prepare", () => ({ kind: "failed", message: "no" }));
     const result = await (await approved({ name: "none", devices: ["r1"], policy: "per-device" })).result();
     expect(result).toMatchObject({ state: "partial", outcomes: [{ kind: "not-applied" }] });
     expect(result.revision).toBeTypeOf("number");
