@@ -1,0 +1,144 @@
+/** The real inputs of each family. Paths are relative to TENURE_VENDOR_DIR; docs/simulator.md names their sources. */
+import type { FamilyName } from "../../simulator/families/families.ts";
+import type { SimulatorOptions } from "../../simulator/simulator.ts";
+import { SAMPLE_SECRET, samples } from "../support/families/samples.ts";
+
+export interface VendorDevice {
+  readonly title: string;
+  readonly family: FamilyName;
+  /** Default: netconf. */
+  readonly provider?: "gnmi" | "restconf";
+  readonly modules: readonly string[];
+  readonly hello: string;
+  /** What the recorded hello lists completely. Of the rest, everything in `modules` is enabled. */
+  readonly helloLists: "modules-and-features" | "modules" | "nothing";
+  readonly configuration: { readonly file: string } | { readonly xml: string };
+  /** How many passwords and keys the configuration has. */
+  readonly secrets: number;
+  /** Path of an interface description that is not set. */
+  readonly description: string;
+  /** The device serves no module texts, so `device add` needs `--yang`. */
+  readonly needsYang?: true;
+  readonly simulator?: Partial<SimulatorOptions>;
+}
+
+const cisco = "YangModels/yang/vendor/cisco";
+const scrapligo = "scrapli/scrapligo@v1.3.3/driver/netconf/test-fixtures";
+const libscrapli = "scrapli/libscrapli/src/tests/functional/golden/netconf/driver-netconf";
+const junos = "Juniper/yang/24.4/24.4R1/native/conf-and-rpcs";
+const vrp = "Huawei/yang/network-router/8.22.0/ne40e-x8x16";
+
+function scrapligoReply(platform: string): { readonly file: string } {
+  return { file: `${scrapligo}/golden/functional-getconfig-simple-${platform}-standard-out.txt` };
+}
+
+const iosxe: VendorDevice = {
+  title: "IOS-XE 16.12",
+  family: "cisco-iosxe",
+  modules: [`${cisco}/xe/16121`],
+  hello: `${cisco}/xe/16121/capability-csr1k.xml`,
+  helloLists: "modules-and-features",
+  configuration: scrapligoReply("cisco_iosxe"),
+  secrets: 4,
+  description: samples["cisco-iosxe"].description,
+  simulator: {
+    offer: { candidate: "offered" },
+    mirrors: [
+      [
+        samples["cisco-iosxe"].description,
+        "/ietf-interfaces:interfaces/interface[name='GigabitEthernet2']/description",
+        "/openconfig-interfaces:interfaces/interface[name='GigabitEthernet2']/config/description",
+      ],
+    ],
+  },
+};
+
+const srlinux: VendorDevice = {
+  title: "SR Linux 24.10",
+  family: "nokia-srlinux",
+  modules: ["nokia/srlinux-yang-models@v24.10.1"],
+  hello: `${libscrapli}-open-nokia-srlinux-capabilities.yaml`,
+  helloLists: "modules",
+  configuration: { file: `${libscrapli}-get-config-nokia-srlinux-bin` },
+  secrets: 1,
+  description: "/srl_nokia-interfaces:interface[name='mgmt0']/description",
+  simulator: { disabledFeatures: { "srl_nokia-features": ["fpcx", "platform-imgmt"] } },
+};
+
+export const vendorDevices: readonly VendorDevice[] = [
+  iosxe,
+  {
+    title: "IOS-XR 6.5.3",
+    family: "cisco-iosxr",
+    modules: [`${cisco}/xr/653`],
+    hello: `${cisco}/xr/653/capabilities-xrv9k.xml`,
+    helloLists: "modules-and-features",
+    configuration: scrapligoReply("cisco_iosxr"),
+    secrets: 2,
+    description: samples["cisco-iosxr"].description,
+  },
+  {
+    title: "NX-OS 9.2.4",
+    family: "cisco-nxos",
+    modules: [`${cisco}/nx/9.2-4`],
+    hello: `${cisco}/nx/9.2-4/netconf-capabilities.xml`,
+    helloLists: "modules-and-features",
+    configuration: scrapligoReply("cisco_nxos"),
+    secrets: 0,
+    description: samples["cisco-nxos"].description,
+    needsYang: true,
+    simulator: { offer: { withDefaults: { basicMode: "report-all", alsoSupported: [], capability: "none" } } },
+  },
+  {
+    title: "Junos 24.4 QFX",
+    family: "juniper-junos-default",
+    modules: [`${junos}/common`, `${junos}/junos-qfx/conf`],
+    hello: `${scrapligo}/junos-getoperational-components-fail.txt`,
+    helloLists: "nothing",
+    configuration: { file: "Juniper/junos-terraform/examples/evpn-vxlan-dc/dc1/dc1-leaf1.xml" },
+    secrets: 2,
+    description:
+      "/junos-qfx-conf-root:configuration/junos-qfx-conf-interfaces:interfaces/interface[name='xe-0/0/2']/description",
+  },
+  {
+    title: "EOS 4.33.1",
+    family: "arista-eos",
+    modules: ["aristanetworks/yang/EOS-4.33.1F"],
+    hello: `${libscrapli}-open-arista-eos-capabilities.yaml`,
+    helloLists: "modules",
+    configuration: { file: `${libscrapli}-get-config-arista-eos-bin` },
+    secrets: 2,
+    description: "/openconfig-interfaces:interfaces/interface[name='Management0']/config/description",
+  },
+  {
+    title: "SR OS 20.7",
+    family: "nokia-sros",
+    modules: ["nokia/7x50_YangModels/latest_sros_20.7"],
+    hello: "h4ndzdatm0ld/nornir_netconf/tests/unit/test_helpers_unit.py",
+    helloLists: "nothing",
+    configuration: {
+      file: "napalm-automation-community/napalm-sros/test/unit/mocked_data/test_get_config/normal/get_config_running.xml",
+    },
+    secrets: 2,
+    description: samples["nokia-sros"].description,
+  },
+  srlinux,
+  {
+    title: "VRP 8.22 NE40E",
+    family: "huawei-vrp",
+    modules: [vrp],
+    hello: `${vrp}/capabilities.xml`,
+    helloLists: "modules-and-features",
+    // No VRP configuration is published.
+    configuration: {
+      xml: `<ifm xmlns="urn:huawei:yang:huawei-ifm"><interfaces><interface>
+          <name>GigabitEthernet0/1/0</name><class>main-interface</class><type>GigabitEthernet</type><number>0/1/0</number>
+        </interface></interfaces></ifm>
+        <aaa xmlns="urn:huawei:yang:huawei-aaa"><lam><users><user>
+          <name>operator</name><password-type>irreversible-cipher</password-type><password>${SAMPLE_SECRET}</password>
+        </user></users></lam></aaa>`,
+    },
+    secrets: 1,
+    description: "/huawei-ifm:ifm/interfaces/interface[name='GigabitEthernet0/1/0']/description",
+  },
+];
