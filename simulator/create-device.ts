@@ -3,7 +3,12 @@ import type { XmlElement } from "../codec/xml/xml-element.ts";
 import { formatDiagnostic } from "../model/diagnostic.ts";
 import type { Schema } from "../model/schema.ts";
 import { parseCanonicalPath } from "../model/values/canonical-value.ts";
-import { type FeatureSelection, type YangSource, compileYang } from "../model/yang/compile-yang.ts";
+import {
+  type CompileOptions,
+  type FeatureSelection,
+  type YangSource,
+  compileYang,
+} from "../model/yang/compile-yang.ts";
 import type { Mirror } from "./datastore/mirrors.ts";
 import { moduleLibrary } from "./datastore/module-library.ts";
 import type { Quirk } from "./datastore/quirks.ts";
@@ -25,6 +30,8 @@ export interface DeviceSettings {
   /** Enabled features by module. Default: all but `disabledFeatures`. */
   readonly features?: Readonly<Record<string, readonly string[]>>;
   readonly disabledFeatures?: Readonly<Record<string, readonly string[]>>;
+  /** The modules compiled with `compileOptions`, for callers that cache large sets. */
+  readonly schema?: Schema;
   /** Sets the defaults of `offer` and adds quirks. */
   readonly family?: FamilyName;
   /** Left out: an empty configuration. A `<config>` or `<data>` element, or the data elements by themselves. */
@@ -43,7 +50,7 @@ export interface DeviceSettings {
 }
 
 export function createDevice(settings: DeviceSettings, onEdit: (edit: ReceivedEdit) => void): Device {
-  const schema = compile(settings);
+  const schema = settings.schema ?? compile(settings);
   const offer = offerOf(settings);
   const library = moduleLibrary(settings.modules, schema, settings.implement);
   const config = parsedConfig(settings.initialConfigXml ?? "", "the initial configuration");
@@ -64,13 +71,17 @@ export function createDevice(settings: DeviceSettings, onEdit: (edit: ReceivedEd
   return device;
 }
 
-function compile(settings: DeviceSettings): Schema {
-  const { name, modules, implement, recorded = false } = settings;
-  const compiled = compileYang(modules, {
-    implement: implement?.map((module) => ({ name: module })) ?? "all",
+export function compileOptions(settings: DeviceSettings): CompileOptions {
+  return {
+    implement: settings.implement?.map((name) => ({ name })) ?? "all",
     features: featureSelection(settings),
-    tolerant: recorded,
-  });
+    tolerant: settings.recorded === true,
+  };
+}
+
+function compile(settings: DeviceSettings): Schema {
+  const { name, modules } = settings;
+  const compiled = compileYang(modules, compileOptions(settings));
   if (compiled.kind === "ok") return compiled.value;
   throw new SimulatorError(
     `the modules of ${name} do not compile:\n${compiled.diagnostics.map(formatDiagnostic).join("\n")}`,

@@ -1,8 +1,11 @@
 /** The main job on each vendor's published modules, hello and configuration, served by the simulator. */
+import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { schemaLoader } from "../../runtime/schema/schema-loader.ts";
+import { compileOptions } from "../../simulator/create-device.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { DESCRIPTION, MainJob, expectSettled, sshOptions } from "../support/families/main-job.ts";
 import { type World, startWorld } from "../support/pipeline-world.ts";
@@ -28,7 +31,7 @@ for (const vendor of vendorDevices) {
     );
     expect(secrets).toHaveLength(vendor.secrets);
     const world = await serve(vendor, config);
-    const job = new MainJob(world);
+    const job = new MainJob(world, vendor.needsManagementOption === true ? { managementPath: "allow" } : {});
     onTestFinished(async () => {
       await world.stop();
       await keepTranscript(title, job.transcript + world.worker().errors());
@@ -55,7 +58,7 @@ interface Run {
 async function onboard({ vendor, world, job, row }: Run): Promise<void> {
   await row.step("add", async () => {
     const yang = vendor.needsYang === true ? vendor.modules.flatMap((path) => ["--yang", vendorPath(path)]) : [];
-    const profile = await job.add("r1", [...sshOptions(world.device("r1")), ...yang]);
+    const profile = await job.add("r1", [...(await endpointOptions(vendor, world)), ...yang]);
     expect(profile).toContain(vendor.family.replace("-default", ""));
     return profile;
   });
@@ -76,7 +79,7 @@ async function changeAndRestore({ vendor, world, job, row }: Run): Promise<void>
   });
   await row.step("read back", async () => {
     expect(device.configXml("running").includes(DESCRIPTION)).toBe(true);
-    expectSettled(device);
+    expectSettled(device, { saved: vendor.notSaved !== true });
     await job.tenure("drift", "r1");
   });
   await row.step("remove", async () => {
@@ -95,11 +98,34 @@ async function serve(vendor: VendorDevice, initialConfigXml: string): Promise<Wo
     vendor.helloLists
   ];
   const modules = await readModules(vendor.modules.map(vendorPath));
-  const device = { name: "r1", family: vendor.family, recorded: true, modules, hello, initialConfigXml };
-  return startWorld({
-    devices: [{ ...device, ...selection, ...vendor.simulator }],
-    transaction: { confirmWindow: 600 },
-  });
+  const device = {
+    name: "r1",
+    family: vendor.family,
+    recorded: true,
+    modules,
+    hello,
+    initialConfigXml,
+    ...selection,
+    ...vendor.simulator,
+  };
+  const key = createHash("sha256")
+    .update(JSON.stringify([modules, selection, device.disabledFeatures]))
+    .digest("hex");
+  const compiled = await schemaLoader.load(key, () => ({ sources: modules, options: compileOptions(device) }));
+  if (compiled.kind === "error") throw new Error(compiled.diagnostics.map(({ message }) => message).join("\n"));
+  const schema = compiled.value;
+  // gNMI does not advertise features; SR Linux lists its own as state data.
+  const state = { "/system/features": [...(schema.modules.get("srl_nokia-features")?.features ?? [])] };
+  const gnmi = device.gnmi && { gnmi: { ...device.gnmi, state } };
+  return startWorld({ devices: [{ ...device, schema, ...gnmi }], transaction: { confirmWindow: 600 } });
+}
+
+async function endpointOptions({ provider }: VendorDevice, world: World): Promise<readonly string[]> {
+  const device = world.device("r1");
+  if (provider === undefined) return sshOptions(device);
+  const ca = join(world.folder, "ca.pem");
+  await writeFile(ca, device.tls.ca);
+  return ["--provider", provider, "--address", `${device.host}:${String(device.ports[provider])}`, "--tls-ca", ca];
 }
 
 function missingInput({ modules, hello, configuration }: VendorDevice): string | undefined {

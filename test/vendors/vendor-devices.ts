@@ -19,6 +19,10 @@ export interface VendorDevice {
   readonly description: string;
   /** The device serves no module texts, so `device add` needs `--yang`. */
   readonly needsYang?: true;
+  /** The only recorded interface is the management port, and the device has no automatic rollback. */
+  readonly needsManagementOption?: true;
+  /** The protocol has no way to save. */
+  readonly notSaved?: true;
   readonly simulator?: Partial<SimulatorOptions>;
 }
 
@@ -103,6 +107,7 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "EOS 4.33.1",
     family: "arista-eos",
+    needsManagementOption: true,
     modules: ["aristanetworks/yang/EOS-4.33.1F"],
     hello: `${libscrapli}-open-arista-eos-capabilities.yaml`,
     helloLists: "modules",
@@ -140,5 +145,21 @@ export const vendorDevices: readonly VendorDevice[] = [
     },
     secrets: 1,
     description: "/huawei-ifm:ifm/interfaces/interface[name='GigabitEthernet0/1/0']/description",
+  },
+  {
+    ...srlinux,
+    provider: "gnmi",
+    needsYang: true,
+    needsManagementOption: true,
+    notSaved: true,
+    simulator: {
+      ...srlinux.simulator,
+      gnmi: {
+        encodings: ["JSON_IETF", "PROTO"],
+        origins: ["", "native"],
+        modelNames: "with-namespace",
+        commitConfirmed: "ignored",
+      },
+    },
   },
 ];

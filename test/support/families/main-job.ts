@@ -2,7 +2,7 @@
 import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { PlanSummary } from "../../../contract/api.ts";
+import type { ChangeOptions, PlanSummary } from "../../../contract/api.ts";
 import type { DeviceDetail } from "../../../contract/api/devices.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { CREDENTIALS, type World } from "../pipeline-world.ts";
@@ -14,15 +14,17 @@ export class MainJob {
   /** Every command with its output. */
   transcript = "";
   readonly #world: World;
+  readonly #options: Partial<ChangeOptions>;
 
-  constructor(world: World) {
+  constructor(world: World, options: Partial<ChangeOptions> = {}) {
+    this.#options = options;
     this.#world = world;
   }
 
   /** Runs a command that must succeed and returns its standard output. */
   async tenure(...args: readonly string[]): Promise<string> {
     const { code, out, err } = await runInProcess(args, { TENURE_HOME: this.#world.folder, TENURE_ACTOR: "operator" });
-    const entry = `$ tenure ${args.join(" ")}\n${err}${out}\n`;
+    const entry = `${new Date().toISOString()} $ tenure ${args.join(" ")}\n${err}${out}\n`;
     this.transcript += entry;
     expect(code, entry.slice(0, 4000)).toBe(0);
     return out;
@@ -45,7 +47,10 @@ export class MainJob {
       { kind: "definition", name: "describe", version: "1", parameters: { type: "object" }, rules },
       { kind: "service", name: "describe", definition: "describe", targets: Object.keys(paths), parameters: {} },
     ];
-    const plan = await this.#world.put(documents.map((document) => JSON.stringify(document)).join("\n---\n"));
+    const plan = await this.#world.put(
+      documents.map((document) => JSON.stringify(document)).join("\n---\n"),
+      this.#options,
+    );
     const shown = await this.tenure("plan", "show", plan.plan);
     expect(plan.operations, shown).toBe(rules.length);
     return plan;
@@ -56,7 +61,7 @@ export class MainJob {
   }
 
   async removeDescriptions(): Promise<void> {
-    await this.approve(await this.#world.removeService("describe"));
+    await this.approve(await this.#world.removeService("describe", this.#options));
   }
 
   /** The files of the data directory, the commands' output and the server's log that contain one of these strings. */
@@ -78,6 +83,6 @@ export function sshOptions({ host, port, fingerprint }: Simulator): readonly str
 }
 
 /** No timer, lock or candidate edit is left, and running survives a reboot. */
-export function expectSettled(device: Simulator): void {
-  expect(device.state(), device.name).toEqual({ pending: undefined, locks: {}, candidateModified: false, saved: true });
+export function expectSettled(device: Simulator, { saved } = { saved: true }): void {
+  expect(device.state(), device.name).toEqual({ pending: undefined, locks: {}, candidateModified: false, saved });
 }
