@@ -31,25 +31,22 @@ export async function syncFolder(folder: string): Promise<void> {
  */
 async function makeFolders(path: string): Promise<void> {
   try {
-    await mkdir(path, { mode: 0o700 });
+    await makeFolder(path);
   } catch (error) {
-    const code = errorCode(error);
-    if (code === "EEXIST" && (await stat(path)).isDirectory()) return;
     const parent = dirname(path);
-    if (code !== "ENOENT" || (await exists(parent))) throw error;
+    if (errorCode(error) !== "ENOENT" || parent === path) throw error;
+    // A concurrent call may have made the parent by now, so its existence does not make the error final.
     await makeFolders(parent);
     await syncFolder(dirname(parent));
-    await makeFolders(path);
+    await makeFolder(path);
   }
 }
 
-async function exists(path: string): Promise<boolean> {
+async function makeFolder(path: string): Promise<void> {
   try {
-    await stat(path);
-    return true;
+    await mkdir(path, { mode: 0o700 });
   } catch (error) {
-    if (errorCode(error) === "ENOENT") return false;
-    throw error;
+    if (errorCode(error) !== "EEXIST" || !(await stat(path)).isDirectory()) throw error;
   }
 }
 
