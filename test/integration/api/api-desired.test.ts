@@ -89,7 +89,7 @@ describe("a device's configuration", () => {
     });
   });
 
-  test("a secret stays sealed in the goal; forms that cannot carry it say where it is", async () => {
+  test("case 127: every form shows a secret as a fingerprint", async () => {
     const api = await openLab();
     const path = "/lab:system/password";
     const value = { kind: "sealed", type: "string", keyId: "k1", hmac: "ab".repeat(32) } as const;
@@ -103,10 +103,9 @@ describe("a device's configuration", () => {
     await api.store.commitRevision(commit(body({ devices: [writesOf(R1.id, { put })] }), "secret"));
     expect((await config(api)).text).toContain(value.hmac);
     for (const as of ["xml", "json"]) {
-      expect(await config(api, { as })).toMatchObject({
-        status: 409,
-        body: { code: "not-expressible", diagnostics: [{ code: "sealed-value", places: [{ path }] }] },
-      });
+      const { status, text } = await config(api, { as });
+      expect(status).toBe(200);
+      expect(text).toContain("secret k1:abababababab");
       expect((await config(api, { as, path: "/lab:ports" })).status).toBe(200);
     }
   });
