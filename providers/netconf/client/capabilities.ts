@@ -1,1 +1,0 @@
-export * from "../../../codec/netconf/capabilities.ts";
