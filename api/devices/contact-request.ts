@@ -49,7 +49,8 @@ export async function changedDeviceRequest(
   const base = isSwitch ? { ...record, profile: undefined, providerOptions: undefined } : record;
   const request = await contactRequest(context, base, settings, {
     detectProvider: false,
-    defaultPort: settings.address === undefined ? isSwitch || transport !== current : hasNoPort(settings),
+    defaultPort:
+      settings.address === undefined ? isSwitch || (transport === "tls" && current === "ssh") : hasNoPort(settings),
     transport,
   });
   return {
@@ -61,6 +62,8 @@ export async function changedDeviceRequest(
       provider: record.provider,
       profile: record.chosenProfile,
       downloads: record.downloads,
+      announcement: record.announcement,
+      discovery: record.discovery,
       change: moduleChange(settings),
     },
   };

@@ -33,6 +33,8 @@ export interface PreviousContact {
   readonly provider: string;
   readonly profile: string | undefined;
   readonly downloads: ModuleDownloads | undefined;
+  readonly announcement?: string | undefined;
+  readonly discovery?: string | undefined;
   /** What the command asks for: new downloads, another selection, another folder, or none of them. */
   readonly change: "refresh" | "selection" | "folder" | "none";
 }

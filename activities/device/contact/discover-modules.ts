@@ -1,7 +1,9 @@
 /** Decides between the recorded module set of a device and a new one. */
 import type { ContactRequest } from "../../../contract/activities/inventory.ts";
+import type { DiscoveryDocument } from "../../../contract/module-documents.ts";
 import { canFetchModule } from "../../../providers/capability.ts";
-import type { ReadDocument } from "../../documents.ts";
+import { type ReadDocument, readFormat } from "../../documents.ts";
+import { announcementDigest } from "../device-documents.ts";
 import type { IdentifiedDevice } from "./identify-device.ts";
 import { type DownloadCache, type Downloader, releaseDigest } from "./module-downloads.ts";
 import { readModuleFolder } from "./module-folder.ts";
@@ -26,7 +28,8 @@ export async function discoverModules(
   const { connection, list } = identified;
   const release = releaseDigest(connection.announcement, list);
   const kept = await keptModuleSet(read, request, identified, release);
-  if (kept !== undefined) return { ...kept, release, downloaded: undefined };
+  if (kept !== undefined)
+    return { ...kept, warnings: await earlierWarnings(read, request), release, downloaded: undefined };
   const { fetch, shared } = await downloads.open({
     release,
     fetch: canFetchModule(connection) ? connection.fetchModule : () => Promise.resolve(undefined),
@@ -51,7 +54,14 @@ async function keptModuleSet(
   if (previous === undefined || device.moduleSet === undefined || previous.change === "selection") return undefined;
   if (previous.provider !== device.provider) return recordedModuleSet(read, device.moduleSet, list.modules);
   const isUnchanged = previous.change === "none" || (previous.change === "refresh" && !canFetchModule(connection));
-  return isUnchanged && previous.downloads?.release === release
-    ? recordedModuleSet(read, device.moduleSet, [])
-    : undefined;
+  const isSameRelease =
+    previous.downloads === undefined
+      ? previous.announcement === announcementDigest(connection)
+      : previous.downloads.release === release;
+  return isUnchanged && isSameRelease ? recordedModuleSet(read, device.moduleSet, []) : undefined;
+}
+
+async function earlierWarnings(read: ReadDocument, { previous }: ContactRequest): Promise<readonly string[]> {
+  if (previous?.discovery === undefined) return [];
+  return (await readFormat<DiscoveryDocument>(read, previous.discovery, "tenure-discovery/1")).warnings;
 }

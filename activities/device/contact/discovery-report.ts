@@ -28,9 +28,9 @@ export function discoveryReport(identified: IdentifiedDevice, set: ModuleSet | u
       ...[...missing].map((name) => ({ name, reason: "the device does not serve it; supply it with --yang DIR" })),
       ...unusable.map(({ name, reason }) => ({ name, reason })),
     ],
-    warnings: [...(list.warnings ?? []), ...warnings],
+    warnings: [...new Set([...(list.warnings ?? []), ...warnings])],
     moduleWarnings: diagnostics
-      .filter(({ code }) => code !== "module-set-aside")
+      .filter(({ code }) => code !== "module-set-aside" && code !== "not-a-module")
       .map(({ places, message }) => [...places.slice(0, 1).map(formatPlace), message].join(": ")),
     saveMethod,
     saved: saveMethod === "by-commit" || (saveMethod !== "none" && isSavingEnabled(device.save, profile)),

@@ -3,7 +3,7 @@ import type { ContactView, DeviceDetail, ProbeReport } from "../../../contract/a
 import { type TlsReference, formatAddress } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { scopeLines } from "../../../plan/device/scope-text.ts";
-import { visibleText } from "../../../plan/text/value-text.ts";
+import { counted, visibleText } from "../../../plan/text/value-text.ts";
 import { table } from "../table.ts";
 import { CONDITION_HEADS, conditionRow, hostKeyText, syncText } from "../words.ts";
 
@@ -13,7 +13,7 @@ type Fact = readonly [string, string | undefined];
 export function addedText(detail: DeviceDetail, modules: number): string {
   const trust = detail.tls === undefined ? `host key ${hostKeyText(detail.hostKey)}` : `TLS ${tlsText(detail.tls)}`;
   return joined([
-    `device ${detail.name} (${detail.id}): ${String(modules)} modules, profile ${detail.profile.name ?? "none"}, ${trust}`,
+    `device ${detail.name} (${detail.id}): ${counted(modules, "module")}, profile ${detail.profile.name ?? "none"}, ${trust}`,
     ...factLines([["provider", `${detail.provider} at ${detail.address}`], ...writeFacts(detail)]),
     ...discoveryLines(detail.discovery),
     ...(detail.needsImport === true ? [`next: tenure import ${detail.name}`] : []),

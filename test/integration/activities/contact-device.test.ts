@@ -165,6 +165,27 @@ describe("module downloads", () => {
     expect([...lab.documents.values()]).toContain(second.text);
   });
 
+  it("keeps modules and warnings when another setting changes, also for a record without downloads", async () => {
+    const [lab, hello] = [await openContactLab(), ["urn:fan?module=fan&amp;revision=2020-01-01"]];
+    const {
+      device: { moduleSet, announcement },
+      discovery = "",
+      profile,
+    } = await lab.add(await serve({ hello }));
+    expect(lab.documents.get(discovery)).toContain("revision 2020-01-01 is not available");
+    const previous = {
+      provider: "netconf",
+      profile,
+      announcement,
+      discovery,
+      downloads: undefined,
+      change: "none" as const,
+    };
+    const restarted = await openContactLab(lab.documents);
+    const changed = await restarted.add(await serve({ hello, text: WIDER }), { device: { moduleSet }, previous });
+    expect(changed).toMatchObject({ device: { moduleSet }, discovery });
+  });
+
   it("downloads again for device set without options", async () => {
     const lab = await openContactLab();
     const { device, downloads: known, profile } = await lab.add(await serve());
