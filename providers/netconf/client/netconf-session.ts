@@ -25,6 +25,7 @@ import { rejectionError, RpcEffect } from "./rejection.ts";
 import { type TimeoutSetting, replyTimedOut, timeoutSettingOf } from "./reply-timeout.ts";
 import { describeReports, findRpcErrors, saysOk } from "./rpc-error.ts";
 import { XmlChannel, type XmlChannelLimits } from "./xml-channel.ts";
+import { wakeNetconfd } from "./wake-netconfd.ts";
 
 export interface RpcEvent {
   /** `sending`: right before the request is written. `replied`: after its reply, also a rejecting one. */
@@ -135,6 +136,9 @@ export async function startNetconfSession(
 ): Promise<NetconfSession> {
   const session = new NetconfSession(transport, options);
   await session.exchangeHellos();
+  await wakeNetconfd(session.capabilities.uris, (body) =>
+    session.request({ body, effect: RpcEffect.None, expects: "data" }),
+  );
   return session;
 }
 
