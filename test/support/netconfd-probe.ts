@@ -9,11 +9,12 @@ export interface Connection {
   readonly limitMs: number;
 }
 
-/** Resolves when the server's hello is complete; with an empty subsystem channel netconfd is not up yet, and it rejects. */
-export function readHello({ port, user, privateKey, limitMs }: Connection): Promise<void> {
+/** Resolves with the host key when the server's hello is complete; with an empty subsystem channel netconfd is not up yet, and it rejects. */
+export function readHello({ port, user, privateKey, limitMs }: Connection): Promise<string> {
   const client = new ssh2.Client();
-  return new Promise<void>((resolve, reject) => {
+  return new Promise<string>((resolve, reject) => {
     let text = "";
+    let hostKey = "";
     const timer = setTimeout(() => {
       reject(new Error("the hello is incomplete"));
     }, limitMs);
@@ -30,14 +31,18 @@ export function readHello({ port, user, privateKey, limitMs }: Connection): Prom
         }
         channel.on("data", (bytes: Buffer) => {
           text += bytes.toString("utf8");
-          if (text.includes("]]>]]>")) resolve();
+          if (text.includes("]]>]]>")) resolve(hostKey);
         });
         channel.on("close", () => {
           client.end();
         });
       });
     });
-    client.connect({ host: "127.0.0.1", port, username: user, privateKey });
+    const hostVerifier = (key: Buffer): boolean => {
+      hostKey = key.toString("base64");
+      return true;
+    };
+    client.connect({ host: "127.0.0.1", port, username: user, privateKey, hostVerifier });
   }).finally(() => client.end());
 }
 

@@ -14,6 +14,8 @@ for each one line of JSON with the outcome is printed:
 Standard input at its end closes every session that is still open.
 """
 
+import base64
+import hashlib
 import json
 import sys
 import time
@@ -66,12 +68,14 @@ def run(step, sessions, address):
 
 
 def connect(host, port, user, key_file, host_key):
+    # Pinned by fingerprint: for an RSA key, hostkey_b64 asks for ssh-rsa signatures, which paramiko no longer has.
+    expected = hashlib.md5(base64.b64decode(host_key)).digest().hex(":")
     session = manager.connect(
         host=host,
         port=port,
         username=user,
         key_filename=key_file,
-        hostkey_b64=host_key,
+        unknown_host_cb=lambda _host, fingerprint: fingerprint == expected,
         allow_agent=False,
         look_for_keys=False,
         timeout=10,

@@ -1,0 +1,6 @@
+kind: device-profile
+name: netconf-testtool
+description: OpenDaylight netconf-testtool
+
+# A lock of running fails with operation-not-supported.
+locks: [candidate]
