@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
 import { builtImports } from "./test/support/built-imports.ts";
 import { PATIENCE_MS } from "./test/support/eventually.ts";
@@ -22,8 +23,8 @@ export default defineConfig({
   test: {
     pool: "forks",
     reporters: ["default", "./test/support/counts-reporter.ts"],
-    // Tests never read the SSH settings of whoever runs them.
-    env: { TENURE_SSH_CONFIG: "none" },
+    // Tests never use the SSH settings or the cache of whoever runs them.
+    env: { TENURE_SSH_CONFIG: "none", TENURE_CACHE_DIR: join(import.meta.dirname, ".cache", "tenure") },
     setupFiles: ["./test/support/file-setup.ts"],
     server: { deps: { external: [/\/dist\/.*\.js$/u] } },
     testTimeout: PATIENCE_MS * 2,

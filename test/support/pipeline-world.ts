@@ -40,7 +40,11 @@ export interface WorldOptions {
   /** Names, or simulator options beside the name; by default the demo's modules and two Ethernet ports, eth0 and eth1. */
   readonly devices: readonly (string | WorldDevice)[];
   /** Seconds; see `transaction` in `worker/config.ts`. Default 60 and 10. */
-  readonly transaction?: { readonly confirmWindow: number; readonly reserve?: number };
+  readonly transaction?: {
+    readonly confirmWindow: number;
+    readonly reserve?: number;
+    readonly heartbeatTimeout?: number;
+  };
   /** Further settings of `config.yaml`. */
   readonly config?: Readonly<Record<string, unknown>>;
   /** `file` lets `restartTemporal` keep the workflows. Default: memory. */

@@ -1,0 +1,81 @@
+/** A cell of the fault matrix: one plan over two devices of its own, the subject with the fault and a neighbour. */
+import type { DeviceOutcomeKind, TransactionPolicy } from "../../contract/plan-state.ts";
+import type { CommitClass } from "../../plan/device/write-rules.ts";
+import type { Quirk } from "../../simulator/datastore/quirks.ts";
+import type { Fault, FaultAction } from "../../simulator/faults/faults.ts";
+import { testSeed } from "../support/seed.ts";
+import type { Change } from "./changes.ts";
+import { DEVICE_KINDS, type DeviceKind, type Feature } from "./device-kinds.ts";
+import type { Trial } from "./trial.ts";
+
+/** Set by `npm run test:faults`; `npm test` runs a slice. */
+export const WHOLE_MATRIX = process.env["TENURE_FAULTS"] === "all";
+
+type Trait = Feature | CommitClass | TransactionPolicy | "timer" | "compensation";
+
+export interface Scenario {
+  readonly name: string;
+  readonly needs?: readonly Trait[];
+  /** Installed on the subject after planning. */
+  readonly faults?: readonly Fault[];
+  readonly quirks?: readonly Quirk[];
+  readonly change?: Change;
+  /** The neighbour is written last and rejects its write, so the subject has to be undone. */
+  readonly aborts?: true;
+  /** The change blocks new logins. */
+  readonly locksOut?: true;
+  readonly beforeApproval?: (trial: Trial) => void;
+  readonly afterApproval?: (trial: Trial) => Promise<void>;
+  /** The subject's acceptable outcomes. Default: any that leaves it wholly changed or wholly unchanged. */
+  readonly outcomes?: readonly DeviceOutcomeKind[];
+  /** Text that the subject's outcome must contain. */
+  readonly reports?: RegExp;
+  /** Text that must be in the subject's running configuration at the end. */
+  readonly keeps?: string;
+}
+
+export interface Cell {
+  readonly kind: DeviceKind;
+  readonly policy: TransactionPolicy;
+  readonly scenario: Scenario;
+}
+
+export function cellName({ kind, policy, scenario }: Cell): string {
+  return `${kind.name}, ${policy}: ${scenario.name}`;
+}
+
+/** Each scenario on every kind of device and under each policy that it applies to. */
+export function cellsOf(scenarios: readonly Scenario[]): Cell[] {
+  const policies = ["all-or-nothing", "per-device"] as const;
+  return scenarios
+    .flatMap((scenario) => DEVICE_KINDS.flatMap((kind) => policies.map((policy) => ({ kind, policy, scenario }))))
+    .filter(applies);
+}
+
+function applies({ kind: { features, commitClass }, policy, scenario }: Cell): boolean {
+  const traits: Trait[] = [...features, commitClass, policy];
+  if (commitClass !== "direct") traits.push("timer");
+  if (commitClass !== "two-phase") traits.push("compensation");
+  if (scenario.aborts && policy === "per-device") return false;
+  return (scenario.needs ?? []).every((trait) => traits.includes(trait));
+}
+
+/** All items, or for the slice `count` of them, evenly spread from an offset that the seed gives. */
+export function sliceOf<Item>(items: readonly Item[], count: number): readonly Item[] {
+  if (WHOLE_MATRIX || items.length <= count) return items;
+  const at = (index: number): number => (testSeed() + Math.floor((index * items.length) / count)) % items.length;
+  return Array.from({ length: count }, (_, index) => items[at(index)]!);
+}
+
+/** Hits the first occurrence unless `more` says otherwise. Its id is the kind of its action. */
+export function fault(operation: string, action: FaultAction, more: Partial<Fault> = {}): Fault {
+  return { id: action.kind, operation, occurrence: 1, action, ...more };
+}
+
+export function rejects(operation: string, more: Partial<Fault> = {}): Fault {
+  return fault(
+    operation,
+    { kind: "fail", tag: "operation-failed", message: "injected failure" },
+    { occurrence: "every", ...more },
+  );
+}

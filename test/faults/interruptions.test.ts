@@ -1,0 +1,76 @@
+/** Faults of Tenure itself. A group of cells is held at its requests, so that one interruption hits them all. */
+import { Client, Connection } from "@temporalio/client";
+import { afterAll, beforeAll, describe, test } from "vitest";
+import { workflowId } from "../../contract/workflows.ts";
+import type { Site } from "../support/pipeline-site.ts";
+import { type Cell, cellName, cellsOf, sliceOf } from "./cell.ts";
+import { Lab } from "./lab.ts";
+import { INTERRUPTIONS } from "./scenarios.ts";
+import type { Trial } from "./trial.ts";
+
+type Interrupt = (site: Site, trials: readonly Trial[]) => Promise<void>;
+
+/** Small enough for all cells to reach their request well within the confirm window. */
+const GROUP_SIZE = 24;
+
+function release(trials: readonly Trial[]): void {
+  for (const trial of trials) trial.releaseAfterInterruption();
+}
+
+async function killWorker(site: Site, trials: readonly Trial[]): Promise<void> {
+  await site.worker().kill();
+  release(trials);
+  await site.restart();
+}
+
+function restartTemporal(site: Site, trials: readonly Trial[]): Promise<void> {
+  return site.restartTemporal(() => release(trials));
+}
+
+async function terminateTransactions(site: Site, trials: readonly Trial[]): Promise<void> {
+  const connection = await Connection.connect({ address: site.temporal.address });
+  const { workflow } = new Client({ connection });
+  try {
+    for (const { setup, subject } of trials) {
+      const { id } = await site.show(subject.name);
+      const { raw } = await workflow.getHandle(workflowId.planAndApply(setup.plan.plan)).describe();
+      const children = (raw.pendingChildren ?? []).map((child) => child.workflowId!);
+      await workflow.getHandle(children.find((child) => child.includes(id)) ?? children[0]!).terminate();
+    }
+  } finally {
+    release(trials);
+    await connection.close();
+  }
+}
+
+function groupsOf(cells: readonly Cell[]): Cell[][] {
+  const count = Math.ceil(cells.length / GROUP_SIZE);
+  return Array.from({ length: count }, (_, group) => cells.filter((_cell, index) => index % count === group));
+}
+
+let lab: Lab;
+beforeAll(async () => {
+  lab = await Lab.start(45, { temporalStorage: "file" });
+});
+afterAll(() => lab.site.stop());
+
+describe.each<[string, Interrupt]>([
+  ["SIGKILL of the worker", killWorker],
+  ["Temporal restart", restartTemporal],
+  ["terminated workflow", terminateTransactions],
+])("%s", (_name, interrupt) => {
+  describe.for(groupsOf(sliceOf(cellsOf(INTERRUPTIONS), 3)).map((cells) => ({ cells })))("group %$", ({ cells }) => {
+    let trials: readonly Trial[];
+    beforeAll(async () => {
+      trials = await Promise.all(cells.map((cell) => lab.plan(cell)));
+      await Promise.all(trials.map((trial) => trial.approve().then(() => trial.held())));
+      await interrupt(lab.site, trials);
+    });
+
+    for (const [index, cell] of cells.entries()) {
+      test.concurrent(cellName(cell), async () => {
+        await trials[index]!.verify();
+      });
+    }
+  });
+});
