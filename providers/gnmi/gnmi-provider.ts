@@ -1,5 +1,4 @@
 /** The gNMI provider. Each connection is one gRPC channel. */
-import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { standardProfile } from "../../plan/device/standard-profile.ts";
 import { replyTimeouts } from "../../plan/device/write-rules.ts";
 import type { ConnectRequest, DeviceConnection, ListModules, Provider } from "../capability.ts";
@@ -32,21 +31,16 @@ export function register(registry: ProviderRegistry): void {
 }
 
 async function connect(request: ConnectRequest): Promise<GnmiConnection> {
-  const channel = openChannel(request);
-  const capabilities = await clientFor(channel, request.profile)
-    .capabilities()
-    .catch((error: unknown) => {
-      channel.close();
-      throw error;
-    });
-  const sessionFor = (profile: DeviceProfile): GnmiSession => ({
-    client: clientFor(channel, profile),
-    capabilities,
-    profile,
-    options: gnmiOptionsOf(profile),
+  const { profile } = request;
+  const options = gnmiOptionsOf(profile);
+  const channel = openChannel(request, options.maxReplyMiB * 2 ** 20);
+  const client = new GnmiClient(channel, { timeouts: replyTimeouts(profile), target: options.target });
+  const capabilities = await client.capabilities().catch((error: unknown) => {
+    channel.close();
+    throw error;
   });
-  const session = sessionFor(request.profile);
-  const read = session.options.read === "subscribe" ? readBySubscription : readByGet;
+  const session: GnmiSession = { client, capabilities, profile, options };
+  const read = options.read === "subscribe" ? readBySubscription : readByGet;
   return {
     target: channel.target,
     address: channel.address,
@@ -54,7 +48,8 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
     listModules: () => listModules(session),
     readConfig: (schema) => read(session, schema),
     watchConfig: (schema) => watchConfig(session, schema),
-    writer: (profile) => gnmiWriter(sessionFor(profile)),
+    // The options stay those of the connection: a Set must address the target and origin that were read.
+    writer: (given) => gnmiWriter({ ...session, profile: given }),
     close: () => {
       channel.close();
       return Promise.resolve();
@@ -62,13 +57,8 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
   };
 }
 
-function openChannel({ endpoint, credentials, profile, signal, deadline }: ConnectRequest): GrpcChannel {
+function openChannel({ endpoint, credentials, signal, deadline }: ConnectRequest, maxReplyBytes: number): GrpcChannel {
   if (endpoint.kind !== "tls")
     throw new ProviderError({ code: ProviderErrorCode.InvalidArgument, message: "gNMI does not run over SSH" });
-  const maxReplyBytes = gnmiOptionsOf(profile).maxReplyMiB * 2 ** 20;
   return new GrpcChannel({ endpoint, credentials, signal, deadline, maxReplyBytes });
-}
-
-function clientFor(channel: GrpcChannel, profile: DeviceProfile): GnmiClient {
-  return new GnmiClient(channel, { timeouts: replyTimeouts(profile), target: gnmiOptionsOf(profile).target });
 }

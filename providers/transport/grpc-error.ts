@@ -46,7 +46,7 @@ export function grpcError(call: SentCall, { code, details }: GrpcStatus): Provid
 const LOCAL_SIZE_LIMIT =
   /^Received message (?:larger than max \(\d+ vs|that decompresses to a size larger than) (\d+)/u;
 const MALFORMED_REPLY =
-  /^(Response message parsing error|No status information|Failed to decompress|Received message compressed|Received HTTP status code (?!401|429|50[234]))/u;
+  /^(Response message parsing error|No status information|Failed to decompress|Received message compressed|Received HTTP status code (?!429|50[234]))/u;
 const RESET_STREAM = /^(Bandwidth exhausted|Protocol not secure enough|Received RST_STREAM|Write error)/u;
 
 /** The detail tells a time-out from a lost connection: the device may still be working, so a write is not repeated. */

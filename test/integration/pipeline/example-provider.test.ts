@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { createServer } from "node:tls";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { SEARCH_ATTRIBUTES } from "../../../contract/task-queue.ts";
 import { startDevServer } from "../../../runtime/temporal/dev-server.ts";
 import { resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
@@ -44,6 +44,8 @@ async function startTenure(): Promise<string> {
     searchAttributes: SEARCH_ATTRIBUTES,
   });
   onTestFinished(() => temporal.stop());
+  vi.stubEnv("TENURE_LOG", "error");
+  onTestFinished(() => void vi.unstubAllEnvs());
   const registry = createRegistry();
   register(registry);
   const worker = await runWorker({
