@@ -9,7 +9,7 @@ import { deviceAt } from "./device-at.ts";
 import type { DocumentStore } from "./documents/document-store.ts";
 import { refuseWithoutSpace } from "./free-space.ts";
 import type { Journal } from "./journal/journal.ts";
-import type { ConditionEntry, JournalEntry, JournalRecord, OutcomeEntry, RekeyEntry } from "./journal/record.ts";
+import type { ConditionEntry, JournalEntry, JournalRecord, OutcomeEntry } from "./journal/record.ts";
 import type { ApprovalEntry, PlanEntry, PlanRecord, RefusalEntry } from "./journal/plan-record.ts";
 import type { DeviceRecord } from "./journal/device-record.ts";
 import { type Mutex, createMutex } from "./mutex.ts";
@@ -73,11 +73,6 @@ export interface StoreWrites {
   recordOutcome(outcome: OutcomeEntry): Promise<Written>;
   /** `alreadyThere` when nothing about it changed. */
   recordCondition(condition: ConditionEntry): Promise<Written>;
-  /**
-   * Says that configuration secrets are sealed by another key from here on. Every plan that may still be approved or
-   * started becomes stale in the same record. Needs: the document `digests` is stored.
-   */
-  recordRekey(rekey: RekeyEntry): Promise<Written>;
 }
 
 export interface WritesOptions {
@@ -318,12 +313,6 @@ export function createWrites(options: WritesOptions): Writes {
           if (canonicalJson(stored) === canonicalJson(condition)) return undefined;
         }
         return { kind: "condition", body: condition };
-      }),
-
-    recordRekey: (rekey) =>
-      once({ kind: "rekey", key: rekey.key }, async () => {
-        await documents.get(rekey.digests);
-        return { kind: "rekey", body: rekey };
       }),
   };
   return { writes, exclusive: (work) => mutex.run(work), writing, rebuild, record: journalAndApply };

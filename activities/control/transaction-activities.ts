@@ -25,7 +25,7 @@ export function createTransactionActivities(context: GraphContext): Omit<Transac
 
     refreshDevices: ({ transaction }) => refreshReferences(context, transaction),
     commitDecision: ({ transaction }) => commitDecision(context, transaction),
-    releaseDevices: (request) => releaseDevices(context, request),
+    releaseDevices: ({ abort = INTERRUPTED, ...request }) => releaseDevices(context, { ...request, abort }),
     recordSaving: ({ device, result }) => recordSaving(store, device, result),
 
     async deviceToSave({ device, mode }) {

@@ -106,16 +106,6 @@ function changesOf(
         ? [{ kind: "update", node: "Condition", rows: [{ id, form: text }] }]
         : [{ kind: "create", node: "Condition", rows: [{ id, subject: subjectKey(record.body.subject), form: text }] }];
     }
-    case "rekey": {
-      const { to, actor } = record.body;
-      const reason = `its secrets are sealed by a key that key ${to} replaced`;
-      const rows = prior.openPlans.map((plan) => ({
-        id: plan,
-        state: "stale",
-        latest: form({ event: "state", plan, state: "stale", actor, reason, time: record.time }),
-      }));
-      return [{ kind: "update", node: "Plan", rows }];
-    }
     // What they say is how the graph is built at the next start, not what is in it.
     case "snapshot":
     case "prune":

@@ -63,7 +63,6 @@ export function idempotencyIdOf(entry: JournalEntry): string | undefined {
     case "refusal":
     case "outcome":
     case "prune":
-    case "rekey":
       return idempotencyId(entry.kind, entry.body.key);
     // A plan is known by its id and state, a decision by its transaction, a condition by its content, a snapshot by the
     // prune that it belongs to.

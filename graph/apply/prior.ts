@@ -1,4 +1,3 @@
-import { PlanState } from "../../contract/plan-state.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import type { JournalRecord } from "../journal/record.ts";
 import { WHOLE_DEVICE, conditionId, itemId } from "./forms.ts";
@@ -11,8 +10,6 @@ export interface PriorKeys {
   readonly services: readonly string[];
   readonly definitions: readonly string[];
   readonly conditions: readonly string[];
-  /** `open`: which plans may still be approved or started. */
-  readonly plans: "open" | "none";
 }
 
 export interface PriorItem {
@@ -33,17 +30,12 @@ export interface Prior {
   /** By name: id of the current row. */
   readonly definitions: ReadonlyMap<string, string>;
   readonly conditions: ReadonlySet<string>;
-  /** Ids of the plans that may still be approved or started, sorted; read only where it is asked for. */
-  readonly openPlans: readonly string[];
 }
-
-/** States of a plan that has not begun to write: an approval may still come, or stands and waits for its start. */
-export const UNSTARTED_STATES: readonly string[] = [PlanState.planning, PlanState.waiting, PlanState.held];
 
 /** Reads the part named by `keys`, from the graph or from the image of a rebuild. */
 export type ReadPrior = (keys: PriorKeys) => Promise<Prior>;
 
-const NOTHING: PriorKeys = { devices: [], items: [], services: [], definitions: [], conditions: [], plans: "none" };
+const NOTHING: PriorKeys = { devices: [], items: [], services: [], definitions: [], conditions: [] };
 
 /** What must be known before the record can be turned into rows. `body` is given for revisions. */
 export function priorKeysOf(record: JournalRecord, body: RevisionBody | undefined): PriorKeys {
@@ -62,8 +54,6 @@ export function priorKeysOf(record: JournalRecord, body: RevisionBody | undefine
     case "snapshot":
     case "prune":
       return NOTHING;
-    case "rekey":
-      return { ...NOTHING, plans: "open" };
   }
 }
 
@@ -90,6 +80,5 @@ function keysOfBody(body: RevisionBody): PriorKeys {
       ...new Set([...body.definitions.map((definition) => definition.name), ...(body.removedDefinitions ?? [])]),
     ],
     conditions: [],
-    plans: "none",
   };
 }

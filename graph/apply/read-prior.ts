@@ -1,20 +1,11 @@
 import type { Run } from "../ladybug.ts";
 import { batches } from "../ladybug.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
-import {
-  CONDITION,
-  DEFINITIONS_AT,
-  DEVICE,
-  ITEMS,
-  KNOWN_SERVICES,
-  PLANS_IN_STATES,
-  SERVICE_AT,
-  VERSIONS,
-} from "../statements/reads.ts";
+import { CONDITION, DEFINITIONS_AT, DEVICE, ITEMS, KNOWN_SERVICES, SERVICE_AT, VERSIONS } from "../statements/reads.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import { loadText } from "../stored-text.ts";
 import { type ItemForm, type ServiceForm, itemOfVersion, versionId } from "./forms.ts";
-import { type Prior, type PriorItem, type PriorKeys, type PriorService, UNSTARTED_STATES } from "./prior.ts";
+import type { Prior, PriorItem, PriorKeys, PriorService } from "./prior.ts";
 
 /** Reads from the graph what a record's write set depends on; cost follows the number of keys. */
 export async function readPriorFromGraph(run: Run, documents: DocumentStore, keys: PriorKeys): Promise<Prior> {
@@ -28,7 +19,6 @@ export async function readPriorFromGraph(run: Run, documents: DocumentStore, key
     items: await readItems(run, documents, keys.items),
     services: await readServices(run, documents, keys.services),
     definitions: await readDefinitions(run, keys.definitions),
-    openPlans: keys.plans === "none" ? [] : await readOpenPlans(run),
   };
 }
 
@@ -75,11 +65,6 @@ async function readServices(
     services.set(service, { current: { version: String(row["id"]), form } });
   }
   return services;
-}
-
-async function readOpenPlans(run: Run): Promise<readonly string[]> {
-  const rows = await run(PLANS_IN_STATES, { states: UNSTARTED_STATES });
-  return rows.map((row) => String(row["id"])).sort();
 }
 
 async function readDefinitions(run: Run, names: readonly string[]): Promise<ReadonlyMap<string, string>> {

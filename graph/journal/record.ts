@@ -95,17 +95,6 @@ export interface PruneEntry {
   readonly bytes: number;
 }
 
-/** Configuration secrets are sealed by another key from here on. Every plan that may still be approved becomes stale. */
-export interface RekeyEntry {
-  /** Key ids. */
-  readonly from: string;
-  readonly to: string;
-  /** Digest of the document that lists the digest of each document that changed, old and new. */
-  readonly digests: Digest;
-  readonly actor: string;
-  readonly key: string;
-}
-
 export type JournalEntry =
   | { readonly kind: "revision"; readonly body: RevisionEntry }
   | { readonly kind: "device"; readonly body: DeviceEntry }
@@ -116,8 +105,7 @@ export type JournalEntry =
   | { readonly kind: "outcome"; readonly body: OutcomeEntry }
   | { readonly kind: "condition"; readonly body: ConditionEntry }
   | { readonly kind: "snapshot"; readonly body: SnapshotEntry }
-  | { readonly kind: "prune"; readonly body: PruneEntry }
-  | { readonly kind: "rekey"; readonly body: RekeyEntry };
+  | { readonly kind: "prune"; readonly body: PruneEntry };
 
 export type JournalKind = JournalEntry["kind"];
 
@@ -132,7 +120,6 @@ export const JOURNAL_KINDS: ReadonlySet<string> = new Set<JournalKind>([
   "condition",
   "snapshot",
   "prune",
-  "rekey",
 ]);
 
 export interface RecordEnvelope {

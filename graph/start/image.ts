@@ -10,7 +10,7 @@ import {
   type UpdatableNode,
 } from "../apply/change.ts";
 import type { ItemForm, ServiceForm } from "../apply/forms.ts";
-import { type PriorItem, type PriorService, type ReadPrior, UNSTARTED_STATES } from "../apply/prior.ts";
+import type { PriorItem, PriorService, ReadPrior } from "../apply/prior.ts";
 import type { ParameterRow, PropertyValue } from "../ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
 import { inColumnOrder } from "../statements/batch-statement.ts";
@@ -176,13 +176,6 @@ export function createImage(documents: DocumentStore, base: ImageBase = FROM_FIR
         items: priorItems,
         services,
         definitions,
-        openPlans:
-          keys.plans === "none"
-            ? []
-            : [...table("Plan").values()]
-                .filter((row) => UNSTARTED_STATES.includes(String(row["state"])))
-                .map((row) => String(row["id"]))
-                .sort(),
       };
     },
     nodes(node) {

@@ -86,7 +86,6 @@ export const PLANS =
 export const PLAN =
   "MATCH (n:Plan {id: $id}) RETURN n.id AS id, n.state AS state, n.opened AS opened, n.form AS form, n.latest AS latest";
 /** Tens of thousands over the years, scanned: only a change of key asks. */
-export const PLANS_IN_STATES = "UNWIND $states AS state MATCH (n:Plan) WHERE n.state = state RETURN n.id AS id";
 export const APPROVALS =
   "MATCH (n:Approval) WHERE n.plan = $plan RETURN n.id AS record, n.kind AS kind, n.form AS form ORDER BY n.id";
 export const OUTCOMES = "MATCH (n:Outcome) WHERE n.plan = $plan RETURN n.id AS record, n.form AS form ORDER BY n.id";

@@ -35,7 +35,8 @@ export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, r
   const { transaction, decision } = header;
   const { device, state, outcome, failure, trouble, seen, warnings = [] } = progress;
   const common = { device, transaction, differences: [], ...(warnings.length === 0 ? {} : { warnings }) };
-  if (outcome !== undefined) return { ...common, ...outcome };
+  const bystander = decision === "abort" ? `${progress.reference.name} has its previous configuration; the transaction was aborted` : undefined;
+  if (outcome !== undefined) return { ...common, ...outcome, message: outcome.message ?? bystander };
   if (state !== "intended") {
     const next = `Writes to it are refused until it is resolved. Run: tenure device resolve ${progress.reference.name}`;
     const message = [failure, trouble ?? "no worker reported on the device", next].filter(Boolean).join(". ");

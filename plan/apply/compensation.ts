@@ -6,7 +6,7 @@ import { secretReturnOf } from "../device/secret-rule.ts";
 import { writtenSecrets } from "../device/written-secrets.ts";
 import { type Operation, operationPath } from "../operation.ts";
 import { orderOperations } from "../order/order.ts";
-import { pathsOf, touchedBy } from "./touched.ts";
+import { overwrites, pathsOf, touchedBy } from "./touched.ts";
 import { type Live, type PlannedChange, changesSince, verifyExpected } from "./verify-change.ts";
 
 export interface CompensationFacts {
@@ -27,6 +27,9 @@ export interface Compensation {
   readonly operations: readonly Operation[];
   readonly refused: readonly RefusedInverse[];
 }
+
+/** Each prefix costs a comparison. Beyond this many, a half-made order counts as foreign. */
+const MAX_PREFIXES = 200;
 
 export function planCompensation(change: PlannedChange, facts: CompensationFacts): Compensation {
   const { tree } = facts.live;
@@ -58,19 +61,30 @@ function judge(
   { live, written, unmanaged }: CompensationFacts,
 ): (inverse: Operation) => RefusedInverse["reason"] | undefined {
   const foreign = written === undefined ? verifyExpected(change, live).mismatches : changesSince(change, written, live);
-  const isForeign = touchedBy(foreign);
-  // Deleting an entry that merely lacks some of our nodes destroys nothing newer.
-  const holdsForeign = touchedBy(foreign.filter(({ op }) => op !== "create"));
+  const isHalfOrdered =
+    written === undefined && foreign.some(({ op }) => op === "move") && hasPartialOrder(change, live);
+  const isForeign = overwrites(isHalfOrdered ? foreign.filter(({ op }) => op !== "move") : foreign);
   return (inverse) => {
     const covers = (path: string): boolean =>
       pathsOf(inverse).some((own) => isAtOrBelow(path, formatInstancePath(own)));
-    if (inverse.op === "delete" ? holdsForeign(inverse) : isForeign(inverse)) return "changed-since";
+    if (isForeign(inverse)) return "changed-since";
     if (inverse.op !== "move" && unmanaged.live.some(covers)) return "changed-since";
     if (unmanaged.deleted.some(covers)) return "incomplete-before-image";
     const secrets = [...writtenSecrets([inverse])];
     const isReadable = secrets.every(({ schema }) => secretReturnOf(change.device.quirks.secrets, schema) === "stable");
     return isReadable ? undefined : "unreadable-secret";
   };
+}
+
+/** A write that stopped halfway leaves an order that is neither the previous nor the planned one, but is ours. */
+function hasPartialOrder(change: PlannedChange, live: Live): boolean {
+  let tree = change.planned;
+  const matches = (): boolean => !changesSince(change, tree, live).some((each) => "insert" in each);
+  if (matches()) return true;
+  return change.operations.slice(0, MAX_PREFIXES).some((operation) => {
+    tree = applyOperations(tree, [operation]);
+    return operation.op !== "replace" && matches();
+  });
 }
 
 /** A secret that reads differently every time never shows up in a comparison, but its previous value is lost. */

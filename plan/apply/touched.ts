@@ -19,6 +19,18 @@ export function touchedBy(operations: readonly Operation[]): (other: Operation) 
       : pathsOf(other).some((path) => index.atOrAbove(path).length > 0 || index.below(path).length > 0);
 }
 
+/**
+ * Returns a test: would an operation destroy one of the foreign changes that `reverts` would undo? Deleting an entry
+ * that merely lacks some nodes destroys nothing.
+ */
+export function overwrites(reverts: readonly Operation[]): (operation: Operation) => boolean {
+  const isReordered = touchedBy(reverts.filter(({ op }) => op === "move"));
+  const isChanged = touchedBy(reverts.filter(({ op }) => op !== "move"));
+  const holdsMore = touchedBy(reverts.filter(({ op }) => op !== "create"));
+  const tests = { move: isReordered, delete: holdsMore, create: isChanged, replace: isChanged };
+  return (operation) => tests[operation.op](operation);
+}
+
 /** The node of an operation, and those that it deletes implicitly. */
 export function pathsOf(operation: Operation): readonly InstancePath[] {
   return [operation, ...impliedDeletes(operation)].map(({ path }) => path);

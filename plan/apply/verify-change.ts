@@ -9,7 +9,7 @@ import { compareSeen, isDeviceMade } from "../device/compare-device.ts";
 import type { KnownDevice } from "../device/device-words.ts";
 import { type Operation, operationPath } from "../operation.ts";
 import { differencesLine } from "./differences.ts";
-import { touchedBy } from "./touched.ts";
+import { overwrites, touchedBy } from "./touched.ts";
 
 export interface PlannedChange {
   readonly device: KnownDevice;
@@ -42,14 +42,17 @@ export interface Verification {
   readonly adopted: readonly Item[];
 }
 
-export function verifyExpected(change: PlannedChange, { tree, basicMode }: Live): Verification {
-  const { expected, device, operations: written } = change;
-  const differing = compareSeen(expected, tree, { defaultsMode: basicMode, device, written }).operations;
+function towardsExpected({ expected, device, operations: written }: PlannedChange, live: Live): readonly Operation[] {
+  return compareSeen(expected, live.tree, { defaultsMode: live.basicMode, device, written }).operations;
+}
+
+export function verifyExpected(change: PlannedChange, live: Live): Verification {
+  const differing = towardsExpected(change, live);
   const made = new Set(differing.filter(isMadeBy(change)));
   const madePaths = new Set([...made].map(operationPath));
   return {
     mismatches: differing.filter((operation) => !made.has(operation)),
-    adopted: madePaths.size === 0 ? [] : itemsOf(tree).filter((item) => isWithin(item.path, madePaths)),
+    adopted: madePaths.size === 0 ? [] : itemsOf(live.tree).filter((item) => isWithin(item.path, madePaths)),
   };
 }
 
@@ -99,11 +102,13 @@ export function isOwnCandidate(
     own,
   }: { readonly candidate: Live; readonly running: DataTree; readonly own: readonly DataTree[] },
 ): boolean {
-  const { mismatches } = verifyExpected(change, candidate);
+  // Stricter than verification: an extra node in an entry that the plan creates may be somebody's edit.
+  const isMade = isDeviceMade(change.device.quirks);
+  const mismatches = towardsExpected(change, candidate).filter((each) => !isMade(each));
   if (mismatches.length === 0 || own.some((tree) => changesSince(change, tree, candidate).length === 0)) return true;
   const isTouched = touchedBy(change.operations);
-  const isUnplanned = touchedBy(mismatches.filter(({ op }) => op !== "create"));
-  return changesSince(change, running, candidate).every((each) => isTouched(each) && !isUnplanned(each));
+  const isForeign = overwrites(mismatches);
+  return changesSince(change, running, candidate).every((each) => isTouched(each) && !isForeign(each));
 }
 
 /** Changes that the plan did not make, that `seen` showed while the commit was pending, and that are gone in `live`. */

@@ -5,7 +5,7 @@ import { replyTimeouts } from "../../plan/device/write-rules.ts";
 import { type Operation, impliedDeletes } from "../../plan/operation.ts";
 import { movedEntries } from "../../plan/render/moved-entries.ts";
 import { type EditConfig, renderEditConfig } from "../../plan/render/render-edit-config.ts";
-import { type DeviceReport, ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
+import { type DeviceReport, ProviderError, ProviderErrorCode, isProviderError, lockOwner } from "../error.ts";
 import type {
   Candidate,
   Change,
@@ -78,17 +78,14 @@ function locksOf({ session, profile }: Target): DatastoreLocks {
 /** Separates the refusals that waiting can cure from those that need another profile. */
 function lockError(session: NetconfSession, target: LockTarget, error: ProviderError): ProviderError {
   const { message, reports } = error;
-  const holder = reports
-    .flatMap(({ info }) => info)
-    .find(({ name }) => name === "session-id")
-    ?.text.trim();
-  if (holder === String(session.sessionId) || hasTag(error, "operation-not-supported")) {
+  const holder = lockOwner(error);
+  if (holder === session.sessionId || hasTag(error, "operation-not-supported")) {
     const usable = target === "running" && !session.capabilities.candidate ? "[]" : "[candidate]";
     const remedy = `the device does not grant this lock; set "locks" in its profile, for example locks: ${usable}`;
     return new ProviderError({ code: ProviderErrorCode.CapabilityMissing, message, reports, remedy });
   }
-  if (error.code === ProviderErrorCode.LockDenied && holder !== undefined) {
-    const owner = holder === "0" ? "outside NETCONF, for example by a CLI user" : `by session ${holder}`;
+  if (holder !== undefined) {
+    const owner = holder === 0 ? "outside NETCONF, for example by a CLI user" : `by session ${holder}`;
     return new ProviderError({ code: error.code, message, reports, remedy: `${target} is locked ${owner}` });
   }
   // RFC 6241, 7.5 names no error-tag for a modified candidate; netopeer2 uses this one.

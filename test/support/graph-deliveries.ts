@@ -103,14 +103,6 @@ export const DELIVERIES: Readonly<Record<keyof StoreWrites, Delivery>> = {
         observation: undefined,
       }),
   },
-  recordRekey: {
-    prepare: async (store) => {
-      await plan(store);
-      await store.documents.put("digests");
-    },
-    deliver: (store) =>
-      store.recordRekey({ from: "k1", to: "k2", digests: digestOf("digests"), actor: "t", key: "rekey/k2" }),
-  },
 };
 
 export type DeliveryName = keyof typeof DELIVERIES;

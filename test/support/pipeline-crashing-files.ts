@@ -57,7 +57,7 @@ export function crashingFiles(): CrashingFiles {
 }
 
 function appendedFile(path: string): AppendedFile | undefined {
-  if (/\/locks\/locks\.jsonl$/.test(path)) return "locks";
+  if (/\/locks\/(locks|transactions)\.jsonl$/.test(path)) return "locks";
   return /\/journal\/[^/]+\.jsonl$/.test(path) ? "journal" : undefined;
 }
 

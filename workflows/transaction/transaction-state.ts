@@ -133,7 +133,7 @@ function show({ input, step, decided, abort, runs }: TransactionState): void {
 
 function deviceLine({ name, commitClass, phase, outcome, failures, trouble }: DeviceRun): string {
   const retry = trouble === undefined ? "" : `, attempt ${failures} failed: ${literal(trouble)}`;
-  return `- ${name} (${commitClass}): ${outcome?.kind ?? phase}${retry}`;
+  return `- ${name}: ${outcome?.kind ?? phase} (${commitClass})${retry}`;
 }
 
 /** The UI renders Markdown; a device's text must stay text. */

@@ -1,5 +1,4 @@
 /** The write sequence of each commit class, up to the decision. */
-import { heldState } from "../../../plan/apply/verify-change.ts";
 import type { CommitClass } from "../../../plan/device/write-rules.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
 import type { Change } from "../../../providers/write.ts";
@@ -52,7 +51,7 @@ async function tookEffect(session: WriteSession): Promise<boolean> {
   const { attempt } = session;
   const { commit, commits, failure = "the commit was not answered" } = attempt.progress;
   const running = await session.readRunning();
-  const held = heldState(attempt.base, running);
+  const held = await attempt.held(running);
   if (held === "planned" || commit === "effective") {
     await verifyRead(attempt, running, "unlocked");
     return true;
@@ -99,7 +98,7 @@ async function recordFailedCommit(session: WriteSession, error: ProviderError): 
 /** Some devices start the timer of a commit that they reject, and some apply a part of it. */
 async function isUnchangedAfterRejection(session: WriteSession): Promise<boolean> {
   await cancelPending(session);
-  const held = heldState(session.attempt.base, await session.readRunning());
+  const held = await session.attempt.held(await session.readRunning());
   return held === "previous" || held === "either";
 }
 

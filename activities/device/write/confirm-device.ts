@@ -1,6 +1,6 @@
 /** Carries out the decision to confirm. Ends with a journalled outcome, or throws and is called again. */
 import { differencesLine } from "../../../plan/apply/differences.ts";
-import { heldState, verifyExpected } from "../../../plan/apply/verify-change.ts";
+import { verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { isLesson } from "../../../plan/device/device-memory.ts";
 import type { Operation } from "../../../plan/operation.ts";
 import { type ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
@@ -25,7 +25,7 @@ export function confirmDevice(attempt: DeviceAttempt): Promise<void> {
 async function confirmPending(session: WriteSession, lockRefusal: ProviderError | undefined): Promise<void> {
   const { attempt } = session;
   const running = await session.readRunning();
-  if (heldState(attempt.base, running) === "previous") return;
+  if ((await attempt.held(running)) === "previous") return;
   // The confirming commit also commits the candidate. Some servers grant no lock at all while a commit is pending.
   const foreign = await foreignEdits(session, running);
   const holder = lockRefusal?.code === ProviderErrorCode.LockDenied ? attempt.describe(lockRefusal) : undefined;
@@ -48,7 +48,7 @@ async function readBack(session: WriteSession): Promise<void> {
   const { attempt } = session;
   const { base, progress, job, device } = attempt;
   const running = await session.readRunning();
-  const held = heldState(base, running);
+  const held = await attempt.held(running);
   const { mismatches } = verifyExpected(base, running);
   const isUnproven = held === "either" && progress.state !== "confirmed" && job.timerLeftMs === 0;
   if (held === "previous" || (isUnproven && progress.confirm !== "unanswered")) {
@@ -85,6 +85,11 @@ async function finishApplied(
 ): Promise<void> {
   const { attempt } = session;
   const saving = await saveAfterChange(session);
+  if (saving.kind === "failed" && attempt.progress.saving === undefined) {
+    // The cause may be a reboot, which loses the change too. If the session is gone, the next attempt reads back first.
+    await attempt.report({ state: "confirmed", saving });
+    if ((await attempt.held(await session.readRunning())) === "previous") return readBack(session);
+  }
   if (saving.kind !== "saved") attempt.warn(saving.message);
   await attempt.report({ state: "confirmed", saving });
   const lesson = lessonOfWrite(attempt.base, running.tree);

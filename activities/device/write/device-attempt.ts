@@ -11,7 +11,8 @@ import type {
   WriteKind,
 } from "../../../contract/transaction-record.ts";
 import type { DataTree } from "../../../model/tree.ts";
-import { type Live, rebased } from "../../../plan/apply/verify-change.ts";
+import { touchedBy } from "../../../plan/apply/touched.ts";
+import { type HeldState, type Live, changesSince, heldState, rebased } from "../../../plan/apply/verify-change.ts";
 import type { Operation } from "../../../plan/operation.ts";
 import { type DeviceReport, isProviderError } from "../../../providers/error.ts";
 import type { ConfigRead } from "../../../providers/read.ts";
@@ -168,6 +169,16 @@ export class DeviceAttempt {
       basicMode: read.basicMode,
       tree: this.services.documents.fingerprint(this.device, this.base.profile, read.tree),
     };
+  }
+
+  /** A device that hashes a secret shows the new hash only in the read after the write, so that read breaks a tie. */
+  async held(running: Snapshot): Promise<HeldState> {
+    const { base } = this;
+    const held = heldState(base, running);
+    const written = held === "either" ? await this.observed(this.#progress.written) : undefined;
+    return written !== undefined && changesSince(base, written, running).some(touchedBy(base.operations))
+      ? "previous"
+      : held;
   }
 
   /** Stores a read; returns the digest of its observation. */

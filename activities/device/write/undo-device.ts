@@ -1,7 +1,6 @@
 /** Carries out the decision to abort. Ends with a journalled outcome, or throws and is called again. */
 import { refusalsLine } from "../../../plan/apply/compensation.ts";
 import { differencesLine } from "../../../plan/apply/differences.ts";
-import { heldState } from "../../../plan/apply/verify-change.ts";
 import type { ProviderError } from "../../../providers/error.ts";
 import { foreignEdits } from "./candidate.ts";
 import { compensate, compensationOf } from "./compensate.ts";
@@ -16,7 +15,7 @@ export function undoDevice(attempt: DeviceAttempt): Promise<void> {
     const refusal = attempt.job.timerLeftMs > 0 ? await cancelIfPossible(session) : undefined;
     await tryLocks(session, async (lockRefusal) => {
       const running = await session.readRunning();
-      if (isUndone(attempt, running)) return finishUndone(session, running, lockRefusal);
+      if (await isUndone(attempt, running)) return finishUndone(session, running, lockRefusal);
       if (willRollBack(attempt))
         throw new StepError("busy", `the commit is still pending${refusal === undefined ? "" : `: ${refusal}`}`);
       if (lockRefusal === undefined) return compensateAndFinish(session);
@@ -33,7 +32,7 @@ async function cancelIfPossible(session: WriteSession): Promise<string | undefin
   const { attempt } = session;
   // A device that refuses the read must still get its cancel.
   const running = await session.readRunning().catch(asRefusal);
-  if ("tree" in running && heldState(attempt.base, running) !== "previous") await keepPending(attempt, running);
+  if ("tree" in running && (await attempt.held(running)) !== "previous") await keepPending(attempt, running);
   return attempt.progress.commitClass === "two-phase" ? cancelPending(session) : undefined;
 }
 
@@ -47,10 +46,10 @@ function willRollBack(attempt: DeviceAttempt): boolean {
   return isGuarded(attempt) && attempt.job.timerLeftMs > 0;
 }
 
-function isUndone(attempt: DeviceAttempt, running: Snapshot): boolean {
-  const { base, progress, job } = attempt;
+async function isUndone(attempt: DeviceAttempt, running: Snapshot): Promise<boolean> {
+  const { progress, job } = attempt;
   if (progress.state === "intended") return true;
-  const held = heldState(base, running);
+  const held = await attempt.held(running);
   // After a compensation, an overwritten secret may remain that no read shows.
   if (held === "previous") return progress.compensations === undefined;
   return held === "either" && isGuarded(attempt) && (progress.cancelled === true || job.timerLeftMs === 0);

@@ -14,6 +14,7 @@ import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { ProviderRegistry } from "../../../providers/registry.ts";
 import { PLAN_DOCUMENTS, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { journalRecords } from "../../support/journal-records.ts";
+import { transactionRecord } from "../../support/transaction-record.ts";
 
 const MODULE = `module test-net {
   yang-version 1.1;
@@ -55,6 +56,11 @@ async function startedPlan(store: GraphStore): Promise<void> {
     hold: "start",
     key: "approve/p1",
   });
+}
+
+async function abortedTransaction(store: GraphStore): Promise<void> {
+  await startedPlan(store);
+  await store.transactions.open({ ...transactionRecord({ state: "sent", commits: 1 }), decision: "abort" });
 }
 
 async function observation(store: GraphStore): Promise<string> {
@@ -171,10 +177,26 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
     // The outcome, the condition `InSync`, the state.
     records: 3,
   },
-  recordSettledPlan: {
-    prepare: startedPlan,
+  commitDecision: {
+    prepare: abortedTransaction,
+    run: (activities) => activities.commitDecision({ transaction: "p1" }),
+    records: 1,
+  },
+  releaseDevices: {
+    prepare: abortedTransaction,
+    run: (activities) => activities.releaseDevices({ transaction: "p1", devices: ["d1"], abort: undefined }),
+    // The outcome, and the conditions `Quarantined` and `InSync`.
+    records: 3,
+  },
+  concludeTransaction: {
+    prepare: abortedTransaction,
+    run: (activities) => activities.concludeTransaction({ transaction: "p1", abort: undefined }),
+    records: 3,
+  },
+  recordSaving: {
+    prepare: addDevice,
     run: (activities) =>
-      activities.recordSettledPlan({ plan: "p1", state: "aborted", revision: undefined, reason: "its workflow died" }),
+      activities.recordSaving({ device: "d1", result: { kind: "failed", message: "flash is full" } }),
     records: 1,
   },
   commitRevision: {
@@ -242,10 +264,10 @@ test.each(Object.entries(ACTIVITIES))(
 );
 
 test("no activity that writes is left out", () => {
-  const readsOnly = ["deviceReference", "planTarget", "checkBase"];
+  const readsOnly = ["deviceReference", "planTarget", "checkBase", "deviceToSave"];
   const documentsOnly = ["compileProposal", "compileAccept"];
-  // In the lock table, whose events have tests of their own.
-  const locksOnly = ["recordPrepared"];
+  // In the transaction journal, whose events have tests of their own.
+  const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery"];
   const activities = createGraphActivities({
     // Never asked.
     store: Object.create(null) as GraphStore,

@@ -72,7 +72,8 @@ describe.concurrent("a device that moved after planning", () => {
     expect(ended).toMatchObject({ state: "stale", outcomes: [{ kind: "not-applied" }, { kind: "not-applied" }] });
     expect(ended.reason).toContain("a2");
     expect(ended.reason).toContain("[name='eth1']/description");
-    expect([writesTo(r1), writesTo(r2)]).toEqual([[], []]);
+    // The preflight of a1 may have tried the edit on its candidate.
+    expect([r1.events(), r1.state().candidateModified, writesTo(r2)]).toEqual([[], false, []]);
     expect(r1.rpcs().length).toBeGreaterThan(0);
     expect(await site.refusal(site.service("moved"))).toMatchObject({ code: "unknown-service" });
     expect(await site.refusal(site.approve(planned))).toMatchObject({ code: "stale" });
@@ -131,7 +132,7 @@ describe.concurrent("a device that refuses or lies", () => {
     expect(ended.reason).toContain("no MTU here");
     const outcomes = new Map(ended.outcomes.map((outcome) => [outcome.name, outcome.kind]));
     expect(outcomes.get("d2")).toBe("not-applied");
-    expect(["rolled-back", "not-applied"]).toContain(outcomes.get("d1"));
+    expect([outcomes.get("d1"), r1.events()]).toEqual(["not-applied", []]);
     expect([mtuOn(r1), mtuOn(r2)]).toEqual([undefined, undefined]);
     await expectNothingPending(r1);
     await expectNothingPending(r2);
@@ -142,12 +143,15 @@ describe.concurrent("a device that refuses or lies", () => {
   test("all-or-nothing: a device that was prepared already is rolled back", async () => {
     const [r1, r2] = await site.imported(["e1", "e2"]);
     // The second device answers only once the first one has been prepared.
-    r2.setFaults([every("edit-config", { kind: "hold", when: "before" }), { ...refuseEdit, id: "refuse" }]);
+    r2.setFaults([
+      every("commit", { kind: "hold", when: "before" }),
+      { ...refuseEdit, id: "refuse", operation: "commit" },
+    ]);
     const planned = await put("prepared", ["e1", "e2"]);
     await site.approve(planned);
     await eventually("e1 prepared", () => (mtuOn(r1) === "9000" ? true : undefined));
-    await eventually("e2 held", () => (r2.heldBy("edit-config hold") > 0 ? true : undefined));
-    r2.releaseFault("edit-config hold");
+    await eventually("e2 held", () => (r2.heldBy("commit hold") > 0 ? true : undefined));
+    r2.releaseFault("commit hold");
     const ended = await site.waitForPlan(planned.plan);
     expect(ended.state).toBe("aborted");
     expect(ended.outcomes).toContainEqual(expect.objectContaining({ name: "e1", kind: "rolled-back" }));
@@ -198,7 +202,7 @@ describe.concurrent("a device that refuses or lies", () => {
       const ended = await site.apply(await put(name, [name]));
       expect(ended.state).toBe("aborted");
       expect(ended.reason).toContain(`${mtuPath()} (expected 9000, found nothing)`);
-      expect(ended.outcomes).toMatchObject([{ kind: "rolled-back" }]);
+      expect(ended.outcomes).toMatchObject([{ kind: operation === "commit" ? "rolled-back" : "not-applied" }]);
       r1.setFaults([]);
       expect(mtuOn(r1)).toBeUndefined();
       await expectNothingPending(r1);
@@ -207,7 +211,7 @@ describe.concurrent("a device that refuses or lies", () => {
 
   test("a foreign edit between prepare and decision is a failed verification and named; the roll-back undoes it", async () => {
     const [r1, r2] = await site.imported(["h1", "h2"]);
-    r2.setFaults([every("edit-config", { kind: "hold", when: "before" })]);
+    r2.setFaults([every("commit", { kind: "hold", when: "before" })]);
     // The read-back of h1 waits, so that its confirmed commit stands while somebody types.
     r1.setFaults([every("commit", { kind: "hold", when: "after" }, 1)]);
     const planned = await put("window", ["h1", "h2"]);
@@ -215,8 +219,8 @@ describe.concurrent("a device that refuses or lies", () => {
     await eventually("h1 committed", () => (mtuOn(r1) === "9000" ? true : undefined));
     r1.edit(interfaceXml("eth1", "<description>meanwhile</description>"), { locks: "ignored" });
     r1.releaseFault("commit hold");
-    await eventually("h2 held", () => (r2.heldBy("edit-config hold") > 0 ? true : undefined));
-    r2.releaseFault("edit-config hold");
+    await eventually("h2 held", () => (r2.heldBy("commit hold") > 0 ? true : undefined));
+    r2.releaseFault("commit hold");
     const ended = await site.waitForPlan(planned.plan);
     expect(ended.state).toBe("aborted");
     expect(ended.reason).toContain("[name='eth1']/description (expected nothing, found meanwhile)");

@@ -1,9 +1,8 @@
 /** What a device teaches, and what a plan's two states are on a device that shows secrets in its own words. */
 import { describe, expect, it } from "vitest";
 import type { SectionBase } from "../../../activities/device/device-documents.ts";
-import { judgeRunning } from "../../../activities/device/judge-running.ts";
 import { lessonOfWrite, refusedDeletes } from "../../../activities/lessons.ts";
-import { verifyExpected } from "../../../activities/device/verify-expected.ts";
+import { heldState, verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { compareGoal } from "../../../plan/device/compare-device.ts";
 import { type DeviceMemory, emptyMemory, remember } from "../../../plan/device/device-memory.ts";
@@ -35,27 +34,32 @@ describe("case 63: after a write", () => {
 
   it("whatever the device shows is the secret that it was given, and is kept", () => {
     const shown = box(user({ password: sealed("2") }));
-    expect(verifyExpected(base, shown, "explicit")).toEqual({ differences: [], adopted: [] });
+    expect(verifyExpected(base, { tree: shown, basicMode: "explicit" })).toEqual({ mismatches: [], adopted: [] });
     expect(lessonOfWrite(base, shown)).toEqual({
       secrets: [{ path: PASSWORD, desired: sealed("b"), shown: sealed("2") }],
       gone: [],
     });
-    expect(judgeRunning(base, shown, "explicit")).toBe("planned");
+    expect(heldState(base, { tree: shown, basicMode: "explicit" })).toBe("planned");
   });
-  it("the text of before means that the device took the change back", () => {
-    expect(judgeRunning(base, box(user({ password: sealed("1") })), "explicit")).toBe("earlier");
+  it("the previous text is no proof that the write took effect", () => {
+    expect(heldState(base, { tree: box(user({ password: sealed("1") })), basicMode: "explicit" })).toBe("either");
   });
   it("one that is missing is a difference", () => {
-    expect(verifyExpected(base, box(user({})), "explicit").differences).toHaveLength(1);
+    expect(verifyExpected(base, { tree: box(user({})), basicMode: "explicit" }).mismatches).toHaveLength(1);
   });
 });
 
 it("case 67: what the device makes or stamps anywhere is adopted, and nothing else", () => {
   const base = planned({ changed: "monday" }, { changed: "monday", banner: "b" }, { deviceMade: [`${BOX}:changed`] });
-  const { differences, adopted } = verifyExpected(base, box({ changed: "tuesday", banner: "b" }), "explicit");
-  expect(differences).toEqual([]);
+  const { mismatches, adopted } = verifyExpected(base, {
+    tree: box({ changed: "tuesday", banner: "b" }),
+    basicMode: "explicit",
+  });
+  expect(mismatches).toEqual([]);
   expect(adopted).toMatchObject([{ path: "/box:box/changed", value: { text: "tuesday" } }]);
-  expect(verifyExpected(base, box({ changed: "monday", banner: "c" }), "explicit").differences).toHaveLength(1);
+  expect(
+    verifyExpected(base, { tree: box({ changed: "monday", banner: "c" }), basicMode: "explicit" }).mismatches,
+  ).toHaveLength(1);
 });
 
 describe("a plan is not stale", () => {

@@ -5,6 +5,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { realFiles } from "../../../graph/files.ts";
 import { EMPTY_LOCKS, type LockEvent, applyLockEvent } from "../../../graph/lock-table.ts";
 import { type Locks, openLocks } from "../../../graph/locks.ts";
+import { legacyTransactions } from "../../../graph/transactions/legacy-locks.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { faultyFiles, systemError } from "../../support/graph-faulty-files.ts";
 
@@ -52,69 +53,49 @@ describe("the queue", () => {
     expect(locks.holds(1, "device/1")).toBe(false);
   });
 
-  test("what a vanished holder prepared goes to the next holder, over and over until one settles it", async () => {
+  test("a holder frees single keys and keeps the others", async () => {
     const locks = await open(testFolder());
-    await locks.request(request("a", ["device/1", "device/2"], "t1"));
-    await locks.recordPrepared("t1", persist("1"));
-    await locks.recordPrepared("t1", persist("1"));
-    await expect(locks.recordPrepared("t9", persist("1"))).rejects.toMatchObject({ code: "lock-lost" });
-    await locks.reap("a");
-    const left = [{ transaction: "t1", keys: ["device/1", "device/2"], devices: [persist("1")] }];
-    expect(await locks.request(request("b", ["device/9"]))).toMatchObject({ inherited: [] });
-    expect(await locks.request(request("c", ["device/2"], "t2"))).toMatchObject({ kind: "granted", inherited: left });
-    await locks.reap("c");
-    // What c was for may be decided, though it prepared nothing.
-    const both = [...left, { transaction: "t2", keys: ["device/2"], devices: [] }];
-    expect(await locks.request(request("d", ["device/1", "device/2"]))).toMatchObject({ inherited: both });
-    await locks.release({ request: "d" });
-    expect(await locks.request(request("e", ["device/1", "device/2"]))).toMatchObject({
-      kind: "granted",
-      inherited: [],
-    });
+    await locks.request(request("a", ["device/1", "device/2"]));
+    await locks.request(request("b", ["device/1"]));
+    await locks.releaseKeys("a", ["device/1"]);
+    expect([locks.holds(1, "device/1"), locks.holds(1, "device/2"), locks.holds(2, "device/1")]).toEqual([
+      false,
+      true,
+      true,
+    ]);
   });
+});
 
-  test("of each device only the newest attempt is left to be settled", async () => {
-    const locks = await open(testFolder());
-    await locks.request(request("a", ["device/1", "device/2"], "t1"));
-    const second = { ...persist("1"), persistId: "again" };
-    for (const prepared of [persist("1"), persist("2"), second, persist("1")])
-      await locks.recordPrepared("t1", prepared);
-    expect(locks.isNewest("t1", persist("1"))).toBe(false);
-    expect(locks.isNewest("t1", second)).toBe(true);
-    expect(locks.isNewest("t2", second)).toBe(false);
-    await locks.reap("a");
-    expect(await locks.request(request("b", ["device/1"]))).toMatchObject({
-      inherited: [{ devices: [second, persist("2")] }],
-    });
-  });
+describe("a table of version 0.1", () => {
+  const time = "2030-01-01T00:00:00.000Z";
+  const prepared: LockEvent[] = [
+    { kind: "request", request: request("a", ["device/1", "device/2"], "t1"), time },
+    { kind: "prepared", transaction: "t1", prepared: persist("1") },
+  ];
+  const reaped: LockEvent[] = [...prepared, { kind: "reap", request: "a", time }];
+  const next = (key: string, kind: "release" | "reap"): LockEvent[] => [
+    { kind: "request", request: request("b", [key]), time },
+    { kind, request: "b", time },
+  ];
+  const left = [{ transaction: "t1", commits: [persist("1")] }];
 
-  test("who settles for others is waited for, even by who asked before, and is seen by who waits", async () => {
-    const locks = await open(testFolder());
-    await locks.request(request("a", ["device/1", "device/2"], "t1"));
-    await locks.recordPrepared("t1", persist("2"));
-    await locks.request(request("other", ["device/3"]));
-    await locks.request(request("early", ["device/2", "device/3"]));
-    await locks.request(request("late", ["device/1"]));
-    await locks.reap("a");
-    // `late` settles t1 on device 2 while `early` still waits for device 3.
-    expect(await locks.request(request("late", ["device/1"]))).toMatchObject({ kind: "granted" });
-    await locks.release({ request: "other" });
-    const waits = await locks.request(request("early", ["device/2", "device/3"]));
-    expect(waits.kind === "waiting" && waits.behind.map((entry) => entry.request.request)).toEqual(["late"]);
-    await locks.reap("late");
-    expect(await locks.request(request("early", ["device/2", "device/3"]))).toMatchObject({
-      kind: "granted",
-      inherited: [{ transaction: "t1" }],
-    });
+  test.each<[string, LockEvent[], unknown]>([
+    ["still holds its locks", prepared, left],
+    ["released them", [...prepared, { kind: "release", request: "a", time }], []],
+    ["was reaped", [...reaped, ...next("device/9", "release")], left],
+    ["was inherited by a holder that died", [...reaped, ...next("device/2", "reap")], left],
+    ["was resolved by the next holder", [...reaped, ...next("device/2", "release")], []],
+    ["was migrated", [...reaped, { kind: "migrated" }], []],
+  ])("with a transaction that %s", (_, events, expected) => {
+    expect(legacyTransactions(events.reduce(applyLockEvent, EMPTY_LOCKS))).toEqual(expected);
   });
 });
 
 describe("the log", () => {
-  test("a restart finds holders, waiters, tokens and what was prepared; tokens go on rising", async () => {
+  test("a restart finds holders, waiters and tokens; tokens go on rising", async () => {
     const folder = testFolder();
     const before = await open(folder);
     await before.request(request("a", ["device/1"], "t1"));
-    await before.recordPrepared("t1", persist("1"));
     await before.request(request("b", ["device/1"]));
     const list = before.list();
     await before.close();
@@ -125,7 +106,6 @@ describe("the log", () => {
     expect(await after.request(request("b", ["device/1"]))).toMatchObject({
       kind: "granted",
       token: 2,
-      inherited: [{ transaction: "t1", devices: [persist("1")] }],
     });
   });
 
@@ -136,7 +116,6 @@ describe("the log", () => {
     const locks = await openLocks({ folder, files, clock: () => new Date(), compactBytes: 2000 });
     onTestFinished(() => locks.close());
     await locks.request(request("held", ["device/1"], "t1"));
-    await locks.recordPrepared("t1", persist("1"));
     let largest = 0;
     for (let n = 0; n < 100; n += 1) {
       // The table is written, but its name may not be: the same is tried with the next event.
@@ -151,7 +130,6 @@ describe("the log", () => {
     expect(largest).toBeLessThan(4000);
     const again = await open(folder);
     expect(again.list()).toEqual(locks.list());
-    expect(again.isNewest("t1", persist("1"))).toBe(true);
     expect(await again.request(request("next", ["device/3"]))).toMatchObject({ token: 102 });
   });
 

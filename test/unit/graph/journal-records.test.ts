@@ -82,7 +82,6 @@ const ENTRIES: { readonly [Kind in JournalKind]: readonly Extract<JournalEntry, 
       observation: digest,
     },
   ],
-  rekey: [{ from: "key-1", to: "key-2", digests: digest, actor: "a", key: "k" }],
   snapshot: [{ record: 1, digest, revision: 0, revisionTime: undefined, manifest: digest }],
   // Needs the snapshot before it, which the test below writes.
   prune: [],

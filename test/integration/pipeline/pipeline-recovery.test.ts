@@ -1,0 +1,203 @@
+/** The fence, quarantine, recovery and saving, as an operator meets them. */
+import { Client, Connection } from "@temporalio/client";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { TaskQueue } from "../../../contract/task-queue.ts";
+import { DEFAULT_TIMING } from "../../../contract/workflows/transaction.ts";
+import type { Fault } from "../../../simulator/faults/faults.ts";
+import type { Simulator } from "../../../simulator/simulator.ts";
+import { eventually } from "../../support/eventually.ts";
+import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
+import { runInProcess } from "../../support/run-cli.ts";
+
+let site: Site;
+let temporal: Client;
+beforeAll(async () => {
+  site = await startSite({ transaction: { confirmWindow: 120, reserve: 2 } });
+  const connection = await Connection.connect({ address: site.temporal.address });
+  site.atEnd(() => connection.close());
+  temporal = new Client({ connection });
+});
+afterAll(() => site.stop());
+
+const DIRECT = { offer: { candidate: "none", confirmedCommit: "none", writableRunning: "offered" } } as const;
+const FAIL = { kind: "fail", tag: "operation-failed", message: "injected" } as const;
+const HOLD = { kind: "hold", when: "before" } as const;
+const CHANGED = { while: { path: mtuPath(), value: "9000" } };
+
+const fault = (operation: string, action: Fault["action"], more: Partial<Fault> = {}): Fault => ({
+  id: action.kind,
+  operation,
+  occurrence: "every",
+  action,
+  ...more,
+});
+const held = (device: Simulator) => eventually("a held request", () => device.heldBy("hold") || undefined);
+const tenure = (...argv: string[]) => runInProcess(argv, { TENURE_HOME: site.folder, TENURE_ACTOR: "anna" });
+const condition = async (device: string, type: string) =>
+  (await site.show(device)).conditions.find((each) => each.type === type);
+const put = (targets: readonly string[], options = {}, mtu = 9000) =>
+  site.put(mtuService({ name: targets[0]!, definition: `mtu-${targets[0]!}`, mtu, targets }), options);
+
+describe.concurrent("nothing is committed", () => {
+  test("by a transaction that is started in Temporal for an unapproved plan", async () => {
+    const [device] = await site.imported(["a1"]);
+    const { plan, digest } = await put(["a1"]);
+    const devices = [
+      { device: (await site.show("a1")).id, section: (await site.plan(plan)).sections["a1"], operations: 1 },
+    ];
+    const input = {
+      transaction: plan,
+      plan,
+      digest,
+      devices,
+      keys: [],
+      actor: "anna",
+      direction: "change",
+      unrelated: "refuse",
+      timing: DEFAULT_TIMING,
+    };
+    const result: unknown = await temporal.workflow.execute("applyTransaction", {
+      workflowId: `apply/${plan}`,
+      taskQueue: TaskQueue.workflows,
+      args: [input],
+    });
+    expect(result).toMatchObject({ kind: "aborted", reason: `plan ${plan} is waiting, not applying` });
+    expect(device.edits()).toEqual([]);
+  });
+
+  test("on a device that is paused after the write began", async () => {
+    const [device] = await site.imported(["b1"]);
+    const planned = await put(["b1"]);
+    device.setFaults([fault("validate", HOLD)]);
+    await site.approve(planned);
+    await held(device);
+    await tenure("device", "pause", "b1");
+    device.setFaults([]);
+    expect((await site.waitForPlan(planned.plan)).reason).toContain("tenure device resume b1");
+    expect([device.events(), device.state().candidateModified]).toEqual([[], false]);
+  });
+
+  test("by a per-device plan whose change an import has dropped from desired state", async () => {
+    const [device] = await site.imported(["c1"]);
+    const { id } = await site.show("c1");
+    const planned = await put(["c1"], { policy: "per-device" });
+    const waiters = (count: number) =>
+      eventually(
+        "the lock queue",
+        async () =>
+          (await site.status()).waiters.filter(({ request }) => request.keys.includes(`device/${id}`))[count - 1],
+      );
+    device.setFaults([fault("read", HOLD)]);
+    const drift = site.drift(["c1"]);
+    await held(device);
+    await site.approve(planned);
+    await waiters(1);
+    const imported = site.importOf("c1");
+    await waiters(2);
+    device.setFaults([]);
+    await Promise.all([drift, imported]);
+    expect((await site.waitForPlan(planned.plan)).reason).toContain(
+      `the desired configuration of c1 changed at ${mtuPath()}`,
+    );
+    expect(device.edits()).toEqual([]);
+  });
+
+  test("case 138: when the device refuses a second lock, and the message names the profile field", async () => {
+    await site.imported(["d1"], { quirks: ["one-lock-at-a-time"] });
+    const ended = await site.apply(await put(["d1"]));
+    expect(ended.outcomes).toMatchObject([
+      { kind: "not-applied", message: expect.stringContaining("locks: [candidate]") as string },
+    ]);
+  });
+
+  test("case 51: by a rejected commit, and the timer that it started is cancelled", async () => {
+    const [device] = await site.imported(["e1"], { quirks: ["failed-commit-arms-rollback"] });
+    device.setFaults([fault("write", FAIL)]);
+    expect((await site.apply(await put(["e1"]))).outcomes).toMatchObject([{ kind: "not-applied" }]);
+    expect(device.rpcs().find(({ role }) => role === "cancel")).toBeDefined();
+    expect(device.state()).toMatchObject({ pending: undefined, candidateModified: false });
+  });
+
+  test("case 45: more than twice, when every commit loses its session", async () => {
+    const [device] = await site.imported(["k1"]);
+    device.setFaults([fault("write", { kind: "drop-session", when: "before" })]);
+    const ended = await site.apply(await put(["k1"]));
+    expect(ended.outcomes).toMatchObject([
+      { kind: "rolled-back", message: expect.stringContaining("sent 2 times") as string },
+    ]);
+    expect(device.rpcs().filter(({ role }) => role === "write")).toHaveLength(2);
+  });
+});
+
+describe.concurrent("after the decision", () => {
+  test("recovery quarantines only the device that rejects logins; device resolve finishes it", async () => {
+    const [healthy, locked] = await site.imported(["f1", "f2"]);
+    const planned = await put(["f1", "f2"]);
+    locked.setFaults([fault("write", { kind: "hold", when: "after" }), fault("login", FAIL, CHANGED)]);
+    await site.approve(planned);
+    await held(locked);
+    await temporal.workflow.getHandle(`apply/${planned.plan}`).terminate();
+    const drift = await site.drift(["f1", "f2"]);
+    expect(drift.map(({ kind }) => kind).sort()).toEqual(["failed", "in-sync"]);
+    expect(JSON.stringify(drift)).toContain(`f2 is quarantined by plan ${planned.plan}`);
+    expect(await tenure("device", "resolve", "f2")).toMatchObject({
+      code: 1,
+      err: expect.stringContaining("--force") as string,
+    });
+    locked.setFaults([]);
+    expect((await tenure("device", "resolve", "f2")).out).toContain("f2 is recovered: rolled-back");
+    expect(await site.waitForPlan(planned.plan)).toMatchObject({ state: "aborted" });
+    expect([mtuOn(healthy), mtuOn(locked)]).toEqual([undefined, undefined]);
+  });
+
+  test("a direct device that was cut off is compensated when it returns, and its plan becomes aborted", async () => {
+    const [device] = await site.imported(["g1"], DIRECT);
+    device.setFaults([fault("*", { kind: "drop-session", when: "before" }, CHANGED)]);
+    const ended = await site.apply(await put(["g1"]));
+    expect(ended).toMatchObject({ state: "partial", outcomes: [{ kind: "unknown" }] });
+    device.setFaults([]);
+    expect(await site.planWhen(ended.plan, ({ state }) => state === "aborted")).toMatchObject({
+      outcomes: [{ kind: "compensated" }],
+    });
+    expect([mtuOn(device), (await condition("g1", "Quarantined"))?.status]).toEqual([undefined, "false"]);
+  });
+
+  test("a refused compensation blocks writes until a person releases the device", async () => {
+    const [first, second] = await site.imported(["h1", "h2"], DIRECT);
+    second.setFaults([fault("write", HOLD), fault("write", FAIL)]);
+    const planned = await put(["h1", "h2"]);
+    await site.approve(planned);
+    await held(second);
+    first.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    second.releaseFault("hold");
+    const ended = await site.waitForPlan(planned.plan);
+    expect([ended.state, ...ended.outcomes.map(({ kind }) => kind).sort()]).toEqual([
+      "partial",
+      "compensation-refused",
+      "not-applied",
+    ]);
+    expect((await site.apply(await put(["h1"], {}, 8000))).reason).toContain("tenure device resolve h1");
+    expect(mtuOn(first)).toBe("1400");
+    expect(await tenure("device", "resolve", "h1", "--comment", "1400 is right")).toMatchObject({ code: 0 });
+    expect(await condition("h1", "Quarantined")).toMatchObject({
+      status: "false",
+      message: "released by anna: 1400 is right",
+    });
+    expect(await site.apply(await put(["h1"], {}, 8000))).toMatchObject({ state: "applied" });
+  });
+
+  test("case 124: a refused save leaves the device applied and NotSaved, and is retried", async () => {
+    const [device] = await site.imported(["i1"], { offer: { startup: "offered" } });
+    device.setFaults([fault("save", FAIL)]);
+    const ended = await site.apply(await put(["i1"]));
+    expect(ended.outcomes).toMatchObject([
+      { kind: "applied", warnings: [expect.stringMatching(/injected.*tenure device save i1/u)] },
+    ]);
+    expect(await tenure("device", "save", "i1")).toMatchObject({ code: 1 });
+    expect(await condition("i1", "NotSaved")).toMatchObject({ status: "true" });
+    device.setFaults([]);
+    await eventually("the save", async () => (await condition("i1", "NotSaved"))?.status === "false" || undefined);
+    expect(device.configXml("startup")).toContain("9000");
+    expect(await tenure("device", "save", "i1")).toMatchObject({ code: 0, out: "i1 is saved.\n" });
+  });
+});
