@@ -1,1 +1,0 @@
-export { cutOutcomes, cutText } from "../contract/cut-outcomes.ts";
