@@ -1,6 +1,6 @@
 /** The condition `Reachable`: who looks at a device's record sees why the newest read of it failed, and what to do. */
 import { graph } from "./activity-proxies.ts";
-import { cutText } from "./cut-outcomes.ts";
+import { cutText } from "../contract/cut-outcomes.ts";
 import { type FailureWords, failureWords } from "./failure-words.ts";
 
 const MAX_MESSAGE = 300;

@@ -3,7 +3,7 @@ import { differencesLine } from "../../../plan/apply/differences.ts";
 import { verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { isLesson } from "../../../plan/device/device-memory.ts";
 import type { Operation } from "../../../plan/operation.ts";
-import { type ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
+import type { ProviderError } from "../../../providers/error.ts";
 import { lessonOfWrite } from "../../lessons.ts";
 import { foreignEdits } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
@@ -26,9 +26,9 @@ async function confirmPending(session: WriteSession, lockRefusal: ProviderError 
   const { attempt } = session;
   const running = await session.readRunning();
   if ((await attempt.held(running)) === "previous") return;
-  // The confirming commit also commits the candidate. Some servers grant no lock at all while a commit is pending.
+  // The confirming commit also commits the candidate.
   const foreign = await foreignEdits(session, running);
-  const holder = lockRefusal?.code === ProviderErrorCode.LockDenied ? attempt.describe(lockRefusal) : undefined;
+  const holder = lockRefusal === undefined || isInUse(lockRefusal) ? undefined : attempt.describe(lockRefusal);
   const obstacle = foreign === undefined ? holder : `${foreign}. Discard them on the device`;
   const mayBeConfirmed = attempt.progress.confirm === "unanswered";
   const reply = obstacle === undefined ? await sendConfirm(session) : ({ kind: "refused", message: obstacle } as const);
@@ -36,6 +36,11 @@ async function confirmPending(session: WriteSession, lockRefusal: ProviderError 
   if (mayBeConfirmed && (reply.kind === "not-pending" || (await lockShowsNonePending(session)))) return;
   await keepPending(attempt, running);
   throw new StepError("busy", `not confirmed: ${reply.message}`);
+}
+
+/** Some servers grant no lock at all while a commit is pending. Any other refusal may mean an edit that we cannot see. */
+function isInUse({ reports }: ProviderError): boolean {
+  return reports.some(({ tag }) => tag === "in-use");
 }
 
 async function lockShowsNonePending(session: WriteSession): Promise<boolean> {

@@ -11,7 +11,7 @@ import type { ObservationDocument } from "../../../contract/documents.ts";
 import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
-import { ProviderRegistry } from "../../../providers/registry.ts";
+import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { journalRecords } from "../../support/journal-records.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";
@@ -126,7 +126,11 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
         body: undefined,
         paths: [],
         sections: [
-          { device: "d1", section: await store.documents.put('{"findings":[],"operations":[]}'), operations: 1 },
+          {
+            device: "d1",
+            section: await store.documents.put('{"format":"tenure-plan-section/1","findings":[],"operations":[]}'),
+            operations: 1,
+          },
         ],
         unreachable: [],
       }),
@@ -176,6 +180,21 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
       }),
     // The outcome, the condition `InSync`, the state.
     records: 3,
+  },
+  reopenPlan: {
+    prepare: async (store) => {
+      await startedPlan(store);
+      await store.recordPlanState({
+        plan: "p1",
+        state: "aborted",
+        actor: undefined,
+        comment: undefined,
+        reason: undefined,
+        revision: undefined,
+      });
+    },
+    run: (activities) => activities.reopenPlan({ plan: "p1", retry: "retry-1", actor: "t", devices: [] }),
+    records: 1,
   },
   commitDecision: {
     prepare: abortedTransaction,
@@ -237,7 +256,7 @@ async function hostPlan(activities: GraphActivities, store: GraphStore): Promise
 function attempt(store: GraphStore, run: Redelivered["run"], number: number): Promise<unknown> {
   const activities = createGraphActivities({
     store,
-    registry: new ProviderRegistry(),
+    registry: createRegistry(),
     approval: { author: "may-approve" },
   });
   return new MockActivityEnvironment({ attempt: number, activityId: "7" }).run(() => run(activities, store));
@@ -264,14 +283,14 @@ test.each(Object.entries(ACTIVITIES))(
 );
 
 test("no activity that writes is left out", () => {
-  const readsOnly = ["deviceReference", "planTarget", "checkBase", "deviceToSave"];
+  const readsOnly = ["deviceReference", "planTarget", "checkBase", "deviceToSave", "requireUnpaused"];
   const documentsOnly = ["compileProposal", "compileAccept"];
   // In the transaction journal, whose events have tests of their own.
   const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery"];
   const activities = createGraphActivities({
     // Never asked.
     store: Object.create(null) as GraphStore,
-    registry: new ProviderRegistry(),
+    registry: createRegistry(),
     approval: { author: "may-approve" },
   });
   expect(Object.keys(activities).sort()).toEqual(

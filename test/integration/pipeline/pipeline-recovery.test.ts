@@ -1,4 +1,7 @@
 /** The fence, quarantine, recovery and saving, as an operator meets them. */
+import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { TaskQueue } from "../../../contract/task-queue.ts";
@@ -184,6 +187,30 @@ describe.concurrent("after the decision", () => {
       message: "released by anna: 1400 is right",
     });
     expect(await site.apply(await put(["h1"], {}, 8000))).toMatchObject({ state: "applied" });
+  });
+
+  test("a failed credential look-up is retried, and the commit is confirmed", async () => {
+    const [command, outage] = [join(site.folder, "login.sh"), join(site.folder, "outage")];
+    await writeFile(command, `#!/bin/sh\nrm '${outage}' && exit 1\ncat '${site.credentials.slice("file:".length)}'\n`, {
+      mode: 0o700,
+    });
+    const device = await site.start("j1");
+    await site.add({ name: "j1", address: `127.0.0.1:${device.port}`, credentials: `command:${command}` });
+    await site.importOf("j1");
+    device.setFaults([fault("read", HOLD, CHANGED)]);
+    const ended = site.apply(await put(["j1"]));
+    await held(device);
+    await writeFile(outage, "");
+    device.setFaults([]);
+    expect([(await ended).state, existsSync(outage), device.state().pending]).toEqual(["applied", false, undefined]);
+  });
+
+  test("case 137: a commit that timed out is not repeated, and the message names the setting", async () => {
+    const [device] = await site.imported(["l1"], DIRECT);
+    expect(await tenure("device", "set", "l1", "--timeout", "commit=1")).toMatchObject({ code: 0 });
+    device.setFaults([fault("write", HOLD)]);
+    expect((await site.apply(await put(["l1"]))).reason).toContain("timeouts.commit");
+    expect(device.rpcs().filter(({ role }) => role === "write")).toHaveLength(1);
   });
 
   test("case 124: a refused save leaves the device applied and NotSaved, and is retried", async () => {

@@ -278,7 +278,7 @@ test("Temporal's UI alone shows what is waited for: search attributes, details, 
   expect(await details("plan/shown")).toContain("Waits for approval of digest digest-shown");
   await approve(handle, approval("shown"));
   await until("it prepares", () => environment.world.logOf("shown").includes("prepare r1"));
-  expect(await details("plan/shown")).toContain("transaction shown runs");
+  expect(await details("plan/shown")).toContain("running: child workflow apply/shown");
   expect(await details("apply/shown")).toContain("- shown-r1: preparing");
   await expect(environment.client.workflow.getHandle("apply/shown").query(Message.progress)).resolves.toMatchObject({
     transaction: "shown",
