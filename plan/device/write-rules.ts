@@ -28,6 +28,10 @@ export const writeRules = z.object({
     .enum(["validate", "test-then-set", "none"])
     .exactOptional()
     .describe("How a change is validated before it is committed."),
+  removedLeafs: z
+    .enum(["empty", "with-value"])
+    .exactOptional()
+    .describe("with-value: send a removed leaf with its old value, for servers that check its type. Default: empty."),
   startup: z.enum(["none", "copy-after-confirm"]).exactOptional(),
   save: z
     .union([

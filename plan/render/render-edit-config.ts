@@ -29,6 +29,8 @@ export type EditConfig = readonly XmlElement[];
 export interface EditConfigOptions extends SecretOptions {
   /** Content to send with a move. Without it a moved entry carries only its keys. */
   readonly moved?: ReadonlyMap<Operation, DataNode>;
+  /** Default: empty. A secret is removed without its value in any case. */
+  readonly removedLeafs?: "empty" | "with-value" | undefined;
 }
 
 /**
@@ -173,7 +175,9 @@ class Renderer {
   #removal(node: DataNode, path: InstancePath): XmlElement {
     const { namespace, name } = node.schema;
     if (node.kind === "entry") return this.#entryElement({ ...node, children: new Map() });
-    return node.kind === "leaf-list-entry" ? this.#content(node, path) : xmlElement({ namespace, name });
+    const withValue =
+      this.#options.removedLeafs === "with-value" && node.kind === "leaf" && node.value.kind !== "sealed";
+    return withValue || node.kind === "leaf-list-entry" ? this.#content(node, path) : xmlElement({ namespace, name });
   }
 
   /** The attributes that say where; prefixes that their values need are declared in `scope`. */

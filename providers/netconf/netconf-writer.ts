@@ -102,6 +102,7 @@ function render({ session, profile }: Target, { base: { tree }, operations, reve
   const sent = dialectOperations(session, tree, operations);
   const edits = renderEditConfig(tree.schema, sent, {
     reveal,
+    removedLeafs: profile.removedLeafs,
     moved: movedEntries(tree, sent, profile.quirks.secrets),
   });
   if (edits.kind === "ok") return edits.value.map((edit) => inDeviceDialect(session, profile, edit));
