@@ -25,6 +25,7 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
   // A pending commit can look like the desired configuration and still roll back.
   for (const { type, status, subject } of all)
     if (type === "Quarantined" && status === "true" && subject.kind === "device") conditions.delete(subject.id);
+  for (const { id } of devices) if (store.transactions.unresolved(id) !== undefined) conditions.delete(id);
   return devices.map((device) => deviceView(device, syncState(newest.get(device.id), conditions.get(device.id))));
 }
 

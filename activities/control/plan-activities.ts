@@ -25,6 +25,7 @@ import { type SectionRisk, unguardedManagementRefusal } from "../../plan/text/wr
 import { RefusedError } from "../to-application-failure.ts";
 import { createApprovalActivities } from "./approval-activities.ts";
 import { createRetryActivities } from "./retry-activities.ts";
+import { recordDriftAtPlanning } from "./drift-at-planning.ts";
 
 export function createPlanActivities(
   context: GraphContext,
@@ -48,7 +49,7 @@ export function createPlanActivities(
       const unread = await Promise.all(
         request.unreachable.map(async ({ device }) => (await context.device(device)).name),
       );
-      const risks = await risksOf(context, named);
+      const risks = await reviewSections(context, request.direction, named);
       const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
       if (refusal !== undefined) throw new RefusedError(refusal, []);
       const effects = await effectsOf(context, request);
@@ -125,15 +126,17 @@ export function createPlanActivities(
   };
 }
 
-/** What each section may break and how it is written. Read one at a time: sections can be large. */
-async function risksOf(
-  { read }: GraphContext,
+/** Records the drift that each section shows and returns its risks. One pass, because sections can be large. */
+async function reviewSections(
+  context: GraphContext,
+  direction: PlanHeader["direction"],
   sections: readonly { readonly name: string; readonly section: string }[],
 ): Promise<readonly SectionRisk[]> {
   const risks: SectionRisk[] = [];
   for (const { name, section } of sections) {
-    const { impact, write } = await readFormat<PlanSection>(read, section, sectionFormat);
-    risks.push({ name, impact, write });
+    const document = await readFormat<PlanSection>(context.read, section, sectionFormat);
+    await recordDriftAtPlanning(context, direction, document);
+    risks.push({ name, impact: document.impact, write: document.write });
   }
   return risks;
 }

@@ -5,6 +5,7 @@ import type { SavedPlan } from "./plan-file.ts";
 import { table } from "./table.ts";
 import { timeText } from "./words.ts";
 import { visibleText } from "../../plan/text/value-text.ts";
+import { compareText } from "../../model/compare-text.ts";
 
 export function planTable(plans: readonly PlanSummary[], empty: string): string {
   const rows = plans.map((plan) => [
@@ -84,14 +85,16 @@ const DEVICE_STATES: Readonly<Record<Exclude<PlanOutcome["kind"], "applied">, st
 };
 
 export function outcomeText(outcomes: readonly PlanOutcome[]): string {
-  const lines = outcomes.flatMap((each) => [
-    `device ${each.name}: ${each.kind}${each.message === undefined ? "" : `, ${each.message}`}`,
-    ...(each.kind === "applied" ? [] : [`  state: ${DEVICE_STATES[each.kind]}`]),
-    ...(each.warnings ?? []).map((warning) => `  warning: ${warning}`),
-    ...each.differences.map(
-      ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,
-    ),
-  ]);
+  const lines = [...outcomes]
+    .sort((a, b) => compareText(a.name, b.name))
+    .flatMap((each) => [
+      `device ${each.name}: ${each.kind}${each.message === undefined ? "" : `, ${each.message}`}`,
+      ...(each.kind === "applied" ? [] : [`  state: ${DEVICE_STATES[each.kind]}`]),
+      ...(each.warnings ?? []).map((warning) => `  warning: ${warning}`),
+      ...each.differences.map(
+        ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,
+      ),
+    ]);
   return lines.map((line) => `${visibleText(line)}\n`).join("");
 }
 

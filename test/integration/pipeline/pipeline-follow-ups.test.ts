@@ -1,6 +1,6 @@
 /** Retry, refresh, revert and waiting, from the command line against simulated devices. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { PlanDetail, PlanSummary, RunView, StartedRun } from "../../../contract/api.ts";
+import type { PlanDetail, PlanProgressView, PlanSummary, RunView, StartedRun } from "../../../contract/api.ts";
 import type { Fault } from "../../../simulator/faults/faults.ts";
 import { eventually } from "../../support/eventually.ts";
 import {
@@ -142,7 +142,9 @@ test.concurrent("cases 129, 159: out-of-band changes and failed imports are repo
 test.concurrent("reverting an enforcing plan restores the value that it overwrote", async () => {
   const [e1] = await site.imported(["e1"]);
   e1.edit(interfaceXml("eth1", "<mtu>1400</mtu>"));
-  const enforced = await site.apply(await site.createPlan({ direction: "enforce", devices: ["e1"] }));
+  const enforced = await site.createPlan({ direction: "enforce", devices: ["e1"] });
+  expect(await syncOf("e1")).toBe("drift");
+  await site.apply(enforced);
   expect(mtuOn(e1, "eth1")).toBeUndefined();
   await site.apply(await planCommand("revert", enforced.plan));
   expect([mtuOn(e1, "eth1"), await syncOf("e1")]).toEqual(["1400", "in-sync"]);
@@ -166,7 +168,10 @@ test.concurrent("--wait-for-devices waits without locks for a paused, then unrea
     { id: "down", operation: "login", occurrence: "every", action: { kind: "drop-session", when: "before" } },
   ]);
   await planCommand("retry", plan.plan, "--wait-for-devices", "1h", "--no-wait");
-  await waitsFor(plan, "f2 to be reachable");
+  await eventually("repeated logins", async () => {
+    const { retrying } = await site.api.get<PlanProgressView>(`/plans/${plan.plan}/progress`);
+    return retrying.find(({ step }) => step === "login to f2");
+  });
   f2.setFaults([]);
   expect([(await site.waitForPlan(plan.plan)).state, mtuOn(f2)]).toEqual(["applied", "9000"]);
 });
@@ -174,9 +179,11 @@ test.concurrent("--wait-for-devices waits without locks for a paused, then unrea
 test.concurrent("case 125: a waiting drift check and status name the plan and its device", async () => {
   const [g1] = await site.imported(["g1"]);
   const plan = await site.put(jumbo("g", ["g1"]));
-  g1.setFaults([{ id: "slow", operation: "confirm", occurrence: 1, action: { kind: "hold", when: "before" } }]);
+  g1.setFaults([{ id: "slow", operation: "commit", occurrence: 1, action: { kind: "hold", when: "after" } }]);
   await site.approve(plan);
-  await waitsFor(plan, "g1 confirming");
+  await eventually("the commit", () => Promise.resolve(mtuOn(g1)));
+  await waitsFor(plan, "g1 preparing");
+  expect(await syncOf("g1")).toBe("unchecked");
   const drift = await site.api.post<StartedRun>("/drift-checks", { devices: ["g1"] });
   const awaited = await eventually("a wait for the lock", async () => {
     const view = await site.api.get<RunView<unknown>>(`/runs/${drift.run}`);
