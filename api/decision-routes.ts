@@ -146,7 +146,7 @@ async function idleEnd(store: GraphStore, view: PlanView): Promise<PlanEnd> {
   const revision = await committedRevision(store, view);
   const hasChanged = revision !== undefined || (await appliedDevices(store, view.plan.plan)).size > 0;
   const reason = "its workflow ended before the plan did; check its devices with tenure drift";
-  return { state: hasChanged ? PlanState.partial : PlanState.cancelled, reason, revision };
+  return { state: hasChanged ? PlanState.partial : PlanState.failed, reason, revision };
 }
 
 function endOf(view: PlanView, { name, args }: Decision): PlanEnd | undefined {

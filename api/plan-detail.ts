@@ -11,6 +11,7 @@ import type { ApiContext } from "./context.ts";
 import { nextCommands } from "./plan-next.ts";
 import { knownStaleness } from "./plan-staleness.ts";
 import { namesText } from "../plan/text/value-text.ts";
+import { isStoreError } from "../graph/store-error.ts";
 
 /** States in which somebody can still do something about it. */
 const UNDECIDED: ReadonlySet<PlanState> = new Set([PlanState.waiting, PlanState.held]);
@@ -18,8 +19,14 @@ const UNDECIDED: ReadonlySet<PlanState> = new Set([PlanState.waiting, PlanState.
 /** A plan as lists show it. */
 export async function planLine(context: ApiContext, view: PlanView): Promise<PlanSummary> {
   const summary = await planSummary(context.store, view);
-  const staleBecause = UNDECIDED.has(view.state) ? await knownStaleness(context, view) : [];
+  const staleBecause = UNDECIDED.has(view.state) ? await knownStaleness(context, view).catch(damageReason) : [];
   return staleBecause.length === 0 ? summary : { ...summary, staleBecause };
+}
+
+/** One plan with a damaged document must not break the list of all plans. */
+function damageReason(error: unknown): readonly string[] {
+  if (isStoreError(error) && error.code.startsWith("document-")) return [error.message];
+  throw error;
 }
 
 export async function planDetail(context: ApiContext, view: PlanView): Promise<PlanDetail> {

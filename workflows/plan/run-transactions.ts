@@ -141,7 +141,8 @@ async function runTransaction(run: PlanRun, input: ApplyTransactionInput): Promi
     return await child.result();
   } catch (error) {
     // Terminated, failed, or begun by another version: recovery finishes it from the journal.
-    if (patched("recovered-result")) return await recoveredResult(input);
+    const recovered = patched("recovered-result") ? await recoveredResult(input).catch(() => undefined) : undefined;
+    if (recovered !== undefined) return recovered;
     return withoutAnswer(input, {
       kind: "partial",
       outcome: "unknown",

@@ -12,6 +12,7 @@ import { type TestApi, openTestApi } from "../../support/api-server.ts";
 import type { CliOutcome } from "../../support/run-cli.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { builtProgram } from "../../support/built-program.ts";
+import { digestOf } from "../../../graph/canonical-json.ts";
 
 const R1 = { id: "d-aaaaaaaa", name: "r1" };
 const PLAN = "p-bbbbbbbb";
@@ -89,7 +90,7 @@ describe("devices", () => {
     const [started] = api.temporal.started;
     const modules = started?.workflow === "addDevice" ? started.input.modules : undefined;
     expect(JSON.parse(await api.store.documents.getText(modules ?? ""))).toMatchObject({
-      modules: [{ name: "lab", text: "module lab {}" }],
+      files: [{ name: "lab", text: digestOf("module lab {}") }],
     });
   });
 

@@ -276,15 +276,19 @@ describe("decisions", () => {
       expect(await decide()).toMatchObject({ status: 409, body: { code: "wrong-state", message: "not now" } });
       await moveTo(api, States.applying);
       api.temporal.answer = () => ({ kind: "closed" });
-      expect(await decide()).toMatchObject({ status: 409, body: { code: "wrong-state" } });
-      await moveTo(api, States.cancelled);
+      // Without a workflow or an open transaction, only a cancel can end it.
+      const ends = verb === "cancel";
+      expect(await decide()).toMatchObject(
+        ends ? { status: 200, body: { state: "failed" } } : { status: 409, body: { code: "wrong-state" } },
+      );
+      await moveTo(api, States.failed);
       const asked = api.temporal.updates.length;
       expect(await decide()).toMatchObject({
         status: 409,
-        body: { code: "wrong-state", message: `plan ${PLAN} is cancelled` },
+        body: { code: "wrong-state", message: `plan ${PLAN} is failed` },
       });
       expect(api.temporal.updates).toHaveLength(asked);
-      expect(await api.store.approvals(PLAN)).toHaveLength(3);
+      expect(await api.store.approvals(PLAN)).toHaveLength(ends ? 2 : 3);
     },
   );
 
