@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import type { status as Status } from "@grpc/grpc-js";
 import { type MethodDefinition, loadSync } from "@grpc/proto-loader";
 
 type Message<Fields> = { readonly [Name in keyof Fields]?: Readonly<Fields[Name]> };
@@ -37,7 +38,7 @@ export type Notification = Message<{
   delete: Path[];
   atomic: boolean;
 }>;
-export type EmbeddedError = Message<{ code: number; message: string }>;
+export type EmbeddedError = Message<{ code: Status; message: string }>;
 
 export type Model = Message<{ name: string; organization: string; version: string }>;
 export type CapabilityResponse = Message<{

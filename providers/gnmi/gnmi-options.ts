@@ -34,7 +34,7 @@ export const gnmiOptionsSchema = z
   })
   .refine(({ commitConfirmed, setFirst }) => !commitConfirmed || setFirst.length === 0, {
     path: ["commitConfirmed"],
-    message: "a confirmed commit is one Set; add setFirst: []",
+    error: "a confirmed commit is one Set; add setFirst: []",
   });
 
 export type GnmiOptions = Readonly<z.output<typeof gnmiOptionsSchema>>;

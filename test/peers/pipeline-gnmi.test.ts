@@ -125,6 +125,13 @@ describePeer("the pipeline over gNMI", ygotMissing ?? pygnmiMissing, () => {
     for (const port of ports) expect(await running(port)).toEqual(SEED);
   });
 
+  it("shows on the plan that a certificate is not verified (case 83)", async () => {
+    await importPeer("lab", "direct");
+    await tenure("device", "set", "lab", "--tls", "--tls-insecure");
+    const { plan } = await site.put(service("lab", ["lab"], UPLINK));
+    expect(await tenure("plan", "show", plan)).toContain("lab: the TLS certificate is not verified");
+  });
+
   it("moves a device from NETCONF to gNMI without drift, and keeps its services", async () => {
     const [device] = await site.imported(["moved"], { gnmi: {}, tls: TLS });
     await site.apply(await site.put(mtuService({ name: "jumbo", definition: "mtu", mtu: 9000, targets: ["moved"] })));

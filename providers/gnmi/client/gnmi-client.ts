@@ -1,10 +1,12 @@
 /** The four RPCs of gNMI on one channel. Knows no schema. */
+import { status as Status } from "@grpc/grpc-js";
 import { formatGnmiPath } from "../../../codec/path/gnmi-path-text.ts";
 import type { ReplyTimeouts } from "../../../plan/device/write-rules.ts";
 import {
   type CapabilityResponse,
   type EmbeddedError,
   type GetRequest,
+  type GetResponse,
   type Notification,
   type SetRequest,
   type SubscribeResponse,
@@ -14,6 +16,7 @@ import {
 import { RpcEffect } from "../../transport/classify-error.ts";
 import type { GrpcChannel } from "../../transport/grpc-channel.ts";
 import type { GrpcStatus } from "../../transport/grpc-error.ts";
+import { countUpdates } from "./count-updates.ts";
 import { fromWirePath } from "./wire-path.ts";
 
 export interface GnmiClientOptions {
@@ -44,7 +47,7 @@ export class GnmiClient {
   async get(request: GetRequest, timeoutMs = this.#timeouts.readMs): Promise<readonly Notification[]> {
     const paths = (request.path ?? []).map((path) => formatGnmiPath(fromWirePath({}, path)));
     const response = await this.#channel.unary(
-      gnmiService().Get,
+      { ...gnmiService().Get, responseDeserialize: decodeGetResponse },
       { ...this.#prefix, ...request },
       {
         name: `gNMI Get ${paths.join(", ")}`,
@@ -85,8 +88,16 @@ export class GnmiClient {
   }
 }
 
+const MAX_UPDATES = 500_000;
+
+function decodeGetResponse(bytes: Buffer): GetResponse {
+  if (countUpdates(bytes) <= MAX_UPDATES) return gnmiService().Get.responseDeserialize(bytes);
+  const message = `the reply is too large, with more than ${String(MAX_UPDATES)} updates; try another options.encoding`;
+  return { error: { code: Status.RESOURCE_EXHAUSTED, message } };
+}
+
 /** IOS-XR sends an error with code 0 beside every success. */
 function embeddedFailure(errors: readonly (EmbeddedError | undefined)[]): GrpcStatus | undefined {
-  const { code, message = "" } = errors.find((error) => (error?.code ?? 0) !== 0) ?? {};
+  const { code, message = "" } = errors.find((error) => Boolean(error?.code)) ?? {};
   return code === undefined ? undefined : { code, details: message };
 }

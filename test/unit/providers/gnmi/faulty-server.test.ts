@@ -7,6 +7,8 @@ import { FIRST, NOTHING, REVEALED, SEALED, TLS, USER, box, changeOf, connect } f
 import { type ScriptedCall, at, ietf, listen, scriptedServer } from "../../../support/gnmi/scripted-server.ts";
 
 const WHOLE = { notification: [{ update: [at("/", ietf(FIRST))] }], timestamp: "1234567890123" };
+/** A frame header, the header of a notification of 1,015,808 bytes, and empty updates. */
+const FLOOD = Buffer.concat([Buffer.from("00000f8004" + "0a80803e", "hex"), Buffer.alloc(0xf8000, "2200", "hex")]);
 const CHANGE = changeOf(NOTHING, FIRST);
 const options = { maxReplyMiB: 1 };
 const withValue =
@@ -47,6 +49,7 @@ describe("a faulty gNMI server", () => {
   it.each<Row>([
     ...BROKEN_REPLIES,
     ["truncates the JSON", withValue('{"tenure-peer:box":{"hostname":"a"'), "ProtocolError", /end of the text/u],
+    ["floods one reply with updates", ({ reply }) => reply(FLOOD), "LimitExceeded", /more than 500000 updates/u],
     ["puts HTML in the value", withValue("<html>"), "ProtocolError", /cannot read JSON/u],
     ["answers null", withValue("null"), "ProtocolError", /expected a JSON object/u],
     ["answers with an empty text", withValue(""), "ProtocolError", /no data/u],
