@@ -196,18 +196,29 @@ describe.concurrent("nothing is planned, stored or sent", () => {
     });
   });
 
-  test("on nodes that the device's modules do not have", async () => {
+  test("case 107: on nodes that the device's modules do not have", async () => {
     const device = await site.start("u1");
     const modules = exampleModules().map((module) => ({
       ...module,
       text: module.text.replace(/leaf mtu \{[\s\S]*?default "1500";[\s\S]*?\n {6}\}/u, ""),
     }));
-    await site.add({ name: "u1", address: `127.0.0.1:${String(device.port)}`, modules });
+    await site.add({
+      name: "u1",
+      address: `127.0.0.1:${String(device.port)}`,
+      modules,
+      moduleSelection: { preferFolder: true },
+    });
     await site.importOf("u1");
     device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
     await untouched([device], async () => {
-      expect(await refused("plan", "create", "--device", "u1")).toMatch(/mtu/u);
-      expect(await refused("plan", "create", "--device", "u1", "--direction", "accept")).toMatch(/mtu/u);
+      for (const command of [["drift"], ["import"], ["device", "show"]]) {
+        const { code, out } = await tenure(...command, "u1");
+        expect([code, out]).toEqual([0, expect.stringContaining("[name='eth0']/mtu: not in the device's YANG")]);
+      }
+      for (const direction of ["enforce", "accept"]) {
+        const { out } = await tenure("plan", "create", "--device", "u1", "--direction", direction, "--json");
+        expect(JSON.parse(out)).toMatchObject({ state: "applied", operations: 0 });
+      }
     });
   });
 });
