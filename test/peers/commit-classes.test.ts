@@ -53,6 +53,9 @@ async function send(client: Ncclient, request: Request): Promise<Outcome> {
 }
 
 async function expectMtu(client: Ncclient, datastores: readonly Datastore[], mtu: string | undefined): Promise<void> {
+  // netconf-testtool gives each session its own snapshot of the candidate.
+  await send(client, { op: "close" });
+  await send(client, { op: "open" });
   for (const source of datastores) {
     const reply = JSON.stringify(
       await send(client, { op: "get-config", source, filter: `<interfaces xmlns="${NAMESPACE}"/>` }),

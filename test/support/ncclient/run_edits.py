@@ -82,7 +82,18 @@ def connect(host, port, user, key_file, host_key):
         manager_params={"timeout": 30},
     )
     session.raise_mode = RaiseMode.NONE
+    if any(uri.startswith("http://netconfcentral.org/ns/yuma") for uri in session.server_capabilities):
+        wake_netconfd(session)
     return session
+
+
+def wake_netconfd(session):
+    """netconfd answers a request that arrives together with the hello only when more input comes."""
+    session.async_mode = True
+    for _ in range(40):
+        if session.get_config("running", filter=("subtree", "<nothing/>")).event.wait(0.5):
+            break
+    session.async_mode = False
 
 
 def drop(session):
