@@ -62,7 +62,12 @@ async function onboard({ vendor, world, job, row }: Run): Promise<void> {
     expect(profile).toContain(vendor.family.replace("-default", ""));
     return profile;
   });
-  await row.step("import", async () => void (await job.tenure("import", "r1")));
+  await row.step("import", async () => {
+    const output = await job.tenure("import", "r1");
+    const items = Number(/(\d+) (?:items|data nodes)/u.exec(output)?.[1]);
+    expect.soft(items, output).toBe(vendor.items);
+    return `${String(items)} nodes, ${/(\d+) unmanaged/u.exec(output)?.[1] ?? "0"} unmanaged`;
+  });
   await row.step("drift", async () => void (await job.tenure("drift", "r1")));
 }
 
@@ -117,7 +122,7 @@ async function serve(vendor: VendorDevice, initialConfigXml: string): Promise<Wo
   // gNMI does not advertise features; SR Linux lists its own as state data.
   const state = { "/system/features": [...(schema.modules.get("srl_nokia-features")?.features ?? [])] };
   const gnmi = device.gnmi && { gnmi: { ...device.gnmi, state } };
-  return startWorld({ devices: [{ ...device, schema, ...gnmi }], transaction: { confirmWindow: 600 } });
+  return startWorld({ devices: [{ ...device, schema, ...gnmi }], transaction: { confirmWindow: 120 } });
 }
 
 async function endpointOptions({ provider }: VendorDevice, world: World): Promise<readonly string[]> {

@@ -13,6 +13,8 @@ export interface VendorDevice {
   /** What the recorded hello lists completely. Of the rest, everything in `modules` is enabled. */
   readonly helloLists: "modules-and-features" | "modules" | "nothing";
   readonly configuration: { readonly file: string } | { readonly xml: string };
+  /** How many data nodes an import manages; a lower number means that configuration became unmanaged. */
+  readonly items: number;
   /** How many passwords and keys the configuration has. */
   readonly secrets: number;
   /** Path of an interface description that is not set. */
@@ -30,6 +32,7 @@ const cisco = "YangModels/yang/vendor/cisco";
 const scrapligo = "scrapli/scrapligo@v1.3.3/driver/netconf/test-fixtures";
 const libscrapli = "scrapli/libscrapli/src/tests/functional/golden/netconf/driver-netconf";
 const junos = "Juniper/yang/24.4/24.4R1/native/conf-and-rpcs";
+const ietf = "YangModels/yang/standard/ietf/RFC";
 const vrp = "Huawei/yang/network-router/8.22.0/ne40e-x8x16";
 
 function scrapligoReply(platform: string): { readonly file: string } {
@@ -39,6 +42,7 @@ function scrapligoReply(platform: string): { readonly file: string } {
 const iosxe: VendorDevice = {
   title: "IOS-XE 16.12",
   family: "cisco-iosxe",
+  items: 126,
   modules: [`${cisco}/xe/16121`],
   hello: `${cisco}/xe/16121/capability-csr1k.xml`,
   helloLists: "modules-and-features",
@@ -60,6 +64,7 @@ const iosxe: VendorDevice = {
 const srlinux: VendorDevice = {
   title: "SR Linux 24.10",
   family: "nokia-srlinux",
+  items: 29196,
   modules: ["nokia/srlinux-yang-models@v24.10.1"],
   hello: `${libscrapli}-open-nokia-srlinux-capabilities.yaml`,
   helloLists: "modules",
@@ -74,6 +79,7 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "IOS-XR 6.5.3",
     family: "cisco-iosxr",
+    items: 61,
     modules: [`${cisco}/xr/653`],
     hello: `${cisco}/xr/653/capabilities-xrv9k.xml`,
     helloLists: "modules-and-features",
@@ -84,6 +90,7 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "NX-OS 9.2.4",
     family: "cisco-nxos",
+    items: 11388,
     modules: [`${cisco}/nx/9.2-4`],
     hello: `${cisco}/nx/9.2-4/netconf-capabilities.xml`,
     helloLists: "modules-and-features",
@@ -96,7 +103,14 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "Junos 24.4 QFX",
     family: "juniper-junos-default",
-    modules: [`${junos}/common`, `${junos}/junos-qfx/conf`],
+    items: 287,
+    modules: [
+      `${junos}/common`,
+      `${junos}/junos-qfx/conf`,
+      ...["inet-types@2013-07-15", "netconf@2011-06-01", "yang-metadata@2016-08-05"].map(
+        (name) => `${ietf}/ietf-${name}.yang`,
+      ),
+    ],
     hello: `${scrapligo}/junos-getoperational-components-fail.txt`,
     helloLists: "nothing",
     configuration: { file: "Juniper/junos-terraform/examples/evpn-vxlan-dc/dc1/dc1-leaf1.xml" },
@@ -107,6 +121,7 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "EOS 4.33.1",
     family: "arista-eos",
+    items: 1094,
     needsManagementOption: true,
     modules: ["aristanetworks/yang/EOS-4.33.1F"],
     hello: `${libscrapli}-open-arista-eos-capabilities.yaml`,
@@ -118,6 +133,7 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "SR OS 20.7",
     family: "nokia-sros",
+    items: 227,
     modules: ["nokia/7x50_YangModels/latest_sros_20.7"],
     hello: "h4ndzdatm0ld/nornir_netconf/tests/unit/test_helpers_unit.py",
     helloLists: "nothing",
@@ -131,6 +147,7 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "VRP 8.22 NE40E",
     family: "huawei-vrp",
+    items: 6,
     modules: [vrp],
     hello: `${vrp}/capabilities.xml`,
     helloLists: "modules-and-features",
