@@ -27,9 +27,8 @@ export interface DeviceSettings {
   readonly modules: readonly YangSource[];
   /** Names of the implemented modules. Default: all. */
   readonly implement?: readonly string[];
-  /** Enabled features by module. Default: all but `disabledFeatures`. */
+  /** Enabled features by module. A module that is not named has all its features. */
   readonly features?: Readonly<Record<string, readonly string[]>>;
-  readonly disabledFeatures?: Readonly<Record<string, readonly string[]>>;
   /** The modules compiled with `compileOptions`, for callers that cache large sets. */
   readonly schema?: Schema;
   /** Sets the defaults of `offer` and adds quirks. */
@@ -88,11 +87,8 @@ function compile(settings: DeviceSettings): Schema {
   );
 }
 
-function featureSelection({ features, disabledFeatures = {} }: DeviceSettings): FeatureSelection {
-  const named = new Map(
-    Object.entries(features ?? disabledFeatures).map(([module, names]) => [module, new Set(names)]),
-  );
-  return features === undefined ? { allExcept: named } : named;
+function featureSelection({ features = {} }: DeviceSettings): FeatureSelection {
+  return { allExcept: new Map(Object.entries(features).map(([module, names]) => [module, new Set(names)])) };
 }
 
 function offerOf({ family, offer: overrides, withDefaults: basicMode }: DeviceSettings): DeviceOffer {

@@ -17,7 +17,6 @@ const configSchema = frontEndOptionsSchema.extend({
   modules: z.array(z.string()).min(1),
   implement: z.array(z.string()).exactOptional(),
   features: z.record(z.string(), z.array(z.string())).exactOptional(),
-  disabledFeatures: z.record(z.string(), z.array(z.string())).exactOptional(),
   family: z.enum(familyNames).exactOptional(),
   recorded: z.boolean().exactOptional(),
   hello: z.array(z.string()).exactOptional(),

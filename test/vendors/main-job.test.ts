@@ -9,7 +9,15 @@ import { compileOptions } from "../../simulator/create-device.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { DESCRIPTION, MainJob, expectSettled, sshOptions } from "../support/families/main-job.ts";
 import { type World, startWorld } from "../support/pipeline-world.ts";
-import { advertised, markSecrets, readConfiguration, readHello, vendorDirectory, vendorPath } from "./recordings.ts";
+import {
+  advertised,
+  markSecrets,
+  readConfiguration,
+  readHello,
+  srlinuxFeatures,
+  vendorDirectory,
+  vendorPath,
+} from "./recordings.ts";
 import { ResultTable, type Row } from "./result-table.ts";
 import { type VendorDevice, vendorDevices } from "./vendor-devices.ts";
 
@@ -110,17 +118,18 @@ async function serve(vendor: VendorDevice, initialConfigXml: string): Promise<Wo
     modules,
     hello,
     initialConfigXml,
+    features: { "srl_nokia-features": srlinuxFeatures(modules) },
     ...selection,
     ...vendor.simulator,
   };
   const key = createHash("sha256")
-    .update(JSON.stringify([modules, selection, device.disabledFeatures]))
+    .update(JSON.stringify([modules, selection, device.features]))
     .digest("hex");
   const compiled = await schemaLoader.load(key, () => ({ sources: modules, options: compileOptions(device) }));
   if (compiled.kind === "error") throw new Error(compiled.diagnostics.map(({ message }) => message).join("\n"));
   const schema = compiled.value;
   // gNMI does not advertise features; SR Linux lists its own as state data.
-  const state = { "/system/features": [...(schema.modules.get("srl_nokia-features")?.features ?? [])] };
+  const state = { "/system/features": srlinuxFeatures(modules) };
   const gnmi = device.gnmi && { gnmi: { ...device.gnmi, state } };
   return startWorld({ devices: [{ ...device, schema, ...gnmi }], transaction: { confirmWindow: 120 } });
 }

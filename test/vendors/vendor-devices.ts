@@ -32,7 +32,15 @@ const cisco = "YangModels/yang/vendor/cisco";
 const scrapligo = "scrapli/scrapligo@v1.3.3/driver/netconf/test-fixtures";
 const libscrapli = "scrapli/libscrapli/src/tests/functional/golden/netconf/driver-netconf";
 const junos = "Juniper/yang/24.4/24.4R1/native/conf-and-rpcs";
-const ietf = "YangModels/yang/standard/ietf/RFC";
+/** Devices serve these, but Juniper's and Arista's folders lack them. */
+const ietfModules = [
+  "iana-if-type@2014-05-08",
+  "ietf-inet-types@2013-07-15",
+  "ietf-interfaces@2018-02-20",
+  "ietf-netconf@2011-06-01",
+  "ietf-yang-metadata@2016-08-05",
+  "ietf-yang-types@2013-07-15",
+].map((name) => `YangModels/yang/standard/ietf/RFC/${name}.yang`);
 const vrp = "Huawei/yang/network-router/8.22.0/ne40e-x8x16";
 
 function scrapligoReply(platform: string): { readonly file: string } {
@@ -64,14 +72,13 @@ const iosxe: VendorDevice = {
 const srlinux: VendorDevice = {
   title: "SR Linux 24.10",
   family: "nokia-srlinux",
-  items: 29196,
+  items: 33355,
   modules: ["nokia/srlinux-yang-models@v24.10.1"],
   hello: `${libscrapli}-open-nokia-srlinux-capabilities.yaml`,
   helloLists: "modules",
   configuration: { file: `${libscrapli}-get-config-nokia-srlinux-bin` },
   secrets: 1,
   description: "/srl_nokia-interfaces:interface[name='mgmt0']/description",
-  simulator: { disabledFeatures: { "srl_nokia-features": ["fpcx", "platform-imgmt"] } },
 };
 
 export const vendorDevices: readonly VendorDevice[] = [
@@ -104,13 +111,7 @@ export const vendorDevices: readonly VendorDevice[] = [
     title: "Junos 24.4 QFX",
     family: "juniper-junos-default",
     items: 287,
-    modules: [
-      `${junos}/common`,
-      `${junos}/junos-qfx/conf`,
-      ...["inet-types@2013-07-15", "netconf@2011-06-01", "yang-metadata@2016-08-05"].map(
-        (name) => `${ietf}/ietf-${name}.yang`,
-      ),
-    ],
+    modules: [`${junos}/common`, `${junos}/junos-qfx/conf`, ...ietfModules],
     hello: `${scrapligo}/junos-getoperational-components-fail.txt`,
     helloLists: "nothing",
     configuration: { file: "Juniper/junos-terraform/examples/evpn-vxlan-dc/dc1/dc1-leaf1.xml" },
@@ -121,9 +122,9 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "EOS 4.33.1",
     family: "arista-eos",
-    items: 1094,
+    items: 1097,
     needsManagementOption: true,
-    modules: ["aristanetworks/yang/EOS-4.33.1F"],
+    modules: ["aristanetworks/yang/EOS-4.33.1F", ...ietfModules],
     hello: `${libscrapli}-open-arista-eos-capabilities.yaml`,
     helloLists: "modules",
     configuration: { file: `${libscrapli}-get-config-arista-eos-bin` },
@@ -170,7 +171,6 @@ export const vendorDevices: readonly VendorDevice[] = [
     needsManagementOption: true,
     notSaved: true,
     simulator: {
-      ...srlinux.simulator,
       gnmi: {
         encodings: ["JSON_IETF", "PROTO"],
         origins: ["", "native"],
