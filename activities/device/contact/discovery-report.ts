@@ -25,7 +25,7 @@ export function discoveryReport(identified: IdentifiedDevice, set: ModuleSet | u
   return {
     modules: modules.filter(({ source }) => source !== "none").length,
     setAside: [
-      ...[...missing].map((name) => ({ name, reason: "the device does not serve it; supply it with --yang DIR" })),
+      ...[...missing].map((name) => ({ name, reason: "not served by the device and not in a --yang folder" })),
       ...unusable.map(({ name, reason }) => ({ name, reason })),
     ],
     warnings: [...new Set([...(list.warnings ?? []), ...warnings])],
