@@ -6,6 +6,8 @@ import type { DeviceOutcome } from "./plan-state.ts";
 
 const MESSAGE_CHARACTERS = 40_000;
 const DIFFERENCES = 100;
+/** In a longer list, an outcome that is journalled already travels without its observation. */
+const WITH_OBSERVATIONS = 500;
 const WARNINGS = 20;
 const WARNING_CHARACTERS = 600;
 const PATH_CHARACTERS = 300;
@@ -24,6 +26,7 @@ export function cutOutcomes(outcomes: readonly DeviceOutcome[]): readonly Device
     left -= kept.length;
     return {
       ...outcome,
+      ...(outcomes.length > WITH_OBSERVATIONS && outcome.transaction !== undefined ? { observation: undefined } : {}),
       ...(warnings.length === 0 ? {} : { warnings }),
       message: outcome.message === undefined ? undefined : cutText(outcome.message, message),
       differences: kept.map((each) => ({

@@ -1,7 +1,6 @@
 /** The write primitives over NETCONF (RFC 6241): through the candidate if there is one, otherwise on running. */
 import { xmlElement, xmlTextElement } from "../../codec/xml/xml-element.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { replyTimeouts } from "../../plan/device/write-rules.ts";
 import { type Operation, impliedDeletes } from "../../plan/operation.ts";
 import { movedEntries } from "../../plan/render/moved-entries.ts";
 import { type EditConfig, renderEditConfig } from "../../plan/render/render-edit-config.ts";
@@ -24,14 +23,12 @@ import { dialectOperations, inDeviceDialect, readDatastore } from "./read-datast
 interface Target {
   readonly session: NetconfSession;
   readonly profile: DeviceProfile;
-  /** Options of requests that may take as long as a commit. */
-  readonly slow: rpc.OperationOptions;
 }
 
 /** Undefined: the server advertises neither :candidate nor :writable-running. */
 export function netconfWriter(session: NetconfSession, profile: DeviceProfile): DeviceWriter | undefined {
   const { capabilities } = session;
-  const target: Target = { session, profile, slow: { timeoutMs: replyTimeouts(profile).commitMs } };
+  const target: Target = { session, profile };
   const common = { locks: locksOf(target), saving: savingOf(target) };
   if (capabilities.candidate) {
     return {
@@ -39,9 +36,8 @@ export function netconfWriter(session: NetconfSession, profile: DeviceProfile): 
       candidate: candidateOf(target),
       commit: (_change, timer) =>
         timer === undefined
-          ? rpc.commit(session, target.slow)
+          ? rpc.commit(session)
           : rpc.confirmedCommit(session, {
-              ...target.slow,
               timeoutSeconds: timer.seconds,
               ...(timer.id === undefined ? {} : { persist: timer.id }),
             }),
@@ -121,7 +117,7 @@ function testOption(
 }
 
 function candidateOf(target: Target): Candidate {
-  const { session, profile, slow } = target;
+  const { session, profile } = target;
   return {
     read: (schema) => readDatastore(session, profile, "candidate", schema),
     async edit(change) {
@@ -145,7 +141,7 @@ function candidateOf(target: Target): Candidate {
     },
     validate: () =>
       profile.validation === "validate" && session.capabilities.validate !== undefined
-        ? rpc.validate(session, { source: "candidate", ...slow })
+        ? rpc.validate(session, { source: "candidate" })
         : Promise.resolve({ warnings: [] }),
     async discard() {
       await rpc.discardChanges(session);
@@ -154,11 +150,10 @@ function candidateOf(target: Target): Candidate {
 }
 
 async function editRunning(target: Target, change: Change): Promise<WriteReply> {
-  const { session, slow } = target;
+  const { session } = target;
   const options: Omit<rpc.EditConfigOptions, "config"> = {
     target: "running",
     defaultOperation: "merge",
-    ...slow,
     ...testOption(target, "test-then-set"),
     ...(session.capabilities.rollbackOnError ? { errorOption: "rollback-on-error" } : {}),
   };
@@ -175,17 +170,14 @@ async function editRunning(target: Target, change: Change): Promise<WriteReply> 
   return { warnings };
 }
 
-function confirmedCommitOf({ session, slow }: Target): ConfirmedCommit {
+function confirmedCommitOf({ session }: Target): ConfirmedCommit {
   const confirm: ConfirmedCommit["confirm"] = (persistId) =>
-    pendingReply(
-      persistId === undefined ? rpc.commit(session, slow) : rpc.confirmCommit(session, { persistId, ...slow }),
-    );
+    pendingReply(persistId === undefined ? rpc.commit(session) : rpc.confirmCommit(session, { persistId }));
   if (session.capabilities.confirmedCommit !== "1.1") return { persistent: false, confirm };
   return {
     persistent: true,
     confirm,
-    cancel: (persistId) =>
-      pendingReply(rpc.cancelCommit(session, persistId === undefined ? slow : { persistId, ...slow })),
+    cancel: (persistId) => pendingReply(rpc.cancelCommit(session, persistId === undefined ? {} : { persistId })),
   };
 }
 
@@ -200,16 +192,16 @@ async function pendingReply(request: Promise<rpc.Acknowledged>): Promise<Pending
   }
 }
 
-function savingOf({ session, profile: { save = "if-advertised" }, slow }: Target): Saving {
+function savingOf({ session, profile: { save = "if-advertised" } }: Target): Saving {
   if (save === "none" || save === "by-commit") return { method: save };
   // Without a distinct startup datastore, running itself is persistent (RFC 8342, 5.1.3).
   if (save === "if-advertised" && !session.capabilities.startup) return { method: "by-commit" };
-  if (typeof save === "string") return { method: "copy-config", save: () => rpc.copyToStartup(session, slow) };
+  if (typeof save === "string") return { method: "copy-config", save: () => rpc.copyToStartup(session) };
   const { namespace, input = {} } = save;
   const body = xmlElement({
     namespace,
     name: save.rpc.slice(save.rpc.indexOf(":") + 1),
     children: Object.entries(input).map(([name, value]) => xmlTextElement({ namespace, name }, value)),
   });
-  return { method: "rpc", save: () => rpc.invoke(session, body, slow) };
+  return { method: "rpc", save: () => rpc.invoke(session, body) };
 }

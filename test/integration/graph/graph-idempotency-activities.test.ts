@@ -183,7 +183,13 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
   },
   reopenPlan: {
     prepare: async (store) => {
-      await startedPlan(store);
+      await addDevice(store);
+      await store.documents.putAll(PLAN_DOCUMENTS);
+      const sections = [{ device: "d1", section: await store.documents.put("{}"), operations: 1 }];
+      const contents = await store.documents.put(
+        canonicalJson({ format: "tenure-plan-contents/1", sections, unreachable: [], options: {} }),
+      );
+      await store.putPlan({ plan: planRecord("p1", { contents }), state: "applying" });
       await store.recordPlanState({
         plan: "p1",
         state: "aborted",
@@ -193,7 +199,7 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
         revision: undefined,
       });
     },
-    run: (activities) => activities.reopenPlan({ plan: "p1", retry: "retry-1", actor: "t", devices: [] }),
+    run: (activities) => activities.reopenPlan({ plan: "p1", retry: "retry-1", actor: "t", devices: ["d1"] }),
     records: 1,
   },
   commitDecision: {
