@@ -40,6 +40,7 @@ const factsSchema: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
   pendingBlocksLock: flag,
   before: text,
   written: text,
+  madeUnmanaged: z.array(z.string()).exactOptional(),
   seen: text,
   adopted: text,
   warnings: z.array(z.string()).exactOptional(),

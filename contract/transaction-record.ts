@@ -29,6 +29,8 @@ export interface DeviceFacts {
   readonly before?: string;
   /** Digest of an observation that shows the result of the write and nobody else's changes. */
   readonly written?: string;
+  /** Unmanaged nodes that the device had by then put into the entries that the plan created. */
+  readonly madeUnmanaged?: readonly string[];
   /** Digest of the latest observation before the device was confirmed or undone. */
   readonly seen?: string;
   /** Digest of an AdoptedDocument. */

@@ -13,7 +13,7 @@ export interface CompensationFacts {
   readonly live: Live;
   /** The device right after the write, if it was read then. Otherwise the expected state shows which values are ours. */
   readonly written: DataTree | undefined;
-  /** Paths of unmanaged nodes: those that the plan deleted, and those that the device has now. */
+  /** Paths of unmanaged nodes: those that the plan deleted, and those on the device that did not come with the write. */
   readonly unmanaged: { readonly deleted: readonly string[]; readonly live: readonly string[] };
 }
 

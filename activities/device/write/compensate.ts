@@ -10,7 +10,8 @@ import type { WriteSession } from "./write-session.ts";
 const MAX_COMPENSATIONS = 4;
 
 export async function compensationOf(attempt: DeviceAttempt, live: Snapshot): Promise<Compensation> {
-  const unmanaged = { deleted: attempt.deletedUnmanaged, live: live.unmanaged };
+  const made = new Set(attempt.progress.madeUnmanaged);
+  const unmanaged = { deleted: attempt.deletedUnmanaged, live: live.unmanaged.filter((path) => !made.has(path)) };
   return planCompensation(attempt.base, { live, unmanaged, written: await attempt.observed(attempt.progress.written) });
 }
 

@@ -1,7 +1,9 @@
 /** Verification always uses a new login: ACL, AAA and SSH changes spare the session that made them. */
 import { Context } from "@temporalio/activity";
 import type { AdoptedDocument } from "../../../contract/documents.ts";
+import { isWithin } from "../../../model/path.ts";
 import { touchedMismatches, verificationFailure, verifyExpected } from "../../../plan/apply/verify-change.ts";
+import { operationPath } from "../../../plan/operation.ts";
 import { canonicalText } from "../../documents.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError, failureKind } from "./step-error.ts";
@@ -63,13 +65,15 @@ export async function verifyRead(
 ): Promise<void> {
   const { base, device, progress, services } = attempt;
   const seen = await attempt.keep(running);
+  const created = new Set(base.operations.filter(({ op }) => op === "create").map(operationPath));
+  const ours = { seen, written: seen, madeUnmanaged: running.unmanaged.filter((path) => isWithin(path, created)) };
   const { mismatches, adopted: items } = verifyExpected(base, running);
   if (mismatches.length > 0) {
-    await attempt.report(guard === "locked" ? { seen, written: seen } : { seen });
+    await attempt.report(guard === "locked" ? ours : { seen });
     throw new StepError("failed", verificationFailure(base, mismatches));
   }
   const document: AdoptedDocument = { format: "tenure-adopted/1", device: device.id, items };
   const adopted = items.length === 0 ? {} : { adopted: await services.documents.put(canonicalText(document)) };
   const state = progress.commitClass === "direct" ? "confirmed" : "verified";
-  await attempt.report({ state, commit: "effective", seen, written: seen, ...adopted });
+  await attempt.report({ state, commit: "effective", ...ours, ...adopted });
 }

@@ -128,7 +128,9 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
         sections: [
           {
             device: "d1",
-            section: await store.documents.put('{"format":"tenure-plan-section/1","findings":[],"operations":[]}'),
+            section: await store.documents.put(
+              '{"format":"tenure-plan-section/1","findings":[],"impact":{},"operations":[]}',
+            ),
             operations: 1,
           },
         ],

@@ -1,7 +1,10 @@
 import { expect, onTestFinished, test } from "vitest";
+import { GraphContext } from "../../../activities/control/graph-context.ts";
+import { adoptLegacyTransaction, beginTransaction } from "../../../activities/control/open-transaction.ts";
 import { type DeviceProgress, WRITE_KINDS, type WriteKind } from "../../../contract/transaction-record.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { askFence } from "../../../graph/transactions/fence.ts";
+import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";
 
@@ -14,7 +17,12 @@ async function approvedTransaction(progress: Partial<DeviceProgress> = {}) {
   onTestFinished(() => store.close());
   await store.putDevice({ device: deviceRecord("d1"), actor: "t", key: "add" });
   await store.documents.putAll(PLAN_DOCUMENTS);
-  await store.putPlan({ plan: planRecord("p1"), state: "waiting" });
+  const target = { device: "d1", section: await store.documents.put("{}"), operations: 1 };
+  const contents = await store.documents.put(
+    JSON.stringify({ format: "tenure-plan-contents/1", sections: [target], options: { unrelated: "refuse" } }),
+  );
+  const context = new GraphContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  await store.putPlan({ plan: planRecord("p1", { contents }), state: "waiting" });
   await store.recordApproval({
     plan: "p1",
     digest: planRecord("p1").digest,
@@ -41,7 +49,7 @@ async function approvedTransaction(progress: Partial<DeviceProgress> = {}) {
   const answers = async (): Promise<string> => (await Promise.all(WRITE_KINDS.map((write) => ask(write)))).join(" ");
   const decide = (value: "confirm" | "abort", deadline?: number) =>
     store.transactions.decide({ transaction: "p1", value, deadline });
-  return { store, time, ask, answers, decide };
+  return { store, context, target, time, ask, answers, decide };
 }
 
 test("a lost lock, a pause, expiry and the end of the plan stop every write but an undo", async () => {
@@ -102,4 +110,27 @@ test("case 90: a commit is journalled before it is sent, and a later attempt fen
   const reopened = await openStore({ dataFolder: store.paths.folder });
   onTestFinished(() => reopened.close());
   expect(reopened.transactions.list()).toEqual(store.transactions.list());
+});
+
+test("a transaction opens only with the sections, body and options of its plan", async () => {
+  const { context, target } = await approvedTransaction();
+  const input = { ...transactionRecord(), transaction: "p1/retry-1", keys: [], devices: [target] };
+  for (const forged of [
+    { devices: [{ ...target, section: "other" }] },
+    { body: "other" },
+    { unrelated: "allow" as const },
+    { digest: "other" },
+  ])
+    expect(await beginTransaction(context, { ...input, ...forged }, "plan/p1")).toMatchObject({ kind: "aborted" });
+  expect(await beginTransaction(context, input, "plan/p1")).toMatchObject({ kind: "open" });
+});
+
+test("a transaction of version 0.1 is adopted with its decision and its latest persist id", async () => {
+  const { store, context, target } = await approvedTransaction();
+  await store.decide({ transaction: "p1/d1", value: "confirm" });
+  const commits = ["first", "second"].map((persistId) => ({ ...target, persistId }));
+  await adoptLegacyTransaction(context, { transaction: "p1/d1", commits }, transactionRecord().timing);
+  expect(await store.transactions.claim("p1/d1", "d1")).toMatchObject({
+    job: { decision: "confirm", timerLeftMs: 660_000, progress: { commitId: "second", confirm: "unanswered" } },
+  });
 });

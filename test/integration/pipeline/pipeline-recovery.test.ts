@@ -180,6 +180,7 @@ describe.concurrent("after the decision", () => {
       "not-applied",
     ]);
     expect((await site.apply(await put(["h1"], {}, 8000))).reason).toContain("tenure device resolve h1");
+    expect((await tenure("status")).out).toContain("h1 is quarantined");
     expect(mtuOn(first)).toBe("1400");
     expect(await tenure("device", "resolve", "h1", "--comment", "1400 is right")).toMatchObject({ code: 0 });
     expect(await condition("h1", "Quarantined")).toMatchObject({
@@ -187,6 +188,20 @@ describe.concurrent("after the decision", () => {
       message: "released by anna: 1400 is right",
     });
     expect(await site.apply(await put(["h1"], {}, 8000))).toMatchObject({ state: "applied" });
+  });
+
+  test("a plan whose own workflow is terminated still reaches its final state", async () => {
+    const [device] = await site.imported(["m1"]);
+    device.setFaults([fault("confirm", HOLD)]);
+    const planned = await put(["m1"]);
+    await site.approve(planned);
+    await held(device);
+    await temporal.workflow.getHandle(`plan/${planned.plan}`).terminate();
+    device.setFaults([]);
+    expect(await site.waitForPlan(planned.plan)).toMatchObject({
+      state: "applied",
+      revision: expect.any(Number) as number,
+    });
   });
 
   test("a failed credential look-up is retried, and the commit is confirmed", async () => {
