@@ -18,6 +18,7 @@ export async function checkBase(context: GraphContext, question: BaseQuestion): 
     return { kind: "stale", reasons: [`plan ${plan} has another digest than the one approved`] };
   const stale = [...(await desiredChanges(context, view.plan, question)), ...(await failedImports(context, devices))];
   if (stale.length > 0) return { kind: "stale", reasons: fewReasons(stale) };
+  if (devices.length === 0) return { kind: "valid" };
   const { sections } = await contentsOf(context, view.plan.contents);
   const quarantined = await Promise.all(devices.map((device) => quarantineOf(store, device)));
   const blocked = [

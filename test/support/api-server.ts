@@ -38,6 +38,12 @@ export class PlayedTemporal implements TemporalPort {
   query({ id }: { readonly id: string }): Promise<unknown> {
     return Promise.resolve(this.queries.get(id));
   }
+  signal(): Promise<void> {
+    return Promise.resolve();
+  }
+  terminate(): Promise<void> {
+    return Promise.resolve();
+  }
   retrying(id: string): Promise<readonly RetriedStep[]> {
     return Promise.resolve(this.retried.get(id) ?? []);
   }

@@ -2,7 +2,6 @@
  * One request of each kind that the store takes, as it may be delivered more than once: what has to be there first, and
  * the delivery itself.
  */
-import { digestOf } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { StoreWrites } from "../../graph/writes.ts";
 import { PLAN_DOCUMENTS, commit, deviceRecord, importBody, planRecord } from "./graph-bodies.ts";

@@ -30,7 +30,7 @@ export async function finish(
 ): Promise<void> {
   const { id: device, name } = attempt.device;
   const facts: Partial<DeviceFacts> = { blocked: "no", ...FACTS[kind] };
-  const next = `${name} is quarantined. Inspect it with: tenure drift ${name}; then run: tenure device resolve ${name}`;
+  const next = `Writes to ${name} are refused. Inspect it with: tenure drift ${name}; then run: tenure device resolve ${name}`;
   const message = [...says, facts.blocked === "conflict" ? next : undefined].filter(Boolean).join(". ");
   if (kind === "rolled-back" && running !== undefined) await warnOfLostChanges(attempt, running);
   const observation = running === undefined ? attempt.progress.seen : await attempt.keep(running);

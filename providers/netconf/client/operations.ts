@@ -1,6 +1,5 @@
 import {
   findChild,
-  textOf,
   type XmlElement,
   type XmlNode,
   xmlElement,
@@ -13,16 +12,12 @@ import {
   supportsWithDefaults,
   type WithDefaultsMode,
 } from "../../../codec/netconf/capabilities.ts";
-import {
-  monitoringNamespace,
-  netconfBaseNamespace as base,
-  withDefaultsNamespace,
-} from "../../../codec/netconf/namespaces.ts";
+import { netconfBaseNamespace as base, withDefaultsNamespace } from "../../../codec/netconf/namespaces.ts";
 import type { NetconfSession } from "./netconf-session.ts";
 import { RpcEffect } from "./rejection.ts";
 
 /*
- * The operations of RFC 6241 and RFC 6022, each for one session. What a capability guards is checked first and
+ * The operations of RFC 6241, each for one session. What a capability guards is checked first and
  * throws CapabilityMissing before anything is sent; everything else that can go wrong is described at
  * `NetconfSession.request`.
  */
@@ -69,37 +64,6 @@ export async function getConfig(
 /** get (RFC 6241, 7.7): running configuration and state together. */
 export async function getState(session: NetconfSession, options: ReadOptions = {}): Promise<DataReply> {
   return readData(session, operation("get", readParameters(session, options)), options);
-}
-
-export interface GetSchemaOptions extends OperationOptions {
-  readonly identifier: string;
-  /** Left out: the server must have exactly one. */
-  readonly version?: string;
-  readonly format?: "yang" | "yin";
-}
-
-/** get-schema (RFC 6022, 3.1): the text of one module or submodule, exactly as sent. */
-export async function getSchema(session: NetconfSession, options: GetSchemaOptions): Promise<string> {
-  const announced = session.capabilities.modules.some(({ namespace }) => namespace === monitoringNamespace);
-  requireCapability(session, { isOffered: announced, capability: "ietf-netconf-monitoring", usedBy: "get-schema" });
-  const parameter = (name: string, value: string): XmlElement =>
-    xmlTextElement({ namespace: monitoringNamespace, name }, value);
-  const body = xmlElement({
-    namespace: monitoringNamespace,
-    name: "get-schema",
-    children: [
-      parameter("identifier", options.identifier),
-      ...(options.version === undefined ? [] : [parameter("version", options.version)]),
-      // The default is yang (RFC 6022, 3.1); some servers refuse the identity without a prefix, so it is not spelled out.
-      ...(options.format === undefined || options.format === "yang" ? [] : [parameter("format", options.format)]),
-    ],
-  });
-  const { reply } = await session.request({ body, effect: RpcEffect.None, expects: "data", ...timeoutOf(options) });
-  const data = findChild(reply, monitoringNamespace, "data");
-  if (data === undefined) {
-    throw noData(session, "get-schema");
-  }
-  return textOf(data);
 }
 
 export interface EditConfigOptions extends OperationOptions {
@@ -159,29 +123,6 @@ function editEffect(options: EditConfigOptions): RpcEffect {
     return RpcEffect.None;
   }
   return options.errorOption === "rollback-on-error" ? RpcEffect.MayChange : RpcEffect.MayChangeInPart;
-}
-
-/**
- * copy-config (RFC 6241, 7.3), from a datastore or from a whole configuration. The target is replaced, not merged.
- */
-export async function copyConfig(
-  session: NetconfSession,
-  options: OperationOptions & { readonly source: Datastore | readonly XmlElement[]; readonly target: Datastore },
-): Promise<Acknowledged> {
-  requireDatastore(session, options.target, "copy-config");
-  const { capabilities } = session;
-  if (options.target === "running") {
-    requireCapability(session, {
-      isOffered: capabilities.writableRunning,
-      capability: ":writable-running",
-      usedBy: "copy-config to running",
-    });
-  }
-  const body = operation("copy-config", [
-    named("target", options.target),
-    sourceElement(session, options.source, "copy-config"),
-  ]);
-  return acknowledge(session, body, options.target === "candidate" ? RpcEffect.None : RpcEffect.MayChange, options);
 }
 
 /** copy-config from running to startup. Needs no :startup: some devices accept it without advertising that. */
@@ -329,32 +270,6 @@ export async function cancelCommit(
   return acknowledge(
     session,
     operation("cancel-commit", optional("persist-id", options.persistId)),
-    RpcEffect.MayChange,
-    options,
-  );
-}
-
-/**
- * kill-session (RFC 6241, 7.9) ends somebody else's work. Only a person decides that; no automatic path may call
- * it.
- */
-export async function killSession(
-  session: NetconfSession,
-  options: OperationOptions & { readonly sessionId: number },
-): Promise<Acknowledged> {
-  if (options.sessionId === 0 || options.sessionId === session.sessionId) {
-    throw new ProviderError({
-      code: ProviderErrorCode.InvalidArgument,
-      message:
-        options.sessionId === 0
-          ? `session 0 of ${session.target} is not a NETCONF session and cannot be ended by one`
-          : `session ${String(options.sessionId)} of ${session.target} is this session itself`,
-      details: [{ fieldPath: "sessionId", description: "the id of another NETCONF session" }],
-    });
-  }
-  return acknowledge(
-    session,
-    operation("kill-session", [leaf("session-id", String(options.sessionId))]),
     RpcEffect.MayChange,
     options,
   );

@@ -8,7 +8,7 @@ import type { ObservationDocument } from "../../../contract/documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
-import { ProviderRegistry } from "../../../providers/registry.ts";
+import { createRegistry } from "../../../worker/providers.ts";
 import { checkBasis } from "../../../services/basis.ts";
 import type { ServiceLink } from "../../../services/desired-state.ts";
 import { importDevice, labSchema, labTree } from "../../support/api-lab.ts";
@@ -47,7 +47,7 @@ async function putSpan(): Promise<void> {
 function run<T>(on: GraphStore, work: (activities: GraphActivities) => Promise<T>): Promise<T> {
   const activities = createGraphActivities({
     store: on,
-    registry: new ProviderRegistry(),
+    registry: createRegistry(),
     approval: { author: "may-approve" },
   });
   return new MockActivityEnvironment().run(() => work(activities));

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from "vitest";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
-import { type XmlElement, childElements } from "../../../codec/xml/xml-element.ts";
+import { type XmlElement, childElements, xmlElement, xmlTextElement } from "../../../codec/xml/xml-element.ts";
 import { ProviderError } from "../../../providers/error.ts";
 import { readFetchableSchemas, readModuleLibrary } from "../../../providers/netconf/client/module-list.ts";
 import { type NetconfSession, openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";
@@ -10,17 +10,17 @@ import {
   commit,
   confirmCommit,
   confirmedCommit,
-  copyConfig,
+  copyToStartup,
   discardChanges,
   editConfig,
   getConfig,
-  getSchema,
   getState,
-  killSession,
+  invoke,
   lock,
   unlock,
   validate,
 } from "../../../providers/netconf/client/operations.ts";
+import { getSchema } from "../../../providers/netconf/client/get-schema.ts";
 import type { Fault } from "../../../simulator/faults/faults.ts";
 import { type Simulator, type SimulatorOptions, SimulatorError, startSimulator } from "../../../simulator/simulator.ts";
 import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
@@ -237,10 +237,20 @@ describe("sessions", () => {
     const simulator = await device();
     const [victim, killer] = [await open(simulator), await open(simulator)];
     await lock(victim, { target: "running" });
-    await killSession(killer, { sessionId: victim.sessionId });
+    const namespace = "urn:ietf:params:xml:ns:netconf:base:1.0";
+    const kill = (id: number) =>
+      invoke(
+        killer,
+        xmlElement({
+          namespace,
+          name: "kill-session",
+          children: [xmlTextElement({ namespace, name: "session-id" }, String(id))],
+        }),
+      );
+    await kill(victim.sessionId);
     await victim.ended;
     await lock(killer, { target: "running" });
-    expect(await failure(killSession(killer, { sessionId: 99 }))).toBe("DeviceRejected invalid-value");
+    expect(await failure(kill(99))).toBe("DeviceRejected invalid-value");
   });
 });
 
@@ -450,7 +460,7 @@ describe("behind the client's back", () => {
     const session = await open(simulator);
     await edit(session, lamp("saved"));
     await commit(session);
-    await copyConfig(session, { source: "running", target: "startup" });
+    await copyToStartup(session);
     await edit(session, lamp("lost"));
     await commit(session);
     simulator.reboot();

@@ -1,24 +1,22 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { attributeValue, childElements, xmlElement, xmlTextElement } from "../../../codec/xml/xml-element.ts";
-import { isProviderError } from "../../../providers/error.ts";
 import { type NetconfSession, openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";
 import {
   cancelCommit,
   commit,
   confirmCommit,
   confirmedCommit,
-  copyConfig,
+  copyToStartup,
   discardChanges,
   editConfig,
   getConfig,
-  getSchema,
   getState,
-  killSession,
   lock,
   unlock,
   validate,
 } from "../../../providers/netconf/client/operations.ts";
+import { getSchema } from "../../../providers/netconf/client/get-schema.ts";
 import { startScriptServer } from "../../support/netconf-script-server.ts";
 
 const base = "urn:ietf:params:xml:ns:netconf:base:1.0";
@@ -145,13 +143,8 @@ describe("what goes over the wire", () => {
     ],
     [
       "copy-config",
-      (s) => copyConfig(s, { source: "running", target: "startup" }),
+      (s) => copyToStartup(s),
       `${at("copy-config")}><target><startup/></target><source><running/></source></copy-config>`,
-    ],
-    [
-      "kill-session",
-      (s) => killSession(s, { sessionId: 4 }),
-      `${at("kill-session")}><session-id>4</session-id></kill-session>`,
     ],
   ])("%s", async (_title, send, expected) => {
     const { session, received } = await recorder(everything);
@@ -209,9 +202,7 @@ describe("what a server must offer first", () => {
     [":candidate", "candidate", (s) => commit(s)],
     [":candidate", "candidate", (s) => discardChanges(s)],
     [":candidate", "candidate", (s) => validate(s, { source: "candidate" })],
-    [":startup", "startup", (s) => copyConfig(s, { source: "running", target: "startup" })],
     [":writable-running", "writable-running", (s) => editConfig(s, { target: "running", config: [] })],
-    [":writable-running", "writable-running", (s) => copyConfig(s, { source: "candidate", target: "running" })],
     [":validate", "validate", (s) => validate(s, { source: "running" })],
     [":validate", "validate", (s) => editConfig(s, { target: "candidate", config: [], testOption: "test-then-set" })],
     [
@@ -223,7 +214,6 @@ describe("what a server must offer first", () => {
     [":confirmed-commit:1.1", "confirmed-commit", (s) => confirmCommit(s, { persistId: "a" })],
     [":with-defaults with trim", "", (s) => getState(s, { withDefaults: "trim" })],
     [":with-defaults with explicit", "with-defaults", (s) => getState(s, { withDefaults: "explicit" })],
-    ["ietf-netconf-monitoring", monitoring, (s) => getSchema(s, { identifier: "ex" })],
   ])("%s", async (missing, name, send) => {
     const { session, received } = await recorder(name === "" ? everything : without(name));
     await expect(send(session)).rejects.toMatchObject({
@@ -265,11 +255,4 @@ describe("arguments that make no sense", () => {
       expect(received).toEqual([]);
     },
   );
-
-  it.each([0, 5])("case 49: session %d cannot be killed", async (sessionId) => {
-    const { session, received } = await recorder(everything);
-    const error: unknown = await killSession(session, { sessionId }).catch((reason: unknown) => reason);
-    expect(isProviderError(error) && error.code).toBe("InvalidArgument");
-    expect(received).toEqual([]);
-  });
 });
