@@ -22,6 +22,8 @@ export function crashingFiles(): CrashingFiles {
     const watched: OpenFile = {
       ...file,
       async write(bytes, position) {
+        // The server drops a finished transaction on a timer, possibly during the next run.
+        if (Buffer.from(bytes).includes('"kind":"close"')) return file.write(bytes, position);
         appended.push(which);
         const fatal = crash?.append === appended.length ? crash.when : undefined;
         if (fatal === "before") endNow();
