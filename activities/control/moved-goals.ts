@@ -1,7 +1,7 @@
 import { treeFromItems } from "../../codec/items.ts";
 import { parseGoal } from "../../goal/device-goal.ts";
 import { touchedBy } from "../../plan/apply/touched.ts";
-import { compare } from "../../plan/compare/compare.ts";
+import { compareSeen } from "../../plan/device/compare-device.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
 import { operationPath } from "../../plan/operation.ts";
 import { must } from "../documents.ts";
@@ -57,7 +57,7 @@ async function changedPath(context: GraphContext, section: PlanSection): Promise
     ),
   );
   const isTouched = touchedBy(must("operations", operationsFromDocuments(schema, section.operations)));
-  const change = compare(now, planned, { defaultsMode: "explicit" }).operations.find(isTouched);
+  const change = compareSeen(now, planned, { defaultsMode: "explicit" }).operations.find(isTouched);
   return change && operationPath(change);
 }
 
