@@ -23,8 +23,13 @@ export default defineConfig({
   test: {
     pool: "forks",
     reporters: ["default", "./test/support/counts-reporter.ts"],
-    // Tests never use the SSH settings or the cache of whoever runs them.
-    env: { TENURE_SSH_CONFIG: "none", TENURE_CACHE_DIR: join(import.meta.dirname, ".cache", "tenure") },
+    env: {
+      // Tests never use the SSH settings or the cache of whoever runs them.
+      TENURE_SSH_CONFIG: "none",
+      TENURE_CACHE_DIR: join(import.meta.dirname, ".cache", "tenure"),
+      // Temporal is a Go program: more memory for less CPU.
+      GOGC: "400",
+    },
     setupFiles: ["./test/support/file-setup.ts"],
     server: { deps: { external: [/\/dist\/.*\.js$/u] } },
     testTimeout: PATIENCE_MS * 2,
