@@ -12,7 +12,7 @@ export function handedOver(devices: readonly SimulatedDevice[], dataFolder: stri
     "  bin/tenure status",
     "  bin/tenure service put examples/services/jumbo.yaml",
     "",
-    "Somebody changes a device behind Tenure's back:",
+    "Change a device out of band:",
     "",
     ...(first === undefined ? [] : [`  curl --data '${change}' ${first.editUrl}`]),
     `  bin/tenure drift --all`,

@@ -19,9 +19,9 @@ export const credentialVariables = {
   TENURE_DEMO_PASSWORD: DEMO_USER.password,
 } as const;
 
-/** Two routers, each with an uplink (eth0) and a port for users (eth1); nobody has set an MTU yet. */
+/** Router rN, with an uplink (eth0) and a port for users (eth1); nobody has set an MTU yet. */
 export function initialConfig(name: string): string {
-  const loopback = `192.0.2.${name === "r1" ? "1" : "2"}`;
+  const loopback = `192.0.2.${name.slice(1)}`;
   return `<data>
   <interfaces xmlns="urn:tenure:demo:interfaces">
     <interface>

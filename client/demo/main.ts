@@ -12,14 +12,14 @@ import { BrokenStory } from "./fact.ts";
 import { handedOver } from "./handed-over.ts";
 import { credentialVariables } from "./initial-config.ts";
 import { type Approver, createNarrator } from "./narrator.ts";
-import { type SimulatedDevice, startSimulatedDevice } from "./simulated-device.ts";
+import { startSimulatedDevice } from "./simulated-device.ts";
 import { createStage, play } from "./stage.ts";
-import { deviceNames, opening, story } from "./story.ts";
+import { labDevices, opening, story, storyDevices } from "./story.ts";
 import { startTenure } from "./tenure-up.ts";
 
 const help = `npm run demo [-- --yes] [-- --by-hand] [-- --keep]
   --yes    approve every plan without asking
-  --by-hand  no story: everything stays up for you, until Ctrl-C
+  --by-hand  no story: Tenure and two NETCONF devices stay up, until Ctrl-C
   --keep   leave the data folder for a look
 `;
 
@@ -40,20 +40,23 @@ async function runDemo(
   closers.push(() => {
     narrator.close();
   });
-  narrator.say("Two simulated devices and Tenure are being started.");
-  const devices: SimulatedDevice[] = [];
-  for (const name of deviceNames) {
-    const device = await startSimulatedDevice(name, folder);
-    closers.push(() => device.stop());
-    devices.push(device);
-  }
-  const tenure = await startTenure({ logFile: join(folder, "tenure-up.log"), signal });
-  closers.push(() => tenure.stop());
-  narrator.say(`Temporal's web UI shows each step while the demo runs: ${tenure.ui}`);
-  narrator.say("Each command runs with --json as well; what is told after it comes from that output alone.");
+  const lab = by === "story" ? storyDevices : labDevices;
+  narrator.say(`Starting Tenure and ${String(lab.length)} simulated devices.`);
+  const tracked = async <T extends { stop(): Promise<void> }>(starting: Promise<T>): Promise<T> => {
+    const started = await starting;
+    closers.push(() => started.stop());
+    return started;
+  };
+  const server = tracked(startTenure({ logFile: join(folder, "tenure-up.log"), signal }));
+  const simulators = lab.map((device) => tracked(startSimulatedDevice(device, folder)));
+  // If one fails to start, the others must be tracked before the demo cleans up.
+  await Promise.allSettled([server, ...simulators]);
+  const [tenure, devices] = [await server, await Promise.all(simulators)];
+  narrator.say(`Follow each step in Temporal's UI: ${tenure.ui}`);
+  narrator.say("Each command runs with --json; the demo checks that output and summarises it.");
   const stage = createStage({ narrator, devices, signal });
   if (by === "story") return play(story, stage);
-  await play([opening], stage);
+  await play([opening(lab)], stage);
   process.stdout.write(handedOver(devices, tenure.dataFolder));
   if (!signal.aborted) await once(signal, "abort");
 }

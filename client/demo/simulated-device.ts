@@ -1,7 +1,4 @@
-/**
- * A simulated device of the demo: a process that speaks NETCONF on loopback, and the back door through which somebody
- * changes it without Tenure.
- */
+/** A simulated device of the demo: a process on loopback, with a control port for faults and out-of-band changes. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
@@ -10,10 +7,18 @@ import { startTiedProcess } from "../../runtime/temporal/tied-process.ts";
 import { BrokenStory } from "./fact.ts";
 import { DEMO_USER, initialConfig, moduleFiles } from "./initial-config.ts";
 
-export interface SimulatedDevice {
+export interface DemoDevice {
   readonly name: string;
-  /** HOST:PORT of NETCONF over SSH. */
+  readonly protocol: "netconf" | "gnmi" | "restconf";
+}
+
+export interface SimulatedDevice extends DemoDevice {
+  /** HOST:PORT of its protocol. */
   readonly address: string;
+  /** The CA of its TLS certificate. */
+  readonly caFile: string;
+  /** Every write fails with this message; undefined ends the fault. */
+  rejectWrites(message: string | undefined): Promise<void>;
   /** URL at which `POST` of an edit-config's content changes it as somebody at the device would. */
   readonly editUrl: string;
   /** Somebody at the device changes its running configuration; `config` is the content of an edit-config. */
@@ -24,16 +29,27 @@ export interface SimulatedDevice {
   stop(): Promise<void>;
 }
 
-const readySchema = z.object({ host: z.string(), port: z.number(), control: z.string() });
-const rpcsSchema = z.array(z.object({ operation: z.string() }));
-const writingOperations: ReadonlySet<string> = new Set(["edit-config", "copy-config", "delete-config", "commit"]);
+const readySchema = z.object({
+  host: z.string(),
+  port: z.number(),
+  ports: z.record(z.string(), z.number()),
+  ca: z.string(),
+  control: z.string(),
+});
+const rpcsSchema = z.array(z.object({ operation: z.string(), role: z.string().optional() }));
 const READY_LIMIT_MS = 20_000;
 
 /** Starts the device and returns when it listens. Its files go to `folder`. */
-export async function startSimulatedDevice(name: string, folder: string): Promise<SimulatedDevice> {
+export async function startSimulatedDevice({ name, protocol }: DemoDevice, folder: string): Promise<SimulatedDevice> {
   const configFile = join(folder, `${name}.json`);
   await writeFile(join(folder, `${name}.xml`), initialConfig(name));
-  const config = { name, modules: moduleFiles, users: [DEMO_USER], initialConfigFile: `${name}.xml` };
+  const config = {
+    name,
+    modules: moduleFiles,
+    users: [DEMO_USER],
+    initialConfigFile: `${name}.xml`,
+    ...(protocol === "netconf" ? {} : { [protocol]: {} }),
+  };
   await writeFile(configFile, JSON.stringify(config), { mode: 0o600 });
 
   let output = "";
@@ -54,10 +70,26 @@ export async function startSimulatedDevice(name: string, folder: string): Promis
     throw new BrokenStory(`the simulated device ${name} does not listen: ${child.lastOutput()}`);
   });
   try {
-    const { host, port, control } = readySchema.parse(JSON.parse(await Promise.race([listening, failed])));
+    const { host, port, ports, ca, control } = readySchema.parse(JSON.parse(await Promise.race([listening, failed])));
+    const caFile = join(folder, `${name}-ca.pem`);
+    await writeFile(caFile, ca);
     return {
       name,
-      address: `${host}:${String(port)}`,
+      protocol,
+      caFile,
+      address: `${host}:${String(protocol === "netconf" ? port : ports[protocol])}`,
+      rejectWrites: async (message) => {
+        const fault = {
+          id: "demo",
+          operation: "write",
+          occurrence: "every",
+          action: { kind: "fail", tag: "invalid-value", message },
+        };
+        await ask(name, `${control}/faults`, {
+          method: "PUT",
+          body: JSON.stringify(message === undefined ? [] : [fault]),
+        });
+      },
       editUrl: `${control}/edit`,
       changeByHand: async (edit) => {
         await ask(name, `${control}/edit`, { method: "POST", body: edit });
@@ -65,7 +97,9 @@ export async function startSimulatedDevice(name: string, folder: string): Promis
       takeWrites: async () => {
         const log = rpcsSchema.parse(JSON.parse(await ask(name, `${control}/rpcs`, { method: "GET" })));
         await ask(name, `${control}/rpcs`, { method: "DELETE" });
-        return log.map(({ operation }) => operation).filter((operation) => writingOperations.has(operation));
+        return log
+          .filter(({ operation, role }) => role === "write" || operation === "edit-config")
+          .map(({ operation }) => operation);
       },
       running: () => ask(name, `${control}/running`, { method: "GET" }),
       stop: async () => {

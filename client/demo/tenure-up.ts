@@ -2,7 +2,7 @@ import { createWriteStream } from "node:fs";
 import { z } from "zod";
 import { type TiedProcess, startTiedProcess } from "../../runtime/temporal/tied-process.ts";
 import { BrokenStory } from "./fact.ts";
-import { launcher, runTenure } from "./run-tenure.ts";
+import { launcher, readOutput, runTenure } from "./run-tenure.ts";
 
 export interface RunningTenure {
   /** Of Temporal's web UI. */
@@ -19,7 +19,7 @@ const statusSchema = z.object({
   }),
 });
 const READY_LIMIT_MS = 60_000;
-const PAUSE_MS = 200;
+const PAUSE_MS = 50;
 /** `tenure up` ends its worker and then Temporal; being forced would leave them behind. */
 const STOP_GRACE_MS = 40_000;
 
@@ -59,10 +59,11 @@ async function firstStatus(up: TiedProcess, signal: AbortSignal): Promise<z.infe
     life.ended = true;
   });
   for (;;) {
-    const { code, stdout, stderr } = await runTenure(["status", "--json"], signal);
-    if (code === 0) return statusSchema.parse(JSON.parse(stdout));
+    signal.throwIfAborted();
+    if (up.lastOutput().includes("tenure: ready"))
+      return readOutput(["status"], (await runTenure(["status", "--json"], signal)).stdout, statusSchema);
     if (life.ended) throw new BrokenStory(`tenure up ended at once:\n${up.lastOutput()}`);
-    if (performance.now() > deadline) throw new BrokenStory(`tenure up does not answer: ${stderr}\n${up.lastOutput()}`);
+    if (performance.now() > deadline) throw new BrokenStory(`tenure up does not answer:\n${up.lastOutput()}`);
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
 }

@@ -5,41 +5,10 @@ import type { Step } from "../stage.ts";
 
 const setterSchema = z.union([
   z.object({ kind: z.literal("service"), service: z.string() }),
-  z.object({ kind: z.enum(["import", "accept", "adopted"]) }),
+  z.object({ kind: z.enum(["import", "accept", "adopted", "rollback"]) }),
 ]);
 type Setter = z.infer<typeof setterSchema>;
 const itemSchema = z.object({ value: z.object({ text: z.string() }).optional() });
-
-const blameSchema = z.array(
-  z.object({ path: z.string(), item: itemSchema, setBy: setterSchema, since: z.number(), owners: z.array(z.string()) }),
-);
-
-export interface ItemFacts {
-  readonly value: string;
-  readonly setBy: string;
-  readonly since: number;
-  readonly owners: readonly string[];
-}
-
-/** `blame`: value, who set it and in which revision, who owns it. */
-export function itemIs(device: string, path: string, expected: ItemFacts): Step {
-  return async (stage) => {
-    const lines = await stage.tenure(["blame", device, path], blameSchema);
-    const found = lines.map(({ item, setBy, since, owners }) => ({
-      value: item.value?.text,
-      setBy: setterText(setBy),
-      since,
-      owners: [...owners].sort(),
-    }));
-    checkFact(`${path} of ${device}`, { expected: [{ ...expected, owners: [...expected.owners].sort() }], found });
-    for (const each of found) {
-      const owned = each.owners.length === 0 ? "owned by nobody" : `owned by ${each.owners.join(" and ")}`;
-      stage.narrator.say(
-        `${device}: ${each.value ?? "?"}, set by ${each.setBy} in revision ${String(each.since)}, ${owned}.`,
-      );
-    }
-  };
-}
 
 const historySchema = z.array(
   z.object({

@@ -1,30 +1,37 @@
 /** Steps around devices: they become known, somebody touches them, they are looked at. */
 import { z } from "zod";
 import { checkFact } from "../fact.ts";
-import { CREDENTIALS, moduleFiles } from "../initial-config.ts";
+import { CREDENTIALS } from "../initial-config.ts";
 import type { Step } from "../stage.ts";
 
-const deviceSchema = z.object({
-  name: z.string(),
-  modules: z.number(),
-  provider: z.string(),
-  credentials: z.string(),
-  hostKey: z.object({ kind: z.literal("pinned"), sha256: z.string() }),
-  profile: z.object({ name: z.string(), chosen: z.string() }),
-  sync: z.object({ kind: z.string() }),
-});
+const deviceSchema = z.object({ provider: z.string(), modules: z.number(), commitClass: z.string() });
 
-/** `device add`: its host key is accepted and pinned, its modules are fetched; nothing is imported yet. */
 export function addDevice(name: string): Step {
   return async (stage) => {
-    const words = ["--address", stage.device(name).address, "--credentials", CREDENTIALS, "--accept-new-host-key"];
-    const device = await stage.tenure(["device", "add", name, ...words], deviceSchema);
-    checkFact("modules of the device", { expected: moduleFiles.length, found: device.modules });
-    checkFact(`${name} is known by reference`, { expected: CREDENTIALS, found: device.credentials });
-    checkFact(`${name} has no desired state yet`, { expected: "not-imported", found: device.sync.kind });
-    stage.narrator.say(
-      `${device.name} answered over ${device.provider} and gave ${String(device.modules)} modules; profile ${device.profile.name} (${device.profile.chosen}).\nIts host key ${device.hostKey.sha256} is pinned from now on.`,
-    );
+    const { address, protocol, caFile } = stage.device(name);
+    const words = [
+      ...["device", "add", name, "--address", address, "--credentials", CREDENTIALS],
+      ...(protocol === "netconf" ? ["--accept-new-host-key"] : ["--provider", protocol, "--tls-ca", caFile]),
+      // gNMI names its models but does not serve them.
+      ...(protocol === "gnmi" ? ["--yang", "examples/yang"] : []),
+    ];
+    const { provider, modules, commitClass } = await stage.tenure(words, deviceSchema);
+    checkFact(`the protocol of ${name}`, { expected: protocol, found: provider });
+    stage.narrator.say(`${name}: ${provider}, ${String(modules)} YANG modules, commit class ${commitClass}.`);
+  };
+}
+
+export function breakDevice(name: string, message: string): Step {
+  return async (stage) => {
+    await stage.device(name).rejectWrites(message);
+    stage.narrator.say(`(${name} now rejects every write: ${message})`);
+  };
+}
+
+export function repairDevice(name: string): Step {
+  return async (stage) => {
+    await stage.device(name).rejectWrites(undefined);
+    stage.narrator.say(`(${name} is repaired)`);
   };
 }
 
@@ -42,7 +49,7 @@ export function importDevices(expected: { readonly devices: number; readonly rev
     const revisions = outcomes.map(({ revision }) => revision).sort((a, b) => a - b);
     checkFact("revisions of the import", { expected: expected.revisions, found: revisions });
     const items = outcomes.reduce((sum, outcome) => sum + outcome.items, 0);
-    stage.narrator.say(`${String(items)} items are desired state now, as revisions ${revisions.join(" and ")}.`);
+    stage.narrator.say(`${String(items)} data nodes imported as revisions ${revisions.join(", ")}.`);
   };
 }
 
@@ -50,29 +57,22 @@ export function importDevices(expected: { readonly devices: number; readonly rev
 export function changeByHand(name: string, what: string, config: string): Step {
   return async (stage) => {
     await stage.device(name).changeByHand(config);
-    stage.narrator.say(`(somebody at ${name}, behind Tenure's back: ${what})`);
+    stage.narrator.say(`(out-of-band change on ${name}: ${what})`);
   };
 }
 
-/** Asks the device itself, past Tenure. `text` is looked for in its running configuration. */
-export function deviceHolds(name: string, text: string): Step {
+/** Asks the devices themselves for the only MTU in their running configuration. */
+export function runningMtu(expected: string | undefined, ...names: readonly string[]): Step {
   return async (stage) => {
-    const running = (await stage.device(name).running()).replace(/>\s+</g, "><");
-    checkFact(`the running configuration of ${name} holds ${text}`, {
-      expected: true,
-      found: running.includes(text) || running,
-    });
+    for (const name of names) {
+      const found = /<mtu>(\d+)</u.exec(await stage.device(name).running())?.[1];
+      checkFact(`the MTU in the running configuration of ${name}`, { expected, found });
+    }
+    stage.narrator.say(`(read directly from ${names.join(", ")}: MTU ${expected ?? "not set"})`);
   };
 }
 
-/** Forgets what the devices received so far, so that `noWritesSince` is about what follows. */
-export function watchWrites(...names: readonly string[]): Step {
-  return async (stage) => {
-    for (const name of names) await stage.device(name).takeWrites();
-  };
-}
-
-/** No operation that writes has reached the devices since they were last watched; their own logs say so. */
+/** No operation that writes has reached the devices; their own logs say so. */
 export function nothingWritten(...names: readonly string[]): Step {
   return async (stage) => {
     for (const name of names) {

@@ -15,7 +15,7 @@ export const planSummarySchema = z.object({
 export function takeNewPlan(
   stage: Stage,
   plan: z.infer<typeof planSummarySchema>,
-  direction: "change" | "enforce" | "accept",
+  direction: "change" | "enforce",
 ): void {
   checkFact("direction of the new plan", { expected: direction, found: plan.direction });
   checkFact("state of the new plan", { expected: "waiting", found: plan.state });
@@ -27,95 +27,34 @@ const operationSchema = z.object({
   path: z.string(),
   before: z.unknown().optional(),
   after: z.unknown().optional(),
-  causes: z.array(z.object({ kind: z.string(), service: z.string().optional() })),
 });
-const lineSchema = z.object({
-  kind: z.string(),
-  path: z.string(),
-  value: z.unknown().optional(),
-  keptBy: z.array(z.object({ service: z.string(), relation: z.string() })).optional(),
-  setBy: z.string().optional(),
-  overridden: z.string().optional(),
+const sectionSchema = z.object({ name: z.string(), operations: z.array(operationSchema) });
+const planShowSchema = z.object({
+  digest: z.string(),
+  remarks: z.array(z.string()),
+  sectionDocuments: z.array(sectionSchema),
 });
-const sectionSchema = z.object({
-  name: z.string(),
-  operations: z.array(operationSchema),
-  services: z.array(z.object({ service: z.string(), effect: z.string(), lines: z.array(lineSchema) })),
-  findings: z.array(
-    z.object({
-      kind: z.string(),
-      scope: z.string().optional(),
-      path: z.string().optional(),
-      expected: z.unknown().optional(),
-      found: z.unknown().optional(),
-    }),
-  ),
-});
-const planShowSchema = z.object({ plan: z.string(), digest: z.string(), sectionDocuments: z.array(sectionSchema) });
-type Section = z.infer<typeof sectionSchema>;
 
-/** One fact of a plan in a line of its own: `~ PATH 9000 -> 1500 (service b)`, `stays PATH at 1500 (a owns it, ..)`. */
-export type PlanLines = Readonly<Record<string, readonly string[]>>;
-
-/** `plan show`: exactly these lines for each device, told as they stand. Paths below `prefix` are written without it. */
-export function planSays(expected: PlanLines): Step {
+/** `plan show`: exactly these operations, as `DEVICE: OP PATH: BEFORE -> AFTER`. */
+export function planSays(...expected: readonly string[]): Step {
   return async (stage) => {
     const inHand = stage.planInHand();
     const shown = await stage.tenure(["plan", "show", inHand.plan], planShowSchema);
     checkFact("digest of the plan that is shown", { expected: inHand.digest, found: shown.digest });
-    const found = Object.fromEntries(shown.sectionDocuments.map((section) => [section.name, sectionLines(section)]));
-    checkFact("what the plan says", { expected, found });
-    for (const [device, lines] of Object.entries(found)) {
-      stage.narrator.say(`${device}:`);
-      for (const line of lines.length === 0 ? ["no operation"] : lines) stage.narrator.say(`  ${line}`);
-    }
-    stage.narrator.say(`digest ${shown.digest}`);
+    const found = shown.sectionDocuments.flatMap(({ name, operations }) =>
+      operations.map(
+        ({ op, path, before, after }) => `${name}: ${op} ${short(path)}: ${show(before)} -> ${show(after)}`,
+      ),
+    );
+    checkFact("the operations of the plan", { expected, found });
+    for (const line of [...found, ...shown.remarks.map((remark) => `Warning: ${remark}`)]) stage.narrator.say(line);
   };
 }
 
-function sectionLines(section: Section): readonly string[] {
-  const operations = section.operations.map(({ op, path, before, after, causes }) => {
-    const why = causes.map(causeWords).join(", ");
-    return `${op} ${short(path)}: ${show(before)} -> ${show(after)} (${why})`;
-  });
-  const lines = section.services.flatMap(({ service, lines: of }) =>
-    of.map((line) => {
-      switch (line.kind) {
-        case "kept": {
-          const keepers = (line.keptBy ?? []).map((each) => `${each.service} ${each.relation} it`);
-          return `stays ${short(line.path)} at ${show(line.value)}, set by ${line.setBy ?? "?"}: ${keepers.join(", ")}`;
-        }
-        case "overrides":
-          return `${service} overrides ${line.overridden ?? "?"}`;
-        case "removed":
-          return `goes ${short(line.path)}`;
-        default:
-          return `${line.kind} ${short(line.path)}`;
-      }
-    }),
-  );
-  // Simulated devices are reached over this machine's loopback: that no configuration shows the way in is true of every plan here.
-  const told = section.findings.filter(({ kind }) => kind !== "management-path-unknown");
-  const findings = told.map(({ kind, scope, path, expected, found }) => {
-    const what = [kind, scope].filter((word) => word !== undefined).join(" ");
-    return `${what} ${short(path ?? "")}: expected ${show(expected)}, found ${show(found)}`;
-  });
-  return [...operations, ...lines, ...findings];
-}
-
-function causeWords({ kind, service = "?" }: { readonly kind: string; readonly service?: string | undefined }): string {
-  switch (kind) {
-    case "service-put":
-      return `for service ${service}`;
-    case "service-remove":
-      return `service ${service} goes`;
-    case "recorded":
-      return "recorded before";
-    case "drift":
-      return "against drift";
-    default:
-      return `${kind} ${service}`;
-  }
+export function revert(): Step {
+  return async (stage) => {
+    takeNewPlan(stage, await stage.tenure(["plan", "revert", stage.planInHand().plan], planSummarySchema), "change");
+  };
 }
 
 /** `/module:a/b[name='x']/c` without the module, as people say it. */
@@ -131,11 +70,11 @@ function show(value: unknown): string {
 const planDetailSchema = planSummarySchema.extend({
   revision: z.number().optional(),
   reason: z.string().optional(),
-  approvals: z.array(z.object({ kind: z.string(), actor: z.string() })),
   outcomes: z.array(z.object({ name: z.string(), kind: z.string() })),
 });
 
 export interface Ending {
+  readonly state: "applied" | "aborted";
   /** Outcome of each device. */
   readonly devices: Readonly<Record<string, string>>;
   /** Revision that desired state became; undefined where it stays as it is. */
@@ -145,45 +84,23 @@ export interface Ending {
 /** The person (or `--yes`) approves the digest; `plan approve` waits for the end. */
 export function approve(expected: Ending): Step {
   return async (stage) => {
-    const detail = await decide(stage, 0);
-    checkFact("how the plan ended", { expected: "applied", found: detail.state });
-    checkEnding(detail, expected);
-    const devices = detail.outcomes.map(({ name, kind }) => `${name} ${kind}`).sort();
-    const revision =
-      detail.revision === undefined ? "desired state stays as it was" : `revision ${String(detail.revision)}`;
-    stage.narrator.say(
-      `Approved by ${detail.approvals.map(({ actor }) => actor).join(", ")}: ${detail.state} (${devices.join(", ")}); ${revision}.`,
-    );
+    const { plan, digest } = stage.planInHand();
+    await stage.narrator.ask(`Approve plan ${plan} with digest ${digest.slice(0, 12)}..?`);
+    await apply(stage, ["plan", "approve", plan, "--digest", digest], expected);
   };
 }
 
-const STALE_EXIT = 4;
-
-/** The same approval, but a device has moved since the plan was made: nothing is written, and the exit code is 4. */
-export function approveStale(expected: Ending): Step {
-  return async (stage) => {
-    const detail = await decide(stage, STALE_EXIT);
-    checkFact("how the plan ended", { expected: "stale", found: detail.state });
-    checkEnding(detail, expected);
-    stage.narrator.say(
-      `Refused, the plan is ${detail.state} (exit code ${String(STALE_EXIT)}): ${detail.reason ?? "?"}`,
-    );
-  };
+export function retry(expected: Ending): Step {
+  return (stage) => apply(stage, ["plan", "retry", stage.planInHand().plan], expected);
 }
 
-async function decide(stage: Stage, exit: number): Promise<z.infer<typeof planDetailSchema>> {
-  const { plan, digest } = stage.planInHand();
-  await stage.narrator.ask(`Approve plan ${plan} with digest ${digest.slice(0, 12)}..?`);
-  return stage.tenure(["plan", "approve", plan, "--digest", digest], planDetailSchema, { exit });
-}
-
-function checkEnding(detail: z.infer<typeof planDetailSchema>, expected: Ending): void {
-  const found = {
-    devices: Object.fromEntries(detail.outcomes.map(({ name, kind }) => [name, kind])),
-    revision: detail.revision,
-  };
-  checkFact("outcomes and revision of the plan", {
-    expected: { devices: expected.devices, revision: expected.revision },
-    found,
-  });
+async function apply(stage: Stage, words: readonly string[], expected: Ending): Promise<void> {
+  const exit = expected.state === "applied" ? 0 : 1;
+  const { state, reason, revision, outcomes } = await stage.tenure(words, planDetailSchema, { exit });
+  const devices = Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]));
+  checkFact("how the plan ended", { expected, found: { state, devices, revision } });
+  if (reason !== undefined) stage.narrator.say(reason);
+  const results = outcomes.map(({ name, kind }) => `${name} ${kind}`).sort();
+  const desired = revision === undefined ? "is unchanged" : `is at revision ${String(revision)}`;
+  stage.narrator.say(`Plan ${state}: ${results.join(", ")}. Desired state ${desired}.`);
 }

@@ -11,12 +11,6 @@ export function putService(...files: readonly string[]): Step {
   };
 }
 
-export function removeService(name: string): Step {
-  return async (stage) => {
-    takeNewPlan(stage, await stage.tenure(["service", "remove", name], planSummarySchema), "change");
-  };
-}
-
 const valueSchema = z.object({ text: z.string() });
 const inconsistencySchema = z.object({
   reason: z.string(),
