@@ -1,22 +1,22 @@
 /** Child processes of tests run compiled code, which starts much faster than TypeScript through a loader. */
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { dirname, join, normalize } from "node:path";
 import type TypeScript from "typescript";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const SUPPORT = "test/support/";
 /** As deep as `test/support`, so paths relative to the project root still work. */
-const OUTPUT = join(ROOT, ".cache", "test-programs");
+const OUTPUT = join(ROOT, ".cache", "programs");
 
 /** The JavaScript file for a source path such as `worker/up.ts` or `test/support/pipeline-worker.ts`. Needs a build. */
 export function builtProgram(source: string): string {
   if (!source.startsWith(SUPPORT)) return join(ROOT, "dist", asJavaScript(source));
-  const entry = source.slice(SUPPORT.length);
+  const entry = normalize(source.slice(SUPPORT.length));
   const files = new Set([entry]);
   for (const file of files) {
     for (const [, name = ""] of compiled(file).matchAll(/(?:from|import) "(\.[^"]+)\.js"/gu)) {
-      if (!name.includes("/dist/")) files.add(join(dirname(file), `${name}.ts`));
+      if (!name.startsWith("../../")) files.add(join(dirname(file), `${name}.ts`));
     }
   }
   return join(OUTPUT, asJavaScript(entry));
