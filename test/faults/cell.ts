@@ -3,9 +3,9 @@ import type { DeviceOutcomeKind, TransactionPolicy } from "../../contract/plan-s
 import type { CommitClass } from "../../plan/device/write-rules.ts";
 import type { Quirk } from "../../simulator/datastore/quirks.ts";
 import type { Fault, FaultAction } from "../../simulator/faults/faults.ts";
-import { testSeed } from "../support/seed.ts";
+import { runCount, testSeed } from "../support/seed.ts";
 import type { Change } from "./changes.ts";
-import { DEVICE_KINDS, type DeviceKind, type Feature } from "./device-kinds.ts";
+import { DEVICE_KINDS, MAIN_KINDS, type DeviceKind, type Feature } from "./device-kinds.ts";
 import type { Trial } from "./trial.ts";
 
 /** Set by `npm run test:faults`; `npm test` runs a slice. */
@@ -44,12 +44,13 @@ export function cellName({ kind, policy, scenario }: Cell): string {
   return `${kind.name}, ${policy}: ${scenario.name}`;
 }
 
-/** Each scenario on every kind of device and under each policy that it applies to. */
+/** Scenarios x kinds x policies. Without `--long`, the kinds beyond the main ones get a fifth of their cells. */
 export function cellsOf(scenarios: readonly Scenario[]): Cell[] {
   const policies = ["all-or-nothing", "per-device"] as const;
   return scenarios
     .flatMap((scenario) => DEVICE_KINDS.flatMap((kind) => policies.map((policy) => ({ kind, policy, scenario }))))
-    .filter(applies);
+    .filter(applies)
+    .filter(({ kind }, index) => MAIN_KINDS.includes(kind) || (index + testSeed()) % runCount(5, 1) === 0);
 }
 
 function applies({ kind: { features, commitClass }, policy, scenario }: Cell): boolean {

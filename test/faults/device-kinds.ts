@@ -50,11 +50,16 @@ export const WRITABLE_RUNNING = netconf("writable-running", "direct", {
   rollbackOnError: "none",
 });
 
-export const DEVICE_KINDS: readonly DeviceKind[] = [
+/** One kind for each commit class. These get every fault. */
+export const MAIN_KINDS: readonly DeviceKind[] = [
   TWO_PHASE,
   netconf("self-guarded", "self-guarded", { confirmedCommit: "1.0" }),
-  netconf("plain-commit", "direct", { confirmedCommit: "none" }),
   WRITABLE_RUNNING,
+];
+
+export const DEVICE_KINDS: readonly DeviceKind[] = [
+  ...MAIN_KINDS,
+  netconf("plain-commit", "direct", { confirmedCommit: "none" }),
   gnmi("two-phase"),
   gnmi("direct"),
 ];

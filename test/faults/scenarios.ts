@@ -1,6 +1,7 @@
 /** The faults of the matrix. Requests are addressed by role, so most scenarios apply to every protocol. */
 import type { Quirk } from "../../simulator/datastore/quirks.ts";
 import type { Fault, FaultAction } from "../../simulator/faults/faults.ts";
+import type { RpcRecord } from "../../simulator/rpc-log.ts";
 import { eventually } from "../support/eventually.ts";
 import { type Scenario, fault, rejects } from "./cell.ts";
 import { MTU, STRUCTURE_CHANGE, contactXml, linkXml } from "./changes.ts";
@@ -40,11 +41,13 @@ function atEachStep(name: string, action: FaultAction): Scenario[] {
 
 export const NO_FAULT: Scenario = { name: "no fault", outcomes: APPLIED };
 
-/** The session drops at each of the requests that an undisturbed apply sent. */
-export function droppedSessions(requests: readonly string[]): Scenario[] {
+/** The session drops at each request of an undisturbed apply. For a read or a logout, before and after are the same. */
+export function droppedSessions(requests: readonly RpcRecord[]): Scenario[] {
+  const hasEffect = ({ role, operation }: RpcRecord): boolean =>
+    role !== "read" && role !== "discover" && operation !== "close-session";
   return requests.flatMap((request, index) =>
-    WHEN.map((when) => ({
-      name: `session dropped ${when} request ${index + 1} (${request})`,
+    WHEN.filter((when) => when === "before" || hasEffect(request)).map((when) => ({
+      name: `session dropped ${when} request ${index + 1} (${request.operation})`,
       faults: [fault("*", { kind: "drop-session", when }, { occurrence: index + 1 })],
     })),
   );

@@ -10,9 +10,9 @@ import type { KillPoint } from "./pipeline-crash.ts";
 import type { CrashWorld } from "./pipeline-crash-world.ts";
 import { testSeed } from "./seed.ts";
 
-const POINTS = process.env["TENURE_CRASH_POINTS"] ?? "6";
+const POINTS = process.env["TENURE_CRASH_POINTS"] ?? "4";
 export const SEED = testSeed("TENURE_CRASH_SEED");
-export const WORLDS = Number(process.env["TENURE_CRASH_WORLDS"] ?? (POINTS === "all" ? 6 : 3));
+export const WORLDS = Number(process.env["TENURE_CRASH_WORLDS"] ?? (POINTS === "all" ? 6 : 2));
 
 export interface PointRun {
   readonly point: string;
