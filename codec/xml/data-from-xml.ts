@@ -7,7 +7,7 @@ import { type DataPlace, namePlace } from "../data-findings.ts";
 import type { OpenParent } from "../data-parent.ts";
 import type { ReadTree } from "../data-scope.ts";
 import { UNREADABLE } from "../decode-text.ts";
-import { type DialectUse, type XmlDialect, keywordKeysOf } from "./xml-dialect.ts";
+import { type DialectUse, type XmlDialect, isDialectNamespace, keywordKeysOf } from "./xml-dialect.ts";
 import { type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
 import { formatOpaqueXml } from "./data-opaque.ts";
 import { type XmlElementStart, type XmlHandler, XmlTreeBuilder } from "./read-xml.ts";
@@ -181,7 +181,7 @@ export class XmlDataReader implements XmlHandler {
     if (named === undefined) return undefined;
     const module = this.#moduleOf(namespace);
     for (const schema of named) if (schema.module === module) return schema;
-    if (this.#dialect?.namespaces?.includes(namespace) !== true) return undefined;
+    if (!isDialectNamespace(this.#dialect, namespace)) return undefined;
     this.dialectUse.namespace ??= namespace;
     return named.length === 1 ? named[0] : named.find((each) => each.module === this.#parent.schema?.module);
   }
@@ -208,7 +208,7 @@ export class XmlDataReader implements XmlHandler {
   }
 
   #nameOf({ name, namespace }: XmlElementStart): string {
-    if (this.#dialect?.namespaces?.includes(namespace) === true) return name;
+    if (isDialectNamespace(this.#dialect, namespace)) return name;
     const module = this.#moduleOf(namespace);
     return module === undefined ? `{${namespace}}${name}` : `${module}:${name}`;
   }

@@ -1,8 +1,9 @@
 /** XML that departs from the encoding rules of RFC 7950 in ways that a device profile describes. */
 import type { LeafSchema, ParentSchemaNode } from "../../model/schema.ts";
+import { matchesWildcard } from "../../model/wildcard.ts";
 
 export interface XmlDialect {
-  /** Elements in these namespaces are matched by local name. */
+  /** Elements in these namespaces are matched by local name. `*` stands for any characters. */
   readonly namespaces?: readonly string[];
   /** Two list keys encoded as one element: its name is the first key, an enumeration, and its text the second. */
   readonly keywordKeys?: { readonly keyword: string; readonly value: string };
@@ -12,6 +13,10 @@ export interface XmlDialect {
 export interface DialectUse {
   namespace?: string;
   keywordKeys?: NonNullable<XmlDialect["keywordKeys"]>;
+}
+
+export function isDialectNamespace(dialect: XmlDialect | undefined, namespace: string): boolean {
+  return dialect?.namespaces?.some((pattern) => matchesWildcard(pattern, namespace)) === true;
 }
 
 /** The two keys that an element of this name encodes in an entry of the list, if any. */

@@ -1,5 +1,5 @@
 /** The real inputs of each family. Paths are relative to TENURE_VENDOR_DIR; docs/simulator.md names their sources. */
-import type { FamilyName } from "../../simulator/families/families.ts";
+import { type FamilyName, families } from "../../simulator/families/families.ts";
 import type { SimulatorOptions } from "../../simulator/simulator.ts";
 import { SAMPLE_SECRET, samples } from "../support/families/samples.ts";
 
@@ -41,6 +41,7 @@ const ietfModules = [
   "ietf-yang-metadata@2016-08-05",
   "ietf-yang-types@2013-07-15",
 ].map((name) => `YangModels/yang/standard/ietf/RFC/${name}.yang`);
+const junos18 = "Juniper/junos-terraform/examples/yang/18.2/18.2R3";
 const vrp = "Huawei/yang/network-router/8.22.0/ne40e-x8x16";
 
 function scrapligoReply(platform: string): { readonly file: string } {
@@ -118,6 +119,26 @@ export const vendorDevices: readonly VendorDevice[] = [
     secrets: 2,
     description:
       "/junos-qfx-conf-root:configuration/junos-qfx-conf-interfaces:interfaces/interface[name='xe-0/0/2']/description",
+  },
+  {
+    title: "Junos 17.3 rfc-compliant",
+    family: "juniper-junos",
+    items: 76,
+    modules: [`${junos18}/common`, `${junos18}/junos-es`, ...ietfModules],
+    hello: `${scrapligo}/junos-getoperational-components-fail.txt`,
+    helloLists: "nothing",
+    configuration: scrapligoReply("juniper_junos"),
+    secrets: 3,
+    description:
+      "/junos-es-conf-root:configuration/junos-es-conf-interfaces:interfaces/interface[name='fxp0']/description",
+    simulator: {
+      offer: {
+        dialect: {
+          ...families["juniper-junos"].offer.dialect,
+          configNamespace: "http://yang.juniper.net/yang/1.1/jc/configuration/junos-es/17.3R2.10",
+        },
+      },
+    },
   },
   {
     title: "EOS 4.33.1",

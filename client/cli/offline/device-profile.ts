@@ -4,6 +4,7 @@ import type { ReadTree } from "../../../codec/data-scope.ts";
 import { decodeLossy } from "../../../codec/decode-text.ts";
 import { repairXml } from "../../../codec/xml/repair-xml.ts";
 import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
+import { matchesWildcard } from "../../../model/wildcard.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { profileCatalog } from "../../../plan/device/profile-catalog.ts";
 import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
@@ -62,6 +63,6 @@ export async function withProfileHints<T>(read: Result<T>): Promise<Result<T>> {
 function knowsNode({ xmlDialect, ignoredNodes = [] }: DeviceProfile, path: string): boolean {
   return (
     ignoredNodes.includes(path.slice(1)) ||
-    (xmlDialect?.namespaces ?? []).some((uri) => uri !== "" && path.startsWith(`/{${uri}}`))
+    (xmlDialect?.namespaces ?? []).some((uri) => uri !== "" && matchesWildcard(`/{${uri}}*`, path))
   );
 }
