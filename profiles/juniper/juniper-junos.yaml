@@ -9,7 +9,7 @@ readFilter: none
 ignoredAnnotations: [changed-seconds, changed-localtime, commit-seconds, commit-localtime, commit-user, key]
 ignoredNodes: [cli]
 xmlDialect:
-  namespaces: ["http://xml.juniper.net/xnm/1.1/xnm", ""]
+  namespaces: ["http://xml.juniper.net/xnm/1.1/xnm", "http://yang.juniper.net/yang/1.1/jc/*", ""]
   keywordKeys: { keyword: choice-ident, value: choice-value }
   hint: set system services netconf rfc-compliant and yang-compliant
 

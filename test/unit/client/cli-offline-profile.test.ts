@@ -75,3 +75,10 @@ test("an error reply is not an empty configuration, and a reply saved from the C
   expect((await run("convert --to goal --profile flat.yaml error.xml")).err).toContain("[no-data]");
   expect((await run("convert --to goal --profile flat.yaml cli.xml")).out).toContain('"host":"r1"');
 });
+
+test("case 108: a Junos namespace that contains the release is read by local names", async () => {
+  const namespace = "http://yang.juniper.net/yang/1.1/jc/configuration/junos-ex/17.4R1.1";
+  lab.write("release.xml", `<sys xmlns="${namespace}"><host>r1</host></sys>`);
+  expect((await run("convert --to goal release.xml")).err).toContain("--profile juniper-junos");
+  expect((await run("convert --to goal --profile juniper-junos release.xml")).out).toBe('{"box:sys":{"host":"r1"}}');
+});
