@@ -71,7 +71,8 @@ export async function releaseDevices(
   const finished: Record<string, Partial<DeviceProgress>> = {};
   for (const progress of open) {
     await recordQuarantine(store, { record, progress });
-    if (progress.outcome?.kind === "applied" && progress.saving !== undefined) await recordSaving(store, progress.device, progress.saving);
+    if (progress.outcome?.kind === "applied" && progress.saving !== undefined)
+      await recordSaving(store, progress.device, progress.saving);
     if (!isUnresolved(progress))
       finished[progress.device] = { recorded: true, outcome: outcomeOf(record, progress, abort?.reason) };
   }

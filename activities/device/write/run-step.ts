@@ -92,5 +92,9 @@ function resolutionOf({ progress, job }: DeviceAttempt, otherwise: "unresolved" 
   const { outcome, saving, trouble = "" } = progress;
   if (outcome === undefined) return { kind: otherwise, message: trouble, timerLeftMs: job.timerLeftMs };
   const message = outcome.message === undefined ? undefined : cutText(outcome.message, MESSAGE_CHARACTERS);
-  return { kind: "resolved", outcome: { ...outcome, message, differences: [] }, saveFailed: outcome.kind === "applied" && saving?.kind === "failed" };
+  return {
+    kind: "resolved",
+    outcome: { ...outcome, message, differences: [] },
+    saveFailed: outcome.kind === "applied" && saving?.kind === "failed",
+  };
 }

@@ -60,7 +60,7 @@ describe("compensation", () => {
   test("restores the previous configuration after any prefix of the operations", () => {
     fc.assert(
       fc.property(configuration, configuration, (from, to) => {
-const [before, after] = [net(from), net(to)];
+        const [before, after] = [net(from), net(to)];
         const planned = change(before, after);
         for (let sent = 0; sent <= planned.operations.length; sent += 1) {
           const { tree, refused } = undo(planned, applyOperations(before, planned.operations.slice(0, sent)));
