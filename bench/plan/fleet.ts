@@ -156,7 +156,6 @@ function ownerOf(store: GraphStore): OwnerClient {
     getDocument: (digest) => store.documents.getText(digest),
     putDocuments: (contents) => store.documents.putAll(contents),
     fence: refuse,
-    decision: refuse,
     teach: refuse,
     putCiphertext: refuse,
     getCiphertext: refuse,

@@ -68,7 +68,6 @@ const READS: Readonly<Record<keyof typeof reads, Access>> = {
   REVISION_AT_TIME: scan("Revision"),
   PLANS: scan("Plan"),
   PLAN: "key",
-  PLANS_IN_STATES: scan("Plan"),
   APPROVALS: scan("Approval"),
   OUTCOMES: scan("Outcome"),
   DECISION: "key",

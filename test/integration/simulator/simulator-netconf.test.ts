@@ -3,7 +3,7 @@ import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
 import { type XmlElement, childElements, xmlElement, xmlTextElement } from "../../../codec/xml/xml-element.ts";
 import { ProviderError } from "../../../providers/error.ts";
-import { readFetchableSchemas, readModuleLibrary } from "../../../providers/netconf/client/module-list.ts";
+import { readFetchableSchemas, readModuleLibrary } from "../../../codec/netconf/module-list.ts";
 import { type NetconfSession, openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";
 import {
   cancelCommit,

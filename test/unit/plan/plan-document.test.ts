@@ -142,7 +142,7 @@ describe("plan documents", () => {
     });
     expect(valueOf(parseSectionDocument(sectionDocument(unknown), same))).toEqual(unknown);
     expect(summarisePlan(header, [unknown])).toContain(
-      "the configuration of r1 does not show the address and the user by which it comes in",
+      "Warning: cannot identify the management address and user on r1. Check that this plan keeps management access.",
     );
   });
 
