@@ -25,7 +25,11 @@ const reading = { unknown: "error", nodes: "config", defaultsMode: "explicit", d
 
 interface Story {
   readonly first?: "import";
-  readonly device?: Pick<LabOptions, "basicMode"> & {
+  readonly options?: object;
+  /** Unmanaged nodes and warnings of the read that the plan is made on. */
+  readonly scope?: object;
+  readonly device?: Pick<LabOptions, "basicMode" | "modules"> & {
+    readonly profile?: object;
     readonly userLeafs?: readonly string[];
     readonly quirks?: Partial<DeviceQuirks>;
     /** What it taught before the plan is made. */
@@ -39,9 +43,16 @@ describe("plan of", () => {
     const [desired, observed] = [folder.input("01-input-desired.xml"), folder.input("02-input-observed.json")];
     const recorded = folder.optionalInput("03-input-recorded.yaml");
     const yaml = folder.optionalInput("04-input-put.yaml");
-    const { first, device = {}, ...wish } = JSON.parse(folder.input("04-input-plan.json")) as PlanWish & Story;
+    const {
+      first,
+      options,
+      scope,
+      device = {},
+      ...wish
+    } = JSON.parse(folder.input("04-input-plan.json")) as PlanWish & Story;
     const { basicMode = "explicit", userLeafs = [], lesson = {} } = device;
     const profile = {
+      ...device.profile,
       userLeafs,
       managementPaths: ["/plan-net:net/interface[name='mgmt']"],
       quirks: {
@@ -56,17 +67,19 @@ describe("plan of", () => {
       ...{ name: "site", exemptions: [] },
       rules: [{ codes: ["reference-missing"], severity: "error" }],
     } as const;
-    const lab = await PlanningLab.open({ modules, profile, basicMode, validationPolicy }, (schema) =>
-      valueOf(dataFromXmlText(schema, desired, { ...reading, source: "01-input-desired.xml" })),
+    const lab = await PlanningLab.open(
+      { modules: [...modules, ...(device.modules ?? [])], profile, basicMode, validationPolicy },
+      (schema) => valueOf(dataFromXmlText(schema, desired, { ...reading, source: "01-input-desired.xml" })),
     );
     try {
       if (recorded !== undefined) await lab.record(recorded);
       lab.show((schema) =>
         valueOf(dataFromJsonText(schema, observed, { ...reading, source: "02-input-observed.json" })),
       );
+      lab.showScope(scope);
       if (first === "import") await lab.import();
       await lab.teach(lesson);
-      const { header, section } = await lab.plan(wish.kind === "put" ? { ...wish, yaml: yaml ?? "" } : wish);
+      const { header, section } = await lab.plan(wish.kind === "put" ? { ...wish, yaml: yaml ?? "" } : wish, options);
       const documents = JSON.stringify({ header, section }, undefined, 2);
       // They change with whatever they are of; that they are right is tested where they are made.
       folder.expectOutputs({

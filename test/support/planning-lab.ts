@@ -67,6 +67,7 @@ export const DEVICE = "d-00000001";
 
 interface Shown {
   read: ReadDevice;
+  scope?: Pick<ConfigRead, "unmanaged" | "warnings">;
   profile: DeviceProfile;
 }
 
@@ -137,6 +138,11 @@ export class PlanningLab {
   /** What the device shows from now on. */
   show(read: ReadDevice): void {
     this.#shown.read = read;
+  }
+
+  /** Replaces the unmanaged nodes and warnings of later reads. */
+  showScope(scope: Shown["scope"]): void {
+    this.#shown.scope = scope;
   }
 
   /** As after an upgrade or an edit of the profile file. */
@@ -257,17 +263,18 @@ function memoryProvider(options: LabOptions, shown: Shown): Provider {
       Promise.resolve({ modules: [...texts.keys()].map((name) => ({ name, role: "implement", features: [] })) }),
     fetchModule: ({ name }: { readonly name: string }) => Promise.resolve(texts.get(name)),
     readConfig: (schema: Schema): Promise<ConfigRead> =>
-      Promise.resolve(
-        configRead(ok(shown.read(schema, shown.profile)), {
+      Promise.resolve({
+        ...configRead(ok(shown.read(schema, shown.profile)), {
           target: "memory",
           profile: shown.profile,
           datastore: "running",
           defaultsMode: basicMode,
           basicMode,
         }),
-      ),
+        ...shown.scope,
+      }),
     // Planning reads only the traits of a writer.
-    writer: () => ({ confirmedCommit: { persistent: true }, saving: { method: "by-commit" } }),
+    writer: () => ({ confirmedCommit: { persistent: true }, saving: { method: shown.profile.save ?? "by-commit" } }),
   };
   return {
     name: "memory",

@@ -97,7 +97,7 @@ describe.concurrent("a device that cannot be added", () => {
     const unknown = failureOf(await site.add({ ...place, provider: "telepathy" }));
     expect(unknown.message).toContain("telepathy");
     expect(unknown.diagnostics).toMatchObject([
-      { message: "known: netconf", places: [{ kind: "field", path: "provider" }] },
+      { message: "known: gnmi, netconf", places: [{ kind: "field", path: "provider" }] },
     ]);
     expect(failureOf(await site.add({ ...place, profile: "no-such-profile" })).message).toContain("no-such-profile");
     expect(await site.refusal(site.api.post("/devices", { ...place, credentials: "in clear" }))).toMatchObject({
@@ -107,7 +107,7 @@ describe.concurrent("a device that cannot be added", () => {
     expect(await names()).not.toContain("wrong-words");
   });
 
-  test("modules that do not compile are refused with file, line and column", async () => {
+  test("but a faulty given module that the device does not advertise is no obstacle", async () => {
     const device = await site.start("broken-yang");
     const modules = [
       {
@@ -115,10 +115,9 @@ describe.concurrent("a device that cannot be added", () => {
         text: 'module broken {\n  namespace "urn:broken";\n  prefix b;\n  leaf a { type nothing-known; }\n}\n',
       },
     ];
-    const error = failureOf(await site.add({ name: device.name, address: addressOf(device), modules }));
-    expect(error.message).toContain("nothing-known");
-    expect(error.diagnostics?.flatMap(({ places }) => places.map(formatPlace)).join()).toMatch(/broken(\.yang)?:4:/u);
-    expect(await names()).not.toContain("broken-yang");
+    const added = await site.add({ name: device.name, address: addressOf(device), modules });
+    expect(added).toMatchObject({ kind: "completed", result: { modules: 4 } });
+    expect(await names()).toContain("broken-yang");
   });
 });
 

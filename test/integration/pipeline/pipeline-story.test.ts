@@ -267,8 +267,8 @@ describe.concurrent("the pipeline", () => {
       mode: "record",
     });
     const { remarks } = await site.plan(waiting.plan);
-    expect(remarks).toMatchObject([expect.stringMatching(/^it is stale and will be refused, make it again: t1 /u)]);
-    expect(await site.apply(waiting)).toMatchObject({ state: "stale", remarks: [] });
+    expect(remarks).toMatchObject([expect.stringMatching(/^it is stale and will be refused: t1 /u)]);
+    expect(await site.apply(waiting)).toMatchObject({ state: "stale", remarks: [expect.stringMatching(/^t1 /u)] });
   });
 
   test("case 76 d: what changes nothing asks nobody", async () => {
