@@ -8,8 +8,7 @@ import type { ImportOutcome } from "../../../contract/workflows/observation.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
-import { register as registerNetconf } from "../../../providers/netconf/netconf-provider.ts";
-import { ProviderRegistry } from "../../../providers/registry.ts";
+import { createRegistry } from "../../../worker/providers.ts";
 import type { ImportReport } from "../../../services/import-report.ts";
 import {
   BEFORE,
@@ -59,7 +58,7 @@ interface ImportOptions {
 async function importOf(content: object, options: ImportOptions = {}): Promise<ImportOutcome> {
   const activities = createGraphActivities({
     store,
-    registry: new ProviderRegistry(),
+    registry: createRegistry(),
     approval: { author: "may-approve" },
   });
   const request = {
@@ -99,8 +98,7 @@ describe("an import that finds what is known", () => {
 });
 
 test("the goal file has the same bytes whatever was imported before, in whatever order", async () => {
-  const registry = new ProviderRegistry();
-  registerNetconf(registry);
+  const registry = createRegistry();
   const activities = createGraphActivities({
     store,
     registry,
@@ -187,7 +185,7 @@ describe("what is absent", () => {
     await putMtuService(store, DEVICE);
     const activities = createGraphActivities({
       store,
-      registry: new ProviderRegistry(),
+      registry: createRegistry(),
       approval: { author: "may-approve" },
     });
     const sync = (inSync: "yes" | "no") =>
