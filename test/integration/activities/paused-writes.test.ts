@@ -84,7 +84,8 @@ async function verdictOn(operations: readonly PlannedOperation[], only?: string)
   const request = {
     plan: plan.plan,
     digest: plan.digest,
-    body: undefined,
+    // An empty revision body is never stale, so only pauses decide.
+    body: await store.documents.put(canonicalJson(body({}))),
     devices,
     writes: only === undefined ? devices : [only],
   };
