@@ -1,5 +1,6 @@
 /** What the write primitives of a two-phase device guarantee, asked of a provider alone: one session for each step. */
 import { expect, it } from "vitest";
+import { loadProfile } from "../../client/cli/offline/profile-file.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import { loadModuleSet } from "../../graph/documents/typed-documents.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -35,7 +36,7 @@ export function twoPhaseTests(device: () => TwoPhaseDevice, refuseOnce?: RefuseO
       target: { credentials, ...address },
       profile: name,
     } = device();
-    const profile = provider.profiles.find((each) => each.name === name)!;
+    const profile = await loadProfile(name);
     const { signal } = new AbortController();
     const connection = await provider.connect({
       endpoint: { kind: "ssh", ...address },

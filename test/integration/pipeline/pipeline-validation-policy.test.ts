@@ -170,7 +170,12 @@ describe.concurrent("a validation policy", () => {
       initialConfigXml: guard,
       modules: [...exampleModules(), { name: "guard.yang", text: lax }],
     });
-    const added = await site.add({ name: "broken", address: `127.0.0.1:${String(device.port)}`, modules });
+    const added = await site.add({
+      name: "broken",
+      address: `127.0.0.1:${String(device.port)}`,
+      modules,
+      moduleSelection: { preferFolder: true },
+    });
     expect(added.kind).toBe("completed");
     expect(await site.importOf("broken")).toMatchObject([{ kind: "imported" }]);
     const findings = async (text: string) =>
