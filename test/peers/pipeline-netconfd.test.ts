@@ -196,15 +196,16 @@ describeNetconfd("the pipeline on netconfd", () => {
     const [simulated] = await site.imported(["simulated"]);
     const before = await seenBy(other);
     for (const end of ["aborted", "applied"] as const) {
+      // The first edit-config is the preflight.
       simulated.setFaults([
-        { id: "wait", operation: "edit-config", occurrence: 1, action: { kind: "hold", when: "before" } },
+        { id: "wait", operation: "edit-config", occurrence: 2, action: { kind: "hold", when: "before" } },
         ...(end === "applied"
           ? []
           : [
               {
                 id: "refuse",
                 operation: "edit-config",
-                occurrence: 1,
+                occurrence: 2,
                 action: { kind: "fail", tag: "operation-failed", message: "no" },
               } as const,
             ]),
