@@ -2,7 +2,7 @@
 import type { OwnersDocument } from "../contract/documents.ts";
 import { type Operation, operationPath } from "../plan/operation.ts";
 import type { DesiredDevice } from "../services/desired-state.ts";
-import { SortedPaths } from "../services/sorted-paths.ts";
+import { SortedPaths } from "../services/ownership/sorted-paths.ts";
 
 /** The owners of a device's items; undefined where nobody owns any. */
 export function ownersOf({ links }: DesiredDevice): OwnersDocument | undefined {

@@ -6,7 +6,7 @@ import type { Attribution } from "../plan/attribute.ts";
 import type { SectionService } from "../plan/documents/plan-document.ts";
 import type { Finding } from "../plan/finding.ts";
 import type { OperationCause } from "../plan/operation.ts";
-import type { Explanation } from "../services/explanation.ts";
+import type { Explanation } from "../services/ownership/explanation.ts";
 import { serviceLines } from "./device/service-lines.ts";
 
 export function attributions(

@@ -13,7 +13,7 @@ import { type PolicyExemption, type ValidationPolicy, withExemptions } from "../
 import type { ValidationFinding } from "../model/validation/finding.ts";
 import { judgeChange, refusedBy } from "../plan/validation-findings.ts";
 import type { DesiredState, DeviceWrites } from "../services/desired-state.ts";
-import type { Proposal } from "../services/propose.ts";
+import type { Proposal } from "../services/ownership/propose.ts";
 import { type ReadDocument, canonicalText, must, readFormat } from "./documents.ts";
 import { RefusedError } from "./to-application-failure.ts";
 

@@ -3,10 +3,10 @@ import type { GraphStore } from "../graph/store.ts";
 import { compareText } from "../model/compare-text.ts";
 import { itemsEqual } from "../model/item.ts";
 import type { DesiredDevice, ServiceLink, ServiceState } from "../services/desired-state.ts";
-import { linksEqual } from "../services/device-draft.ts";
-import { linkText } from "../services/link-index.ts";
+import { linksEqual } from "../services/ownership/device-draft.ts";
+import { linkText } from "../services/ownership/link-index.ts";
 import { deviceNames, statusView } from "./views.ts";
-import { instanceDifferences } from "../services/instance-differences.ts";
+import { instanceDifferences } from "../services/ownership/instance-differences.ts";
 
 interface Span {
   readonly from: number;

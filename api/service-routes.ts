@@ -15,7 +15,7 @@ import { canonicalJson } from "../graph/canonical-json.ts";
 import { PAUSED } from "../graph/reads.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { compareText } from "../model/compare-text.ts";
-import { readSubmission } from "../services/documents.ts";
+import { readSubmission } from "../services/documents/documents.ts";
 import { ApiError, failureBody, notFound } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { planOfSubmission } from "./new-id.ts";

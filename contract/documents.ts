@@ -2,8 +2,8 @@
 import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
 import type { ScopeReport } from "../plan/device/scope-report.ts";
-import type { Explanation } from "../services/explanation.ts";
-import type { DeviceWish } from "../services/propose.ts";
+import type { Explanation } from "../services/ownership/explanation.ts";
+import type { DeviceWish } from "../services/ownership/propose.ts";
 
 /** One read of a device's configuration. Only a complete one becomes a document. */
 export interface ObservationDocument {

@@ -1,6 +1,6 @@
 /** Does a change still fit desired state? Asked right before it is applied, and by whoever reads the plan. */
 import type { ProposalDocument } from "../contract/documents.ts";
-import { checkBasis } from "../services/basis.ts";
+import { checkBasis } from "../services/ownership/basis.ts";
 import type { RevisionBody } from "../services/desired-state.ts";
 import { readFormat } from "./documents/typed-documents.ts";
 import type { PlanRecord } from "./journal/plan-record.ts";

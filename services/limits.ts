@@ -26,6 +26,6 @@ export const SERVICE_LIMITS = {
   items: 100_000,
   /** The same for a whole submission on all of its devices. */
   submissionItems: 500_000,
-  /** Values that the expressions of a whole submission may look at (services/compile-budget.ts). */
+  /** Values that the expressions of a whole submission may look at (services/compile/compile-budget.ts). */
   expressionCost: 10_000_000,
 } as const;

@@ -2,9 +2,9 @@
  * Is a service consistent? It is when every item it owns or depends on exists with the value it requires. An
  * inconsistency keeps the words in which it was first found until the requirement is met again.
  */
-import { itemValue } from "./assert-yields.ts";
+import { itemValue } from "./ownership/assert-yields.ts";
 import type { DeviceId, Inconsistency, ServiceLink, ServiceStatus } from "./desired-state.ts";
-import { type DeviceDraft, optionalValuesEqual } from "./device-draft.ts";
+import { type DeviceDraft, optionalValuesEqual } from "./ownership/device-draft.ts";
 
 export type StatusCause =
   /** `writers` gives the service that last wrote a path, or ended its case, in the submission. */

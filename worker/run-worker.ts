@@ -22,7 +22,7 @@ import { dataPaths } from "../runtime/paths.ts";
 import { type SecretBox, openSecretBox } from "../runtime/secrets.ts";
 import { connectTemporal } from "../runtime/temporal-client.ts";
 import type { TemporalPort } from "../runtime/temporal-port.ts";
-import { checkBasis } from "../services/basis.ts";
+import { checkBasis } from "../services/ownership/basis.ts";
 import { workflowBundlePath } from "./build-workflow-bundle.ts";
 import { type TenureConfig, readConfig, readConfiguredApproval, readConfiguredPolicy, timingOf } from "./config.ts";
 import { dataConverterPaths } from "./data-converter.ts";

@@ -2,7 +2,7 @@
 import type { Submission } from "../../contract/workflows.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
-import { instanceChanges, rollback, targetsOf } from "../../services/rollback.ts";
+import { instanceChanges, rollback, targetsOf } from "../../services/ownership/rollback.ts";
 import { type CompileContext, type CompiledSubmission, schemasFor } from "./compile-submission.ts";
 import { RefusedError } from "../to-application-failure.ts";
 

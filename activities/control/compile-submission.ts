@@ -13,18 +13,18 @@ import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
 import { acceptsLiteral } from "../../plan/device/secret-rule.ts";
 import type { SecretBox } from "../../runtime/secrets.ts";
-import { CompileBudget } from "../../services/compile-budget.ts";
-import { compileDefinition } from "../../services/compile-definition.ts";
+import { CompileBudget } from "../../services/compile/compile-budget.ts";
+import { compileDefinition } from "../../services/compile/compile-definition.ts";
 import {
   type InstanceTarget,
   type KnownDefinition,
   compileInstances,
   prepareInstances,
-} from "../../services/compile-targets.ts";
+} from "../../services/compile/compile-targets.ts";
 import type { DefinitionWrite, DesiredState, DeviceId } from "../../services/desired-state.ts";
-import { type DefinitionDocument, type InstanceDocument, readSubmission } from "../../services/documents.ts";
-import { findDefinition, someOf } from "../../services/find-definition.ts";
-import { type Change, type Proposal, propose } from "../../services/propose.ts";
+import { type DefinitionDocument, type InstanceDocument, readSubmission } from "../../services/documents/documents.ts";
+import { findDefinition, someOf } from "../../services/documents/find-definition.ts";
+import { type Change, type Proposal, propose } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../documents.ts";
 import { type DesiredNow, desiredNow } from "./desired-now.ts";
 import { linksElsewhere } from "./links-elsewhere.ts";

@@ -1,14 +1,14 @@
 /** What a plan makes of service instances, as its reviewer reads it. */
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
-import { redactParameters } from "../../services/secret-parameters.ts";
+import { redactParameters } from "../../services/compile/secret-parameters.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { storedDefinition } from "./stored-definition.ts";
-import type { Rule } from "../../services/documents.ts";
+import type { Rule } from "../../services/documents/documents.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { PlainJson } from "../../plan/documents/plain-json.ts";
 import type { InstanceText, PlannedInstance } from "../../plan/documents/plan-document.ts";
 import type { RevisionBody, ServiceState } from "../../services/desired-state.ts";
-import { type InstanceContent, instanceDifferences } from "../../services/instance-differences.ts";
+import { type InstanceContent, instanceDifferences } from "../../services/ownership/instance-differences.ts";
 
 /** `present` are the instances as they stand, `names` the names of devices by id. One that is put as it stands is not among the changes. */
 export function instanceChanges(

@@ -1,5 +1,5 @@
 import type { DesiredState, DeviceId, ServiceLink } from "../../services/desired-state.ts";
-import type { Change } from "../../services/propose.ts";
+import type { Change } from "../../services/ownership/propose.ts";
 import type { DesiredNow } from "./desired-now.ts";
 
 /**

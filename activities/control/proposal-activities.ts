@@ -23,7 +23,7 @@ import {
   policyDocument,
   refuseByPolicy,
 } from "../validation-policy.ts";
-import { instanceDifferences } from "../../services/instance-differences.ts";
+import { instanceDifferences } from "../../services/ownership/instance-differences.ts";
 import { compileRevert } from "./compile-revert.ts";
 import { redacted } from "./taken-from-devices.ts";
 

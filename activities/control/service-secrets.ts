@@ -4,8 +4,8 @@ import type { GraphStore } from "../../graph/store.ts";
 import { type ResolvedSecret, resolveSecret } from "../../runtime/secret-reference.ts";
 import type { SecretBox } from "../../runtime/secrets.ts";
 import type { DesiredState } from "../../services/desired-state.ts";
-import type { PutInstance } from "../../services/propose.ts";
-import type { SecretKeeper } from "../../services/secret-values.ts";
+import type { PutInstance } from "../../services/ownership/propose.ts";
+import type { SecretKeeper } from "../../services/compile/secret-values.ts";
 
 /** Keepers by device id for one submission, in which each reference is read once. */
 export function secretKeepers(

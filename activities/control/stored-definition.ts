@@ -1,4 +1,4 @@
-import { type DefinitionDocument, readServiceDocuments } from "../../services/documents.ts";
+import { type DefinitionDocument, readServiceDocuments } from "../../services/documents/documents.ts";
 import { RefusedError } from "../to-application-failure.ts";
 
 /** A laid-out text longer than this is read as it is stored. */

@@ -13,7 +13,7 @@ import { redactRecord } from "../../plan/device/redact-stored.ts";
 import { isLesson } from "../../plan/device/device-memory.ts";
 import { inWordsOf } from "../../plan/device/device-words.ts";
 import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
-import { retypeItem } from "../../services/retype.ts";
+import { retypeItem } from "../../services/ownership/retype.ts";
 import { readKnowledge } from "../device-knowledge.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { lessonOfTaking, takenSecrets } from "../lessons.ts";

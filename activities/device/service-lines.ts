@@ -1,8 +1,8 @@
 /** From the rules' explanations to the lines that a reviewer reads in a plan section. */
 import { valueToJson } from "../../plan/documents/node-json.ts";
 import type { ServiceLine } from "../../plan/documents/plan-document.ts";
-import type { Explanation } from "../../services/explanation.ts";
-import { setterText } from "../../services/setter-text.ts";
+import type { Explanation } from "../../services/ownership/explanation.ts";
+import { setterText } from "../../services/ownership/setter-text.ts";
 
 /** An entry may hold thousands. */
 const SHOWN_HOLDERS = 20;

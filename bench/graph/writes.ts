@@ -3,9 +3,9 @@ import { compilePut, stateFor } from "../../activities/control/compile-submissio
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import type { Item } from "../../model/item.ts";
 import type { Schema } from "../../model/schema.ts";
-import { checkBasis } from "../../services/basis.ts";
+import { checkBasis } from "../../services/ownership/basis.ts";
 import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
-import { observeChange } from "../../services/observe-change.ts";
+import { observeChange } from "../../services/ownership/observe-change.ts";
 import { MODULE_SET, OBSERVATION, benchSchema, deviceRecord, serviceSubmission } from "./network.ts";
 
 const schema: Schema = benchSchema();

@@ -1,6 +1,6 @@
 /** What an import changes and whom it affects, as people read it. */
 import type { Evidence } from "../../services/desired-state.ts";
-import type { ImportChange, ImportReport } from "../../services/import-report.ts";
+import type { ImportChange, ImportReport } from "../../services/ownership/import-report.ts";
 import { itemText, valueText } from "./words.ts";
 
 const SHOWN_LINES = 40;

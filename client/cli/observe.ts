@@ -16,7 +16,7 @@ import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { describeFinding } from "../../plan/text/finding-text.ts";
 import { operationLines } from "../../plan/text/operation-text.ts";
 import { visibleText } from "../../plan/text/value-text.ts";
-import type { ImportReport } from "../../services/import-report.ts";
+import type { ImportReport } from "../../services/ownership/import-report.ts";
 import { ExitCode } from "./exit-code.ts";
 import { importReportLines } from "./import-text.ts";
 import { scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";

@@ -1,6 +1,6 @@
 import type { ProposalDocument, ProposalFinding } from "../../contract/documents.ts";
 import { compareText } from "../../model/compare-text.ts";
-import type { Explanation } from "../../services/explanation.ts";
+import type { Explanation } from "../../services/ownership/explanation.ts";
 import { setByText, valueText } from "./words.ts";
 
 /** A proposal as a person reads it: by device what is set, goes and stays, and why. */

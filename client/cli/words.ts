@@ -6,7 +6,7 @@ import type { HostKeyPolicy } from "../../contract/device-reference.ts";
 import type { Item } from "../../model/item.ts";
 import { type Value, displayValue } from "../../model/value.ts";
 import type { Setter } from "../../services/desired-state.ts";
-import { setterText } from "../../services/setter-text.ts";
+import { setterText } from "../../services/ownership/setter-text.ts";
 
 const MAX_OPAQUE = 60;
 

@@ -16,14 +16,18 @@ import type { DataTree } from "../../model/tree.ts";
 import { type Value, displayValue } from "../../model/value.ts";
 import { compare } from "../../plan/compare/compare.ts";
 import { acceptDrift } from "../../plan/drift.ts";
-import { checkBasis } from "../../services/basis.ts";
-import { type Yield, compileInstance } from "../../services/compile-instance.ts";
+import { checkBasis } from "../../services/ownership/basis.ts";
+import { type Yield, compileInstance } from "../../services/compile/compile-instance.ts";
 import type { DesiredState, RevisionBody, ServiceLink, Setter } from "../../services/desired-state.ts";
-import { type DefinitionDocument, type ServiceDocument, readServiceDocuments } from "../../services/documents.ts";
-import type { Explanation } from "../../services/explanation.ts";
-import { type ObservedDevice, observeChange } from "../../services/observe-change.ts";
-import { checkParameters } from "../../services/parameters.ts";
-import { type Proposal, type PutInstance, propose } from "../../services/propose.ts";
+import {
+  type DefinitionDocument,
+  type ServiceDocument,
+  readServiceDocuments,
+} from "../../services/documents/documents.ts";
+import type { Explanation } from "../../services/ownership/explanation.ts";
+import { type ObservedDevice, observeChange } from "../../services/ownership/observe-change.ts";
+import { checkParameters } from "../../services/documents/parameters.ts";
+import { type Proposal, type PutInstance, propose } from "../../services/ownership/propose.ts";
 import { network } from "./ownership-network.ts";
 import { acceptBody } from "./ownership-state.ts";
 import { valueOf } from "./results.ts";

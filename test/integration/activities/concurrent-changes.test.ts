@@ -9,7 +9,7 @@ import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { createRegistry } from "../../../worker/providers.ts";
-import { checkBasis } from "../../../services/basis.ts";
+import { checkBasis } from "../../../services/ownership/basis.ts";
 import type { ServiceLink } from "../../../services/desired-state.ts";
 import { importDevice, labSchema, labTree } from "../../support/api-lab.ts";
 import { body, commit, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";

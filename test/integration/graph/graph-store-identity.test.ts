@@ -15,7 +15,7 @@ import type { Schema } from "../../../model/schema.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import type { DesiredState, RevisionBody } from "../../../services/desired-state.ts";
-import { observeChange } from "../../../services/observe-change.ts";
+import { observeChange } from "../../../services/ownership/observe-change.ts";
 import {
   MODULE_SET,
   body,

@@ -9,7 +9,7 @@ import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { createRegistry } from "../../../worker/providers.ts";
-import type { ImportReport } from "../../../services/import-report.ts";
+import type { ImportReport } from "../../../services/ownership/import-report.ts";
 import {
   BEFORE,
   LAB_MODULE,

@@ -9,7 +9,7 @@ import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
-import { checkBasis } from "../../../services/basis.ts";
+import { checkBasis } from "../../../services/ownership/basis.ts";
 import { BEFORE, LAB_MODULE, MTU_PATH, importDevice, putMtuService } from "../../support/api-lab.ts";
 import { body, commit, testFolder, writesOf } from "../../support/graph-bodies.ts";
 

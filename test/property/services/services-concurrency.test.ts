@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Proposal } from "../../../services/propose.ts";
+import type { Proposal } from "../../../services/ownership/propose.ts";
 import { DEVICES, instanceOf, service, step, takeStep } from "../../support/ownership-histories.ts";
 import { at } from "../../support/ownership-network.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";

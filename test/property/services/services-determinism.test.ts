@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
-import type { Proposal } from "../../../services/propose.ts";
+import type { Proposal } from "../../../services/ownership/propose.ts";
 import type { DesiredState } from "../../../services/desired-state.ts";
 import { DEVICES, instanceOf, service, step, takeStep } from "../../support/ownership-histories.ts";
 import { OwnershipStory, type StoryService } from "../../support/ownership-story.ts";

@@ -2,8 +2,8 @@
 import { Environment } from "@marcbachmann/cel-js";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { readCel } from "../../../services/cel.ts";
-import { CompileBudget } from "../../../services/compile-budget.ts";
+import { readCel } from "../../../services/compile/cel.ts";
+import { CompileBudget } from "../../../services/compile/compile-budget.ts";
 
 const params = {
   n: 5n,

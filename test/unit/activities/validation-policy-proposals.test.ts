@@ -5,7 +5,7 @@ import { RefusedError } from "../../../activities/to-application-failure.ts";
 import { type Result, formatPlace } from "../../../model/diagnostic.ts";
 import type { ValidationPolicy } from "../../../model/validation/policy.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { type Proposal, propose } from "../../../services/propose.ts";
+import { type Proposal, propose } from "../../../services/ownership/propose.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Result } from "../../../model/diagnostic.ts";
 import type { DesiredState } from "../../../services/desired-state.ts";
-import { withoutChange } from "../../../services/revert.ts";
-import { rollback } from "../../../services/rollback.ts";
+import { withoutChange } from "../../../services/ownership/revert.ts";
+import { rollback } from "../../../services/ownership/rollback.ts";
 import { at, network } from "../../support/ownership-network.ts";
 import type { OwnershipStory } from "../../support/ownership-story.ts";
 import { diagnosticsOf, valueOf } from "../../support/results.ts";

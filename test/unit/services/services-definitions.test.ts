@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { formatPlace } from "../../../model/diagnostic.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
-import { readSubmission } from "../../../services/documents.ts";
-import { findDefinition, someOf } from "../../../services/find-definition.ts";
+import { readSubmission } from "../../../services/documents/documents.ts";
+import { findDefinition, someOf } from "../../../services/documents/find-definition.ts";
 import { at } from "../../support/ownership-network.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { YAML_MAX_CHARACTERS, jsonData, plainData, readYaml, roundedData } from "../../../codec/yaml/read-yaml.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { type Result, formatPlace } from "../../../model/diagnostic.ts";
-import { readServiceDocuments, readSubmission } from "../../../services/documents.ts";
+import { readServiceDocuments, readSubmission } from "../../../services/documents/documents.ts";
 import { valueOf } from "../../support/results.ts";
 
 /** `code line:column` of every finding. */

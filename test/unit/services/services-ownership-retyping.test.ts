@@ -1,7 +1,7 @@
 /** A device that comes back with other modules: what stands is typed anew, and only what differs is a change. */
 import { describe, expect, test } from "vitest";
 import type { Schema } from "../../../model/schema.ts";
-import { SHOWN_CHANGES, affectedServices, importReport } from "../../../services/import-report.ts";
+import { SHOWN_CHANGES, affectedServices, importReport } from "../../../services/ownership/import-report.ts";
 import { at, network, networkWith } from "../../support/ownership-network.ts";
 import { e1, mtu, mtuIs, needs, withInterface } from "../../support/ownership-rules.ts";
 import type { OwnershipStory } from "../../support/ownership-story.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Schema } from "../../../model/schema.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import type { DesiredItem, DesiredState } from "../../../services/desired-state.ts";
-import { rollback } from "../../../services/rollback.ts";
+import { rollback } from "../../../services/ownership/rollback.ts";
 import { at, network } from "../../support/ownership-network.ts";
 import type { StoryRule } from "../../support/ownership-story.ts";
 import { diagnosticsOf, valueOf } from "../../support/results.ts";

@@ -4,8 +4,8 @@ import { Ajv2020, type ValidateFunction } from "ajv/dist/2020.js";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { jsonData, readYaml } from "../../../codec/yaml/read-yaml.ts";
-import { serviceJsonSchemas } from "../../../services/document-schema.ts";
-import { readServiceDocuments } from "../../../services/documents.ts";
+import { serviceJsonSchemas } from "../../../services/documents/document-schema.ts";
+import { readServiceDocuments } from "../../../services/documents/documents.ts";
 import { type Fields, type Json, changedJson } from "../../support/changed-json.ts";
 import { valueOf } from "../../support/results.ts";
 

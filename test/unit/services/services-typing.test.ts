@@ -3,9 +3,9 @@ import { describe, expect, test } from "vitest";
 import { type Result, formatPlace } from "../../../model/diagnostic.ts";
 import { displayValue } from "../../../model/value.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { type Yield, compileInstance } from "../../../services/compile-instance.ts";
-import { readSubmission } from "../../../services/documents.ts";
-import { checkParameters } from "../../../services/parameters.ts";
+import { type Yield, compileInstance } from "../../../services/compile/compile-instance.ts";
+import { readSubmission } from "../../../services/documents/documents.ts";
+import { checkParameters } from "../../../services/documents/parameters.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";
 

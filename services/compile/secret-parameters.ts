@@ -1,0 +1,28 @@
+/** Hides the service parameters from which a definition computes secrets. */
+import type { PlainJson } from "../../plan/documents/plain-json.ts";
+import type { Rule } from "../documents/documents.ts";
+import { isSecretReference } from "./secret-reference.ts";
+
+/** The last name of each selection: `password` in `user.password`, `user['password']` and `user.password.trim()`. */
+const LAST_NAME = /\[\s*['"]([^'"]+)['"]\s*\]|\b([A-Za-z_]\w*)\b(?!\s*\(|\.\w+\b(?!\s*\()|\[\s*['"])/g;
+
+function lastNames(expression: string): readonly string[] {
+  return [...expression.matchAll(LAST_NAME)].map(([, quoted, plain = ""]) => quoted ?? plain);
+}
+
+/** `rules` are those that set secrets. Members are matched by name at any depth, which may hide more than needed. */
+export function redactParameters(parameters: PlainJson, rules: readonly Rule[]): PlainJson {
+  const names = new Set<string>();
+  for (const rule of rules) {
+    if (rule.value?.isSecretRef === true) continue;
+    const template = rule.value?.template ?? /\[\s*\.\s*=.*$/.exec(rule.path)?.[0] ?? "";
+    if (template.includes("${")) for (const name of lastNames(template)) names.add(name);
+    for (const { variable, expression } of [...rule.for].reverse()) {
+      if (names.has(variable)) for (const name of lastNames(expression)) names.add(name);
+    }
+  }
+  if (names.size === 0) return parameters;
+  const redact = (name: string, value: unknown): unknown =>
+    name !== "" && (names.has(name) || names.has("params")) && !isSecretReference(value) ? "(redacted)" : value;
+  return JSON.parse(JSON.stringify(parameters, redact)) as PlainJson;
+}
