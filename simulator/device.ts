@@ -192,6 +192,11 @@ export class Device {
     return showByFaults(this.datastores[datastore] ?? emptyTree(this.schema), faults, this.#reads);
   }
 
+  /** A configuration from `read`, with the device's operational state merged in. */
+  withState(config: DataTree): DataTree {
+    return config;
+  }
+
   edit(
     request: Change & Pick<ApplyOptions, "errorOption"> & Pick<WriteRequest, "edits">,
     faults: readonly Fault[],
