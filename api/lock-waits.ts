@@ -1,4 +1,5 @@
 /** Names the plan or run that a waiting workflow is queued behind. */
+import { unscoped } from "../contract/temporal-scope.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { namesText } from "../plan/text/value-text.ts";
 import { deviceNames } from "./views.ts";
@@ -11,7 +12,7 @@ export function planLockWait(store: GraphStore, plan: string): Promise<string | 
 export async function lockWait(store: GraphStore, who: string): Promise<string | undefined> {
   const { holders, waiters } = store.locks.list();
   const queue = [...holders, ...waiters].map(({ request }) => ({
-    owner: ownerOf(request.workflowId),
+    owner: ownerOf(unscoped(request.workflowId)),
     keys: request.keys,
   }));
   const wanted = new Set(queue.slice(holders.length).flatMap(({ owner, keys }) => (owner === who ? keys : [])));

@@ -57,6 +57,8 @@ export interface DeviceReference {
   readonly providerOptions?: Readonly<Record<string, string>> | undefined;
   /** In seconds: the device's own time-outs over those of its profile. */
   readonly timeouts?: WriteRules["timeouts"] | undefined;
+  /** Only the device workers of this site connect to it. Absent: those without a site. */
+  readonly site?: string | undefined;
   /** Whether to save after a confirm. Absent: `startup` of the profile decides. */
   readonly save?: boolean | undefined;
   /** Found by the last `device add` or `device set`. Absent: not recorded. */

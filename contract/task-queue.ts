@@ -14,6 +14,14 @@ export const TaskQueue = {
 } as const;
 export type TaskQueue = (typeof TaskQueue)[keyof typeof TaskQueue];
 
+export const SITE_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/u;
+export const SITE_NAME_FORM = "letters, digits, dot, underscore and hyphen, at most 63";
+
+/** The queue of the device workers of one site. Devices without a site use the plain queue. */
+export function siteQueue(queue: typeof TaskQueue.devices | typeof TaskQueue.writes, site: string | undefined): string {
+  return site === undefined ? queue : `${queue}@${site}`;
+}
+
 /** Search attributes that every Temporal namespace of ours must know before anything starts. */
 export const SEARCH_ATTRIBUTES = {
   TenurePlan: "Keyword",

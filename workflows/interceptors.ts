@@ -5,6 +5,7 @@
 import { ApplicationFailure, type WorkflowInterceptorsFactory, workflowInfo } from "@temporalio/workflow";
 import { FailureType } from "../contract/failure.ts";
 import { isUndecodable, requireFits } from "../contract/payload-converter.ts";
+import { scopeInterceptor } from "./scope-interceptor.ts";
 
 /** Signals are left to their handlers: a refused one becomes a record, and nobody waits for an answer. */
 export const interceptors: WorkflowInterceptorsFactory = () => ({
@@ -29,6 +30,7 @@ export const interceptors: WorkflowInterceptorsFactory = () => ({
     },
   ],
   outbound: [
+    scopeInterceptor,
     {
       async scheduleActivity(input, next) {
         const result = await next(input);
