@@ -1,0 +1,117 @@
+/** One device's section as a diff with its notes. */
+import { isWithin, parentPathText } from "../../model/path.ts";
+import { causeText } from "../attribute.ts";
+import type { PlanDirection, PlanSection } from "../documents/plan-document.ts";
+import type { Finding } from "../finding.ts";
+import { IMPACT_CLASSES, type ImpactClass } from "../operation.ts";
+import { valueText } from "../text/value-text.ts";
+import { type Change, changeKind, nestedDiff, withImpliedDeletes } from "./nested-diff.ts";
+import { type Note, findingNote, note, ownershipNote, warning } from "./notes.ts";
+import { pathWords } from "./path-words.ts";
+import type { ChangeKind, ReviewBlock } from "./review.ts";
+
+export interface DeviceReview extends Pick<ReviewBlock, "cause" | "lines"> {
+  readonly name: string;
+  readonly notes: readonly Note[];
+  readonly kinds: readonly ChangeKind[];
+}
+
+type Drift = Extract<Finding, { readonly kind: "drift" }>;
+
+interface Changes {
+  readonly cause: string | undefined;
+  readonly changes: readonly Change[];
+  readonly notes: readonly Note[];
+}
+
+const RISKS: Readonly<Partial<Record<ImpactClass, { readonly label: string; readonly text: string }>>> = {
+  "management-path": { label: "management access", text: "this change may cut management access." },
+  "whole-device": { label: "whole device", text: "this change affects the whole device." },
+  "session-reset": { label: "session reset", text: "this change may reset protocol sessions." },
+};
+
+export function reviewDevice(section: PlanSection, direction: PlanDirection): DeviceReview {
+  const { cause, changes, notes } = direction === "accept" ? accepted(section) : written(section, direction);
+  return {
+    name: section.name,
+    cause,
+    lines: nestedDiff(changes),
+    kinds: withImpliedDeletes(changes).map(changeKind),
+    notes: [
+      ...section.services.flatMap(({ service, lines }) => lines.flatMap((line) => ownershipNote(service, line) ?? [])),
+      ...notes,
+      ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
+      ...writeNotes(section),
+    ],
+  };
+}
+
+function written({ operations, findings }: PlanSection, direction: PlanDirection): Changes {
+  const causes = operations.map((operation) => operation.causes.map(causeText).join(" and "));
+  const cause = new Set(causes).size === 1 ? causes[0] : undefined;
+  const changes = operations.map((operation, index) => ({
+    ...operation,
+    risk: RISKS[operation.impact]?.label,
+    remark: cause === undefined ? causes[index] : undefined,
+  }));
+  const isWritten = touches(findings.some(isTouchedDrift) ? changes : []);
+  const notes = findings.map((finding) => {
+    if (direction !== "change" || !isTouchedDrift(finding) || finding.op === "move" || isWritten(finding.path))
+      return findingNote(finding);
+    const path = pathWords(finding.path);
+    return finding.found === undefined
+      ? note(`Already absent from the device: ${path}`)
+      : note(`Already on the device: ${path} ${valueText(finding.found)}`);
+  });
+  return { cause, changes, notes };
+}
+
+/** Is there a change at, above or below a path? */
+function touches(changes: readonly Change[]): (path: string) => boolean {
+  const paths = new Set(withImpliedDeletes(changes).map(({ path }) => path));
+  const above = new Set<string>();
+  for (const path of paths) for (let at = path; at !== "/" && !above.has(at); at = parentPathText(at)) above.add(at);
+  return (path) => above.has(path) || isWithin(path, paths);
+}
+
+function isTouchedDrift(finding: Finding): finding is Drift & { readonly scope: "touched" } {
+  return finding.kind === "drift" && finding.scope === "touched";
+}
+
+function accepted({ findings }: PlanSection): Changes {
+  const drift = findings.filter(isTouchedDrift);
+  const discards = drift.some(({ undoes }) => undoes !== undefined);
+  return {
+    cause: drift.length === 0 ? undefined : "accepted drift",
+    changes: drift.map(acceptedChange),
+    notes: [
+      ...findings.filter((finding) => !isTouchedDrift(finding)).map(findingNote),
+      ...(discards ? [warning("discards recorded changes that were never sent to the device.")] : []),
+    ],
+  };
+}
+
+/** A finding has the operation that would correct the device; desired state takes the opposite one. */
+function acceptedChange({ op, path, expected, found, insert, undoes }: Drift): Change {
+  return {
+    op: op === "create" ? "delete" : op === "delete" ? "create" : op,
+    path,
+    ...(expected === undefined || op === "move" ? {} : { before: expected }),
+    ...(found === undefined ? {} : { after: found }),
+    ...(insert === undefined ? {} : { insert }),
+    remark: undoes === undefined ? undefined : `discards a change recorded after revision ${String(undoes)}`,
+  };
+}
+
+function writeNotes({ operations, impact, write }: PlanSection): readonly Note[] {
+  const risks = IMPACT_CLASSES.flatMap((each) => (each in impact ? (RISKS[each]?.text ?? []) : [])).map(warning);
+  if (write === undefined || operations.length === 0) return risks;
+  return [
+    note(`Sent over ${write.protocol}, commit class ${write.commitClass}`),
+    ...risks,
+    ...(write.commitClass === "direct"
+      ? [warning("no automatic rollback; Tenure can undo the change only while it can reach the device.")]
+      : []),
+    ...(write.saving === "saved" ? [] : [warning("the change is not saved and will not survive a reboot.")]),
+  ];
+}

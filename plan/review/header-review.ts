@@ -1,0 +1,110 @@
+/** The parts of a review that come from the plan's header: terms, services, a host's goal file. */
+import { describeNeeds } from "../approval/approvals.ts";
+import type { GoalChange } from "../compare/goal-changes.ts";
+import type { PlainJson } from "../documents/plain-json.ts";
+import type { AffectedService, PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
+import { isContent, valueText } from "../text/value-text.ts";
+import { deviceRanges } from "./device-ranges.ts";
+import { pathWords } from "./path-words.ts";
+import type { DiffLine, ReviewBlock } from "./review.ts";
+
+export function planTerms(header: PlanHeader): readonly string[] {
+  const { scope, approval } = header;
+  const author = approval.author === "may-approve" ? "" : ", not from its author";
+  return [
+    policyText(header),
+    ...(scope.kind === "devices" ? scope.paths.map((path) => `Limited to ${path}.`) : []),
+    ...(header.includeDrift ? ["Also corrects all other drift on these devices."] : []),
+    ...(header.allowUnrelated ? ["Applies even if unrelated configuration changes first."] : []),
+    `Needs ${describeNeeds(approval)}${author} (policy ${approval.policy}).`,
+  ];
+}
+
+function policyText({ scope, direction, policy }: PlanHeader): string {
+  if (scope.kind === "host")
+    return scope.exported === undefined
+      ? `Exports the first goal file of host ${scope.host}.`
+      : `Replaces goal file ${scope.exported} of host ${scope.host}.`;
+  if (direction === "accept") return "Updates desired state only. Nothing is sent to devices.";
+  return policy === "all-or-nothing"
+    ? "All-or-nothing: if one device fails, the others are rolled back."
+    : "Per-device: if one device fails, the others keep the change.";
+}
+
+export function headerBlocks(header: PlanHeader): readonly ReviewBlock[] {
+  const { scope, instances = [], definitions = [], affected = [], changes = [] } = header;
+  if (scope.kind === "host")
+    return [{ title: `Host ${scope.host}`, devices: [], lines: changes.flatMap(goalLines), notes: [] }];
+  const lines = [
+    ...definitions.map(({ name, version, effect }) =>
+      line(effect === "put" ? "create" : "delete", 0, `definition ${name} ${version}`),
+    ),
+    ...instances.flatMap(instanceLines),
+  ];
+  const notes = affected.flatMap(({ service, status }) =>
+    status === "consistent" ? [`Service ${service} becomes consistent`] : [],
+  );
+  return [{ title: "Services", devices: [], lines, notes }];
+}
+
+export function headerWarnings(header: PlanHeader): readonly string[] {
+  const { scope, sections, revisionBody, affected = [] } = header;
+  // Headers without `unread` show it by their scope.
+  const unread =
+    header.unread ?? (scope.kind === "devices" ? scope.devices.filter((name) => !Object.hasOwn(sections, name)) : []);
+  const effect = revisionBody === undefined ? "Nothing is planned" : "Desired state changes, but nothing is sent";
+  return [
+    ...(unread.length === 0 ? [] : [`${deviceRanges(unread)}: could not be read. ${effect}.`]),
+    ...affected.filter(({ status }) => status === "inconsistent").map(inconsistencyText),
+  ];
+}
+
+function inconsistencyText({ service, because, more }: AffectedService): string {
+  const reasons = because.map(({ device, path, required, found }) => {
+    const value = required === undefined ? "" : ` ${valueText(required)}`;
+    return `${device}: requires ${pathWords(path)}${value}, finds ${valueText(found)}`;
+  });
+  const rest = more === undefined ? [] : [`and ${String(more)} more`];
+  return `service ${service} becomes inconsistent (${[...reasons, ...rest].join("; ")}).`;
+}
+
+function line(kind: DiffLine["kind"], depth: number, text: string): DiffLine {
+  return { kind, depth, text };
+}
+
+function goalLines({ op, path, before, after }: GoalChange): readonly DiffLine[] {
+  if (op === "replace") return [line("update", 0, `${path} ${JSON.stringify(before)} -> ${JSON.stringify(after)}`)];
+  const json = JSON.stringify(op === "create" ? after : before, undefined, 2);
+  return json.split("\n").map((text, index) => line(op, 0, index === 0 ? `${path} ${text}` : text));
+}
+
+function instanceLines({ service, before, after }: PlannedInstance): readonly DiffLine[] {
+  if (after === undefined) return [line("delete", 0, `service ${service}`)];
+  const [old, next] = [parameterTexts(before?.parameters), parameterTexts(after.parameters)];
+  const details = [
+    ...fieldLines("definition", before?.definition, after.definition),
+    ...targetLines("create", after.targets, before?.targets ?? []),
+    ...targetLines("delete", before?.targets ?? [], after.targets),
+    ...[...new Set([...old.keys(), ...next.keys()])].flatMap((name) => fieldLines(name, old.get(name), next.get(name))),
+  ];
+  const remark = details.length === 0 ? `the rules of ${after.definition} changed` : undefined;
+  return [{ ...line(before === undefined ? "create" : "update", 0, `service ${service}`), remark }, ...details];
+}
+
+function parameterTexts(parameters: PlainJson | undefined): ReadonlyMap<string, string> {
+  return new Map(
+    Object.entries(isContent(parameters) ? parameters : {}).map(([name, value]) => [name, valueText(value)]),
+  );
+}
+
+function fieldLines(name: string, before: string | undefined, after: string | undefined): readonly DiffLine[] {
+  if (before === after) return [];
+  if (before !== undefined && after !== undefined) return [line("update", 1, `${name} ${before} -> ${after}`)];
+  return [line(before === undefined ? "create" : "delete", 1, `${name} ${after ?? before ?? ""}`)];
+}
+
+function targetLines(kind: DiffLine["kind"], names: readonly string[], except: readonly string[]): readonly DiffLine[] {
+  const excluded = new Set(except);
+  const changed = names.filter((name) => !excluded.has(name));
+  return changed.length === 0 ? [] : [line(kind, 1, `targets ${deviceRanges(changed)}`)];
+}

@@ -1,0 +1,133 @@
+/** Operations nested as the configuration is. Siblings keep the order of their first operation. */
+import type { InsertJson, OperationLine } from "../documents/operation-json.ts";
+import type { PlainJson, PlainJsonObject } from "../documents/plain-json.ts";
+import { isContent, isMultiLine, lineDiff, valueText } from "../text/value-text.ts";
+import { type Step, pathSegments, siblingNames, stepOf, stepWords } from "./path-words.ts";
+import type { ChangeKind, DiffLine } from "./review.ts";
+
+export type Change = OperationLine & Pick<DiffLine, "remark" | "risk">;
+
+interface DiffNode {
+  readonly step: Step;
+  readonly changes: Change[];
+  readonly children: Map<string, DiffNode>;
+}
+
+interface Position {
+  readonly kind: ChangeKind;
+  readonly depth: number;
+}
+
+export function changeKind({ op }: Pick<Change, "op">): ChangeKind {
+  return op === "replace" ? "update" : op;
+}
+
+/** The changes, and what the device deletes because of them. */
+export function withImpliedDeletes(changes: readonly Change[]): readonly Change[] {
+  return changes.flatMap(({ implied = [], ...change }) => [
+    change,
+    ...implied.map((node): Change => ({ op: "delete", ...node, remark: "deleted implicitly" })),
+  ]);
+}
+
+export function nestedDiff(changes: readonly Change[]): readonly DiffLine[] {
+  const root = newNode("");
+  for (const change of withImpliedDeletes(changes)) {
+    pathSegments(change.path).reduce(childNode, root).changes.push(change);
+  }
+  return [...childLines(root, 0)];
+}
+
+function newNode(segment: string): DiffNode {
+  return { step: stepOf(segment), changes: [], children: new Map() };
+}
+
+function childNode({ children }: DiffNode, segment: string): DiffNode {
+  const child = children.get(segment) ?? newNode(segment);
+  children.set(segment, child);
+  return child;
+}
+
+function* childLines({ children }: DiffNode, depth: number): Iterable<DiffLine> {
+  if (children.size === 0) return;
+  const shorten = siblingNames([...children.values()].map(({ step }) => step.name));
+  for (const node of children.values()) {
+    const label = stepWords(node.step, shorten);
+    if (node.changes.length === 0) yield { kind: "context", depth, text: label };
+    for (const change of node.changes) {
+      const [first, ...rest] = changeLines(change, { label, step: node.step, depth });
+      if (first !== undefined) yield { ...first, remark: remarkOf(change), risk: change.risk };
+      yield* rest;
+    }
+    yield* childLines(node, depth + 1);
+  }
+}
+
+function changeLines(
+  change: Change,
+  { label, step, depth }: { readonly label: string; readonly step: Step; readonly depth: number },
+): readonly DiffLine[] {
+  const at = { kind: changeKind(change), depth };
+  if (change.op === "replace") return updateLines(label, change, at);
+  const value = change.op === "create" ? change.after : change.before;
+  const keys = new Set(step.keys.map(([name]) => name));
+  // A leaf-list entry's value is in its label, like a list entry's keys.
+  if (value === undefined || keys.has(".")) return [{ ...at, text: label }];
+  if (!isContent(value)) return valueLines(label, value, at);
+  return valueLines(label, Object.fromEntries(Object.entries(value).filter(([name]) => !keys.has(name))), at);
+}
+
+function updateLines(label: string, { before, after }: Change, at: Position): readonly DiffLine[] {
+  const [old, next] = [stringOf(before), stringOf(after)];
+  if (isMultiLine(old) || isMultiLine(next)) return [{ ...at, text: label }, ...stringDiff(old, next, at.depth + 1)];
+  return [{ ...at, text: `${label} ${valueText(before)} -> ${valueText(after)}` }];
+}
+
+/** A leaf's string, or the content of anydata. */
+function stringOf(value: PlainJson | undefined): string {
+  const content = isContent(value) ? value["content"] : value;
+  return typeof content === "string" ? content : valueText(content);
+}
+
+/** The bar keeps a line of a banner from reading as configuration. */
+function stringDiff(before: string, after: string, depth: number): readonly DiffLine[] {
+  return lineDiff(before, after).map((line) => ({
+    kind: line.startsWith("+") ? "create" : line.startsWith("-") ? "delete" : "context",
+    depth,
+    text: `| ${line.slice(2)}`,
+  }));
+}
+
+function valueLines(label: string, value: PlainJson, at: Position): readonly DiffLine[] {
+  const head = { ...at, text: label };
+  const below = { ...at, depth: at.depth + 1 };
+  // RFC 7951 writes a leaf of type empty as [null].
+  if (value === null) return [head];
+  if (Array.isArray(value)) return value.flatMap((entry: PlainJson) => valueLines(label, entry, at));
+  if (isContent(value)) return [head, ...memberLines(value, below)];
+  if (isMultiLine(value)) return [head, ...stringDiff("", value, below.depth).map((line) => ({ ...line, ...below }))];
+  return [{ ...at, text: `${label} ${valueText(value)}` }];
+}
+
+/** Leafs first: among them are the keys of a nested entry. */
+function memberLines(content: PlainJsonObject, at: Position): readonly DiffLine[] {
+  const shorten = siblingNames(Object.keys(content));
+  return Object.entries(content)
+    .map(([name, value]) => valueLines(shorten(name), value, at))
+    .sort((a, b) => Number(a.length > 1) - Number(b.length > 1))
+    .flat();
+}
+
+function remarkOf({ op, insert, default: fallback, remark }: Change): string | undefined {
+  const remarks = [
+    ...(insert === undefined ? [] : [positionText(insert)]),
+    ...(fallback === undefined ? [] : [`${op === "create" ? "was" : "reverts to"} default ${valueText(fallback)}`]),
+    ...(remark === undefined ? [] : [remark]),
+  ];
+  return remarks.length === 0 ? undefined : remarks.join("; ");
+}
+
+function positionText(insert: InsertJson): string {
+  if (insert.where === "first" || insert.where === "last") return insert.where;
+  return `${insert.where} ${stepWords(stepOf(pathSegments(insert.anchor).at(-1) ?? ""))}`;
+}

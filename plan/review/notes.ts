@@ -1,0 +1,162 @@
+/** Findings and ownership changes as sentences. */
+import { warningText } from "../device/scope-text.ts";
+import type { ServiceLine } from "../documents/plan-document.ts";
+import type { Finding, LeftAlone } from "../finding.ts";
+import { counted, valueText } from "../text/value-text.ts";
+import { pathWords } from "./path-words.ts";
+
+export interface Note {
+  readonly level: "note" | "warning";
+  readonly text: string;
+}
+
+export const note = (text: string): Note => ({ level: "note", text });
+export const warning = (text: string): Note => ({ level: "warning", text });
+
+type FindingOf<Kind> = Extract<Finding, { readonly kind: Kind }>;
+
+const UNVERIFIABLE = {
+  "secret-key": "the secret is encrypted with another key",
+  "secret-text": "the device encodes the secret differently on each read",
+  "opaque-encoding": "the anydata content has another encoding",
+  "trimmed-default": "the device omits defaults, and this one selects a case",
+} as const;
+
+export function findingNote(finding: Finding): Note {
+  if (finding.kind === "reference-cycle")
+    return note(`Sent in one edit because they refer to each other: ${finding.paths.map(pathWords).join(", ")}`);
+  const path = pathWords(finding.path);
+  switch (finding.kind) {
+    case "explicitness": {
+      const side = finding.desired === "set" ? "in the desired configuration" : "on the device";
+      return note(`Default value, set explicitly only ${side}: ${path} ${valueText(finding.value)}`);
+    }
+    case "server-default":
+      return note(
+        `Default of ${path}: the device reports ${valueText(finding.found)}, its model says ${valueText(finding.schemaDefault)}`,
+      );
+    case "when-false":
+      return warning(`${path} is not sent because its when condition is false: ${finding.when}`);
+    case "leaf-list-defaults":
+      return note(
+        `Defaults of ${path} ${finding.use === "begins" ? "take effect" : "no longer apply"}: ${valueText(finding.value)}`,
+      );
+    case "unverifiable":
+      return note(`Not compared: ${path} (${UNVERIFIABLE[finding.reason]})`);
+    case "left-alone":
+      return note(
+        `Not changed: ${path}${finding.found === undefined ? "" : ` ${valueText(finding.found)}`} (${unchangedReason(finding)})`,
+      );
+    case "unmanaged":
+      return unmanagedNote(finding, path);
+    case "read-warning":
+      return note(warningText(finding));
+    case "secret-literal":
+      return warning(`${path}: ${finding.message}`);
+    case "excluded-modules":
+      return note(`Not compared: ${counted(finding.count, "module")} outside the managed model family`);
+    case "drift":
+      return driftNote(finding, path);
+    case "taken-along":
+      return note(`Also included: ${path} (${inclusionReason(finding)})`);
+    case "validation": {
+      const tag = finding.errorAppTag === undefined ? "" : ` (${finding.errorAppTag})`;
+      const policy = finding.severity === "error" ? " that the validation policy enforces" : "";
+      return warning(`violates a YANG constraint${policy}: ${path}: ${finding.message}${tag}`);
+    }
+    case "management-path-unknown":
+      return warning(
+        `cannot identify the management ${finding.missing.join(" and ")}. Check that this plan keeps management access.`,
+      );
+    case "validation-standing":
+      return note(`The running configuration already violates ${counted(finding.count, "YANG constraint")}`);
+  }
+}
+
+function driftNote({ op, scope, expected, found }: FindingOf<"drift">, path: string): Note {
+  const difference = op === "move" ? "moved" : `desired ${valueText(expected)}, running ${valueText(found)}`;
+  return scope === "unrelated"
+    ? note(`Out-of-band change, not corrected by this plan: ${path}: ${difference}`)
+    : warning(`overwrites an out-of-band change: ${path}: ${difference}`);
+}
+
+function unmanagedNote({ effect, message }: FindingOf<"unmanaged">, path: string): Note {
+  if (effect === undefined) return note(`Unmanaged, not changed: ${path}: ${message}`);
+  switch (effect) {
+    case "differs":
+      return note(`Desired, but not active on the device: ${path}: ${message}`);
+    case "unverified":
+      return note(`Unmanaged, so not verified or sent: ${path}: ${message}`);
+    case "deleted":
+      return warning(`deletes the unmanaged node ${path}, which Tenure cannot restore: ${message}`);
+  }
+}
+
+function unchangedReason({ reason, message = "", by = "" }: LeftAlone): string {
+  switch (reason) {
+    case "device-made":
+      return "created by the device";
+    case "undeletable":
+      return "this device type cannot delete it";
+    case "delete-refused":
+      return `the device refused to delete it: ${message}`;
+    case "needed":
+      return `referenced by ${pathWords(by)}, which the device keeps`;
+    case "reserved":
+      return "reserved by the device";
+    case "secret-changed":
+      return "the encoded secret changed on the device; plan with only this --path to enforce or accept it";
+  }
+}
+
+function inclusionReason(finding: FindingOf<"taken-along">): string {
+  const other = pathWords(finding.for);
+  return {
+    ancestor: `parent of ${other}, with its mandatory nodes`,
+    case: `in the same choice as ${other}`,
+    "user-order": `order of the list that contains ${other}`,
+    referenced: `referenced by ${other}`,
+    referrer: `refers to the deleted ${other}`,
+    demanding: `invalid without ${other}`,
+  }[finding.reason];
+}
+
+/** Undefined if the diff already says it. Revision numbers are left out, so that devices can share the note. */
+export function ownershipNote(service: string, line: ServiceLine): Note | undefined {
+  const path = pathWords(line.path);
+  switch (line.kind) {
+    case "removed": {
+      if (line.unowned === true) return warning(`also deletes ${path}, which no service owns.`);
+      const value = line.existedValue === undefined ? "" : ` with value ${valueText(line.existedValue)}`;
+      return line.existedSince === undefined
+        ? undefined
+        : warning(`deletes ${path}, which existed${value} before service ${service}.`);
+    }
+    case "kept":
+      return note(`Kept: ${path}${line.value === undefined ? "" : ` ${valueText(line.value)}`} (${keptReason(line)})`);
+    case "overrides":
+      return warning(`overrides ${path} ${valueText(line.before)} of service ${line.overridden}.`);
+    case "taken":
+      return note(`Service ${service} takes ownership of the existing ${path}`);
+    case "missing":
+      return warning(
+        line.found === undefined
+          ? `service ${service} depends on ${path}, which does not exist.`
+          : `service ${service} depends on ${path} ${valueText(line.required)}, but it is ${valueText(line.found)}.`,
+      );
+  }
+}
+
+function keptReason({ reason, keptBy, heldBy = [] }: Extract<ServiceLine, { readonly kind: "kept" }>): string {
+  const holders = heldBy.map(pathWords).join(", ");
+  if (reason === "on-remove-keep") return "onRemove: keep";
+  if (reason === "holds-others") return `contains ${holders}, which is kept`;
+  if (reason === "holds-unowned") return `contains ${holders}, which no service owns`;
+  return [
+    ...keptBy.map(
+      ({ service, relation, path }) =>
+        `${path === undefined ? "" : `${pathWords(path)} is `}${relation === "owns" ? "also owned" : "required"} by service ${service}`,
+    ),
+    ...(holders === "" ? [] : [`referenced by ${holders}`]),
+  ].join("; ");
+}

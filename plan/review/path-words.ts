@@ -1,0 +1,52 @@
+/** Instance paths as a device's command line would show them: `interfaces interface eth0 mtu`. */
+
+export interface Step {
+  /** The segment as the path has it. */
+  readonly segment: string;
+  /** With its module, if the path names one. */
+  readonly name: string;
+  readonly keys: readonly (readonly [name: string, value: string])[];
+}
+
+const SEGMENT = /(?:[^/'"]+|'[^']*'|"[^"]*")+/gu;
+const PREDICATE = /\[([^\]=]+)=(?:'((?:[^']|'')*)'|"([^"]*)")\]/gu;
+
+/** Takes the form that `formatInstancePath` writes. */
+export function pathSegments(path: string): readonly string[] {
+  return path.match(SEGMENT) ?? [];
+}
+
+export function stepOf(segment: string): Step {
+  const [name = ""] = segment.split("[", 1);
+  if (name === segment) return { segment, name, keys: [] };
+  const keys = [...segment.matchAll(PREDICATE)].map(
+    ([, key = "", single, double = ""]) => [key, single?.replaceAll("''", "'") ?? double] as const,
+  );
+  return { segment, name, keys };
+}
+
+export function localName(name: string): string {
+  return name.slice(name.indexOf(":") + 1);
+}
+
+/** Drops the module from each name, unless a sibling has the same local name. */
+export function siblingNames(names: readonly string[]): (name: string) => string {
+  const counts = new Map<string, number>();
+  for (const name of new Set(names)) counts.set(localName(name), (counts.get(localName(name)) ?? 0) + 1);
+  return (name) => (counts.get(localName(name)) === 1 ? localName(name) : name);
+}
+
+export function stepWords({ name, keys }: Step, shorten: (name: string) => string = localName): string {
+  const values = keys.map(([key, value]) => `${keys.length > 1 ? `${key}=` : ""}${keyWord(value)}`);
+  return [shorten(name), ...values].join(" ");
+}
+
+export function pathWords(path: string): string {
+  const words = pathSegments(path).map((segment) => stepWords(stepOf(segment)));
+  return words.length === 0 ? "/" : words.join(" ");
+}
+
+/** Quoted unless it is one word, so that a key cannot imitate the rest of a line. */
+function keyWord(value: string): string {
+  return /^[\w./:@+-]+$/u.test(value) ? value : JSON.stringify(value);
+}

@@ -1,0 +1,99 @@
+/** Builds a plan's review. Devices with identical changes share a block, and identical notes are stated once. */
+import type { PlanHeader, PlanSection } from "../documents/plan-document.ts";
+import { isUndecided } from "../finding.ts";
+import { counted } from "../text/value-text.ts";
+import { compareNames, deviceRanges } from "./device-ranges.ts";
+import { type DeviceReview, reviewDevice } from "./device-review.ts";
+import { headerBlocks, headerWarnings, planTerms } from "./header-review.ts";
+import { changeKind } from "./nested-diff.ts";
+import type { Note } from "./notes.ts";
+import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
+
+type Group<T> = [T, ...T[]];
+
+export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[]): PlanReview {
+  const devices = sections
+    .map((section) => reviewDevice(section, header.direction))
+    .sort((a, b) => compareNames(a.name, b.name));
+  const groups = groupBy(devices, ({ cause, lines }) => JSON.stringify([cause, lines]));
+  const totals = totalsOf(header, devices);
+  const blocks = [...headerBlocks(header), ...groups.map(deviceBlock)];
+  return {
+    terms: planTerms(header),
+    // Unchanged devices are named only beside changed ones.
+    blocks: blocks.filter(
+      (block) => block.lines.length + block.notes.length > 0 || (block.devices.length > 0 && totals.devices > 0),
+    ),
+    warnings: [
+      ...sharedNotes(devices, "warning").map(({ names, text }) => `${deviceRanges(names)}: ${text}`),
+      ...headerWarnings(header),
+    ],
+    totals,
+    summary: summaryOf(header, totals, sections),
+  };
+}
+
+function groupBy<T>(values: readonly T[], keyOf: (value: T) => string): readonly Group<T>[] {
+  const groups = new Map<string, Group<T>>();
+  for (const value of values) {
+    const key = keyOf(value);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [value]);
+    else group.push(value);
+  }
+  return [...groups.values()];
+}
+
+function sharedNotes(
+  devices: readonly DeviceReview[],
+  level: Note["level"],
+): readonly { readonly names: readonly string[]; readonly text: string }[] {
+  const all = devices.flatMap(({ name, notes }) =>
+    notes.filter((note) => note.level === level).map(({ text }) => ({ name, text })),
+  );
+  return groupBy(all, ({ text }) => text).map((group) => ({
+    names: [...new Set(group.map(({ name }) => name))],
+    text: group[0].text,
+  }));
+}
+
+function deviceBlock(group: Group<DeviceReview>): ReviewBlock {
+  const [{ cause, lines }] = group;
+  const devices = group.map(({ name }) => name);
+  const shared = devices.length > 1 ? ` (${counted(devices.length, "device")}, same changes)` : "";
+  return {
+    title: deviceRanges(devices) + (lines.length === 0 ? " (no changes)" : shared),
+    devices,
+    cause,
+    lines,
+    notes: sharedNotes(group, "note").map(({ names, text }) =>
+      names.length === devices.length ? text : `${deviceRanges(names)}: ${text}`,
+    ),
+  };
+}
+
+function totalsOf({ changes = [] }: PlanHeader, devices: readonly DeviceReview[]): ReviewTotals {
+  const changed = devices.filter(({ kinds }) => kinds.length > 0);
+  const totals = { create: 0, update: 0, delete: 0, move: 0, devices: changed.length };
+  for (const kind of [...changes.map(changeKind), ...changed.flatMap(({ kinds }) => kinds)]) totals[kind] += 1;
+  return totals;
+}
+
+function summaryOf(header: PlanHeader, totals: ReviewTotals, sections: readonly PlanSection[]): string {
+  const { scope, direction } = header;
+  const kinds = (["create", "update", "delete", "move"] as const).filter((kind) => kind !== "move" || totals.move > 0);
+  if (kinds.every((kind) => totals[kind] === 0)) return noChangesText(header, sections);
+  const counts = kinds.map((kind) => `${String(totals[kind])} to ${kind}`).join(", ");
+  if (scope.kind === "host") return `Plan: ${counts} for host ${scope.host}.`;
+  const where = direction === "accept" ? "in the desired configuration of" : "on";
+  return `Plan: ${counts} ${where} ${counted(totals.devices, "device")}.`;
+}
+
+function noChangesText({ revisionBody, scope }: PlanHeader, sections: readonly PlanSection[]): string {
+  if (revisionBody !== undefined) return "No device changes. This plan updates desired state only.";
+  const isNarrowed = scope.kind === "devices" && scope.paths.length > 0;
+  const differs = sections.some(({ findings }) => findings.some((each) => each.kind === "drift" || isUndecided(each)));
+  const { length } = sections;
+  if (length === 0 || isNarrowed || differs) return "No changes.";
+  return `No changes. ${counted(length, "device")} ${length === 1 ? "matches" : "match"} the desired configuration.`;
+}

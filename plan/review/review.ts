@@ -1,0 +1,43 @@
+/** A plan arranged for review. The terminal, Markdown and the console all render this. Its strings are not escaped. */
+
+export type ChangeKind = "create" | "update" | "delete" | "move";
+
+export interface DiffLine {
+  readonly kind: ChangeKind | "context";
+  readonly depth: number;
+  readonly text: string;
+  /** Position in a list, default value, or cause. */
+  readonly remark?: string | undefined;
+  /** What the change may disrupt. */
+  readonly risk?: string | undefined;
+}
+
+/** The changes of devices that all get the same ones, or of the services, or of a host. */
+export interface ReviewBlock {
+  readonly title: string;
+  readonly devices: readonly string[];
+  /** The cause of all its changes. If they differ, each line names its own. */
+  readonly cause?: string | undefined;
+  readonly lines: readonly DiffLine[];
+  readonly notes: readonly string[];
+}
+
+export type ReviewTotals = Readonly<Record<ChangeKind | "devices", number>>;
+
+export interface PlanReview {
+  /** Policy, scope and other terms that the approval covers. */
+  readonly terms: readonly string[];
+  readonly blocks: readonly ReviewBlock[];
+  readonly warnings: readonly string[];
+  readonly totals: ReviewTotals;
+  /** The totals as a sentence. */
+  readonly summary: string;
+}
+
+export const CHANGE_MARKS: Readonly<Record<DiffLine["kind"], string>> = {
+  context: " ",
+  create: "+",
+  update: "~",
+  delete: "-",
+  move: ">",
+};
