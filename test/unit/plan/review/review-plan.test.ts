@@ -24,7 +24,8 @@ const section = (name, operations, more = {}) => ({
 });
 const shown = (lines) =>
   lines.map(
-    ({ kind, depth, text, remark }) => `${CHANGE_MARKS[kind]} ${"  ".repeat(depth)}${text}${remark ? ` (${remark})` : ""}`,
+    ({ kind, depth, text, remark }) =>
+      `${CHANGE_MARKS[kind]} ${"  ".repeat(depth)}${text}${remark ? ` (${remark})` : ""}`,
   );
 
 describe("nested diff", () => {
