@@ -1,4 +1,4 @@
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
 import type { DeviceDetail, DeviceView } from "../contract/api/devices.ts";
@@ -11,17 +11,22 @@ import type { GraphStore } from "../graph/store.ts";
 import { conflict } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { addContactRoutes, nameSchema, refuseIdAsName } from "./devices/contact-routes.ts";
-import { findDevice } from "./find-device.ts";
+import { findDevice, findDevices, listDevices } from "./find-device.ts";
 import { plansOf } from "./plan-document.ts";
 import { actorOf, parameter, readInput } from "./request.ts";
 import { conditionLine, deviceViews } from "./views.ts";
+import { addMetadataRoutes } from "./devices/metadata-routes.ts";
+import { isSelector } from "../model/device-selector.ts";
 
 const renameSchema = z.strictObject({ name: nameSchema });
 
 export function addDeviceRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.get("/v1/devices", async (): Promise<readonly DeviceView[]> => deviceViews(store, await store.devices()));
+  app.get(
+    "/v1/devices",
+    async (request): Promise<readonly DeviceView[]> => deviceViews(store, await listDevices(store, request.query)),
+  );
 
   app.get("/v1/devices/:device", async (request): Promise<DeviceDetail> => {
     const device = await findDevice(store, parameter(request, "device"));
@@ -29,6 +34,7 @@ export function addDeviceRoutes(app: FastifyInstance, context: ApiContext): void
   });
 
   addContactRoutes(app, context);
+  addMetadataRoutes(app, context);
 
   app.post("/v1/devices/:device/name", async (request): Promise<DeviceView | undefined> => {
     const actor = actorOf(request);
@@ -36,18 +42,14 @@ export function addDeviceRoutes(app: FastifyInstance, context: ApiContext): void
     return rename(context, await findDevice(store, parameter(request, "device")), { name, actor });
   });
 
-  app.post("/v1/devices/:device/pause", async (request) =>
-    setState(store, parameter(request, "device"), { state: "paused", actor: actorOf(request) }),
-  );
-  app.post("/v1/devices/:device/resume", async (request) =>
-    setState(store, parameter(request, "device"), { state: "managed", actor: actorOf(request) }),
-  );
+  app.post("/v1/devices/:device/pause", (request) => setSelectedState(store, request, "paused"));
+  app.post("/v1/devices/:device/resume", (request) => setSelectedState(store, request, "managed"));
 
   app.delete("/v1/devices/:device", async (request): Promise<DeviceView | undefined> => {
     const actor = actorOf(request);
     const device = await findDevice(store, parameter(request, "device"));
     await refuseInUse(store, device);
-    return setState(store, device.id, { state: "removed", actor });
+    return (await setState(store, [device], { state: "removed", actor }))[0];
   });
 }
 
@@ -120,21 +122,28 @@ async function rename(
   return after === undefined ? undefined : (await deviceViews(store, [after]))[0];
 }
 
+/** Answers a name with one device, and a selector with a list. */
+async function setSelectedState(
+  store: GraphStore,
+  request: FastifyRequest,
+  state: DeviceRecord["state"],
+): Promise<DeviceView | readonly DeviceView[] | undefined> {
+  const actor = actorOf(request);
+  const selection = parameter(request, "device");
+  const views = await setState(store, await findDevices(store, [selection]), { state, actor });
+  return isSelector(selection) ? views : views[0];
+}
+
 async function setState(
   store: GraphStore,
-  idOrName: string,
-  to: { readonly state: DeviceRecord["state"]; readonly actor: string },
-): Promise<DeviceView | undefined> {
-  const device = await findDevice(store, idOrName);
+  devices: readonly DeviceRecord[],
+  { state, actor }: { readonly state: DeviceRecord["state"]; readonly actor: string },
+): Promise<readonly DeviceView[]> {
   // A key of its own for each request: pausing again after a resume is a new fact.
-  if (device.state !== to.state) {
-    await store.updateDevice({
-      id: device.id,
-      set: { state: to.state },
-      actor: to.actor,
-      key: `${device.id}/${to.state}/${randomUUID()}`,
-    });
-  }
-  const after = await store.device(device.id);
-  return after === undefined ? undefined : (await deviceViews(store, [after]))[0];
+  for (const { id } of devices.filter((device) => device.state !== state))
+    await store.updateDevice({ id, set: { state }, actor, key: `${id}/${state}/${randomUUID()}` });
+  return deviceViews(
+    store,
+    devices.map((device) => ({ ...device, state })),
+  );
 }

@@ -1,6 +1,9 @@
+import { z } from "zod";
 import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import type { GraphStore } from "../graph/store.ts";
-import { ApiError, notFound } from "./api-error.ts";
+import { ApiError, notFound, badRequest } from "./api-error.ts";
+import { readInput } from "./request.ts";
+import { isSelector, selectDevices } from "../model/device-selector.ts";
 
 /** By id or present name; removed devices are not found. Error 404 `unknown-device`. */
 export async function findDevice(store: GraphStore, idOrName: string): Promise<DeviceRecord> {
@@ -46,13 +49,13 @@ function unknownDevice(idOrName: string): ApiError {
   return notFound("unknown-device", `there is no device ${idOrName}`, "tenure device list shows the names");
 }
 
-/** The named devices once each, or all managed and paused ones when none is named. */
+/** The devices that ids, names and selectors identify, once each, or all managed and paused ones when none is named. */
 export async function findDevices(
   store: GraphStore,
   names: readonly string[] | undefined,
 ): Promise<readonly DeviceRecord[]> {
+  const all = await store.devices();
   if (names === undefined || names.length === 0) {
-    const all = await store.devices();
     if (all.length > 0) return all;
     throw notFound(
       "no-devices",
@@ -60,10 +63,29 @@ export async function findDevices(
       "add one: tenure device add NAME --address HOST:PORT --credentials REF",
     );
   }
-  const found = new Map<string, DeviceRecord>();
-  for (const name of names) {
-    const device = await findDevice(store, name);
-    found.set(device.id, device);
-  }
-  return [...found.values()];
+  const known = new Map(all.flatMap((device) => [[device.name, device] as const, [device.id, device] as const]));
+  const found = names.flatMap((name) => {
+    const devices = isSelector(name) ? selected(name, all) : known.get(name);
+    if (devices === undefined) throw unknownDevice(name);
+    return devices;
+  });
+  return [...new Set(found)];
+}
+
+/** All devices, or those of the query's `selector`. */
+export function listDevices(store: GraphStore, query: unknown): Promise<readonly DeviceRecord[]> {
+  const { selector } = readInput(selectorQuery, query, "query");
+  return selector === undefined ? store.devices() : findDevices(store, [selector]);
+}
+
+const selectorQuery = z.object({ selector: z.string().min(1).optional() });
+
+function selected(selector: string, devices: readonly DeviceRecord[]): readonly DeviceRecord[] {
+  const result = selectDevices(selector, devices);
+  if (result.kind === "ok") return result.value;
+  const { diagnostics } = result;
+  const { code, message = "" } = diagnostics[0] ?? {};
+  throw code === "selector-empty"
+    ? new ApiError(404, { code, message, diagnostics })
+    : badRequest(message, diagnostics);
 }

@@ -11,7 +11,7 @@ import type { PlanView } from "../graph/reads.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { ApiError, conflict, failureBody } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
-import { findDevice } from "./find-device.ts";
+import { findDevices } from "./find-device.ts";
 import { findPlan } from "./find-plan.ts";
 import { newRunId } from "./new-id.ts";
 import { readHeader, readSection } from "./plan-document.ts";
@@ -39,7 +39,7 @@ export function addFollowUpRoutes(app: FastifyInstance, context: ApiContext): vo
     const retry = { id: newRunId("retry"), actor: actorOf(request), waitForDevicesMs: body.waitForDevices };
     const view = await findPlan(store, parameter(request, "plan"));
     const { plan } = view.plan;
-    const named = await Promise.all(body.devices.map(async (name) => (await findDevice(store, name)).id));
+    const named = body.devices.length === 0 ? [] : (await findDevices(store, body.devices)).map(({ id }) => id);
     const scope = await retryScope(store, view, named);
     if (scope.kind === "refused") {
       const { code, message, remedy } = scope;

@@ -7,18 +7,19 @@ import { PlanState } from "../contract/plan-state.ts";
 import type { PlanView } from "../graph/reads.ts";
 import { planLine } from "./plan-detail.ts";
 import { progressOf, progressText } from "./plan-progress.ts";
+import { listDevices } from "./find-device.ts";
 
 export function addStatusRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
   app.get("/v1/health", async (): Promise<HealthView> => health(context));
 
-  app.get("/v1/status", async (): Promise<StatusView> => {
+  app.get("/v1/status", async (request): Promise<StatusView> => {
     const { holders, waiters } = store.locks.list();
     const services = await store.services();
     return {
       health: await health(context),
-      devices: await deviceViews(store, await store.devices()),
+      devices: await deviceViews(store, await listDevices(store, request.query)),
       openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
       inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
       pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),

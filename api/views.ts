@@ -34,6 +34,8 @@ function deviceView(device: DeviceRecord, sync: SyncState): DeviceView {
   return {
     id: device.id,
     name: device.name,
+    labels: device.labels,
+    variables: device.variables,
     provider: device.provider,
     address: `${host}:${device.port}`,
     credentials: device.credentials,

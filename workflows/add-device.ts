@@ -17,7 +17,7 @@ function contactActivities(summary: string): DeviceContact {
   });
 }
 
-export async function addDevice({ submission, actor, ...request }: AddDeviceInput): Promise<AddDeviceResult> {
+export async function addDevice({ submission, actor, metadata, ...request }: AddDeviceInput): Promise<AddDeviceResult> {
   const { device, selection } = request;
   upsertSearchAttributes({ TenureDevice: [device.id], TenurePhase: ["contacting"] });
   const contact = await contactActivities(`contact ${device.name}`).contactDevice(request);
@@ -26,6 +26,7 @@ export async function addDevice({ submission, actor, ...request }: AddDeviceInpu
     submission,
     actor,
     selection,
+    metadata,
     modules: request.modules,
     named: device.profile,
   });

@@ -31,6 +31,7 @@ import { linksElsewhere } from "./links-elsewhere.ts";
 import { literalWarnings, secretKeepers } from "./service-secrets.ts";
 import { storedDefinition } from "./stored-definition.ts";
 import { RefusedError } from "../to-application-failure.ts";
+import { resolveTargets } from "../../services/documents/targets.ts";
 
 export interface CompileContext {
   readonly store: GraphStore;
@@ -52,10 +53,12 @@ export interface CompiledSubmission {
  * texts; definitions, devices and parameters; what the rules yield on each device; conflicts between them.
  */
 export async function compilePut(context: CompileContext, submission: SubmissionDocument): Promise<CompiledSubmission> {
-  const { definitions, instances } = must(readSubmission(submission.files));
+  const { definitions, instances: written } = must(readSubmission(submission.files));
   const errors: Diagnostic[] = [];
   for (const definition of definitions) collect(compileDefinition(definition), errors);
   const store = await desiredNow(context.store);
+  const records = await store.devices();
+  const instances = written.flatMap((instance) => collect(resolveTargets(instance, records), errors) ?? []);
   const known = await definitionsOf(store, definitions, instances, errors);
   const devices = await targetDevices(store, instances, errors);
   const prepared = collect(prepareInstances(known), errors) ?? [];
@@ -76,6 +79,7 @@ export async function compilePut(context: CompileContext, submission: Submission
     return {
       id: record.id,
       device: name,
+      metadata: record,
       schema,
       budget,
       isSecret: (node) => context.isSecret(record, node),

@@ -10,7 +10,11 @@ export function createInventoryActivities(context: GraphContext): InventoryContr
       const { submission: key, actor, device } = request;
       const set = recordedFields(request);
       if ((await store.device(device.id)) === undefined)
-        await store.putDevice({ device: { ...set, providerConfig: undefined, state: "managed" }, actor, key });
+        await store.putDevice({
+          device: { ...set, ...request.metadata, providerConfig: undefined, state: "managed" },
+          actor,
+          key,
+        });
       else await store.updateDevice({ id: device.id, set, actor, key });
     },
 

@@ -16,27 +16,30 @@ import { actorOf, parameter, readInput } from "../request.ts";
 import { changedDeviceRequest, newDeviceRequest } from "./contact-request.ts";
 import { uploadOptions } from "./module-upload.ts";
 import { settingsSchema } from "./settings-schema.ts";
+import { metadataShape } from "./metadata-routes.ts";
+import type { AddDeviceInput } from "../../contract/workflows/inventory.ts";
 
 export const nameSchema = z
   .string()
   .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/, "letters, digits, dot, underscore and hyphen, at most 63");
-const addSchema = settingsSchema.extend({ name: nameSchema });
+const namedSchema = settingsSchema.extend({ name: nameSchema });
+const addSchema = namedSchema.extend(metadataShape);
 const setSchema = settingsSchema.partial();
-const probeSchema = addSchema.partial();
+const probeSchema = namedSchema.partial();
 
 export function addContactRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store, temporal } = context;
   const upload = uploadOptions();
 
   app.post("/v1/devices", upload, async (request, reply): Promise<StartedDevice> => {
-    const { name, ...settings } = readInput(addSchema, request.body, "body");
+    const { name, labels, variables, ...settings } = readInput(addSchema, request.body, "body");
     refuseIdAsName(name);
     if (await isRecorded(store, name))
       throw conflict("name-taken", `there is a device ${name} already`, `change it with: tenure device set ${name}`);
     const contact = await newDeviceRequest(context, name, settings);
     await refuseTakenAddress(store, contact);
     reply.code(202);
-    return startContact(context, request, contact);
+    return startContact(context, request, { ...contact, metadata: { labels, variables } });
   });
 
   app.post("/v1/devices/:device/settings", upload, async (request, reply): Promise<StartedDevice> => {
@@ -100,7 +103,7 @@ async function refuseTakenAddress(store: GraphStore, { device }: ContactRequest)
 async function startContact(
   { temporal }: ApiContext,
   request: FastifyRequest,
-  contact: ContactRequest,
+  contact: Omit<AddDeviceInput, "submission" | "actor">,
 ): Promise<StartedDevice> {
   const { id: device, name } = contact.device;
   const run = workflowId.addDevice(device);

@@ -2,8 +2,8 @@ import type { Command } from "commander";
 import type { StartedRun } from "../../contract/api.ts";
 import type { DeviceDetail, DeviceView, ProbeReport, StartedDevice } from "../../contract/api/devices.ts";
 import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
-import { addedText, deviceText, probeText } from "./device/device-text.ts";
-import { type SettingOptions, settingOptions, settingsOf } from "./device/settings.ts";
+import { addedText, deviceText, probeText, metadataTable } from "./device/device-text.ts";
+import { type SettingOptions, settingOptions, settingsOf, ifAny } from "./device/settings.ts";
 import { addDeviceRecoveryVerbs } from "./device-recovery.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
@@ -11,8 +11,12 @@ import { table } from "./table.ts";
 import { type CliRun, addVerb, argument, noWait } from "./verb.ts";
 import { waitForRun } from "./wait.ts";
 import { syncText } from "./words.ts";
+import { type MetadataOptions, metadataOf, metadataOptions, metadataRemovalOptions } from "./device/metadata.ts";
+import { formatLabels } from "../../model/device-metadata.ts";
+import { isSelector } from "../../model/device-selector.ts";
+import { usageError } from "../cli-error.ts";
 
-interface ContactOptions extends SettingOptions {
+interface ContactOptions extends SettingOptions, MetadataOptions {
   readonly wait: boolean;
 }
 
@@ -46,37 +50,49 @@ export function addDevice(program: Command, cli: CliRun): void {
       "tenure device add r2 --address r2.example.net --credentials agent:noc --jump-host noc@bastion.example.net",
       "tenure device add leaf1 --address 192.0.2.3:57400 --credentials env:LEAF --tls-ca ca.pem --yang models/",
     ],
-    options: [...settingOptions("required"), noWait()],
+    options: [...settingOptions("required"), ...metadataOptions(), noWait()],
     run: async ({ session, args, options }) => {
-      const request = { name: argument(args, 0), ...(await settingsOf(options)) };
+      const request = { name: argument(args, 0), ...(await settingsOf(options)), ...(await metadataOf(options)) };
       return contact(session, await session.api.post<StartedDevice>("/devices", request), options);
     },
   });
 
   addVerb<ContactOptions>(device, cli, {
     usage: "set <name>",
-    summary: "Change settings and contact the device again with them; without options, fetch its modules again.",
+    summary:
+      "Change settings and contact the device with them; without options, fetch its modules again. Labels and variables need no contact, and take a selector.",
     examples: [
       "tenure device set r1 --host-key SHA256:..",
       "tenure device set r1 --address 192.0.2.7:830",
       "tenure device set r1",
+      "tenure device set r1 --label role=leaf --var asn=65001",
     ],
-    options: [...settingOptions("optional"), noWait()],
+    options: [...settingOptions("optional"), ...metadataOptions(), ...metadataRemovalOptions(), noWait()],
     run: async ({ session, args, options }) => {
       const request = await settingsOf(options);
+      const metadata = await metadataOf(options);
+      const needsContact = metadata === undefined || ifAny(request) !== undefined;
+      if (needsContact && isSelector(argument(args, 0)))
+        throw usageError("with a selector, device set changes only labels and variables");
+      const updated =
+        metadata === undefined ? [] : await session.api.post<readonly DeviceView[]>(`${path(args)}/metadata`, metadata);
+      if (!needsContact) {
+        session.result(updated, () => metadataTable(updated));
+        return ExitCode.ok;
+      }
       return contact(session, await session.api.post<StartedDevice>(`${path(args)}/settings`, request), options);
     },
   });
 
   addVerb(device, cli, {
-    usage: "list",
+    usage: "list [selector]",
     summary: "All devices and how they stand against desired state.",
-    examples: ["tenure device list", "tenure device list --json"],
-    run: async ({ session }) => {
-      const devices = await session.api.get<readonly DeviceView[]>("/devices");
+    examples: ["tenure device list", "tenure device list role=leaf,site=ams", "tenure device list --json"],
+    run: async ({ session, args }) => {
+      const devices = await session.api.get<readonly DeviceView[]>("/devices", { selector: args[0] });
       session.result(devices, () =>
         table(
-          ["name", "id", "address", "provider", "profile", "state", "sync"],
+          ["name", "id", "address", "provider", "profile", "state", "sync", "labels"],
           devices.map((each) => [
             each.name,
             each.id,
@@ -85,6 +101,7 @@ export function addDevice(program: Command, cli: CliRun): void {
             each.profile.name ?? "",
             each.state,
             syncText(each.sync),
+            formatLabels(each.labels),
           ]),
           "no devices",
         ),
@@ -122,10 +139,15 @@ export function addDevice(program: Command, cli: CliRun): void {
     addVerb(device, cli, {
       usage: `${verb} <name>`,
       summary,
-      examples: [`tenure device ${verb} r1`],
+      examples: [`tenure device ${verb} r1`, `tenure device ${verb} site=ams`],
       run: async ({ session, args }) => {
-        const view = await session.api.post<DeviceView>(`${path(args)}/${verb}`);
-        session.result(view, () => `device ${view.name} is ${view.state}`);
+        const views = await session.api.post<DeviceView | readonly DeviceView[]>(`${path(args)}/${verb}`);
+        session.result(views, () =>
+          [views]
+            .flat()
+            .map(({ name, state }) => `device ${name} is ${state}`)
+            .join("\n"),
+        );
         return ExitCode.ok;
       },
     });

@@ -38,7 +38,7 @@ export function addObserve(program: Command, cli: CliRun): void {
   addVerb<ImportOptions>(program, cli, {
     usage: "import [names...]",
     summary: "Store the running configuration of devices as desired state, and list any unmanaged nodes.",
-    examples: ["tenure import r1 r2", "tenure import --all", "tenure import r1 --preview"],
+    examples: ["tenure import r1 r2", "tenure import site=ams", "tenure import --all", "tenure import r1 --preview"],
     options: [
       option("--all", "all devices"),
       option("--preview", "say what would change and record nothing"),
@@ -74,7 +74,7 @@ export function addObserve(program: Command, cli: CliRun): void {
   addVerb<SelectionOptions>(program, cli, {
     usage: "drift [names...]",
     summary: "Read devices and compare them with desired state. Exit code 3 when one differs.",
-    examples: ["tenure drift r1", "tenure drift --all --json"],
+    examples: ["tenure drift r1", "tenure drift role=leaf,site=ams", "tenure drift --all --json"],
     options: [option("--all", "all devices"), noWait()],
     run: async ({ session, args, options }) => {
       const { run } = await session.api.post<StartedRun>("/drift-checks", deviceSelection(args, options.all));

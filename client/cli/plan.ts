@@ -75,7 +75,7 @@ export function addPlan(program: Command, cli: CliRun): void {
       "tenure plan create --device r1 --path \"/ietf-interfaces:interfaces/interface[name='eth0']\" --out r1.plan",
     ],
     options: [
-      repeated("--device <name>", "device, may be repeated; without it all"),
+      repeated("--device <name>", "device name or selector; repeatable (default: all)"),
       choice("--direction <direction>", "enforce: overwrite the device; accept: update desired state", [
         "enforce",
         "accept",

@@ -21,7 +21,7 @@ export function addRollback(program: Command, cli: CliRun): void {
     ],
     options: [
       option("--to <n>", "the revision to return to").makeOptionMandatory(),
-      repeated("--device <name>", "only this device; may be given again"),
+      repeated("--device <name>", "only this device, or those of a selector; repeatable"),
       ...changeFlags(),
     ],
     run: async ({ session, options }) => {

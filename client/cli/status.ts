@@ -9,11 +9,11 @@ import { visibleText } from "../../plan/text/value-text.ts";
 
 export function addStatus(program: Command, cli: CliRun): void {
   addVerb(program, cli, {
-    usage: "status",
+    usage: "status [selector]",
     summary: "Show open plans, locks and device sync status.",
-    examples: ["tenure status", "tenure status --json"],
-    run: async ({ session }) => {
-      const status = await session.api.get<StatusView>("/status");
+    examples: ["tenure status", "tenure status site=ams", "tenure status --json"],
+    run: async ({ session, args }) => {
+      const status = await session.api.get<StatusView>("/status", { selector: args[0] });
       session.result(status, () => statusText(status));
       return ExitCode.ok;
     },

@@ -1,6 +1,7 @@
 /** Activities that contact a device and keep its record. */
 import type { DeviceReference } from "../device-reference.ts";
 import type { ModuleDownloads, ModuleSelection } from "../module-documents.ts";
+import type { DeviceMetadata } from "../../model/device-metadata.ts";
 
 export interface InventoryControl {
   recordDevice(request: {
@@ -9,6 +10,7 @@ export interface InventoryControl {
     readonly selection?: ModuleSelection | undefined;
     readonly device: DeviceReference;
     readonly actor: string;
+    readonly metadata?: DeviceMetadata | undefined;
     /** Profile that a person named; undefined: none was. */
     readonly named: string | undefined;
     /** Profile in use, and the announced text that it was chosen for. */

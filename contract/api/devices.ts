@@ -3,6 +3,7 @@ import type { ScopeReport } from "../../plan/device/scope-report.ts";
 import type { Discovery, ModuleSelection, ModuleSetDocument } from "../module-documents.ts";
 import type { DeviceReference, HostKeyPolicy, TlsReference } from "../device-reference.ts";
 import type { StartedRun, ConditionLine } from "../api.ts";
+import type { DeviceMetadata } from "../../model/device-metadata.ts";
 
 export interface StartedDevice extends StartedRun {
   readonly device: string;
@@ -40,7 +41,7 @@ export interface DeviceSettings extends Pick<DeviceReference, "providerOptions" 
   /** Module texts, for a device that cannot give its own. */
   readonly modules?: readonly { readonly name: string; readonly text: string }[] | undefined;
 }
-export interface AddDeviceRequest extends DeviceSettings {
+export interface AddDeviceRequest extends DeviceSettings, DeviceMetadata {
   readonly name: string;
 }
 export type SetDeviceRequest = { readonly [Name in keyof DeviceSettings]?: DeviceSettings[Name] | undefined };
@@ -60,7 +61,7 @@ export type SyncState =
   | { readonly kind: "in-sync"; readonly revision: number; readonly since: string }
   | { readonly kind: "drift"; readonly revision: number; readonly since: string; readonly message: string };
 
-export interface DeviceView {
+export interface DeviceView extends DeviceMetadata {
   readonly id: string;
   readonly name: string;
   readonly provider: string;

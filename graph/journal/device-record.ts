@@ -1,6 +1,7 @@
 /** Journal records of devices. These types are a stored format, so they do not extend workflow payload types. */
 import type { ModuleDownloads, ModuleSelection } from "../../contract/module-documents.ts";
 import type { Digest } from "../canonical-json.ts";
+import type { Labels, Variables } from "../../model/device-metadata.ts";
 
 /** What a person set for a device and what the first contact found. Observed facts are conditions, not part of this. */
 export interface DeviceRecord {
@@ -8,6 +9,8 @@ export interface DeviceRecord {
   readonly name: string;
   /** Names that it had before, oldest first: old revisions are still asked for by them. Absent: none. */
   readonly formerNames?: readonly string[] | undefined;
+  readonly labels?: Labels | undefined;
+  readonly variables?: Variables | undefined;
   readonly provider: string;
   readonly host: string;
   readonly port: number;

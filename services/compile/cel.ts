@@ -45,6 +45,7 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
   "bool",
   "type",
   "dyn",
+  "range",
 ]);
 /** Everything that can be called. */
 export const CEL_FUNCTIONS: ReadonlySet<string> = new Set([...FUNCTIONS, ...METHODS]);
@@ -55,6 +56,7 @@ const TYPES: ReadonlySet<string> = new Set(["string", "int", "uint", "double", "
 const BUDGET = "__budget";
 const PAY = "__pay";
 const JOIN = "__join";
+const RANGE = "__range";
 const MATCHES = "__matches";
 
 /** Carries the budget through an evaluation. */
@@ -84,11 +86,28 @@ const environment = new Environment({
     for (let times = 0; times < list.length; times += 1) purse.budget.pay(separator);
     return list.join(separator);
   })
+  .registerFunction(`${RANGE}(Purse, list<dyn>): list<dyn>`, (purse: Purse, bounds: readonly unknown[]) => {
+    const numbers = range(bounds);
+    purse.budget.pay(numbers);
+    return numbers;
+  })
   .registerFunction(`${MATCHES}(string, string): bool`, (text: string, pattern: string) => {
     const matcher = linearPattern(pattern);
     if (matcher.kind === "error") throw new TypeError(`matches("${pattern}"): ${matcher.reason}`);
     return matcher.test(text);
   });
+
+/** As in Python: `range(end)` or `range(start, end[, step])`, without `end`. */
+function range(bounds: readonly unknown[]): readonly bigint[] {
+  const [start, end, step = 1n] = bounds.length === 1 ? [0n, ...bounds] : bounds;
+  if (typeof start !== "bigint" || typeof end !== "bigint" || typeof step !== "bigint" || bounds.length > 3)
+    throw new TypeError("range() takes one to three integers");
+  if (step === 0n) throw new RangeError("the step of range() must not be 0");
+  const length = Math.ceil(Number(end - start) / Number(step));
+  if (length > SERVICE_LIMITS.listLength)
+    throw new RangeError(`range() of ${String(length)} numbers; the limit is ${String(SERVICE_LIMITS.listLength)}`);
+  return Array.from({ length }, (_, index) => start + BigInt(index) * step);
+}
 
 /** Reads an expression. Problems: `syntax`, `name` (a function, variable or parameter that there is not), `limit`. */
 export function readCel(expression: string, names: KnownNames): CelProgram | CelProblem {
@@ -122,7 +141,8 @@ function outcomeOf(run: () => unknown, budget: CompileBudget): CelOutcome {
     outcome = { kind: "value", value: run() };
   } catch (error) {
     const kind = error instanceof BudgetSpentError ? "limit" : "value";
-    outcome = { kind: "problem", problem: { kind, message: firstLine(error) } };
+    const message = firstLine(error);
+    outcome = { kind: "problem", problem: { kind, message, ...conversionHint(message) } };
   }
   if (!budget.spent) return outcome;
   // `all` and `exists` go on after an error in them, so what came out says nothing.
@@ -131,6 +151,12 @@ function outcomeOf(run: () => unknown, budget: CompileBudget): CelOutcome {
     kind: "problem",
     problem: { kind: "limit", message: `the expressions of this submission look at more than ${limit} values` },
   };
+}
+
+function conversionHint(message: string): Pick<CelProblem, "expected"> {
+  return message.includes("no such overload")
+    ? { expected: "operands of one type: convert with string(..) or int(..)" }
+    : {};
 }
 
 function firstLine(error: unknown): string {
@@ -153,6 +179,12 @@ function firstUnknownName(ast: ASTNode, names: KnownNames): CelProblem | undefin
       const name = typeof member === "string" ? member : member.op === "value" ? member.args : undefined;
       if (of.op === "id" && of.args === "params" && typeof name === "string" && parameters?.has(name) === false)
         return unknown(`the definition has no parameter ${name}`, [...parameters]);
+      if (of.op === "id" && of.args === "device" && typeof name === "string")
+        return {
+          kind: "name",
+          message: "device is the target's name and has no fields",
+          expected: "device, vars.NAME or labels.NAME",
+        };
       return firstUnknownName(of, names) ?? (typeof member === "string" ? undefined : firstUnknownName(member, names));
     }
     case "call": {
@@ -218,6 +250,7 @@ function metered(ast: ASTNode): string {
       return `(${metered(ast.args[0])})[${metered(ast.args[1])}]`;
     case "call": {
       const [name, args] = ast.args;
+      if (name === "range") return `${RANGE}(${BUDGET}, [${args.map(paid).join(", ")}])`;
       // The argument of `has` is a path, and nothing looks at what is there.
       return name === "has" ? `has(${args.map(fieldPath).join(", ")})` : `${name}(${args.map(paid).join(", ")})`;
     }

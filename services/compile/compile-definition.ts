@@ -5,7 +5,7 @@
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import type { KnownNames } from "./cel.ts";
 import type { DefinitionDocument, Rule } from "../documents/documents.ts";
-import { type Expression, type Template, readExpression, readTemplate } from "./expression.ts";
+import { type Expression, type Template, readExpression, readTemplate, GLOBAL_NAMES } from "./expression.ts";
 import { parameterNames, parameterSchema } from "../documents/parameters.ts";
 
 export type DefinitionDiagnosticCode = "rule-path-structure" | "rule-for";
@@ -45,10 +45,10 @@ function compileRule(rule: Rule, parameters: KnownNames["parameters"], errors: D
     errors.push(...read.diagnostics);
     return undefined;
   };
-  const variables = new Set(["params", "device"]);
-  const loops = rule.for.flatMap(({ variable, expression, position }) => {
+  const variables = new Set(GLOBAL_NAMES);
+  const loops = rule.for.flatMap(({ variable, expression, position }, depth) => {
     const list = take(readExpression(expression, position, { parameters, variables: new Set(variables) }));
-    if (variables.has(variable))
+    if (rule.for.slice(0, depth).some((outer) => outer.variable === variable))
       errors.push(problem("rule-for", `the variable ${variable} stands twice`, position, "a name of its own for each"));
     variables.add(variable);
     return list === undefined ? [] : [{ variable, list }];

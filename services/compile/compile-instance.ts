@@ -13,9 +13,10 @@ import { CompileBudget } from "./compile-budget.ts";
 import { type CompiledRule, compileDefinition } from "./compile-definition.ts";
 import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
 import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/documents.ts";
-import { type Scope, evaluate, fill } from "./expression.ts";
+import { type Scope, evaluate, fill, deviceVariables } from "./expression.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { secretReferenceOf } from "./secret-reference.ts";
+import type { DeviceMetadata } from "../../model/device-metadata.ts";
 
 /** One item that a rule yields on one device. */
 export interface Yield {
@@ -27,6 +28,8 @@ export interface Yield {
   readonly value: Value | undefined;
   /** Where a secret comes from; `sealYields` fills in the value. */
   readonly secretRef?: string;
+  /** Nothing may exist at or below the path. */
+  readonly absent?: true;
   readonly relation: LinkRelation;
   readonly scope: LinkScope | undefined;
   readonly onRemove: OnRemove;
@@ -36,6 +39,7 @@ export interface Yield {
 
 export interface CompileTarget {
   readonly device: string;
+  readonly metadata?: DeviceMetadata;
   readonly schema: Schema;
   /** Secret leafs take no literal, unless `acceptsLiteral` says so. */
   readonly isSecret: (node: DataSchemaNode) => boolean;
@@ -91,7 +95,7 @@ class InstanceCompiler {
   constructor(instance: InstanceDocument, parameters: unknown, target: CompileTarget) {
     this.#instance = instance;
     this.#target = target;
-    this.#base = { params: parameters, device: target.device, variables: {} };
+    this.#base = { params: parameters, device: target.device, variables: deviceVariables(target.metadata) };
     this.#budget = target.budget ?? new CompileBudget();
   }
 

@@ -7,6 +7,7 @@ import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "
 import { type CelProblem, type CelProgram, type KnownNames, readCel } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
+import type { DeviceMetadata } from "../../model/device-metadata.ts";
 
 export type ExpressionDiagnosticCode =
   | "expression-syntax"
@@ -28,6 +29,16 @@ export interface Scope {
   /** Name of the target device. */
   readonly device: string;
   readonly variables: Readonly<Record<string, unknown>>;
+}
+
+/** Names that every expression sees. A loop variable may hide `vars` and `labels`. */
+export const GLOBAL_NAMES: readonly string[] = ["params", "device", "vars", "labels"];
+
+export function deviceVariables({ labels = {}, variables = {} }: DeviceMetadata = {}): Scope["variables"] {
+  // CEL reads a JavaScript number as a double.
+  const exact = (_name: string, value: unknown): unknown =>
+    typeof value === "number" && Number.isInteger(value) ? BigInt(value) : value;
+  return { labels, vars: JSON.parse(JSON.stringify(variables), exact) as unknown };
 }
 
 export interface Expression {

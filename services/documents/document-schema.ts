@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import { SERVICE_LIMITS } from "../limits.ts";
+import { targetsSchema } from "./targets.ts";
 
 /** Numbers come as bigint: YAML is read without losing digits. */
 const integer = z.bigint();
@@ -77,20 +78,7 @@ export const instanceSchema = z
     version: version.optional().describe("The version of the definition; without it the newest there is."),
     description,
     parameters: z.record(z.string(), z.unknown()).default({}),
-    targets: z
-      .array(z.string().min(1))
-      .min(1)
-      .max(SERVICE_LIMITS.targets)
-      .meta({ uniqueItems: true })
-      .superRefine((targets, context) => {
-        const seen = new Set<string>();
-        for (const [index, target] of targets.entries()) {
-          if (seen.has(target))
-            context.addIssue({ code: "custom", path: [index], message: `${target} is a target twice` });
-          seen.add(target);
-        }
-      })
-      .describe("Names of the devices."),
+    targets: targetsSchema,
   })
   .describe("A service instance: a definition, its parameters and the devices it is on.");
 

@@ -16,6 +16,7 @@ import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "
 import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
 import { LOOP, definitionSchema, instanceSchema } from "./document-schema.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
+import { type Target, readTargets } from "./targets.ts";
 
 export interface Rule {
   /** Path template: `${..}` only in quoted key values. */
@@ -73,8 +74,7 @@ export interface InstanceDocument {
   /** The same as JSON data, for storage: integers beyond 2^53 as text. */
   readonly parametersJson: unknown;
   readonly parametersSource: PositionedValue | undefined;
-  /** Device names as written. */
-  readonly targets: readonly { readonly name: string; readonly position: SourcePosition }[];
+  readonly targets: readonly Target[];
   readonly position: SourcePosition;
 }
 
@@ -355,7 +355,7 @@ function instanceOf(value: PositionedValue): Result<InstanceDocument> {
     parameters: data.parameters,
     parametersJson: parametersSource === undefined ? {} : jsonData(parametersSource),
     parametersSource,
-    targets: data.targets.map((target, index) => ({ name: target, position: positionAt(value, ["targets", index]) })),
+    targets: readTargets(value, data.targets),
     position: value.position,
   });
 }

@@ -1,11 +1,12 @@
 /** Terminal text of `device add`, `device show` and `device probe`. */
-import type { ContactView, DeviceDetail, ProbeReport } from "../../../contract/api/devices.ts";
+import type { ContactView, DeviceDetail, ProbeReport, DeviceView } from "../../../contract/api/devices.ts";
 import { type TlsReference, formatAddress } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { scopeLines } from "../../../plan/device/scope-text.ts";
 import { counted, visibleText } from "../../../plan/text/value-text.ts";
 import { table } from "../table.ts";
 import { CONDITION_HEADS, conditionRow, hostKeyText, syncText } from "../words.ts";
+import { formatLabels } from "../../../model/device-metadata.ts";
 
 /** A label and its value; left out if the value is undefined or empty. */
 type Fact = readonly [string, string | undefined];
@@ -24,6 +25,8 @@ export function deviceText(detail: DeviceDetail): string {
   const facts = factLines([
     ["name", detail.name],
     ["id", detail.id],
+    ["labels", formatLabels(detail.labels)],
+    ["variables", variablesText(detail)],
     ...connectionFacts(detail),
     ["credentials", detail.credentials],
     ["options", assignments(detail.providerOptions)],
@@ -40,6 +43,17 @@ export function deviceText(detail: DeviceDetail): string {
   const text = joined([...facts, ...discoveryLines(detail.discovery), ...scope]);
   if (detail.conditions.length === 0) return text;
   return `${text}\n${table(CONDITION_HEADS, detail.conditions.map(conditionRow), "")}`;
+}
+
+export function metadataTable(devices: readonly DeviceView[]): string {
+  const rows = devices.map((each) => [each.name, formatLabels(each.labels), visibleText(variablesText(each))]);
+  return table(["name", "labels", "variables"], rows, "no devices");
+}
+
+function variablesText({ variables = {} }: DeviceView): string {
+  return Object.entries(variables)
+    .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
+    .join(", ");
 }
 
 export function probeText(report: ProbeReport): string {

@@ -112,11 +112,11 @@ export async function settingsOf(options: SettingOptions): Promise<SetDeviceRequ
   };
 }
 
-function ifAny<T extends object>(group: T): T | undefined {
+export function ifAny<T extends object>(group: T): T | undefined {
   return Object.values(group).some((value) => value !== undefined) ? group : undefined;
 }
 
-function pair(text: string, separator: string, expected: string): readonly [string, string] {
+export function pair(text: string, separator: string, expected: string): readonly [string, string] {
   const at = text.indexOf(separator);
   if (at < 1) throw usageError(`expected ${expected}, not "${text}"`);
   return [text.slice(0, at), text.slice(at + 1)];

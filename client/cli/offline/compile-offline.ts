@@ -36,10 +36,12 @@ import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } fro
 import { loadSchema } from "./schema.ts";
 import { offlineSecrets, secretConcealer } from "./marked-secrets.ts";
 import type { SchemaOptions } from "./schema-options.ts";
+import { type MetadataOptions, metadataOf } from "../device/metadata.ts";
+import type { DeviceMetadata } from "../../../model/device-metadata.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
 
-export interface ServiceCompileOptions extends SchemaOptions, ProfileOptions {
+export interface ServiceCompileOptions extends SchemaOptions, ProfileOptions, MetadataOptions {
   readonly base?: string;
   /** How the base is written; undefined: as its first character tells. */
   readonly from?: BaseFormat;
@@ -97,7 +99,7 @@ export async function compileOffline(
   const read = await readBase(schema, options, profile);
   reportWarnings(session, scopeWarnings(read));
   const base = secretConcealer([], profile)(read);
-  const changes = await compileChanges(submission, schema, profile);
+  const changes = await compileChanges(submission, schema, profile, await metadataOf(options));
   const configuration = options.base === undefined ? "unknown" : "known";
   const { state, proposal } = proposalOf(submission, { base, changes, configuration });
   const result = resultOf({ base, changes, state, proposal }, withExemptions(policy, profile?.quirks.exemptions));
@@ -138,6 +140,7 @@ async function compileChanges(
   { definitions, instances }: Submission,
   schema: Schema,
   profile: DeviceProfile | undefined,
+  metadata: DeviceMetadata = {},
 ): Promise<readonly PutInstance[]> {
   const errors: Diagnostic[] = [];
   const known = new Map<InstanceDocument, KnownDefinition>();
@@ -162,6 +165,7 @@ async function compileChanges(
     id: name,
     device: name,
     schema,
+    metadata,
     budget,
     ...offlineSecrets(profile),
   });

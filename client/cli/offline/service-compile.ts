@@ -4,6 +4,7 @@ import { type CliRun, addVerb, choice, option } from "../verb.ts";
 import type { BaseFormat, ServiceCompileOptions } from "./compile-offline.ts";
 import { profileOption } from "./device-profile.ts";
 import { capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { metadataOptions } from "../device/metadata.ts";
 
 const BASE_FORMATS: readonly BaseFormat[] = ["xml", "json", "goal"];
 
@@ -26,6 +27,7 @@ export function addServiceCompile(service: Command, cli: CliRun): void {
       moduleOption(),
       featuresOption(),
       capabilitiesOption(),
+      ...metadataOptions(),
       option("--base <file>", "the configuration that the targets have; without it they have none"),
       choice("--from <format>", "how the base is written; without it its first character tells", BASE_FORMATS),
       option("--policy <file>", "a validation policy: its errors refuse, as they would on the pipeline"),

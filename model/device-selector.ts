@@ -1,0 +1,83 @@
+/** Device selectors: comma-separated terms that must all hold, such as `role=leaf,site in (ams,fra)`. */
+import { LABEL_KEY, LABEL_VALUE, type Labels } from "./device-metadata.ts";
+import { type Result, failure, ok } from "./diagnostic.ts";
+import { matchesWildcard } from "./wildcard.ts";
+
+export interface SelectableDevice {
+  readonly name: string;
+  readonly labels?: Labels | undefined;
+}
+
+interface Term {
+  /** Undefined: the device's name. */
+  readonly label: string | undefined;
+  readonly patterns: readonly string[];
+  readonly isNegated: boolean;
+}
+
+export type SelectorDiagnosticCode = "selector-syntax" | "selector-empty";
+
+const MAX_LENGTH = 4096;
+const SHOWN_VALUES = 12;
+
+/** A device name has none of these characters. */
+export function isSelector(text: string): boolean {
+  return /[=!*(]/u.test(text);
+}
+
+export function parseSelector(text: string): Result<readonly Term[]> {
+  const terms =
+    text.length > MAX_LENGTH ? [undefined] : text.split(/,(?![^()]*\))/u).map((term) => parseTerm(term.trim()));
+  if (terms.every((term) => term !== undefined)) return ok(terms);
+  return selectorError(
+    "selector-syntax",
+    `invalid selector ${JSON.stringify(text.slice(0, 200))}`,
+    "KEY=VALUE, KEY!=VALUE, KEY in (A,B), KEY notin (A,B) or a name with *, joined by commas",
+  );
+}
+
+function parseTerm(text: string): Term | undefined {
+  if (/^[\w.*-]+$/u.test(text) && text.includes("*")) return { label: undefined, patterns: [text], isNegated: false };
+  const match = /^([^\s=!]+)\s*(!=|==?)(.*)$/u.exec(text) ?? /^(\S+)\s+(in|notin)\s*\((.+)\)$/u.exec(text);
+  const [, label = "", operator, values = ""] = match ?? [];
+  const patterns = values.split(",").map((value) => value.trim());
+  if (!LABEL_KEY.test(label) || !patterns.every((each) => LABEL_VALUE.test(each.replaceAll("*", "x"))))
+    return undefined;
+  return { label, patterns, isNegated: operator === "!=" || operator === "notin" };
+}
+
+/** The matching devices in the given order. A selector that matches none is an error. */
+export function selectDevices<D extends SelectableDevice>(
+  selector: string,
+  devices: readonly D[],
+): Result<readonly D[]> {
+  const terms = parseSelector(selector);
+  if (terms.kind === "error") return terms;
+  const selected = devices.filter((device) => terms.value.every((term) => matches(term, device)));
+  if (selected.length > 0) return ok(selected);
+  const unmatched = terms.value.find((term) => !devices.some((device) => matches(term, device)));
+  return selectorError(
+    "selector-empty",
+    `selector ${selector} matches no device`,
+    knownValues(unmatched?.label, devices),
+  );
+}
+
+function matches({ label, patterns, isNegated }: Term, device: SelectableDevice): boolean {
+  const value = label === undefined ? device.name : labelOf(device, label);
+  return (value !== undefined && patterns.some((pattern) => matchesWildcard(pattern, value))) !== isNegated;
+}
+
+function labelOf({ labels = {} }: SelectableDevice, key: string): string | undefined {
+  return Object.hasOwn(labels, key) ? labels[key] : undefined;
+}
+
+function knownValues(label: string | undefined, devices: readonly SelectableDevice[]): string {
+  const values = new Set(label === undefined ? [] : devices.flatMap((device) => labelOf(device, label) ?? []));
+  if (label === undefined || values.size === 0) return "names and labels that tenure device list shows";
+  return `a value of ${label}: ${[...values].sort().slice(0, SHOWN_VALUES).join(", ")}`;
+}
+
+function selectorError(code: SelectorDiagnosticCode, message: string, expected: string): Result<never> {
+  return failure([{ code, severity: "error", message, places: [], expected }]);
+}

@@ -1,0 +1,70 @@
+/** The `targets` of a document: device names and selectors. */
+import { z } from "zod";
+import { type PositionedValue, positionAt } from "../../codec/yaml/read-yaml.ts";
+import { formatLabels } from "../../model/device-metadata.ts";
+import { type SelectableDevice, isSelector, parseSelector, selectDevices } from "../../model/device-selector.ts";
+import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
+import { SERVICE_LIMITS } from "../limits.ts";
+
+export interface Target {
+  /** A device name, or a selector until `resolveTargets` has expanded it. */
+  readonly name: string;
+  readonly position: SourcePosition;
+}
+
+const target = z
+  .string()
+  .min(1)
+  .superRefine((text, context) => {
+    const parsed = isSelector(text) ? parseSelector(text) : undefined;
+    if (parsed?.kind !== "error") return;
+    for (const { message, expected = "" } of parsed.diagnostics)
+      context.addIssue({ code: "custom", message: `${message}; expected ${expected}` });
+  });
+
+const targetList = z
+  .array(target)
+  .min(1)
+  .max(SERVICE_LIMITS.targets)
+  .meta({ uniqueItems: true })
+  .superRefine((targets, context) => {
+    const seen = new Set<string>();
+    for (const [index, each] of targets.entries()) {
+      if (seen.has(each)) context.addIssue({ code: "custom", path: [index], message: `${each} is a target twice` });
+      seen.add(each);
+    }
+  });
+
+const labels = z
+  .record(z.string(), z.union([z.string(), z.bigint(), z.boolean()]))
+  .refine((given) => Object.keys(given).length > 0, 'at least one label, or "*" for all devices')
+  .meta({ minProperties: 1 });
+
+export const targetsSchema = z
+  .union(
+    [targetList, z.strictObject({ selector: z.union([target, labels]) })],
+    `a list of 1 to ${String(SERVICE_LIMITS.targets)} device names and selectors, or { selector: SELECTOR }`,
+  )
+  .describe("Device names and selectors such as role=leaf, or one selector as a string or a map of labels.");
+
+export function readTargets(document: PositionedValue, targets: z.output<typeof targetsSchema>): readonly Target[] {
+  if (Array.isArray(targets))
+    return targets.map((name, index) => ({ name, position: positionAt(document, ["targets", index]) }));
+  const name = typeof targets.selector === "string" ? targets.selector : formatLabels(targets.selector);
+  return [{ name, position: positionAt(document, ["targets", "selector"]) }];
+}
+
+/** The document with each selector replaced by the devices that it matches, each device once. */
+export function resolveTargets<T extends { readonly targets: readonly Target[] }>(
+  document: T,
+  devices: readonly SelectableDevice[],
+): Result<T> {
+  const targets = new Map<string, Target>();
+  const errors: Diagnostic[] = [];
+  for (const { name: text, position } of document.targets) {
+    const selected = isSelector(text) ? selectDevices(text, devices) : ok([{ name: text }]);
+    if (selected.kind === "ok") for (const { name } of selected.value) targets.set(name, { name, position });
+    else for (const each of selected.diagnostics) errors.push({ ...each, places: [{ kind: "source", position }] });
+  }
+  return errors.length > 0 ? failure(errors) : ok({ ...document, targets: [...targets.values()] });
+}
