@@ -47,6 +47,16 @@ export function failure<D extends Diagnostic>(diagnostics: readonly D[]): Result
   return { kind: "error", diagnostics };
 }
 
+export function mapOk<T, U>(result: Result<T>, change: (value: T) => U): Result<U> {
+  return result.kind === "ok" ? ok(change(result.value), result.warnings) : result;
+}
+
+/** All values, or all errors. */
+export function allOk<T>(results: readonly Result<T>[]): Result<readonly T[]> {
+  const errors = results.flatMap((each) => (each.kind === "error" ? each.diagnostics : []));
+  return errors.length > 0 ? failure(errors) : ok(results.flatMap((each) => (each.kind === "ok" ? [each.value] : [])));
+}
+
 /** `file:line:column`, an instance path, or a field path, as people read it. */
 export function formatPlace(place: DiagnosticPlace): string {
   switch (place.kind) {

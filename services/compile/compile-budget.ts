@@ -30,13 +30,17 @@ export class CompileBudget {
 
   /** Pays for one operation on a value: the numbers, texts and booleans in it. Throws when nothing is left. */
   pay(value: unknown): void {
-    if (!this.spent) this.#cost -= this.#sizeOf(value);
-    if (this.spent) throw new BudgetSpentError();
+    if (!this.tryPay(value)) throw new BudgetSpentError();
   }
 
-  /** Counts one item; false once there are too many. */
-  takeItem(): boolean {
-    this.#items -= 1;
+  tryPay(value: unknown): boolean {
+    if (!this.spent) this.#cost -= this.#sizeOf(value);
+    return !this.spent;
+  }
+
+  /** Counts items; false once there are too many. */
+  takeItem(count = 1): boolean {
+    this.#items -= count;
     return this.#items >= 0;
   }
 

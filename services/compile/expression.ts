@@ -134,12 +134,16 @@ export function fill(template: Template, scope: Scope, budget: CompileBudget): R
       return failure([problem("expression-value", `\`${part.text}\` gives no text, number or boolean`, part.position)]);
     text += spelled;
   }
-  if (text.length <= SERVICE_LIMITS.textLength) return ok(text) as Read<string>;
-  const message = `a text of ${String(text.length)} characters; the limit is ${String(SERVICE_LIMITS.textLength)}`;
-  return failure([problem("expression-limit", message, template.position)]);
+  return checkedLength(text, template.position);
 }
 
-function scalarText(value: unknown): string | undefined {
+export function checkedLength(text: string, position: SourcePosition): Read<string> {
+  if (text.length <= SERVICE_LIMITS.textLength) return ok(text) as Read<string>;
+  const message = `a text of ${String(text.length)} characters; the limit is ${String(SERVICE_LIMITS.textLength)}`;
+  return failure([problem("expression-limit", message, position)]);
+}
+
+export function scalarText(value: unknown): string | undefined {
   switch (typeof value) {
     case "string":
       return value;

@@ -1,0 +1,93 @@
+/** Maps and lists whose strings are templates. A string that is one expression takes that expression's type. */
+import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import { type Result, type SourcePosition, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
+import type { KnownNames } from "./cel.ts";
+import type { CompileBudget } from "./compile-budget.ts";
+import {
+  type Expression,
+  type Scope,
+  type Template,
+  checkedLength,
+  evaluate,
+  fill,
+  readTemplate,
+  scalarText,
+} from "./expression.ts";
+import { ruleProblem } from "./rule-problem.ts";
+
+/** A computed value has the position of its expression. */
+export type DataTemplate = (scope: Scope, budget: CompileBudget) => Result<PositionedValue>;
+
+export function readDataTemplate(data: PositionedValue, names: KnownNames): Result<DataTemplate> {
+  switch (data.kind) {
+    case "scalar":
+      if (typeof data.value !== "string") return ok(() => ok(data));
+      return mapOk(readTemplate(data.value, data.position, names), stringTemplate);
+    case "sequence": {
+      const templates = allOk(data.items.map((item) => readDataTemplate(item, names)));
+      return mapOk(
+        templates,
+        (all) => (scope, budget) =>
+          mapOk(allOk(all.map((each) => each(scope, budget))), (items) => ({ ...data, items })),
+      );
+    }
+    case "map": {
+      const templates = allOk(
+        data.entries.map((entry) => mapOk(readDataTemplate(entry.value, names), (template) => ({ entry, template }))),
+      );
+      return mapOk(templates, (all) => (scope, budget) => {
+        const filled = all.map(({ entry, template }) =>
+          mapOk(template(scope, budget), (value) => ({ ...entry, value })),
+        );
+        return mapOk(allOk(filled), (entries) => ({ ...data, entries }));
+      });
+    }
+  }
+}
+
+function stringTemplate(template: Template): DataTemplate {
+  const [only, ...more] = template.parts;
+  if (typeof only !== "object" || more.length > 0)
+    return (scope, budget) => mapOk(fill(template, scope, budget), (text) => scalarAt(text, template.position));
+  return (scope, budget) => {
+    const value = evaluate(only, scope, budget);
+    if (value.kind === "error") return value;
+    // A list may hold one large value many times.
+    if (typeof value.value === "object" && !budget.tryPay(value.value))
+      return failure([ruleProblem("rule-limit", `the value of \`${only.text}\` is too large`, only.position)]);
+    return positioned(value.value, only);
+  };
+}
+
+export function scalarAt(value: string | bigint | boolean, position: SourcePosition): PositionedValue {
+  return { kind: "scalar", position, value };
+}
+
+function positioned(value: unknown, expression: Expression): Result<PositionedValue> {
+  const { position } = expression;
+  if (typeof value === "bigint" || typeof value === "boolean") return ok(scalarAt(value, position));
+  const text = scalarText(value);
+  if (text !== undefined) return mapOk(checkedLength(text, position), () => scalarAt(text, position));
+  if (Array.isArray(value))
+    return mapOk(allOk(value.map((item) => positioned(item, expression))), (items) => ({
+      kind: "sequence",
+      position,
+      items,
+    }));
+  if (!isPlainObject(value)) {
+    const message = `\`${expression.text}\` gives no string, number, boolean, list or map`;
+    return failure([{ code: "expression-value", severity: "error", message, places: [{ kind: "source", position }] }]);
+  }
+  const members = Object.entries(value).map(([key, member]) =>
+    mapOk(positioned(member, expression), (each) => ({ key, position, value: each })),
+  );
+  return mapOk(allOk(members), (entries) => ({ kind: "map", position, entries }));
+}
+
+function isPlainObject(value: unknown): value is object {
+  return (
+    typeof value === "object" &&
+    value !== null &&
+    (Object.getPrototypeOf(value) ?? Object.prototype) === Object.prototype
+  );
+}

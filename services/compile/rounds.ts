@@ -1,0 +1,98 @@
+/** The `for` and `when` of a rule. A round is one combination of loop values for which `when` is true. */
+import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import type { Rule } from "../documents/documents.ts";
+import { SERVICE_LIMITS } from "../limits.ts";
+import type { KnownNames } from "./cel.ts";
+import type { CompileBudget } from "./compile-budget.ts";
+import { type Expression, GLOBAL_NAMES, type Scope, evaluate, readExpression } from "./expression.ts";
+import { ruleProblem } from "./rule-problem.ts";
+
+export interface Rounds extends Pick<Rule, "position"> {
+  readonly loops: readonly { readonly variable: string; readonly list: Expression }[];
+  readonly when: Expression | undefined;
+  /** The names that the rest of the rule may use. */
+  readonly names: KnownNames;
+}
+
+/** Adds its problems to `errors`; `names` is complete even then. */
+export function compileRounds(
+  rule: Pick<Rule, "for" | "when" | "position">,
+  parameters: KnownNames["parameters"],
+  errors: Diagnostic[],
+): Rounds {
+  const variables = new Set(GLOBAL_NAMES);
+  const read = ({ expression, position }: NonNullable<Rule["when"]>): Expression | undefined => {
+    const result = readExpression(expression, position, { parameters, variables });
+    if (result.kind === "ok") return result.value;
+    errors.push(...result.diagnostics);
+    return undefined;
+  };
+  const loops = rule.for.flatMap((loop, depth) => {
+    const { variable, position } = loop;
+    const list = read(loop);
+    if (rule.for.slice(0, depth).some((outer) => outer.variable === variable))
+      errors.push(
+        ruleProblem("rule-for", `the variable ${variable} stands twice`, position, "a name of its own for each"),
+      );
+    variables.add(variable);
+    return list === undefined ? [] : [{ variable, list }];
+  });
+  return {
+    loops,
+    when: rule.when && read(rule.when),
+    names: { variables, parameters },
+    position: rule.for[0]?.position ?? rule.position,
+  };
+}
+
+/** Runs the rules of one instance on one device within the limits. After a limit is reached, no rule has rounds. */
+export class RoundRunner {
+  readonly #base: Scope;
+  readonly #budget: CompileBudget;
+  #count = 0;
+  #isOver = false;
+
+  constructor(base: Scope, budget: CompileBudget) {
+    this.#base = base;
+    this.#budget = budget;
+  }
+
+  /** The scope of each round, or the error that prevented it. */
+  *scopes(rounds: Rounds, depth = 0, scope: Scope = this.#base): Generator<Result<Scope>> {
+    if (this.#isOver || (this.#budget.spent && this.#count > 0)) return;
+    const loop = rounds.loops[depth];
+    if (loop === undefined) {
+      const applies = this.count(rounds) ?? this.#applies(rounds, scope);
+      if (applies.kind === "error") yield applies;
+      else if (applies.value) yield ok(scope);
+      return;
+    }
+    const list = evaluate(loop.list, scope, this.#budget);
+    this.#isOver = this.#budget.spent;
+    if (list.kind === "error") yield list;
+    else if (Array.isArray(list.value)) {
+      for (const item of list.value as readonly unknown[])
+        yield* this.scopes(rounds, depth + 1, { ...scope, variables: { ...scope.variables, [loop.variable]: item } });
+    } else yield failure([ruleProblem("rule-for", `\`${loop.list.text}\` gives no list`, loop.list.position)]);
+  }
+
+  /** Counts yielded nodes. Returns the error if they exceed a limit. */
+  count({ position }: Rounds, nodes = 1): Result<never> | undefined {
+    this.#count += nodes;
+    const isMany = this.#count > SERVICE_LIMITS.items;
+    if (!isMany && this.#budget.takeItem(nodes)) return undefined;
+    this.#isOver = true;
+    const [what, limit] = isMany
+      ? ["one instance yields more items on a device", SERVICE_LIMITS.items]
+      : ["the submission yields more items", SERVICE_LIMITS.submissionItems];
+    return failure([ruleProblem("rule-limit", `${what} than ${String(limit)}`, position)]);
+  }
+
+  #applies({ when }: Rounds, scope: Scope): Result<boolean> {
+    if (when === undefined) return ok(true);
+    const value = evaluate(when, scope, this.#budget);
+    if (value.kind === "error") return value;
+    if (typeof value.value === "boolean") return ok(value.value);
+    return failure([ruleProblem("rule-when", `\`${when.text}\` gives no boolean`, when.position)]);
+  }
+}

@@ -1,0 +1,43 @@
+import { type Diagnostic, type Result, type SourcePosition, failure } from "../../model/diagnostic.ts";
+
+export type CompileDiagnosticCode =
+  | "rule-path"
+  | "rule-key"
+  | "rule-value"
+  | "rule-value-missing"
+  | "rule-value-not-taken"
+  | "rule-not-writable"
+  | "rule-key-leaf"
+  | "rule-for"
+  | "rule-when"
+  | "rule-secret-literal"
+  | "rule-path-structure"
+  | "rule-insert"
+  | "rule-limit";
+
+export function ruleProblem(
+  code: CompileDiagnosticCode,
+  message: string,
+  position: SourcePosition,
+  expected?: string,
+): Diagnostic<CompileDiagnosticCode> {
+  return {
+    code,
+    severity: "error",
+    message,
+    places: [{ kind: "source", position }],
+    ...(expected === undefined ? {} : { expected }),
+  };
+}
+
+/** The errors of a path or value parser, located at the rule. */
+export function atRule(
+  code: CompileDiagnosticCode,
+  subject: string,
+  position: SourcePosition,
+  diagnostics: readonly Diagnostic[],
+): Result<never> {
+  return failure(
+    diagnostics.map(({ message, expected }) => ruleProblem(code, `${subject}: ${message}`, position, expected)),
+  );
+}
