@@ -1,4 +1,5 @@
 /** Instance paths to and from the `Path` of gNMI. */
+import { type PatternStep, keyOf } from "../../model/paths/path-pattern.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import {
   type PathProblem,
@@ -148,6 +149,21 @@ export function writeGnmiPath(
   return pathOk({ origin, target, elem });
 }
 
+/** One element of a path to read. An omitted key becomes the wildcard `*`. */
+export function gnmiPatternElem(
+  schema: Schema,
+  { node, segment }: PatternStep,
+  options: WriteGnmiOptions,
+): GnmiPathElem {
+  const read = keyReader(schema, { kind: "modules" });
+  const keys = (node.kind === "list" ? node.keys : []).map((leaf): [string, string] => {
+    const text = keyOf(segment, leaf.name);
+    const value = text === undefined ? undefined : read(leaf, text);
+    return [leaf.name, value?.kind === "ok" ? keyText(schema, leaf, value.value, options) : "*"];
+  });
+  return { name: gnmiNodeName(schema, node, options), key: new Map(keys) };
+}
+
 /** The name of a node as a path element. */
 export function gnmiNodeName(schema: Schema, node: DataSchemaNode, { names, origin = "" }: WriteGnmiOptions): string {
   if ((names === "rfc7951" || origin === "rfc7951") && node.module !== node.parent?.module) return node.id;
@@ -156,11 +172,7 @@ export function gnmiNodeName(schema: Schema, node: DataSchemaNode, { names, orig
   return soleCandidate(candidates, preference(origin).prefers) === node ? node.name : node.id;
 }
 
-function keysOf(
-  schema: Schema,
-  step: PathStep,
-  { identities = "qualified", keyQuotes = "literal" }: WriteGnmiOptions,
-): ReadonlyMap<string, string> | PathProblem {
+function keysOf(schema: Schema, step: PathStep, options: WriteGnmiOptions): ReadonlyMap<string, string> | PathProblem {
   const keys = new Map<string, string>();
   if (step.kind === "leaf-list-entry") {
     return {
@@ -174,17 +186,25 @@ function keysOf(
   for (const [index, leaf] of step.schema.keys.entries()) {
     const value = step.keys[index];
     if (value === undefined) continue;
-    const text = identities === "alone" ? aloneIdentity(schema, leaf, value) : value.text;
-    if (text === "*")
+    if (value.text === "*")
       return {
         code: "path-not-expressible",
         message: `key ${leaf.name} of list ${step.schema.name} is *, which gNMI takes for every entry`,
       };
-    // A pair of quotes that belongs to the value needs one around it, or reading would take it off.
-    const quoted = keyQuotes === "surrounding" && (value.type === "string" || unquoted(text) !== text);
-    keys.set(leaf.name, quoted ? `"${text}"` : text);
+    keys.set(leaf.name, keyText(schema, leaf, value, options));
   }
   return keys;
+}
+
+function keyText(
+  schema: Schema,
+  leaf: LeafSchema,
+  value: PlainValue,
+  { identities, keyQuotes }: WriteGnmiOptions,
+): string {
+  const text = identities === "alone" ? aloneIdentity(schema, leaf, value) : value.text;
+  // A pair of quotes that belongs to the value needs one around it, or reading would take it off.
+  return keyQuotes === "surrounding" && (value.type === "string" || unquoted(text) !== text) ? `"${text}"` : text;
 }
 
 function aloneIdentity(schema: Schema, leaf: LeafSchema | LeafListSchema, value: PlainValue): string {

@@ -34,6 +34,11 @@ export function isWildcard({ segment, node }: PatternStep): boolean {
   return node.kind === "list" && (segment.kind !== "entry" || segment.keys.length < node.keys.length);
 }
 
+/** Undefined if the segment omits the key. */
+export function keyOf(segment: PathSegment, name: string): string | undefined {
+  return segment.kind === "entry" ? segment.keys.find((key) => key.name === name)?.value : undefined;
+}
+
 /** The nodes that a pattern selects, in document order. */
 export function matchPattern(children: Children, pattern: PathPattern, above: InstancePath = []): readonly Match[] {
   const [segment, ...rest] = pattern;

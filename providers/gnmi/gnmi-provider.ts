@@ -4,6 +4,7 @@ import { replyTimeouts } from "../../plan/device/write-rules.ts";
 import type { ConnectRequest, DeviceConnection, ListModules, Provider } from "../capability.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { ReadConfig } from "../read.ts";
+import type { ReadState } from "../read-state.ts";
 import type { ProviderRegistry } from "../registry.ts";
 import type { WatchConfig } from "../subscribe.ts";
 import { GrpcChannel } from "../transport/grpc-channel.ts";
@@ -14,9 +15,10 @@ import { gnmiOptionsOf, gnmiOptionsSchema } from "./gnmi-options.ts";
 import type { GnmiSession } from "./gnmi-session.ts";
 import { gnmiWriter } from "./gnmi-writer.ts";
 import { readByGet } from "./read-config.ts";
+import { readState } from "./read-state.ts";
 import { readBySubscription, watchConfig } from "./subscriptions.ts";
 
-export type GnmiConnection = DeviceConnection & ListModules & ReadConfig & WriteConfig & WatchConfig;
+export type GnmiConnection = DeviceConnection & ListModules & ReadConfig & ReadState & WriteConfig & WatchConfig;
 
 export const gnmiProvider = {
   name: "gnmi",
@@ -47,6 +49,7 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
     announcement: announcementOf(capabilities),
     listModules: () => listModules(session),
     readConfig: (schema) => read(session, schema),
+    readState: (schema, path) => readState(session, schema, path),
     watchConfig: (schema) => watchConfig(session, schema),
     // The options stay those of the connection: a Set must address the target and origin that were read.
     writer: (given) => gnmiWriter({ ...session, profile: given }),

@@ -2,7 +2,7 @@
 import { formatGnmiPath } from "../../codec/path/gnmi-path-text.ts";
 import type { Schema } from "../../model/schema.ts";
 import { exclusionsOf, managedRoots } from "../../plan/device/managed-scope.ts";
-import type { Path } from "../../proto/gnmi.ts";
+import type { Notification, Path } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { ConfigRead } from "../read.ts";
 import type { ConfigEvent } from "../subscribe.ts";
@@ -11,27 +11,31 @@ import { ConfigCollector } from "./decode/config-collector.ts";
 import { NodeNames } from "./decode/node-names.ts";
 import { type GnmiSession, readEncoding, selectionPath } from "./gnmi-session.ts";
 
-/** Only the sync response proves that the read is complete. */
 export async function readBySubscription(session: GnmiSession, schema: Schema): Promise<ConfigRead> {
   const { client, profile } = session;
   const collector = new ConfigCollector(schema, profile, client.address);
-  const subscription = managedPaths(session, schema).map((path) => ({ path }));
-  for await (const { update, syncResponse } of client.subscribe({
+  for await (const update of subscribeOnce(session, managedPaths(session, schema))) collector.add(update);
+  if (collector.hasValues) return collector.result();
+  // A subscription to a path that the server does not know is valid and yields nothing.
+  throw new ProviderError({
+    code: ProviderErrorCode.ProtocolError,
+    message: `gNMI Subscribe on ${client.address} returned no data`,
+    remedy: `check options.origin, options.target and options.encoding in profile ${profile.name}`,
+  });
+}
+
+/** Only the sync response proves that the read is complete. */
+export async function* subscribeOnce(session: GnmiSession, paths: readonly Path[]): AsyncGenerator<Notification> {
+  const list = {
     mode: "ONCE",
-    subscription,
+    subscription: paths.map((path) => ({ path })),
     encoding: readEncoding(session),
-  })) {
-    if (update !== undefined) collector.add(update);
-    if (syncResponse !== true) continue;
-    if (collector.hasValues) return collector.result();
-    // A subscription to a path that the server does not know is valid and yields nothing.
-    throw new ProviderError({
-      code: ProviderErrorCode.ProtocolError,
-      message: `gNMI Subscribe on ${client.address} returned no data`,
-      remedy: `check options.origin, options.target and options.encoding in profile ${profile.name}`,
-    });
+  } as const;
+  for await (const { update, syncResponse } of session.client.subscribe(list)) {
+    if (update !== undefined) yield update;
+    if (syncResponse === true) return;
   }
-  throw ended(session, "before its sync response, so the configuration is incomplete");
+  throw ended(session, "before its sync response, so the data is incomplete");
 }
 
 export async function* watchConfig(session: GnmiSession, schema: Schema): AsyncGenerator<ConfigEvent, never> {

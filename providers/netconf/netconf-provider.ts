@@ -2,12 +2,14 @@
 import type { ConnectRequest, DeviceConnection, FetchModule, ListModules, Provider } from "../capability.ts";
 import type { WriteConfig } from "../write.ts";
 import type { ReadConfig } from "../read.ts";
+import type { ReadState } from "../read-state.ts";
 import type { ProviderRegistry } from "../registry.ts";
 import { netconfDiscovery } from "./discovery.ts";
 import { netconfWriter } from "./netconf-writer.ts";
 import { openSession } from "./open-session.ts";
 import { netconfProfiles } from "./profiles.ts";
 import { readDatastore } from "./read-datastore.ts";
+import { readState } from "./read-state.ts";
 
 export const netconfProvider: Provider = {
   name: "netconf",
@@ -20,7 +22,7 @@ export function register(registry: ProviderRegistry): void {
   registry.register(netconfProvider);
 }
 
-type NetconfConnection = DeviceConnection & ListModules & FetchModule & ReadConfig & WriteConfig;
+type NetconfConnection = DeviceConnection & ListModules & FetchModule & ReadConfig & ReadState & WriteConfig;
 
 async function connectNetconf(request: ConnectRequest): Promise<NetconfConnection> {
   const session = await openSession(request);
@@ -33,6 +35,7 @@ async function connectNetconf(request: ConnectRequest): Promise<NetconfConnectio
     close: () => session.close(),
     ...netconfDiscovery(session, request.profile),
     writer: (profile) => netconfWriter(session, profile),
+    readState: (schema, path) => readState(session, request.profile, schema, path),
     readConfig: (schema) => readDatastore(session, request.profile, "running", schema),
   };
 }

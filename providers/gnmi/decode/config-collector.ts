@@ -1,4 +1,5 @@
-/** Turns the notifications of one read into a configuration. */
+/** Turns the notifications of one read into a configuration, with or without operational state. */
+import type { ReadTree } from "../../../codec/data-scope.ts";
 import { decodeLossy } from "../../../codec/decode-text.ts";
 import type { JsonValue } from "../../../codec/json/json-value.ts";
 import type { GnmiPath } from "../../../codec/path/gnmi-path-text.ts";
@@ -8,6 +9,7 @@ import { managedRoots } from "../../../plan/device/managed-scope.ts";
 import type { Notification, TypedValue } from "../../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
 import { type ConfigRead, UNKNOWN_EXPLICITNESS, configFromJson } from "../../read.ts";
+import { stateFromJson } from "../../read-state.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import { MAX_REPLY_BYTES } from "../../transport/limits.ts";
 import { fromWirePath } from "../client/wire-path.ts";
@@ -43,13 +45,13 @@ export class ConfigCollector {
   #bytes = 0;
   #hasValues = false;
 
-  constructor(schema: Schema, profile: DeviceProfile, address: string) {
+  constructor(schema: Schema, profile: DeviceProfile, address: string, nodes: "config" | "all" = "config") {
     this.#schema = schema;
     this.#profile = profile;
     this.#options = gnmiOptionsOf(profile);
     this.#address = address;
     this.#names = new NodeNames(schema, managedRoots(schema, profile));
-    this.#document = new MergedDocument(schema, this.#names, this.#options);
+    this.#document = new MergedDocument(schema, this.#names, { ...this.#options, nodes });
   }
 
   get hasValues(): boolean {
@@ -76,6 +78,12 @@ export class ConfigCollector {
     this.#mergeTexts();
     const read = this.#read(this.#document.json());
     return { ...read, warnings: [...(read.warnings ?? []), ...this.#document.warnings()] };
+  }
+
+  /** The result of a collector for all nodes. */
+  state(): ReadTree {
+    this.#mergeTexts();
+    return stateFromJson(this.#schema, this.#document.json(), { target: this.#address, profile: this.#profile });
   }
 
   #receive(received: Received): void {

@@ -33,6 +33,11 @@ interface Source extends NameHints {
   readonly isIetf: boolean;
 }
 
+interface MergeOptions extends GnmiKeyOptions {
+  /** `config` drops operational state. */
+  readonly nodes: "config" | "all";
+}
+
 const WARNINGS = {
   "key-mismatch": "the key in the gNMI path differs from the key in the value, which is used (options.keyQuotes)",
   "order-unknown": "a user-ordered list arrived as a JSON object, which may not keep its order (options.encoding)",
@@ -42,11 +47,11 @@ export class MergedDocument {
   readonly #root: Branch = { kind: "members", parts: new Map() };
   readonly #names: NodeNames;
   readonly #values: LeafValues;
-  readonly #options: GnmiKeyOptions;
+  readonly #options: MergeOptions;
   readonly #warnings = new Map<DataSchemaNode, ReadWarning>();
   #unidentified = 0;
 
-  constructor(schema: Schema, names: NodeNames, options: GnmiKeyOptions) {
+  constructor(schema: Schema, names: NodeNames, options: MergeOptions) {
     this.#names = names;
     this.#values = new LeafValues(schema);
     this.#options = options;
@@ -64,7 +69,7 @@ export class MergedDocument {
   update({ elem }: GnmiPath, value: TypedValue, hints: NameHints): void {
     const nodes = this.#names.along({ elem }, hints);
     // State must not create the list entries above it.
-    if (nodes.some(({ config }) => !config)) return;
+    if (this.#options.nodes === "config" && nodes.some(({ config }) => !config)) return;
     const unknown = elem[nodes.length];
     if (unknown !== undefined) {
       this.#open(nodes, elem).parts.set(unknown.name, jsonObject([]));
@@ -134,7 +139,7 @@ export class MergedDocument {
       const node = this.#names.child(parent, name, source);
       if (node === undefined) branch.parts.set(name, value);
       else if (seen.has(node)) (branch.repeated ??= []).push({ name: node.id, value });
-      else if (node.config) this.#mergeNode(branch, node, value, source);
+      else if (node.config || this.#options.nodes === "all") this.#mergeNode(branch, node, value, source);
       seen.add(node);
     }
   }
@@ -213,7 +218,7 @@ function allKeys(list: ListSchema, valueOf: (key: LeafSchema) => JsonValue | und
     const value = valueOf(key);
     return value === undefined ? [] : [[key, value] as const];
   });
-  return keys.length === list.keys.length ? keys : undefined;
+  return keys.length > 0 && keys.length === list.keys.length ? keys : undefined;
 }
 
 /** A list entry may come as an array of one. */

@@ -1,0 +1,49 @@
+/** Reads operational state with Get, or with Subscribe ONCE if the profile reads that way. */
+import type { ReadTree } from "../../codec/data-scope.ts";
+import { gnmiPatternElem } from "../../codec/path/gnmi-path.ts";
+import { type PathPattern, type PatternStep, isWildcard, patternSteps } from "../../model/paths/path-pattern.ts";
+import type { Schema } from "../../model/schema.ts";
+import { replyTimeouts } from "../../plan/device/write-rules.ts";
+import type { Notification, Path } from "../../proto/gnmi.ts";
+import { grpcStatusOf } from "../transport/grpc-error.ts";
+import { ConfigCollector } from "./decode/config-collector.ts";
+import { type GnmiSession, pathStyle, readEncoding, requestPath } from "./gnmi-session.ts";
+import { subscribeOnce } from "./subscriptions.ts";
+
+/** How servers without wildcards in Get answer one. */
+const WILDCARD_REFUSALS: ReadonlySet<string | undefined> = new Set(["NOT_FOUND", "INVALID_ARGUMENT", "UNIMPLEMENTED"]);
+
+export async function readState(session: GnmiSession, schema: Schema, path: PathPattern): Promise<ReadTree> {
+  const steps = patternSteps(schema, path);
+  const collector = new ConfigCollector(schema, session.profile, session.client.address, "all");
+  const notifications =
+    session.options.read === "subscribe"
+      ? subscribeOnce(session, [wirePath(session, schema, steps)])
+      : await get(session, schema, steps);
+  for await (const notification of notifications) collector.add(notification, steps.at(-1)?.node);
+  return collector.state();
+}
+
+async function get(
+  session: GnmiSession,
+  schema: Schema,
+  steps: readonly PatternStep[],
+): Promise<readonly Notification[]> {
+  const request = { path: [wirePath(session, schema, steps)], type: "ALL", encoding: readEncoding(session) } as const;
+  try {
+    return await session.client.get(request, replyTimeouts(session.profile).readMs);
+  } catch (error) {
+    const status = grpcStatusOf(error);
+    const wildcard = steps.findIndex(isWildcard);
+    if (wildcard > 0 && WILDCARD_REFUSALS.has(status)) return get(session, schema, steps.slice(0, wildcard));
+    if (status === "NOT_FOUND") return [];
+    throw error;
+  }
+}
+
+function wirePath({ options }: GnmiSession, schema: Schema, steps: readonly PatternStep[]): Path {
+  return requestPath(
+    options,
+    steps.map((step) => gnmiPatternElem(schema, step, pathStyle(options))),
+  );
+}

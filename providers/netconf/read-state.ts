@@ -1,0 +1,40 @@
+/** Reads operational state with `<get>` and a subtree filter (RFC 6241, 6 and 7.7). */
+import type { ReadTree } from "../../codec/data-scope.ts";
+import { XmlDataReader } from "../../codec/xml/data-from-xml.ts";
+import { type XmlElement, xmlElement, xmlTextElement } from "../../codec/xml/xml-element.ts";
+import { type PathPattern, type PatternStep, keyOf, patternSteps } from "../../model/paths/path-pattern.ts";
+import type { LeafSchema, Schema } from "../../model/schema.ts";
+import { simpleTypesOf } from "../../model/values/canonical-value.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { stateRead, stateReadOptions } from "../read-state.ts";
+import type { NetconfSession } from "./client/netconf-session.ts";
+import { getState } from "./client/operations.ts";
+
+export async function readState(
+  session: NetconfSession,
+  profile: DeviceProfile,
+  schema: Schema,
+  path: PathPattern,
+): Promise<ReadTree> {
+  const dataReader = new XmlDataReader(schema, stateReadOptions(profile));
+  await getState(session, { filter: subtreeFilter(patternSteps(schema, path)), dataReader });
+  return stateRead(dataReader.result(), session.target);
+}
+
+function subtreeFilter([step, ...below]: readonly PatternStep[]): readonly XmlElement[] {
+  if (step === undefined) return [];
+  const { node, segment } = step;
+  const keys = (node.kind === "list" ? node.keys : []).flatMap((leaf) => {
+    const name = { namespace: leaf.namespace, name: leaf.name };
+    const value = hasPrefixes(leaf) ? "" : (keyOf(segment, leaf.name) ?? "");
+    if (value.trim() !== "") return [xmlTextElement(name, value)];
+    // A server need not return keys that were not selected. In the last step, selecting one would exclude the rest.
+    return below.length === 0 ? [] : [xmlElement(name)];
+  });
+  return [xmlElement({ namespace: node.namespace, name: node.name, children: [...keys, ...subtreeFilter(below)] })];
+}
+
+/** Servers that match content as text miss a value with another XML prefix, so such a key is not filtered on. */
+function hasPrefixes({ type }: LeafSchema): boolean {
+  return simpleTypesOf(type).some(({ kind }) => kind === "identityref" || kind === "instance-identifier");
+}
