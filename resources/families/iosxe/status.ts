@@ -1,0 +1,57 @@
+import type { DataNode } from "../../../model/tree.ts";
+import { existingPaths, keyText, lacks, leafText, select } from "../../mapping/local-names.ts";
+import {
+  type ResourceStatus,
+  type StatusReader,
+  type StatusSubject,
+  peerSubject,
+  reportedStatus,
+} from "../../status.ts";
+
+const INTERFACE = "Cisco-IOS-XE-interfaces-oper:interfaces/interface";
+const NEIGHBOR = "Cisco-IOS-XE-bgp-oper:bgp-state-data/neighbors/neighbor";
+const OPER_STATUS: Readonly<Record<string, string>> = { ready: "up", "no-pass": "down", test: "testing" };
+
+export const interfaceStatus: StatusReader = {
+  paths: (schema) => existingPaths(schema, [`${INTERFACE}/oper-status`]),
+  list: (state) =>
+    select(state, INTERFACE).map((entry) => {
+      const status = leafText(entry, "oper-status")?.replace("if-oper-state-", "") ?? "unknown";
+      return reportedStatus({ name: keyText(entry, "name") }, OPER_STATUS[status] ?? status);
+    }),
+  enabled(config) {
+    const entries = select(config, "native/interface/*").flatMap((node) =>
+      node.kind === "entry" ? [node] : select(node, "*"),
+    );
+    const names = new Set(
+      entries.filter((entry) => lacks(entry, "shutdown")).map((entry) => entry.schema.name + keyText(entry, "name")),
+    );
+    return [...names].filter((name) => names.has(name.replace(/\.\d+$/u, ""))).map((name) => ({ name }));
+  },
+};
+
+export const peerStatus: StatusReader = {
+  paths: (schema) => existingPaths(schema, [`${NEIGHBOR}/session-state`]),
+  /** The device lists a session once for each address family, also those that were not negotiated. */
+  list(state) {
+    const sessions = new Map<string, ResourceStatus>();
+    for (const entry of select(state, NEIGHBOR)) {
+      const subject = peerSubject(keyText(entry, "neighbor-id"), keyText(entry, "vrf-name"));
+      const key = JSON.stringify(subject);
+      if (sessions.get(key)?.up !== true)
+        sessions.set(key, reportedStatus(subject, leafText(entry, "session-state")?.replace("fsm-", "")));
+    }
+    return [...sessions.values()];
+  },
+  enabled: (config) =>
+    select(config, "native/router/bgp").flatMap((bgp) => [
+      ...enabledPeers(select(bgp, "neighbor"), undefined),
+      ...select(bgp, "address-family/with-vrf/*/vrf").flatMap((vrf) =>
+        enabledPeers(select(vrf, "*/neighbor"), keyText(vrf, "name")),
+      ),
+    ]),
+};
+
+function enabledPeers(neighbors: readonly DataNode[], vrf: string | undefined): StatusSubject[] {
+  return neighbors.filter((peer) => lacks(peer, "shutdown")).map((peer) => peerSubject(keyText(peer, "id"), vrf));
+}

@@ -1,0 +1,62 @@
+/** Lookup by local name. Vendors move nodes between modules from release to release, so families rarely name a module. */
+import { type PathSegment, formatInstancePath } from "../../model/path.ts";
+import { type DataSchemaNode, type Schema, isParentSchema } from "../../model/schema.ts";
+import { type Children, type DataNode, type DataTree, entryKeys, hasChildren, pathText } from "../../model/tree.ts";
+
+/** `name` is `NAME` or `MODULE:NAME`. The module of the parent wins a tie. Obsolete nodes count as missing. */
+export function childNamed(
+  schema: Schema,
+  parent: DataSchemaNode | undefined,
+  name: string,
+): DataSchemaNode | undefined {
+  if (parent !== undefined && !isParentSchema(parent)) return undefined;
+  const children = parent?.children ?? schema.roots;
+  const child =
+    children.get(name) ??
+    children.get(`${parent?.module ?? ""}:${name}`) ??
+    [...children.values()].find((each) => each.name === name);
+  return child?.status === "obsolete" ? undefined : child;
+}
+
+/** The qualified form, without keys, of each path that the schema has. */
+export function existingPaths(schema: Schema, paths: readonly string[]): string[] {
+  return paths.flatMap((path) => {
+    const segments: PathSegment[] = [];
+    let node: DataSchemaNode | undefined;
+    for (const name of path.split("/")) {
+      node = childNamed(schema, node, name);
+      if (node === undefined) return [];
+      segments.push({ kind: "node", module: node.module, name: node.name });
+    }
+    return [formatInstancePath(segments)];
+  });
+}
+
+/** All nodes at a relative path without keys. The step `*` matches any name. */
+export function select(from: DataTree | DataNode, path: string): DataNode[] {
+  const slash = path.indexOf("/");
+  const step = slash < 0 ? path : path.slice(0, slash);
+  const matches = [...childrenIn(from).values()].filter(
+    ({ schema }) => step === "*" || step === schema.name || step === schema.id,
+  );
+  return slash < 0 ? matches : matches.flatMap((node) => select(node, path.slice(slash + 1)));
+}
+
+function childrenIn(from: DataTree | DataNode): Children {
+  if ("roots" in from) return from.roots;
+  return hasChildren(from) ? from.children : new Map();
+}
+
+export function leafText(from: DataNode, path: string): string | undefined {
+  const [leaf] = select(from, path);
+  return leaf?.kind === "leaf" ? pathText(leaf.value) : undefined;
+}
+
+export function lacks(from: DataNode, path: string): boolean {
+  return select(from, path).length === 0;
+}
+
+export function keyText(entry: DataNode, key: string): string {
+  const keys = entry.kind === "entry" ? entryKeys(entry) : [];
+  return keys.find(({ name }) => name === key)?.value ?? "";
+}

@@ -1,0 +1,41 @@
+/** Operational status of interfaces and BGP sessions. Families name the paths and interpret the data; the caller reads. */
+import type { Schema } from "../model/schema.ts";
+import type { DataTree } from "../model/tree.ts";
+import type { ModelFamily } from "./family.ts";
+
+export type StatusKind = "Interface" | "BGPPeer";
+
+export interface StatusSubject {
+  /** Interface name or peer address. */
+  readonly name: string;
+  /** Only for a peer outside the default VRF. */
+  readonly vrf?: string;
+}
+
+export interface ResourceStatus extends StatusSubject {
+  readonly up: boolean;
+  /** An oper-status of RFC 8343 or a session state of RFC 4271, in lower case. */
+  readonly state: string;
+}
+
+export interface StatusReader {
+  /** Leafs to read, without list keys. Empty if the device has no state model. May be outside the managed modules. */
+  readonly paths: (schema: Schema) => readonly string[];
+  readonly list: (state: DataTree) => readonly ResourceStatus[];
+  /** The interfaces or peers that are configured and not shut down. */
+  readonly enabled: (config: DataTree) => readonly StatusSubject[];
+}
+
+export function statusReaderOf(family: ModelFamily, kind: StatusKind): StatusReader | undefined {
+  return family.kinds[kind]?.status;
+}
+
+export function peerSubject(address: string, vrf: string | undefined): StatusSubject {
+  const name = address.toLowerCase();
+  return vrf === undefined || vrf.toLowerCase() === "default" ? { name } : { name, vrf };
+}
+
+export function reportedStatus(subject: StatusSubject, reported: string | undefined): ResourceStatus {
+  const state = (reported ?? "unknown").toLowerCase().replaceAll("_", "-");
+  return { ...subject, up: state === "up" || state === "established", state };
+}
