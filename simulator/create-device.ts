@@ -17,6 +17,7 @@ import { type Clock, Device, type ReceivedEdit } from "./device.ts";
 import { type FamilyName, families } from "./families/families.ts";
 import { RecordedConfig } from "./families/recorded-config.ts";
 import { readConfigText } from "./faults/device-faults.ts";
+import type { SimulatedNetwork } from "./operational/network.ts";
 import { type DeviceOffer, capabilityUris, defaultOffer } from "./protocols/netconf/offer.ts";
 import { SimulatorError } from "./simulator-error.ts";
 
@@ -44,6 +45,8 @@ export interface DeviceSettings {
   readonly recorded?: boolean;
   /** Capabilities to send instead of the generated ones. A list without a base capability replaces only the modules. */
   readonly hello?: readonly string[];
+  /** Devices in one network can establish BGP sessions. */
+  readonly network?: SimulatedNetwork;
   /** Groups of leaf paths; a write to one leaf changes its whole group. */
   readonly mirrors?: readonly (readonly string[])[];
 }
@@ -63,6 +66,7 @@ export function createDevice(settings: DeviceSettings, onEdit: (edit: ReceivedEd
     capabilities: capabilityUris(offer, library, settings.hello),
     quirks: [...(settings.family === undefined ? [] : families[settings.family].quirks), ...(settings.quirks ?? [])],
     mirrors: (settings.mirrors ?? []).map((paths) => mirrorOf(schema, paths)),
+    network: settings.network,
     clock: systemClock,
   });
   const errors = recording === undefined ? device.load(config) : [];

@@ -33,6 +33,8 @@ import type { SessionInfo } from "./device-state.ts";
 import type { RecordedConfig } from "./families/recorded-config.ts";
 import { finishByFaults, refusedEdits, showByFaults } from "./faults/device-faults.ts";
 import type { Fault } from "./faults/faults.ts";
+import type { SimulatedNetwork } from "./operational/network.ts";
+import { OperationalState } from "./operational/operational-state.ts";
 import type { SessionId } from "./protocols/netconf/netconf-names.ts";
 import type { DeviceOffer } from "./protocols/netconf/offer.ts";
 import { readEdit } from "./protocols/netconf/read-edit.ts";
@@ -88,6 +90,7 @@ export interface DeviceOptions {
   readonly recording: RecordedConfig | undefined;
   readonly mirrors: readonly Mirror[];
   readonly quirks: readonly Quirk[];
+  readonly network?: SimulatedNetwork | undefined;
   readonly clock: Clock;
   readonly onEdit: (edit: ReceivedEdit) => void;
 }
@@ -107,6 +110,7 @@ export class Device {
   readonly #listeners = new Set<(event: DeviceEvent) => void>();
   readonly #onEdit: (edit: ReceivedEdit) => void;
   readonly #clock: Clock;
+  readonly #operational: OperationalState;
   readonly #sessions = new Map<SessionId, DeviceSession>();
   #lastSession: SessionId = 0;
   #reads = 0;
@@ -130,6 +134,7 @@ export class Device {
       check: recorded === undefined ? checkTree : checkAgainst(recorded),
     };
     this.#state = initialDatastores(recorded ?? emptyTree(options.schema), options.offer);
+    this.#operational = new OperationalState(() => this.datastores.running, options.network);
   }
 
   /** When running last changed. */
@@ -194,7 +199,7 @@ export class Device {
 
   /** A configuration from `read`, with the device's operational state merged in. */
   withState(config: DataTree): DataTree {
-    return config;
+    return this.#operational.addTo(config);
   }
 
   edit(
@@ -275,6 +280,7 @@ export class Device {
 
   /** Ends all sessions and the timer. */
   stop(): void {
+    this.#operational.stop();
     this.#endSessions();
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;

@@ -1,18 +1,38 @@
 /**
- * A simulated device as a process: `main CONFIG.json`. Prints one line of JSON on standard output when it listens, with `name`, `host`, `port`,
+ * Simulated devices in one network, as a process: `main CONFIG.json..`. Prints a line of JSON for each when it listens, with `name`, `host`, `port`,
  * `ports`, `ca`, `fingerprint`, `hostPublicKey` and the `control` address; problems go to standard error, exit code 1. It ends at SIGTERM and SIGINT, and
  * when its standard input is a pipe that ends, so that it never outlives whoever holds the other end.
  */
 import { fstatSync } from "node:fs";
 import { startControlServer } from "./control-server.ts";
+import { SimulatedNetwork } from "./operational/network.ts";
 import { startSimulator } from "./simulator.ts";
 import { readSimulatorConfig } from "./simulator-config.ts";
 
-async function main(file: string | undefined): Promise<void> {
-  if (file === undefined) throw new Error("usage: main CONFIG.json");
-  const simulator = await startSimulator(await readSimulatorConfig(file));
-  const control = await startControlServer(simulator);
-  const stopped = new Promise<void>((resolve) => {
+async function main(files: readonly string[]): Promise<void> {
+  if (files.length === 0) throw new Error("usage: main CONFIG.json..");
+  const network = new SimulatedNetwork();
+  const servers: { readonly stop: () => Promise<void> }[] = [];
+  const stopped = stopRequested();
+  try {
+    for (const file of files) {
+      const simulator = await startSimulator({ ...(await readSimulatorConfig(file)), network });
+      servers.unshift(simulator);
+      const control = await startControlServer(simulator);
+      servers.unshift(control);
+      const { name, host, port, ports, fingerprint, hostPublicKey, tls } = simulator;
+      const ready = { name, host, port, ports, fingerprint, hostPublicKey, ca: tls.ca, control: control.url };
+      process.stdout.write(`${JSON.stringify(ready)}\n`);
+    }
+    await stopped;
+  } finally {
+    process.stdin.destroy();
+    for (const server of servers) await server.stop();
+  }
+}
+
+function stopRequested(): Promise<void> {
+  return new Promise((resolve) => {
     process.once("SIGTERM", resolve);
     process.once("SIGINT", resolve);
     const input = fstatSync(0);
@@ -21,17 +41,10 @@ async function main(file: string | undefined): Promise<void> {
     process.stdin.once("error", resolve);
     process.stdin.resume();
   });
-  const { name, host, port, ports, fingerprint, hostPublicKey, tls } = simulator;
-  const ready = { name, host, port, ports, fingerprint, hostPublicKey, ca: tls.ca, control: control.url };
-  process.stdout.write(`${JSON.stringify(ready)}\n`);
-  await stopped;
-  process.stdin.destroy();
-  await control.stop();
-  await simulator.stop();
 }
 
 try {
-  await main(process.argv[2]);
+  await main(process.argv.slice(2));
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 1;

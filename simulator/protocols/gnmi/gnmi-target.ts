@@ -1,6 +1,6 @@
 /** What the gNMI RPCs do on the device, without gRPC. Methods throw Refusal. */
 import { isDeepStrictEqual } from "node:util";
-import type { DataTree } from "../../../model/tree.ts";
+import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import {
   type CapabilityResponse,
   type Commit,
@@ -89,7 +89,7 @@ export class GnmiTarget {
     if (subscription.length === 0) throw new Refusal("invalid-value", "the request has no subscription");
     if (mode === "POLL" || (mode !== "ONCE" && subscription.some((each) => each.mode === "SAMPLE")))
       throw new Refusal("operation-not-supported", "only ONCE and ON_CHANGE are supported");
-    const shown = this.#shown(tree);
+    const shown = mode === "ONCE" ? this.#device.withState(this.#shown(tree)) : this.#shown(tree);
     return subscription.flatMap(({ path }) =>
       updatesOf(shown, selectionOf(tree.schema, this.#options, prefix, path), { encoding, replies: "leaves" }),
     );
@@ -103,8 +103,9 @@ export class GnmiTarget {
     if (fixed !== undefined) return [{ path: { elem }, val: { jsonIetfVal: Buffer.from(JSON.stringify(fixed)) } }];
     const selection = selectionOf(tree.schema, this.#options, prefix, path);
     if (elem.length === 0 && rootGet === "refused") throw new Refusal("invalid-value", "the root cannot be read");
-    const updates =
-      type === "ALL" || type === "CONFIG" ? updatesOf(this.#shown(tree), selection, { encoding, replies }) : [];
+    const config = type === "ALL" || type === "CONFIG" ? this.#shown(tree) : emptyTree(tree.schema);
+    const shown = type === "CONFIG" ? config : this.#device.withState(config);
+    const updates = updatesOf(shown, selection, { encoding, replies });
     if (updates.length === 0 && elem.length > 0) throw new Refusal("data-missing", "no data at this path");
     return updates;
   }

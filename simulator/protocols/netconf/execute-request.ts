@@ -71,11 +71,9 @@ function read(device: Device, request: ReadRequest, faults: readonly Fault[]): H
     const namespace = device.offer.dialect.schemaDataNamespace ?? monitoringNamespace;
     return { errors: [], value: xmlTextElement({ namespace, name: "data" }, found.text) };
   }
-  const config = configOf(
-    device,
-    device.read(request.kind === "get" ? "running" : request.source, faults),
-    request.report,
-  );
+  const tree =
+    request.kind === "get" ? device.withState(device.read("running", faults)) : device.read(request.source, faults);
+  const config = configOf(device, tree, request.report);
   const content = request.kind === "get" ? [...config, ...stateOf(device)] : config;
   const children = request.filter === undefined ? content : filterSubtree(device.schema, content, request.filter);
   return { errors: [], value: xmlElement({ namespace: baseNamespace, name: "data", children }) };
