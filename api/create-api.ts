@@ -35,6 +35,8 @@ export interface ApiOptions {
   readonly temporal: TemporalPort;
   /** Every request carries it: `Authorization: Bearer TOKEN`. */
   readonly token: string;
+  /** Accepted on the routes for workers only. */
+  readonly workerToken?: string | undefined;
   readonly logger: Logger;
   readonly version: string;
   /** Default `DEFAULT_TIMING`. */
@@ -67,12 +69,18 @@ export function createApi(options: ApiOptions): FastifyInstance {
     routerOptions: { maxParamLength: 512 },
     forceCloseConnections: "idle",
   });
+  app.addHook("onRoute", ({ url, config }) => {
+    if (config?.declaration === undefined) throw new TypeError(`${url} has no role: declare it with route()`);
+  });
   app.addHook("preClose", (done) => {
     closing.abort();
     done();
   });
   app.addHook("onRequest", async (request, reply) => {
-    if (isAuthorized(request.headers.authorization, options.token)) return;
+    const role = request.routeOptions.config.declaration?.role;
+    const tokens = [options.token, role === "worker" ? options.workerToken : undefined];
+    if (role === "public" || tokens.some((token) => token && isAuthorized(request.headers.authorization, token)))
+      return;
     const body: ApiErrorBody = { code: "unauthorized", message: "the request carries no valid token" };
     await reply.code(401).send(body);
   });

@@ -10,7 +10,7 @@ import type { GraphStore } from "../graph/store.ts";
 import { ApiError, conflict } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { findPlan } from "./find-plan.ts";
-import { actorOf, parameter, readInput } from "./request.ts";
+import { route } from "./http/route.ts";
 import { waitsFor } from "./views.ts";
 import { durationField, windowTime } from "./plan-times.ts";
 import { appliedDevices, committedRevision } from "../graph/plans/stored-plan.ts";
@@ -31,48 +31,63 @@ const decideSchema = z.strictObject({ comment });
 const applySchema = z.strictObject({ comment, waitForDevices: durationField.optional() });
 const rejectSchema = z.strictObject({ comment: z.string().trim().min(1, "a rejection says why").max(4000) });
 
+const ENDINGS = [
+  { name: Message.reject, role: "approver", summary: "Reject a plan", body: rejectSchema },
+  { name: Message.withdraw, role: "operator", summary: "Withdraw a plan", body: decideSchema },
+  { name: Message.cancel, role: ["operator", "approver"], summary: "Cancel a running plan", body: decideSchema },
+] as const;
+
 type DecisionName = "approve" | "reject" | "withdraw" | "apply" | "cancel";
 
 /** What people decide about a plan. Each is an update of its workflow; a refusal is recorded and answered with 409. */
 export function addDecisionRoutes(app: FastifyInstance, context: ApiContext): void {
-  app.post("/v1/plans/:plan/approve", async (request): Promise<DecisionAnswer> => {
-    const { digest, comment: words, hold, at, until, waitForDevices } = readInput(approveSchema, request.body, "body");
-    const args: ApproveArgs = {
-      digest,
-      approver: actorOf(request),
-      comment: words,
-      hold,
-      at: windowTime(at),
-      until: windowTime(until),
-      waitForDevicesMs: waitForDevices,
-    };
-    const plan = parameter(request, "plan");
-    const answer = await decide(context, plan, { name: Message.approve, actor: args.approver, args });
-    // A repeat gets the first answer; what the plan waits for by now the journal knows.
-    const view = await findPlan(context.store, plan);
-    const { approval } = view.plan;
-    const state = answer.state === PlanState.waiting ? view.state : answer.state;
-    return {
-      ...answer,
-      state,
-      waitsFor: await waitsFor(context.store, { ...view, state }),
-      ...(approval?.author === "may-approve"
-        ? { notice: `the policy ${approval.policy} is on: whoever makes a plan may also approve it` }
-        : {}),
-    };
+  route(app, "POST /v1/plans/:plan/approve", {
+    role: "approver",
+    summary: "Approve a plan by its digest",
+    body: approveSchema,
+    handle: async ({ params, body, actor }): Promise<DecisionAnswer> => {
+      const { digest, comment: words, hold, at, until, waitForDevices } = body;
+      const args: ApproveArgs = {
+        digest,
+        approver: actor,
+        comment: words,
+        hold,
+        at: windowTime(at),
+        until: windowTime(until),
+        waitForDevicesMs: waitForDevices,
+      };
+      const plan = params.plan;
+      const answer = await decide(context, plan, { name: Message.approve, actor: args.approver, args });
+      // A repeat gets the first answer; what the plan waits for by now the journal knows.
+      const view = await findPlan(context.store, plan);
+      const { approval } = view.plan;
+      const state = answer.state === PlanState.waiting ? view.state : answer.state;
+      return {
+        ...answer,
+        state,
+        waitsFor: await waitsFor(context.store, { ...view, state }),
+        ...(approval?.author === "may-approve"
+          ? { notice: `the policy ${approval.policy} is on: whoever makes a plan may also approve it` }
+          : {}),
+      };
+    },
   });
 
-  app.post("/v1/plans/:plan/apply", async (request): Promise<DecisionAnswer> => {
-    const body = readInput(applySchema, request.body, "body");
-    const args: ApplyArgs = { actor: actorOf(request), comment: body.comment, waitForDevicesMs: body.waitForDevices };
-    return decide(context, parameter(request, "plan"), { name: Message.apply, actor: args.actor, args });
+  route(app, "POST /v1/plans/:plan/apply", {
+    role: ["operator", "approver"],
+    summary: "Start a held plan",
+    body: applySchema,
+    handle: async ({ params, body, actor }): Promise<DecisionAnswer> => {
+      const args: ApplyArgs = { actor, comment: body.comment, waitForDevicesMs: body.waitForDevices };
+      return decide(context, params.plan, { name: Message.apply, actor: args.actor, args });
+    },
   });
 
-  for (const name of [Message.reject, Message.withdraw, Message.cancel] as const) {
-    app.post(`/v1/plans/:plan/${name}`, async (request): Promise<DecisionAnswer> => {
-      const schema = name === Message.reject ? rejectSchema : decideSchema;
-      const args: DecisionArgs = { actor: actorOf(request), comment: readInput(schema, request.body, "body").comment };
-      return decide(context, parameter(request, "plan"), { name, actor: args.actor, args });
+  for (const { name, ...declaration } of ENDINGS) {
+    route(app, `POST /v1/plans/:plan/${name}`, {
+      ...declaration,
+      handle: ({ params, body: { comment }, actor }): Promise<DecisionAnswer> =>
+        decide(context, params.plan, { name, actor, args: { actor, comment } }),
     });
   }
 }

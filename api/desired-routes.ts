@@ -21,7 +21,7 @@ import type { ApiContext } from "./context.ts";
 import { diffRevisions } from "./diff-revisions.ts";
 import { findDevice, findDeviceAt } from "./find-device.ts";
 import { pruneTree } from "./prune-tree.ts";
-import { parameter, readInput } from "./request.ts";
+import { route } from "./http/route.ts";
 import { revisionOf, revisionQuery } from "./revision-query.ts";
 import { deviceNames } from "./views.ts";
 import { configXml } from "./xml-text.ts";
@@ -42,47 +42,71 @@ const revisionsSchema = z.object({
 export function addDesiredRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.get("/v1/devices/:device/config", async (request, reply) => {
-    const query = readInput(showSchema, request.query, "query");
-    const desired = await desiredOf(context, parameter(request, "device"), query);
-    const whole = await treeOf(context, desired);
-    const tree = query.path === undefined ? whole : partOf(whole, query.path);
-    return reply
-      .type(query.as === "xml" ? "application/xml; charset=utf-8" : "application/json; charset=utf-8")
-      .send(render(tree, query.as));
+  route(app, "GET /v1/devices/:device/config", {
+    role: "viewer",
+    summary: "Get the desired configuration of a device",
+    query: showSchema,
+    handle: async ({ params, query, reply }) => {
+      const desired = await desiredOf(context, params.device, query);
+      const whole = await treeOf(context, desired);
+      const tree = query.path === undefined ? whole : partOf(whole, query.path);
+      return reply
+        .type(query.as === "xml" ? "application/xml; charset=utf-8" : "application/json; charset=utf-8")
+        .send(render(tree, query.as));
+    },
   });
 
-  app.get("/v1/devices/:device/blame", async (request): Promise<readonly BlameLine[]> => {
-    const query = readInput(blameSchema, request.query, "query");
-    const desired = await desiredOf(context, parameter(request, "device"), query);
-    const path = query.path === undefined ? "/" : await canonicalPath(context, desired, query.path);
-    return blameLines(desired, path);
+  route(app, "GET /v1/devices/:device/blame", {
+    role: "viewer",
+    summary: "List the owner and last change of each data node",
+    query: blameSchema,
+    handle: async ({ params, query }): Promise<readonly BlameLine[]> => {
+      const desired = await desiredOf(context, params.device, query);
+      const path = query.path === undefined ? "/" : await canonicalPath(context, desired, query.path);
+      return blameLines(desired, path);
+    },
   });
 
-  app.get("/v1/devices/:device/history", async (request): Promise<readonly HistoryLine[]> => {
-    const { path } = readInput(historySchema, request.query, "query");
-    const device = await findDeviceAt(store, parameter(request, "device"), Number.MAX_SAFE_INTEGER);
-    const { text, versions } = await versionsOf(context, device.id, path);
-    const evidence = await store.evidence(device.id, text);
-    return Promise.all(versions.map((version) => historyLine(store, version, evidence)));
+  route(app, "GET /v1/devices/:device/history", {
+    role: "viewer",
+    summary: "List the versions of a data node",
+    query: historySchema,
+    handle: async ({ params, query: { path } }): Promise<readonly HistoryLine[]> => {
+      const device = await findDeviceAt(store, params.device, Number.MAX_SAFE_INTEGER);
+      const { text, versions } = await versionsOf(context, device.id, path);
+      const evidence = await store.evidence(device.id, text);
+      return Promise.all(versions.map((version) => historyLine(store, version, evidence)));
+    },
   });
 
-  app.get("/v1/diff", async (request): Promise<DiffView> => {
-    const { from, to } = readInput(diffSchema, request.query, "query");
-    await revisionOf(store, { revision: Math.max(from, to) });
-    return diffRevisions(store, { from, to });
+  route(app, "GET /v1/diff", {
+    role: "viewer",
+    summary: "Compare two revisions",
+    query: diffSchema,
+    handle: async ({ query: { from, to } }): Promise<DiffView> => {
+      await revisionOf(store, { revision: Math.max(from, to) });
+      return diffRevisions(store, { from, to });
+    },
   });
 
-  app.get("/v1/revisions", async (request): Promise<readonly RevisionLine[]> => {
-    const { limit, to } = readInput(revisionsSchema, request.query, "query");
-    const names = await deviceNames(store);
-    const views = await store.revisions({ limit, ...(to === undefined ? {} : { to }) });
-    return views.map((view) => revisionLine(view, names));
+  route(app, "GET /v1/revisions", {
+    role: "viewer",
+    summary: "List revisions",
+    query: revisionsSchema,
+    handle: async ({ query: { limit, to } }): Promise<readonly RevisionLine[]> => {
+      const names = await deviceNames(store);
+      const views = await store.revisions({ limit, ...(to === undefined ? {} : { to }) });
+      return views.map((view) => revisionLine(view, names));
+    },
   });
 
-  app.get("/v1/documents/:digest", async (request, reply) => {
-    const text = await store.documents.getText(parameter(request, "digest"));
-    return reply.type("text/plain; charset=utf-8").send(text);
+  route(app, "GET /v1/documents/:digest", {
+    role: "viewer",
+    summary: "Get a stored document",
+    handle: async ({ params, reply }) => {
+      const text = await store.documents.getText(params.digest);
+      return reply.type("text/plain; charset=utf-8").send(text);
+    },
   });
 }
 

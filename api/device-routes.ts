@@ -1,4 +1,4 @@
-import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { FastifyInstance } from "fastify";
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
 import type { DeviceDetail, DeviceView } from "../contract/api/devices.ts";
@@ -11,9 +11,9 @@ import type { GraphStore } from "../graph/store.ts";
 import { conflict } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { addContactRoutes, nameSchema, refuseIdAsName } from "./devices/contact-routes.ts";
-import { findDevice, findDevices, listDevices } from "./find-device.ts";
+import { findDevice, findDevices, listDevices, selectorQuery } from "./find-device.ts";
 import { plansOf } from "./plan-document.ts";
-import { actorOf, parameter, readInput } from "./request.ts";
+import { route } from "./http/route.ts";
 import { conditionLine, deviceViews } from "./views.ts";
 import { addMetadataRoutes } from "./devices/metadata-routes.ts";
 import { isSelector } from "../model/device-selector.ts";
@@ -23,33 +23,52 @@ const renameSchema = z.strictObject({ name: nameSchema });
 export function addDeviceRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.get(
-    "/v1/devices",
-    async (request): Promise<readonly DeviceView[]> => deviceViews(store, await listDevices(store, request.query)),
-  );
+  route(app, "GET /v1/devices", {
+    role: "viewer",
+    summary: "List devices",
+    query: selectorQuery,
+    handle: async ({ query }): Promise<readonly DeviceView[]> => deviceViews(store, await listDevices(store, query)),
+  });
 
-  app.get("/v1/devices/:device", async (request): Promise<DeviceDetail> => {
-    const device = await findDevice(store, parameter(request, "device"));
-    return deviceDetail(store, device);
+  route(app, "GET /v1/devices/:device", {
+    role: "viewer",
+    summary: "Get a device",
+    handle: async ({ params }): Promise<DeviceDetail> => {
+      const device = await findDevice(store, params.device);
+      return deviceDetail(store, device);
+    },
   });
 
   addContactRoutes(app, context);
   addMetadataRoutes(app, context);
 
-  app.post("/v1/devices/:device/name", async (request): Promise<DeviceView | undefined> => {
-    const actor = actorOf(request);
-    const { name } = readInput(renameSchema, request.body, "body");
-    return rename(context, await findDevice(store, parameter(request, "device")), { name, actor });
+  route(app, "POST /v1/devices/:device/name", {
+    role: "admin",
+    summary: "Rename a device",
+    body: renameSchema,
+    handle: async ({ params, actor, body: { name } }): Promise<DeviceView | undefined> =>
+      rename(context, await findDevice(store, params.device), { name, actor }),
   });
 
-  app.post("/v1/devices/:device/pause", (request) => setSelectedState(store, request, "paused"));
-  app.post("/v1/devices/:device/resume", (request) => setSelectedState(store, request, "managed"));
+  route(app, "POST /v1/devices/:device/pause", {
+    role: "operator",
+    summary: "Pause writes to a device",
+    handle: ({ params, actor }) => setSelectedState(store, params.device, { state: "paused", actor }),
+  });
+  route(app, "POST /v1/devices/:device/resume", {
+    role: "operator",
+    summary: "Resume writes to a device",
+    handle: ({ params, actor }) => setSelectedState(store, params.device, { state: "managed", actor }),
+  });
 
-  app.delete("/v1/devices/:device", async (request): Promise<DeviceView | undefined> => {
-    const actor = actorOf(request);
-    const device = await findDevice(store, parameter(request, "device"));
-    await refuseInUse(store, device);
-    return (await setState(store, [device], { state: "removed", actor }))[0];
+  route(app, "DELETE /v1/devices/:device", {
+    role: "admin",
+    summary: "Remove a device from the inventory",
+    handle: async ({ params, actor }): Promise<DeviceView | undefined> => {
+      const device = await findDevice(store, params.device);
+      await refuseInUse(store, device);
+      return (await setState(store, [device], { state: "removed", actor }))[0];
+    },
   });
 }
 
@@ -125,12 +144,10 @@ async function rename(
 /** Answers a name with one device, and a selector with a list. */
 async function setSelectedState(
   store: GraphStore,
-  request: FastifyRequest,
-  state: DeviceRecord["state"],
+  selection: string,
+  to: Parameters<typeof setState>[2],
 ): Promise<DeviceView | readonly DeviceView[] | undefined> {
-  const actor = actorOf(request);
-  const selection = parameter(request, "device");
-  const views = await setState(store, await findDevices(store, [selection]), { state, actor });
+  const views = await setState(store, await findDevices(store, [selection]), to);
   return isSelector(selection) ? views : views[0];
 }
 

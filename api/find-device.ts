@@ -2,7 +2,6 @@ import { z } from "zod";
 import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { ApiError, notFound, badRequest } from "./api-error.ts";
-import { readInput } from "./request.ts";
 import { isSelector, selectDevices } from "../model/device-selector.ts";
 
 /** By id or present name; removed devices are not found. Error 404 `unknown-device`. */
@@ -73,12 +72,14 @@ export async function findDevices(
 }
 
 /** All devices, or those of the query's `selector`. */
-export function listDevices(store: GraphStore, query: unknown): Promise<readonly DeviceRecord[]> {
-  const { selector } = readInput(selectorQuery, query, "query");
+export function listDevices(
+  store: GraphStore,
+  { selector }: z.infer<typeof selectorQuery>,
+): Promise<readonly DeviceRecord[]> {
   return selector === undefined ? store.devices() : findDevices(store, [selector]);
 }
 
-const selectorQuery = z.object({ selector: z.string().min(1).optional() });
+export const selectorQuery = z.object({ selector: z.string().min(1).optional() });
 
 function selected(selector: string, devices: readonly DeviceRecord[]): readonly DeviceRecord[] {
   const result = selectDevices(selector, devices);

@@ -7,7 +7,8 @@ import type { BackupReport } from "../graph/backup/write-backup.ts";
 import { ApiError, badRequest, errorAnswer, notFound } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { newRunId } from "./new-id.ts";
-import { actorOf, askUntil, parameter, readInput, waitSchema } from "./request.ts";
+import { route } from "./http/route.ts";
+import { askUntil, waitSchema } from "./request.ts";
 import { readInstant } from "./revision-query.ts";
 
 const pruneSchema = z.strictObject({
@@ -49,34 +50,45 @@ export function addHistoryRoutes(app: FastifyInstance, { store, closing }: ApiCo
     return { run };
   }
 
-  app.post("/v1/history/prune", (request, reply): StartedRun => {
-    const body = readInput(pruneSchema, request.body, "body");
-    const before = readInstant(body.before);
-    const actor = actorOf(request);
-    reply.code(202);
-    return start(
-      (): Promise<PruneView> =>
-        body.mode === "preview" ? store.previewPrune(before) : store.prune({ before, actor, key: body.key }),
-    );
+  route(app, "POST /v1/history/prune", {
+    role: "admin",
+    summary: "Prune old history",
+    body: pruneSchema,
+    status: 202,
+    handle: ({ body, actor }): StartedRun => {
+      const before = readInstant(body.before);
+      return start(
+        (): Promise<PruneView> =>
+          body.mode === "preview" ? store.previewPrune(before) : store.prune({ before, actor, key: body.key }),
+      );
+    },
   });
 
-  app.post("/v1/backups", (request, reply): StartedRun => {
-    const { folder } = readInput(backupSchema, request.body, "body");
-    if (!isAbsolute(folder)) throw badRequest("folder must be an absolute path on the machine of the graph's owner");
-    reply.code(202);
-    return start(async () => backupView(await store.backup(folder).catch(refuseFiles)));
+  route(app, "POST /v1/backups", {
+    role: "admin",
+    summary: "Write a backup on the server",
+    body: backupSchema,
+    status: 202,
+    handle: ({ body: { folder } }): StartedRun => {
+      if (!isAbsolute(folder)) throw badRequest("folder must be an absolute path on the machine of the graph's owner");
+      return start(async () => backupView(await store.backup(folder).catch(refuseFiles)));
+    },
   });
 
-  app.get("/v1/runs/upkeep/:id", async (request): Promise<RunView<unknown>> => {
-    const { wait } = readInput(waitSchema, request.query, "query");
-    const id = parameter(request, "id");
-    const view = () => {
-      const found = runs.get(id);
-      if (found !== undefined) return Promise.resolve(found);
-      const message = `there is no run upkeep/${id}; it is forgotten when the graph's owner ends`;
-      return Promise.reject(notFound("unknown-run", message, "ask for it again"));
-    };
-    return askUntil(view, { done: (one) => one.kind !== "running", waitSeconds: wait, signal: closing });
+  route(app, "GET /v1/runs/upkeep/:id", {
+    role: "admin",
+    summary: "Get the state of a prune or backup",
+    query: waitSchema,
+    handle: async ({ params, query: { wait } }): Promise<RunView<unknown>> => {
+      const id = params.id;
+      const view = () => {
+        const found = runs.get(id);
+        if (found !== undefined) return Promise.resolve(found);
+        const message = `there is no run upkeep/${id}; it is forgotten when the graph's owner ends`;
+        return Promise.reject(notFound("unknown-run", message, "ask for it again"));
+      };
+      return askUntil(view, { done: (one) => one.kind !== "running", waitSeconds: wait, signal: closing });
+    },
   });
 }
 

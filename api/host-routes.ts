@@ -6,7 +6,8 @@ import { parseHostGoal } from "../goal/site/parse-host-goal.ts";
 import { exportedGoal, exportedGoals } from "../graph/exported-goals.ts";
 import { ApiError, notFound } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
-import { actorOf, parameter, readInput } from "./request.ts";
+import { route } from "./http/route.ts";
+import { readInput } from "./request.ts";
 import { startPlan } from "./start-plan.ts";
 
 const putSchema = z.strictObject({ goal: z.string() });
@@ -14,32 +15,43 @@ const putSchema = z.strictObject({ goal: z.string() });
 export function addHostRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.get("/v1/hosts", async (): Promise<readonly HostView[]> => exportedGoals(store));
+  route(app, "GET /v1/hosts", {
+    role: "viewer",
+    summary: "List hosts with an exported goal file",
+    handle: async (): Promise<readonly HostView[]> => exportedGoals(store),
+  });
 
-  app.post("/v1/hosts/:host/goals", async (request, reply): Promise<StartedSubmission> => {
-    const actor = actorOf(request);
-    const host = readInput(hostName, parameter(request, "host"), "path");
-    const { goal } = readInput(putSchema, request.body, "body");
-    const parsed = parseHostGoal(goal);
-    if (parsed.kind === "error") {
-      const message = `no goal for host ${host}; nothing was written`;
-      throw new ApiError(400, { code: "Refused", message, diagnostics: parsed.diagnostics });
-    }
-    const digest = await store.documents.put(goal);
-    reply.code(202);
-    return startPlan(context, {
-      actor,
-      source: { kind: "host", host, goal: digest, devices: [] },
-      options: { policy: "all-or-nothing", includeDrift: "leave", unrelated: "refuse" },
-    });
+  route(app, "POST /v1/hosts/:host/goals", {
+    role: "operator",
+    summary: "Plan a new goal file for a host",
+    body: putSchema,
+    status: 202,
+    handle: async ({ params, actor, body: { goal } }): Promise<StartedSubmission> => {
+      const host = readInput(hostName, params.host, "path");
+      const parsed = parseHostGoal(goal);
+      if (parsed.kind === "error") {
+        const message = `no goal for host ${host}; nothing was written`;
+        throw new ApiError(400, { code: "Refused", message, diagnostics: parsed.diagnostics });
+      }
+      const digest = await store.documents.put(goal);
+      return startPlan(context, {
+        actor,
+        source: { kind: "host", host, goal: digest, devices: [] },
+        options: { policy: "all-or-nothing", includeDrift: "leave", unrelated: "refuse" },
+      });
+    },
   });
 
   /** The exported goal file, to the last byte. */
-  app.get("/v1/hosts/:host/goal", async (request, reply) => {
-    const host = parameter(request, "host");
-    const exported = await exportedGoal(store, host);
-    if (exported === undefined)
-      throw notFound("unknown-host", `no goal file of host ${host} was exported`, "tenure site list shows the hosts");
-    return reply.type("application/json; charset=utf-8").send(await store.documents.getText(exported.digest));
+  route(app, "GET /v1/hosts/:host/goal", {
+    role: "viewer",
+    summary: "Get the exported goal file of a host",
+    handle: async ({ params, reply }) => {
+      const host = params.host;
+      const exported = await exportedGoal(store, host);
+      if (exported === undefined)
+        throw notFound("unknown-host", `no goal file of host ${host} was exported`, "tenure site list shows the hosts");
+      return reply.type("application/json; charset=utf-8").send(await store.documents.getText(exported.digest));
+    },
   });
 }

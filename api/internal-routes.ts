@@ -5,7 +5,7 @@ import { recordLesson } from "../graph/device-memory.ts";
 import { addTransactionRoutes } from "./transaction-routes.ts";
 import type { ApiContext } from "./context.ts";
 import { findDevice } from "./find-device.ts";
-import { parameter, readInput } from "./request.ts";
+import { route } from "./http/route.ts";
 
 /** Observations of large devices pass here; public requests are far smaller. */
 const MAX_DOCUMENTS_BYTES = 256 * 1024 * 1024;
@@ -32,33 +32,55 @@ export function addInternalRoutes(app: FastifyInstance, { store }: ApiContext): 
     },
   );
 
-  app.get("/internal/v1/documents/:digest", async (request, reply) => {
-    const text = await store.documents.getText(parameter(request, "digest"));
-    return reply.type("text/plain; charset=utf-8").send(text);
+  route(app, "GET /internal/v1/documents/:digest", {
+    role: "worker",
+    summary: "Get a stored document",
+    handle: async ({ params, reply }) => {
+      const text = await store.documents.getText(params.digest);
+      return reply.type("text/plain; charset=utf-8").send(text);
+    },
   });
 
-  app.post("/internal/v1/documents", { bodyLimit: MAX_DOCUMENTS_BYTES }, async (request) => {
-    const { contents } = readInput(documentsSchema, request.body, "body");
-    return { digests: await store.documents.putAll(contents) };
+  route(app, "POST /internal/v1/documents", {
+    role: "worker",
+    summary: "Store documents",
+    body: documentsSchema,
+    options: { bodyLimit: MAX_DOCUMENTS_BYTES },
+    handle: async ({ body: { contents } }) => {
+      return { digests: await store.documents.putAll(contents) };
+    },
   });
 
   addTransactionRoutes(app, store);
 
-  app.post("/internal/v1/devices/:device/lessons", async (request, reply) => {
-    const device = await findDevice(store, parameter(request, "device"));
-    await recordLesson(store, device.id, readInput(lessonSchema, request.body, "body"));
-    return reply.code(204).send();
+  route(app, "POST /internal/v1/devices/:device/lessons", {
+    role: "worker",
+    summary: "Record learned device behaviour",
+    body: lessonSchema,
+    handle: async ({ params, body, reply }) => {
+      const device = await findDevice(store, params.device);
+      await recordLesson(store, device.id, body);
+      return reply.code(204).send();
+    },
   });
 
-  app.put("/internal/v1/ciphertexts/:keyId/:hmac", async (request, reply) => {
-    const ciphertext = z.instanceof(Uint8Array).parse(request.body);
-    await store.sealedDocuments.put(sealedName(parameter(request, "keyId"), parameter(request, "hmac")), ciphertext);
-    return reply.code(204).send();
+  route(app, "PUT /internal/v1/ciphertexts/:keyId/:hmac", {
+    role: "worker",
+    summary: "Store an encrypted secret",
+    body: z.instanceof(Uint8Array),
+    handle: async ({ params, body: ciphertext, reply }) => {
+      await store.sealedDocuments.put(sealedName(params.keyId, params.hmac), ciphertext);
+      return reply.code(204).send();
+    },
   });
 
-  app.get("/internal/v1/ciphertexts/:keyId/:hmac", async (request, reply) => {
-    const found = await store.sealedDocuments.get(sealedName(parameter(request, "keyId"), parameter(request, "hmac")));
-    return reply.type("application/octet-stream").send(Buffer.from(found));
+  route(app, "GET /internal/v1/ciphertexts/:keyId/:hmac", {
+    role: "worker",
+    summary: "Get an encrypted secret",
+    handle: async ({ params, reply }) => {
+      const found = await store.sealedDocuments.get(sealedName(params.keyId, params.hmac));
+      return reply.type("application/octet-stream").send(Buffer.from(found));
+    },
   });
 }
 

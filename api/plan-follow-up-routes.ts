@@ -16,7 +16,8 @@ import { findPlan } from "./find-plan.ts";
 import { newRunId } from "./new-id.ts";
 import { readHeader, readSection } from "./plan-document.ts";
 import { durationField } from "./plan-times.ts";
-import { actorOf, askUntil, parameter, readInput } from "./request.ts";
+import { route } from "./http/route.ts";
+import { askUntil } from "./request.ts";
 import { changeOptionsShape, permissionsOf, permissionsShape, startChange } from "./start-change.ts";
 import { startPlan } from "./start-plan.ts";
 
@@ -34,49 +35,68 @@ const MOST_PATHS = 200;
 export function addFollowUpRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.post("/v1/plans/:plan/retry", async (request): Promise<DecisionAnswer> => {
-    const body = readInput(retrySchema, request.body, "body");
-    const retry = { id: newRunId("retry"), actor: actorOf(request), waitForDevicesMs: body.waitForDevices };
-    const view = await findPlan(store, parameter(request, "plan"));
-    const { plan } = view.plan;
-    const named = body.devices.length === 0 ? [] : (await findDevices(store, body.devices)).map(({ id }) => id);
-    const scope = await retryScope(store, view, named);
-    if (scope.kind === "refused") {
-      const { code, message, remedy } = scope;
-      await store.recordRefusal({ plan, what: "retry", actor: retry.actor, code, message, key: `${plan}/${retry.id}` });
-      throw conflict(code, message, remedy);
-    }
-    await startRetry(context, view, { retry, devices: scope.devices });
-    await untilReopened(context, view);
-    const isWidened = named.length > 0 && scope.devices.length > new Set(named).size;
-    const notice = isWidened ? `plan ${plan} is all-or-nothing, so all its devices are retried` : undefined;
-    return { plan, state: PlanState.applying, notice };
+  route(app, "POST /v1/plans/:plan/retry", {
+    role: ["operator", "approver"],
+    summary: "Retry a plan under its approval",
+    body: retrySchema,
+    handle: async ({ params, body, actor }): Promise<DecisionAnswer> => {
+      const retry = { id: newRunId("retry"), actor, waitForDevicesMs: body.waitForDevices };
+      const view = await findPlan(store, params.plan);
+      const { plan } = view.plan;
+      const named = body.devices.length === 0 ? [] : (await findDevices(store, body.devices)).map(({ id }) => id);
+      const scope = await retryScope(store, view, named);
+      if (scope.kind === "refused") {
+        const { code, message, remedy } = scope;
+        await store.recordRefusal({
+          plan,
+          what: "retry",
+          actor: retry.actor,
+          code,
+          message,
+          key: `${plan}/${retry.id}`,
+        });
+        throw conflict(code, message, remedy);
+      }
+      await startRetry(context, view, { retry, devices: scope.devices });
+      await untilReopened(context, view);
+      const isWidened = named.length > 0 && scope.devices.length > new Set(named).size;
+      const notice = isWidened ? `plan ${plan} is all-or-nothing, so all its devices are retried` : undefined;
+      return { plan, state: PlanState.applying, notice };
+    },
   });
 
-  app.post("/v1/plans/:plan/refresh", async (request, reply): Promise<StartedSubmission> => {
-    const permissions = readInput(refreshSchema, request.body, "body");
-    const view = await findPlan(store, parameter(request, "plan"));
-    if (view.state === PlanState.applying || view.state === PlanState.applied)
-      throw conflict("wrong-state", `plan ${view.plan.plan} is ${view.state} and cannot be refreshed`);
-    reply.code(202);
-    return refresh(context, view, { actor: actorOf(request), permissions });
+  route(app, "POST /v1/plans/:plan/refresh", {
+    role: "operator",
+    summary: "Plan the same request again",
+    body: refreshSchema,
+    status: 202,
+    handle: async ({ params, actor, body: permissions }): Promise<StartedSubmission> => {
+      const view = await findPlan(store, params.plan);
+      if (view.state === PlanState.applying || view.state === PlanState.applied)
+        throw conflict("wrong-state", `plan ${view.plan.plan} is ${view.state} and cannot be refreshed`);
+      return refresh(context, view, { actor, permissions });
+    },
   });
 
-  app.post("/v1/plans/:plan/revert", async (request, reply): Promise<StartedSubmission> => {
-    const change = readInput(revertSchema, request.body, "body");
-    const { plan: record, state } = await findPlan(store, parameter(request, "plan"));
-    const { plan, direction, policy } = record;
-    if (direction === "export")
-      throw conflict(
-        "wrong-state",
-        `plan ${plan} exported a host's goal file`,
-        "tenure site put, with the earlier site model",
-      );
-    if (state !== PlanState.applied && state !== PlanState.partial)
-      throw conflict("wrong-state", `plan ${plan} is ${state}; only an applied or partial plan can be reverted`);
-    const link = { kind: "revert", plan } as const;
-    reply.code(202);
-    return startChange(context, link, { change: { policy, ...change }, actor: actorOf(request), follows: link });
+  route(app, "POST /v1/plans/:plan/revert", {
+    role: "operator",
+    summary: "Plan the inverse of an applied plan",
+    body: revertSchema,
+    status: 202,
+    handle: async ({ params, actor, body: change }): Promise<StartedSubmission> => {
+      const { plan: record, state } = await findPlan(store, params.plan);
+      const { plan, direction, policy } = record;
+      if (direction === "export")
+        throw conflict(
+          "wrong-state",
+          `plan ${plan} exported a host's goal file`,
+          "tenure site put, with the earlier site model",
+        );
+      if (state !== PlanState.applied && state !== PlanState.partial)
+        throw conflict("wrong-state", `plan ${plan} is ${state}; only an applied or partial plan can be reverted`);
+      const link = { kind: "revert", plan } as const;
+      return startChange(context, link, { change: { policy, ...change }, actor, follows: link });
+    },
   });
 }
 

@@ -13,7 +13,8 @@ import { findDevices } from "./find-device.ts";
 import { findPlan } from "./find-plan.ts";
 import { planDetail, planLine } from "./plan-detail.ts";
 import { readHeader, readSection } from "./plan-document.ts";
-import { actorOf, askUntil, parameter, readInput, waitSchema } from "./request.ts";
+import { route } from "./http/route.ts";
+import { askUntil, waitSchema } from "./request.ts";
 import { startPlan } from "./start-plan.ts";
 import { addFollowUpRoutes } from "./plan-follow-up-routes.ts";
 import { progressOf } from "./plan-progress.ts";
@@ -31,68 +32,85 @@ const watchSchema = waitSchema.extend({ after: z.string().optional() });
 export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.get(
-    "/v1/plans",
-    async (): Promise<readonly PlanSummary[]> =>
+  route(app, "GET /v1/plans", {
+    role: "viewer",
+    summary: "List plans",
+    handle: async (): Promise<readonly PlanSummary[]> =>
       Promise.all((await store.plans()).map((plan) => planLine(context, plan))),
-  );
+  });
 
-  app.post("/v1/plans", async (request, reply): Promise<StartedSubmission> => {
-    const body = readInput(createSchema, request.body, "body");
-    reply.code(202);
-    return startDriftPlan(context, body, actorOf(request));
+  route(app, "POST /v1/plans", {
+    role: "operator",
+    summary: "Create a plan that enforces desired state or accepts drift",
+    body: createSchema,
+    status: 202,
+    handle: async ({ body, actor }): Promise<StartedSubmission> => startDriftPlan(context, body, actor),
   });
 
   /** With `after=STATE&wait=SECONDS` the answer comes when the plan has left that state. */
-  app.get("/v1/plans/:plan", async (request): Promise<PlanDetail> => {
-    const id = parameter(request, "plan");
-    const { wait, after } = readInput(watchSchema, request.query, "query");
-    const view = await askUntil(() => findPlan(store, id), {
-      done: (plan) => after === undefined || plan.state !== after,
-      waitSeconds: wait,
-      signal: context.closing,
-    });
-    return planDetail(context, view);
+  route(app, "GET /v1/plans/:plan", {
+    role: "viewer",
+    summary: "Get a plan, or wait for its next state",
+    query: watchSchema,
+    handle: async ({ params, query: { wait, after } }): Promise<PlanDetail> => {
+      const id = params.plan;
+      const view = await askUntil(() => findPlan(store, id), {
+        done: (plan) => after === undefined || plan.state !== after,
+        waitSeconds: wait,
+        signal: context.closing,
+      });
+      return planDetail(context, view);
+    },
   });
 
-  app.get("/v1/plans/:plan/progress", async (request): Promise<PlanProgressView> => {
-    return progressOf(context, await findPlan(store, parameter(request, "plan")));
+  route(app, "GET /v1/plans/:plan/progress", {
+    role: "viewer",
+    summary: "Get the progress of a plan by device",
+    handle: async ({ params }): Promise<PlanProgressView> => progressOf(context, await findPlan(store, params.plan)),
   });
 
   /** How the plan reads in a protocol: netconf, restconf or gnmi. */
-  app.get("/v1/plans/:plan/as/:form", async (request): Promise<readonly DeviceRequests[]> => {
-    const { plan } = await findPlan(store, parameter(request, "plan"));
-    const named = parameter(request, "form");
-    const form = PROTOCOL_FORMS.find((each) => each === named);
-    if (form === undefined) throw notFound("unknown-form", `${named} is none of ${PROTOCOL_FORMS.join(", ")}`);
-    const header = await readHeader(store, plan.digest);
-    if (header.scope.kind === "host")
-      throw badRequest(
-        `plan ${plan.plan} is a goal file for host ${header.scope.host} to fetch; no protocol carries it`,
+  route(app, "GET /v1/plans/:plan/as/:form", {
+    role: "viewer",
+    summary: "Render a plan as NETCONF, RESTCONF or gNMI requests",
+    handle: async ({ params }): Promise<readonly DeviceRequests[]> => {
+      const { plan } = await findPlan(store, params.plan);
+      const named = params.form;
+      const form = PROTOCOL_FORMS.find((each) => each === named);
+      if (form === undefined) throw notFound("unknown-form", `${named} is none of ${PROTOCOL_FORMS.join(", ")}`);
+      const header = await readHeader(store, plan.digest);
+      if (header.scope.kind === "host")
+        throw badRequest(
+          `plan ${plan.plan} is a goal file for host ${header.scope.host} to fetch; no protocol carries it`,
+        );
+      return Promise.all(
+        Object.entries(header.sections).map(async ([name, digest]) => {
+          const planned = {
+            ...(await plannedOperations(context, digest)),
+            patchId: `${plan.plan}/${name}`,
+            target: name,
+          };
+          const written = writeInProtocol(form, planned);
+          return written.kind === "ok"
+            ? { name, ...written.value, problems: [] }
+            : { name, requests: [], wholeLists: [], problems: written.diagnostics };
+        }),
       );
-    return Promise.all(
-      Object.entries(header.sections).map(async ([name, digest]) => {
-        const planned = {
-          ...(await plannedOperations(context, digest)),
-          patchId: `${plan.plan}/${name}`,
-          target: name,
-        };
-        const written = writeInProtocol(form, planned);
-        return written.kind === "ok"
-          ? { name, ...written.value, problems: [] }
-          : { name, requests: [], wholeLists: [], problems: written.diagnostics };
-      }),
-    );
+    },
   });
 
-  app.get("/v1/plans/:plan/observations/:device", async (request, reply) => {
-    const { plan } = await findPlan(store, parameter(request, "plan"));
-    const name = parameter(request, "device");
-    const header = await readHeader(store, plan.digest);
-    const digest = header.sections[name];
-    if (digest === undefined) throw notFound("unknown-device", `plan ${plan.plan} has no section for ${name}`);
-    const content = await observedContent(store, await readSection(store, digest));
-    return reply.type("application/json; charset=utf-8").send(content);
+  route(app, "GET /v1/plans/:plan/observations/:device", {
+    role: "viewer",
+    summary: "Get the running configuration that a plan is based on",
+    handle: async ({ params, reply }) => {
+      const { plan } = await findPlan(store, params.plan);
+      const name = params.device;
+      const header = await readHeader(store, plan.digest);
+      const digest = header.sections[name];
+      if (digest === undefined) throw notFound("unknown-device", `plan ${plan.plan} has no section for ${name}`);
+      const content = await observedContent(store, await readSection(store, digest));
+      return reply.type("application/json; charset=utf-8").send(content);
+    },
   });
 
   addDecisionRoutes(app, context);

@@ -12,7 +12,8 @@ import type { OpenDevice } from "../graph/transactions/transaction-journal.ts";
 import { conflict } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { findDevice } from "./find-device.ts";
-import { actorOf, askUntil, parameter, readInput } from "./request.ts";
+import { route } from "./http/route.ts";
+import { askUntil } from "./request.ts";
 
 const resolveSchema: z.ZodType<ResolveDeviceRequest> = z.strictObject({
   force: z.boolean().optional(),
@@ -22,19 +23,23 @@ const resolveSchema: z.ZodType<ResolveDeviceRequest> = z.strictObject({
 const WAIT_SECONDS = 60;
 
 export function addRecoveryRoutes(app: FastifyInstance, context: ApiContext): void {
-  app.post("/v1/devices/:device/resolve", async (request): Promise<ResolveDeviceAnswer> => {
-    const body = readInput(resolveSchema, request.body, "body");
-    return resolveDevice(context, await findDevice(context.store, parameter(request, "device")), {
-      ...body,
-      actor: actorOf(request),
-    });
+  route(app, "POST /v1/devices/:device/resolve", {
+    role: "operator",
+    summary: "Recover or release a quarantined device",
+    body: resolveSchema,
+    handle: async ({ params, body, actor }): Promise<ResolveDeviceAnswer> =>
+      resolveDevice(context, await findDevice(context.store, params.device), {
+        ...body,
+        actor,
+      }),
   });
 
-  app.post(
-    "/v1/devices/:device/save",
-    async (request): Promise<SaveDeviceAnswer> =>
-      saveDevice(context, await findDevice(context.store, parameter(request, "device"))),
-  );
+  route(app, "POST /v1/devices/:device/save", {
+    role: "operator",
+    summary: "Save the running configuration of a device",
+    handle: async ({ params }): Promise<SaveDeviceAnswer> =>
+      saveDevice(context, await findDevice(context.store, params.device)),
+  });
 }
 
 async function resolveDevice(

@@ -26,13 +26,6 @@ function fieldOf({ path }: Pick<z.core.$ZodIssue, "path">): string | undefined {
   return path.length === 0 ? undefined : path.map(String).join(".");
 }
 
-/** A path parameter of the route. */
-export function parameter(request: FastifyRequest, name: string): string {
-  const value = (request.params as Readonly<Record<string, string | undefined>>)[name];
-  if (value === undefined || value === "") throw badRequest(`${name} is missing`);
-  return value;
-}
-
 const CONTROL = /\p{Cc}/u;
 
 /** Who acts. Error 400 without a usable name: nothing is ever done by nobody. */

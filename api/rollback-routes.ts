@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { StartedSubmission } from "../contract/api.ts";
 import type { ApiContext } from "./context.ts";
 import { findDevices } from "./find-device.ts";
-import { actorOf, readInput } from "./request.ts";
+import { route } from "./http/route.ts";
 import { revisionOf } from "./revision-query.ts";
 import { changeOptionsShape, startChange } from "./start-change.ts";
 
@@ -17,14 +17,17 @@ const rollbackSchema = z.strictObject({
 export function addRollbackRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.post("/v1/rollbacks", async (request, reply): Promise<StartedSubmission> => {
-    const actor = actorOf(request);
-    const { to, devices: names, ...change } = readInput(rollbackSchema, request.body, "body");
-    const revision = await revisionOf(store, { revision: to });
-    // Asked of the store too: only it knows what was pruned.
-    await store.services({ revision });
-    const devices = names === undefined ? "all" : (await findDevices(store, names)).map((device) => device.id);
-    reply.code(202);
-    return startChange(context, { kind: "rollback", to: revision, devices }, { change, actor });
+  route(app, "POST /v1/rollbacks", {
+    role: "operator",
+    summary: "Plan a rollback to a revision",
+    body: rollbackSchema,
+    status: 202,
+    handle: async ({ actor, body: { to, devices: names, ...change } }): Promise<StartedSubmission> => {
+      const revision = await revisionOf(store, { revision: to });
+      // Asked of the store too: only it knows what was pruned.
+      await store.services({ revision });
+      const devices = names === undefined ? "all" : (await findDevices(store, names)).map((device) => device.id);
+      return startChange(context, { kind: "rollback", to: revision, devices }, { change, actor });
+    },
   });
 }

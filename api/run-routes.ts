@@ -6,7 +6,8 @@ import { failureBody, notFound } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { findDevices } from "./find-device.ts";
 import { newRunId } from "./new-id.ts";
-import { actorOf, askUntil, parameter, readInput, waitSchema } from "./request.ts";
+import { route } from "./http/route.ts";
+import { askUntil, waitSchema } from "./request.ts";
 import { lockWait } from "./lock-waits.ts";
 
 const devices = z.array(z.string().min(1)).optional();
@@ -29,51 +30,63 @@ const kindSchema = z.enum(["device", "probe", "import", "drift"]);
 export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store, temporal } = context;
 
-  app.post("/v1/imports", async (request, reply): Promise<StartedRun> => {
-    const body = readInput(importSchema, request.body, "body");
-    const found = await findDevices(store, body.devices);
-    const submission = newRunId("import");
-    const run = workflowId.importDevices(submission);
-    const input = {
-      submission,
-      devices: found.map((device) => device.id),
-      actor: actorOf(request),
-      mode: body.mode,
-      empty: body.empty,
-    };
-    await temporal.start({ workflow: "importDevices", id: run, input, reuse: "once" });
-    reply.code(202);
-    return { run };
+  route(app, "POST /v1/imports", {
+    role: "operator",
+    summary: "Import the running configuration of devices",
+    body: importSchema,
+    status: 202,
+    handle: async ({ body, actor }): Promise<StartedRun> => {
+      const found = await findDevices(store, body.devices);
+      const submission = newRunId("import");
+      const run = workflowId.importDevices(submission);
+      const input = {
+        submission,
+        devices: found.map((device) => device.id),
+        actor,
+        mode: body.mode,
+        empty: body.empty,
+      };
+      await temporal.start({ workflow: "importDevices", id: run, input, reuse: "once" });
+      return { run };
+    },
   });
 
-  app.post("/v1/drift-checks", async (request, reply): Promise<StartedRun> => {
-    const body = readInput(driftSchema, request.body, "body");
-    const found = await findDevices(store, body.devices);
-    const submission = newRunId("drift");
-    const run = workflowId.checkDrift(submission);
-    await temporal.start({
-      workflow: "checkDrift",
-      id: run,
-      input: { submission, devices: found.map((device) => device.id), actor: actorOf(request) },
-      reuse: "once",
-    });
-    reply.code(202);
-    return { run };
+  route(app, "POST /v1/drift-checks", {
+    role: "operator",
+    summary: "Check devices for drift",
+    body: driftSchema,
+    status: 202,
+    handle: async ({ body, actor }): Promise<StartedRun> => {
+      const found = await findDevices(store, body.devices);
+      const submission = newRunId("drift");
+      const run = workflowId.checkDrift(submission);
+      await temporal.start({
+        workflow: "checkDrift",
+        id: run,
+        input: { submission, devices: found.map((device) => device.id), actor },
+        reuse: "once",
+      });
+      return { run };
+    },
   });
 
-  app.get("/v1/runs/:kind/:id", async (request): Promise<RunView<unknown>> => {
-    const { wait } = readInput(waitSchema, request.query, "query");
-    const kind = kindSchema.safeParse(parameter(request, "kind"));
-    if (!kind.success) throw notFound("unknown-run", `there are no runs of kind ${parameter(request, "kind")}`);
-    const run = workflowOf[kind.data](parameter(request, "id"));
-    const view = await askUntil(() => runView(context, run), {
-      done: ({ kind }) => kind !== "running",
-      waitSeconds: wait,
-      signal: context.closing,
-    });
-    return view.kind === "running"
-      ? { ...view, retrying: await temporal.retrying(run), waitsFor: await lockWait(store, run) }
-      : view;
+  route(app, "GET /v1/runs/:kind/:id", {
+    role: "viewer",
+    summary: "Get the state of a run",
+    query: waitSchema,
+    handle: async ({ params, query: { wait } }): Promise<RunView<unknown>> => {
+      const kind = kindSchema.safeParse(params.kind);
+      if (!kind.success) throw notFound("unknown-run", `there are no runs of kind ${params.kind}`);
+      const run = workflowOf[kind.data](params.id);
+      const view = await askUntil(() => runView(context, run), {
+        done: ({ kind }) => kind !== "running",
+        waitSeconds: wait,
+        signal: context.closing,
+      });
+      return view.kind === "running"
+        ? { ...view, retrying: await temporal.retrying(run), waitsFor: await lockWait(store, run) }
+        : view;
+    },
   });
 }
 

@@ -20,7 +20,8 @@ import { ApiError, failureBody, notFound } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { planOfSubmission } from "./new-id.ts";
 import { planDetail } from "./plan-detail.ts";
-import { actorOf, askUntil, parameter, readInput, waitSchema } from "./request.ts";
+import { route } from "./http/route.ts";
+import { askUntil, waitSchema } from "./request.ts";
 import { revisionQuery, revisionOf } from "./revision-query.ts";
 import { changeOptionsShape, startChange } from "./start-change.ts";
 import { conditionLine, deviceNames, serviceView } from "./views.ts";
@@ -35,91 +36,128 @@ const removeSchema = z.strictObject(changeOptionsShape);
 export function addServiceRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.get("/v1/services", async (request): Promise<readonly ServiceView[]> => {
-    const revision = await revisionOf(store, readInput(revisionQuery, request.query, "query"));
-    const names = await deviceNames(store);
-    const when = await whenOf(store, revision);
-    return (await store.services({ revision })).map((service) => serviceView(service, names, when));
+  route(app, "GET /v1/services", {
+    role: "viewer",
+    summary: "List services",
+    query: revisionQuery,
+    handle: async ({ query }): Promise<readonly ServiceView[]> => {
+      const revision = await revisionOf(store, query);
+      const names = await deviceNames(store);
+      const when = await whenOf(store, revision);
+      return (await store.services({ revision })).map((service) => serviceView(service, names, when));
+    },
   });
 
-  app.get("/v1/services/:service", async (request): Promise<ServiceDetail> => {
-    const name = parameter(request, "service");
-    const revision = await revisionOf(store, readInput(revisionQuery, request.query, "query"));
-    const service = await store.service(name, { revision });
-    if (service === undefined) throw unknownService(name);
-    const names = await deviceNames(store);
-    const links = await store.linksOf(name, { revision });
-    const when = await whenOf(store, revision);
-    const conditions = when === "now" ? await store.conditions({ kind: "service", name }) : [];
-    return {
-      ...serviceView(service, names, when),
-      conditions: conditions.map(conditionLine),
-      parameters: JSON.parse(service.parameters) as unknown,
-      links: links
-        .map(({ device, path, relation, value, scope, onRemove }) => ({
-          device: names.get(device) ?? device,
-          path,
-          relation,
-          value,
-          scope,
-          onRemove,
-        }))
-        .sort((a, b) => compareText(a.device, b.device) || compareText(a.path, b.path)),
-    };
+  route(app, "GET /v1/services/:service", {
+    role: "viewer",
+    summary: "Get a service",
+    query: revisionQuery,
+    handle: async ({ params, query }): Promise<ServiceDetail> => {
+      const name = params.service;
+      const revision = await revisionOf(store, query);
+      const service = await store.service(name, { revision });
+      if (service === undefined) throw unknownService(name);
+      const names = await deviceNames(store);
+      const links = await store.linksOf(name, { revision });
+      const when = await whenOf(store, revision);
+      const conditions = when === "now" ? await store.conditions({ kind: "service", name }) : [];
+      return {
+        ...serviceView(service, names, when),
+        conditions: conditions.map(conditionLine),
+        parameters: JSON.parse(service.parameters) as unknown,
+        links: links
+          .map(({ device, path, relation, value, scope, onRemove }) => ({
+            device: names.get(device) ?? device,
+            path,
+            relation,
+            value,
+            scope,
+            onRemove,
+          }))
+          .sort((a, b) => compareText(a.device, b.device) || compareText(a.path, b.path)),
+      };
+    },
   });
 
-  app.post("/v1/services", async (request, reply): Promise<StartedSubmission> => {
-    const actor = actorOf(request);
-    const { files, ...change } = readInput(putSchema, request.body, "body");
-    refuseUnreadable(files);
-    const document: SubmissionDocument = { format: "tenure-submission/1", files };
-    const digest = await store.documents.put(canonicalJson(document));
-    reply.code(202);
-    return startChange(context, { kind: "put", document: digest }, { change, actor });
+  route(app, "POST /v1/services", {
+    role: "operator",
+    summary: "Submit service definitions and instances",
+    body: putSchema,
+    status: 202,
+    handle: async ({ actor, body: { files, ...change } }): Promise<StartedSubmission> => {
+      refuseUnreadable(files);
+      const document: SubmissionDocument = { format: "tenure-submission/1", files };
+      const digest = await store.documents.put(canonicalJson(document));
+      return startChange(context, { kind: "put", document: digest }, { change, actor });
+    },
   });
 
-  app.post("/v1/services/:service/removal", async (request, reply): Promise<StartedSubmission> => {
-    const actor = actorOf(request);
-    const name = parameter(request, "service");
-    const change = readInput(removeSchema, request.body, "body");
-    if ((await store.service(name)) === undefined) throw unknownService(name);
-    reply.code(202);
-    return startChange(context, { kind: "remove", service: name }, { change, actor });
+  route(app, "POST /v1/services/:service/removal", {
+    role: "operator",
+    summary: "Plan the removal of a service",
+    body: removeSchema,
+    status: 202,
+    handle: async ({ params, actor, body: change }): Promise<StartedSubmission> => {
+      const name = params.service;
+      if ((await store.service(name)) === undefined) throw unknownService(name);
+      return startChange(context, { kind: "remove", service: name }, { change, actor });
+    },
   });
 
-  app.post("/v1/services/:service/pause", async (request) =>
-    setPaused(store, parameter(request, "service"), { paused: "paused", actor: actorOf(request) }),
-  );
-  app.post("/v1/services/:service/resume", async (request) =>
-    setPaused(store, parameter(request, "service"), { paused: "active", actor: actorOf(request) }),
-  );
-
-  app.get("/v1/definitions", async (request): Promise<readonly DefinitionView[]> => {
-    return store.definitions({ revision: await revisionOf(store, readInput(revisionQuery, request.query, "query")) });
+  route(app, "POST /v1/services/:service/pause", {
+    role: "operator",
+    summary: "Pause a service",
+    handle: async ({ params, actor }) => setPaused(store, params.service, { paused: "paused", actor }),
+  });
+  route(app, "POST /v1/services/:service/resume", {
+    role: "operator",
+    summary: "Resume a service",
+    handle: async ({ params, actor }) => setPaused(store, params.service, { paused: "active", actor }),
   });
 
-  app.get("/v1/definitions/:definition", async (request): Promise<DefinitionDetail> => {
-    const name = parameter(request, "definition");
-    const revision = await revisionOf(store, readInput(revisionQuery, request.query, "query"));
-    const found = (await store.definitions({ revision })).find((definition) => definition.name === name);
-    if (found === undefined)
-      throw notFound("unknown-definition", `there is no definition ${name}`, "tenure definition list shows the names");
-    return { ...found, content: JSON.parse(await store.documents.getText(found.document)) as unknown };
+  route(app, "GET /v1/definitions", {
+    role: "viewer",
+    summary: "List service definitions",
+    query: revisionQuery,
+    handle: async ({ query }): Promise<readonly DefinitionView[]> =>
+      store.definitions({ revision: await revisionOf(store, query) }),
   });
 
-  app.get("/v1/submissions/:submission", async (request): Promise<SubmissionView> => {
-    const { wait } = readInput(waitSchema, request.query, "query");
-    const submission = parameter(request, "submission");
-    const view = await askUntil(() => submissionView(context, submission), {
-      done: ({ kind }) => kind !== "running",
-      waitSeconds: wait,
-      signal: context.closing,
-    });
-    if (view.kind !== "running") return view;
-    // A plan is a child of the change that it is made for, and stands alone when it is of drift.
-    const change = await context.temporal.retrying(workflowId.changeService(submission));
-    const retrying = change.length > 0 ? change : await context.temporal.retrying(workflowId.planAndApply(view.plan));
-    return { ...view, retrying, waitsFor: await lockWait(store, workflowId.changeService(submission)) };
+  route(app, "GET /v1/definitions/:definition", {
+    role: "viewer",
+    summary: "Get a service definition",
+    query: revisionQuery,
+    handle: async ({ params, query }): Promise<DefinitionDetail> => {
+      const name = params.definition;
+      const revision = await revisionOf(store, query);
+      const found = (await store.definitions({ revision })).find((definition) => definition.name === name);
+      if (found === undefined)
+        throw notFound(
+          "unknown-definition",
+          `there is no definition ${name}`,
+          "tenure definition list shows the names",
+        );
+      return { ...found, content: JSON.parse(await store.documents.getText(found.document)) as unknown };
+    },
+  });
+
+  route(app, "GET /v1/submissions/:submission", {
+    role: "viewer",
+    summary: "Get the state of a submission",
+    query: waitSchema,
+    handle: async ({ params, query: { wait } }): Promise<SubmissionView> => {
+      const submission = params.submission;
+      const view = await askUntil(() => submissionView(context, submission), {
+        done: ({ kind }) => kind !== "running",
+        waitSeconds: wait,
+        signal: context.closing,
+      });
+      if (view.kind !== "running") return view;
+      // A plan is a child of the change that it is made for, and stands alone when it is of drift.
+      const change = await context.temporal.retrying(workflowId.changeService(submission));
+      const retrying = change.length > 0 ? change : await context.temporal.retrying(workflowId.planAndApply(view.plan));
+      return { ...view, retrying, waitsFor: await lockWait(store, workflowId.changeService(submission)) };
+    },
   });
 }
 

@@ -2,34 +2,48 @@ import type { FastifyInstance } from "fastify";
 import type { CheckView, HealthView, LockLine, PlanSummary, StatusView } from "../contract/api.ts";
 import type { LockEntry } from "../graph/lock-table.ts";
 import type { ApiContext } from "./context.ts";
+import { route } from "./http/route.ts";
 import { deviceViews, isOpen } from "./views.ts";
 import { PlanState } from "../contract/plan-state.ts";
 import type { PlanView } from "../graph/reads.ts";
 import { planLine } from "./plan-detail.ts";
 import { progressOf, progressText } from "./plan-progress.ts";
-import { listDevices } from "./find-device.ts";
+import { listDevices, selectorQuery } from "./find-device.ts";
 
 export function addStatusRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
 
-  app.get("/v1/health", async (): Promise<HealthView> => health(context));
-
-  app.get("/v1/status", async (request): Promise<StatusView> => {
-    const { holders, waiters } = store.locks.list();
-    const services = await store.services();
-    return {
-      health: await health(context),
-      devices: await deviceViews(store, await listDevices(store, request.query)),
-      openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
-      inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
-      pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),
-      attention: await attention(context),
-      holders: holders.map(lockLine),
-      waiters: waiters.map(lockLine),
-    };
+  route(app, "GET /v1/health", {
+    role: "viewer",
+    summary: "Get the server version and current revision",
+    handle: async (): Promise<HealthView> => health(context),
   });
 
-  app.get("/v1/check", async (): Promise<CheckView> => ({ findings: await store.check() }));
+  route(app, "GET /v1/status", {
+    role: "viewer",
+    summary: "Get open plans, locks and device sync status",
+    query: selectorQuery,
+    handle: async ({ query }): Promise<StatusView> => {
+      const { holders, waiters } = store.locks.list();
+      const services = await store.services();
+      return {
+        health: await health(context),
+        devices: await deviceViews(store, await listDevices(store, query)),
+        openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
+        inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
+        pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),
+        attention: await attention(context),
+        holders: holders.map(lockLine),
+        waiters: waiters.map(lockLine),
+      };
+    },
+  });
+
+  route(app, "GET /v1/check", {
+    role: "operator",
+    summary: "Check the consistency of stored data",
+    handle: async (): Promise<CheckView> => ({ findings: await store.check() }),
+  });
 }
 
 async function openPlan(context: ApiContext, view: PlanView): Promise<PlanSummary> {

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { type DeviceFacts, WRITE_KINDS, WRITE_STATES } from "../contract/transaction-record.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { askFence, reportFacts } from "../graph/transactions/fence.ts";
-import { readInput } from "./request.ts";
+import { route } from "./http/route.ts";
 
 const deviceSchema = z.strictObject({ transaction: z.string().min(1), device: z.string().min(1) });
 const claimSchema = deviceSchema.extend({ claim: z.string().min(1) });
@@ -59,15 +59,24 @@ const factsSchema: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
 const reportSchema = claimSchema.extend({ facts: factsSchema });
 
 export function addTransactionRoutes(app: FastifyInstance, store: GraphStore): void {
-  app.post("/internal/v1/claims", (request) => {
-    const { transaction, device } = readInput(deviceSchema, request.body, "body");
-    return store.transactions.claim(transaction, device);
+  route(app, "POST /internal/v1/claims", {
+    role: "worker",
+    summary: "Claim a device of a transaction",
+    body: deviceSchema,
+    handle: ({ body: { transaction, device } }) => store.transactions.claim(transaction, device),
   });
 
-  app.post("/internal/v1/fence", (request) => askFence(store, readInput(fenceSchema, request.body, "body")));
+  route(app, "POST /internal/v1/fence", {
+    role: "worker",
+    summary: "Ask for permission to write to a device",
+    body: fenceSchema,
+    handle: ({ body }) => askFence(store, body),
+  });
 
-  app.post("/internal/v1/reports", (request) => {
-    const { facts, ...claim } = readInput(reportSchema, request.body, "body");
-    return reportFacts(store, claim, facts);
+  route(app, "POST /internal/v1/reports", {
+    role: "worker",
+    summary: "Report the state of a device in a transaction",
+    body: reportSchema,
+    handle: ({ body: { facts, ...claim } }) => reportFacts(store, claim, facts),
   });
 }

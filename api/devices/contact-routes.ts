@@ -1,5 +1,5 @@
 /** The routes that contact a device: add, set and probe. Nothing is recorded unless the device answers. */
-import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { FastifyInstance } from "fastify";
 import { z } from "zod";
 import type { ContactRequest, ProbeResult } from "../../contract/activities/inventory.ts";
 import type { StartedRun } from "../../contract/api.ts";
@@ -12,7 +12,7 @@ import { badRequest, conflict, notFound } from "../api-error.ts";
 import type { ApiContext } from "../context.ts";
 import { findDevice } from "../find-device.ts";
 import { isDeviceId, newRunId } from "../new-id.ts";
-import { actorOf, parameter, readInput } from "../request.ts";
+import { route } from "../http/route.ts";
 import { changedDeviceRequest, newDeviceRequest } from "./contact-request.ts";
 import { uploadOptions } from "./module-upload.ts";
 import { settingsSchema } from "./settings-schema.ts";
@@ -31,46 +31,69 @@ export function addContactRoutes(app: FastifyInstance, context: ApiContext): voi
   const { store, temporal } = context;
   const upload = uploadOptions();
 
-  app.post("/v1/devices", upload, async (request, reply): Promise<StartedDevice> => {
-    const { name, labels, variables, ...settings } = readInput(addSchema, request.body, "body");
-    refuseIdAsName(name);
-    if (await isRecorded(store, name))
-      throw conflict("name-taken", `there is a device ${name} already`, `change it with: tenure device set ${name}`);
-    const contact = await newDeviceRequest(context, name, settings);
-    await refuseTakenAddress(store, contact);
-    reply.code(202);
-    return startContact(context, request, { ...contact, metadata: { labels, variables } });
+  route(app, "POST /v1/devices", {
+    role: "admin",
+    summary: "Add a device",
+    body: addSchema,
+    status: 202,
+    options: upload,
+    handle: async ({ body, actor }): Promise<StartedDevice> => {
+      const { name, labels, variables, ...settings } = body;
+      refuseIdAsName(name);
+      if (await isRecorded(store, name))
+        throw conflict("name-taken", `there is a device ${name} already`, `change it with: tenure device set ${name}`);
+      const contact = await newDeviceRequest(context, name, settings);
+      await refuseTakenAddress(store, contact);
+      return startContact(context, actor, { ...contact, metadata: { labels, variables } });
+    },
   });
 
-  app.post("/v1/devices/:device/settings", upload, async (request, reply): Promise<StartedDevice> => {
-    const settings = readInput(setSchema, request.body, "body");
-    const record = await findDevice(store, parameter(request, "device"));
-    const contact = await changedDeviceRequest(context, record, settings);
-    if (formatAddress(contact.device) !== formatAddress(record)) await refuseTakenAddress(store, contact);
-    reply.code(202);
-    return startContact(context, request, contact);
+  route(app, "POST /v1/devices/:device/settings", {
+    role: "admin",
+    summary: "Change the connection settings of a device",
+    body: setSchema,
+    status: 202,
+    options: upload,
+    handle: async ({ params, body: settings, actor }): Promise<StartedDevice> => {
+      const record = await findDevice(store, params.device);
+      const contact = await changedDeviceRequest(context, record, settings);
+      if (formatAddress(contact.device) !== formatAddress(record)) await refuseTakenAddress(store, contact);
+      return startContact(context, actor, contact);
+    },
   });
 
-  app.post("/v1/probes", upload, async (request, reply): Promise<StartedRun & { readonly probe: string }> => {
-    const probe = newRunId("contact");
-    const input = { ...(await probeRequest(context, request)), submission: probe, actor: actorOf(request) };
-    const run = workflowId.probeDevice(probe);
-    await temporal.start({ workflow: "probeDevice", id: run, input, reuse: "once" });
-    reply.code(202);
-    return { run, probe };
+  route(app, "POST /v1/probes", {
+    role: "admin",
+    summary: "Test the connection to a device",
+    body: probeSchema,
+    status: 202,
+    options: upload,
+    handle: async ({ body, actor }): Promise<StartedRun & { readonly probe: string }> => {
+      const probe = newRunId("contact");
+      const input = { ...(await probeRequest(context, body)), submission: probe, actor };
+      const run = workflowId.probeDevice(probe);
+      await temporal.start({ workflow: "probeDevice", id: run, input, reuse: "once" });
+      return { run, probe };
+    },
   });
 
-  app.get("/v1/probes/:probe", async (request): Promise<ProbeReport> => {
-    const run = workflowId.probeDevice(parameter(request, "probe"));
-    const state = await temporal.state(run);
-    if (state?.kind !== "completed") throw notFound("unknown-run", `there is no completed run ${run}`);
-    return JSON.parse(await store.documents.getText((state.result as ProbeResult).report)) as ProbeReport;
+  route(app, "GET /v1/probes/:probe", {
+    role: "viewer",
+    summary: "Get the report of a probe",
+    handle: async ({ params }): Promise<ProbeReport> => {
+      const run = workflowId.probeDevice(params.probe);
+      const state = await temporal.state(run);
+      if (state?.kind !== "completed") throw notFound("unknown-run", `there is no completed run ${run}`);
+      return JSON.parse(await store.documents.getText((state.result as ProbeResult).report)) as ProbeReport;
+    },
   });
 }
 
 /** A recorded device is probed with its settings, changed by those of the request. */
-async function probeRequest(context: ApiContext, request: FastifyRequest): Promise<ContactRequest> {
-  const { name, ...settings } = readInput(probeSchema, request.body, "body");
+async function probeRequest(
+  context: ApiContext,
+  { name, ...settings }: z.infer<typeof probeSchema>,
+): Promise<ContactRequest> {
   if (name !== undefined && (settings.address === undefined || (await isRecorded(context.store, name)))) {
     const record = await findDevice(context.store, name);
     // Empty settings would download all modules again.
@@ -102,12 +125,12 @@ async function refuseTakenAddress(store: GraphStore, { device }: ContactRequest)
 
 async function startContact(
   { temporal }: ApiContext,
-  request: FastifyRequest,
+  actor: string,
   contact: Omit<AddDeviceInput, "submission" | "actor">,
 ): Promise<StartedDevice> {
   const { id: device, name } = contact.device;
   const run = workflowId.addDevice(device);
-  const input = { ...contact, submission: newRunId("contact"), actor: actorOf(request) };
+  const input = { ...contact, submission: newRunId("contact"), actor };
   const answer = await temporal.start({ workflow: "addDevice", id: run, input, reuse: "after-close" });
   if (answer.kind === "already-started")
     throw conflict("busy", `device ${name} is being contacted already`, "try again when that has ended");

@@ -17,7 +17,7 @@ import {
 } from "../../model/device-metadata.ts";
 import type { ApiContext } from "../context.ts";
 import { findDevices } from "../find-device.ts";
-import { actorOf, parameter, readInput } from "../request.ts";
+import { route } from "../http/route.ts";
 import { deviceViews } from "../views.ts";
 
 const MAX_CHARACTERS = 65_536;
@@ -62,15 +62,18 @@ const changeSchema = z.strictObject({
 export function addMetadataRoutes(app: FastifyInstance, { store }: ApiContext): void {
   // Each request merges into the result of the previous one.
   const updates = createMutex();
-  app.post("/v1/devices/:device/metadata", (request): Promise<readonly DeviceView[]> => {
-    const actor = actorOf(request);
-    const change = readInput(changeSchema, request.body, "body");
-    return updates.run(async () => {
-      const updated: DeviceRecord[] = [];
-      for (const device of await findDevices(store, [parameter(request, "device")]))
-        updated.push(await updateMetadata(store, device, change, actor));
-      return deviceViews(store, updated);
-    });
+  route(app, "POST /v1/devices/:device/metadata", {
+    role: "operator",
+    summary: "Set the labels and variables of a device",
+    body: changeSchema,
+    handle: ({ params, actor, body: change }): Promise<readonly DeviceView[]> => {
+      return updates.run(async () => {
+        const updated: DeviceRecord[] = [];
+        for (const device of await findDevices(store, [params.device]))
+          updated.push(await updateMetadata(store, device, change, actor));
+        return deviceViews(store, updated);
+      });
+    },
   });
 }
 
