@@ -5,6 +5,7 @@
  */
 import type { Item } from "../model/item.ts";
 import type { Value } from "../model/value.ts";
+import type { InstanceDetails } from "./instance-details.ts";
 
 /** Immutable id of a device (journal, fingerprints, workflow ids); its name may change. */
 export type DeviceId = string;
@@ -94,6 +95,7 @@ export interface ServiceState {
   readonly parameters: string;
   /** Device ids. */
   readonly targets: readonly DeviceId[];
+  readonly details?: InstanceDetails;
   readonly status: ServiceStatus;
   /** Revision of the newest put. */
   readonly revision: number;
@@ -157,6 +159,7 @@ export type ServiceWrite =
       readonly definition: { readonly name: string; readonly version: string; readonly document: string };
       readonly parameters: string;
       readonly targets: readonly DeviceId[];
+      readonly details?: InstanceDetails;
     }
   | { readonly kind: "remove"; readonly name: string };
 

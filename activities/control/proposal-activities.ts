@@ -23,7 +23,7 @@ import {
   policyDocument,
   refuseByPolicy,
 } from "../validation-policy.ts";
-import { instanceDifferences } from "../../services/ownership/instance-differences.ts";
+import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import { compileRevert } from "./compile-revert.ts";
 import { redacted } from "./taken-from-devices.ts";
 
@@ -198,7 +198,7 @@ function changesNothing(body: RevisionBody, state: DesiredState): boolean {
     }) &&
     body.services.every((write) => {
       const present = state.services.get(write.name);
-      return write.kind === "put" && present !== undefined && instanceDifferences(present, write).length === 0;
+      return write.kind === "put" && present !== undefined && instancesEqual(present, write);
     })
   );
 }

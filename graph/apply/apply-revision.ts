@@ -256,9 +256,16 @@ function nextForm(
   if (write === undefined) {
     return earlier === undefined ? undefined : { ...earlier, status: numbered ?? earlier.status };
   }
-  const { definition, parameters, targets } = write;
+  const { definition, parameters, targets, details } = write;
   // A put asserts everything anew, so the instance is consistent unless the same revision says otherwise.
-  return { definition, parameters, targets, status: numbered ?? { kind: "consistent" }, revision };
+  return {
+    definition,
+    parameters,
+    targets,
+    ...(details && { details }),
+    status: numbered ?? { kind: "consistent" },
+    revision,
+  };
 }
 
 /** A write set cannot know its own number: 0 stands for it. */

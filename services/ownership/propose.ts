@@ -7,6 +7,7 @@ import { compareText } from "../../model/compare-text.ts";
 import type { Item } from "../../model/item.ts";
 import { parentPathText } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
+import type { InstanceDetails } from "../instance-details.ts";
 import { assertYields } from "./assert-yields.ts";
 import { basisOf } from "./basis.ts";
 import type { Yield } from "../compile/compile-instance.ts";
@@ -36,6 +37,9 @@ export interface PutInstance {
   /** Canonical JSON text. */
   readonly parameters: string;
   readonly yields: ReadonlyMap<DeviceId, readonly Yield[]>;
+  readonly details?: InstanceDetails;
+  /** Targets on which the instance keeps its present links and changes nothing. */
+  readonly waitingOn?: ReadonlySet<DeviceId>;
   readonly position: SourcePosition;
 }
 export interface RemoveInstance {
@@ -190,6 +194,7 @@ function serviceWrite(change: Change): ServiceWrite {
     definition: change.definition,
     parameters: change.parameters,
     targets: [...change.yields.keys()].sort(),
+    ...(change.details && { details: change.details }),
   };
 }
 
@@ -206,6 +211,7 @@ function applyChanges(
   const explained = explanations.length;
   const paths: string[] = [];
   for (const change of changes) {
+    if (change.kind === "put" && change.waitingOn?.has(device) === true) continue;
     const before = draft.linksOf(change.name);
     const yields = change.kind === "put" ? (change.yields.get(device) ?? []) : [];
     const after = assertYields(draft, change.name, yields, explanations);

@@ -4,7 +4,7 @@ import { type Item, itemsEqualButTypes } from "../../model/item.ts";
 import { isWithin, parentPathText } from "../../model/path.ts";
 import type { DesiredDevice, DesiredState, ServiceLink } from "../desired-state.ts";
 import { linksEqual } from "./device-draft.ts";
-import { instanceDifferences } from "./instance-differences.ts";
+import { instancesEqual } from "./instance-differences.ts";
 import { linkText } from "./link-index.ts";
 import { setterText } from "./setter-text.ts";
 
@@ -22,7 +22,7 @@ export interface Versions<T> {
 export function withoutChange(states: Versions<DesiredState>, plan: string): Result<DesiredState> {
   const services = undo(
     pick(states, (state) => state.services),
-    (a, b) => instanceDifferences(a, b).length === 0,
+    instancesEqual,
   );
   const conflicts = services.conflicts.map((name) => `service ${name} has changed since`);
   const devices = new Map(states.now.devices);

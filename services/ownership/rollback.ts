@@ -33,7 +33,7 @@ import { type Proposal, wishOf } from "./propose.ts";
 import { release } from "./release.ts";
 import { retypeDevice, retypeWords } from "./retype.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual } from "../status.ts";
-import { instanceDifferences } from "./instance-differences.ts";
+import { instancesEqual } from "./instance-differences.ts";
 
 export type RollbackDiagnosticCode = "rollback-outside" | "rollback-removed-device";
 
@@ -170,7 +170,7 @@ export function instanceChanges(
 }
 
 function isSameInstance({ before, after }: InstanceChange): boolean {
-  return before !== undefined && after !== undefined && instanceDifferences(before, after).length === 0;
+  return before !== undefined && after !== undefined && instancesEqual(before, after);
 }
 
 /** Ids of the devices on which it was or will be; sorted. */
@@ -211,8 +211,8 @@ function unreachable(change: InstanceChange, request: RollbackRequest): readonly
 
 function serviceWrite({ name, after }: InstanceChange): ServiceWrite {
   if (after === undefined) return { kind: "remove", name };
-  const { definition, parameters, targets } = after;
-  return { kind: "put", name, definition, parameters, targets };
+  const { definition, parameters, targets, details } = after;
+  return { kind: "put", name, definition, parameters, targets, ...(details && { details }) };
 }
 
 /** A partial rollback leaves definitions alone, which belong to no device; only one that is gone and needed comes back. */

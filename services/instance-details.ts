@@ -1,0 +1,34 @@
+/** What a put records of an instance besides its definition, parameters and targets. A stored format: add optional fields only. */
+import type { SourcePosition } from "../model/diagnostic.ts";
+import type { DeviceId } from "./desired-state.ts";
+
+export interface InstanceDetails {
+  /** The directory that the instance was put from. */
+  readonly origin?: string;
+  readonly resources?: readonly DeviceResources[];
+}
+
+/** The resources of an instance on one device. */
+export interface DeviceResources {
+  readonly device: DeviceId;
+  readonly family: string;
+  readonly familyVersion: number;
+  readonly resources: readonly ResourceSummary[];
+  /** While there are any, the instance changes nothing on the device. */
+  readonly preconditions?: readonly FailedPrecondition[];
+}
+
+export interface ResourceSummary {
+  readonly kind: string;
+  /** Interface name, peer address, VLAN ID, VRF name or AS number; empty for a kind that a device has once. */
+  readonly name: string;
+  /** Only for BGP and BGPPeer outside the default VRF. */
+  readonly vrf?: string;
+  readonly disabled?: true;
+}
+
+export interface FailedPrecondition {
+  readonly message: string;
+  readonly field: string;
+  readonly position: SourcePosition;
+}
