@@ -4,19 +4,16 @@
  * nothing depends on this process living on. It never writes desired state itself.
  */
 import { createHash, timingSafeEqual } from "node:crypto";
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import Fastify, { type FastifyInstance } from "fastify";
 import type { Logger } from "pino";
 import type { ApiErrorBody } from "../contract/api.ts";
 import { DEFAULT_TIMING, type TransactionTiming } from "../contract/workflows/transaction.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../graph/store.ts";
-import { newApiToken, writeApiAccess } from "../runtime/api-access.ts";
-import { packageRoot } from "../runtime/package-root.ts";
 import type { TemporalPort } from "../runtime/temporal-port.ts";
 import { errorAnswer } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
+import { type DeploymentOptions, addDeploymentRoutes } from "./deployment/deployment-routes.ts";
 import { addDesiredRoutes } from "./desired-routes.ts";
 import { addDeviceRoutes } from "./device-routes.ts";
 import { addHistoryRoutes } from "./history-routes.ts";
@@ -30,7 +27,7 @@ import { addStatusRoutes } from "./status-routes.ts";
 import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
 import { addRecoveryRoutes } from "./recovery-routes.ts";
 
-export interface ApiOptions {
+export interface ApiOptions extends DeploymentOptions {
   readonly store: GraphStore;
   readonly temporal: TemporalPort;
   /** Every request carries it: `Authorization: Bearer TOKEN`. */
@@ -119,6 +116,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
     };
     return reply.code(answer?.status ?? 500).send(body);
   });
+  addDeploymentRoutes(app, context, options);
   addStatusRoutes(app, context);
   addDeviceRoutes(app, context);
   addRunRoutes(app, context);
@@ -137,33 +135,4 @@ export function createApi(options: ApiOptions): FastifyInstance {
 function isAuthorized(header: string | undefined, token: string): boolean {
   const digest = (text: string) => createHash("sha256").update(text).digest();
   return timingSafeEqual(digest(header ?? ""), digest(`Bearer ${token}`));
-}
-
-export interface ServeOptions extends Omit<ApiOptions, "token" | "version"> {
-  /** Default 0: a free port. Always on loopback. */
-  readonly port?: number;
-}
-
-export interface ServedApi {
-  /** `http://127.0.0.1:PORT`. */
-  readonly address: string;
-  close(): Promise<void>;
-}
-
-/** Listens on loopback with a fresh token and writes both where clients of this data folder look. Needs: the store is open. */
-export async function serveApi(options: ServeOptions): Promise<ServedApi> {
-  const token = newApiToken();
-  const app = createApi({ ...options, token, version: await packageVersion() });
-  const address = await app.listen({ host: "127.0.0.1", port: options.port ?? 0 });
-  await writeApiAccess(options.store.paths.folder, { address, token });
-  await options.store.announce(address);
-  options.logger.info({ address }, "the API listens");
-  return { address, close: () => app.close() };
-}
-
-async function packageVersion(): Promise<string> {
-  const { version } = JSON.parse(await readFile(join(packageRoot, "package.json"), "utf8")) as {
-    readonly version: string;
-  };
-  return version;
 }

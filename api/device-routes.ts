@@ -83,6 +83,7 @@ async function deviceDetail(store: GraphStore, device: DeviceRecord): Promise<De
     tls: device.tls,
     providerOptions: device.providerOptions,
     timeouts: device.timeouts,
+    site: device.site,
     save: device.save,
     commitClass: device.commitClass,
     discovery:

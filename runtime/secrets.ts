@@ -7,6 +7,7 @@ import { createCipheriv, createDecipheriv, createHash, createHmac, hkdfSync, ran
 import { chmod, link, open, readFile, readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { errorCode, makeDurableFolder, syncFolder } from "./durable-folder.ts";
+import { secretVariable } from "./environment.ts";
 
 /** The place and canonical text of a secret leaf. `type` is its YANG built-in type, which stays visible. */
 export interface Secret<Type extends string> {
@@ -63,18 +64,13 @@ const TAG_BYTES = 16;
 
 /**
  * Opens the keys in `folder` (files `0001.key` and so on, 32 random bytes each, mode 0600), making the first where there is none.
+ * TENURE_SECRET_KEYS, if set, replaces the folder.
  * Several processes may do so at once: one key wins. Errors: `key-file` for a key that others may read, or is cut.
  */
 export async function openSecretBox(folder: string): Promise<SecretBox> {
-  await makeDurableFolder(folder);
-  let keys = await readKeys(folder);
-  const made = keys.length === 0;
-  if (made) {
-    await makeFirstKey(folder);
-    keys = await readKeys(folder);
-  }
-  // What a key has sealed is worth nothing without it, and whoever made the key may have died before this.
-  await syncFolder(folder);
+  const given = secretVariable("TENURE_SECRET_KEYS");
+  const { keys, made } = given === undefined ? await folderKeys(folder) : { keys: parseKeys(given), made: false };
+  const source = given === undefined ? folder : "TENURE_SECRET_KEYS";
   const byId = new Map(keys.map((key) => [key.id, key]));
   // File names sort by the time of making, so the newest key seals.
   const current = keys.at(-1);
@@ -94,7 +90,7 @@ export async function openSecretBox(folder: string): Promise<SecretBox> {
     },
     unseal(sealed, place, ciphertext) {
       const key = byId.get(sealed.keyId);
-      if (key === undefined) throw new SecretError("unknown-key", `secret key ${sealed.keyId} is not in ${folder}`);
+      if (key === undefined) throw new SecretError("unknown-key", `secret key ${sealed.keyId} is not in ${source}`);
       const text = decrypt(key, sealed.hmac, ciphertext);
       // The fingerprint binds the place too: a ciphertext copied to another path or device does not open there.
       if (fingerprint(key, place, text) !== sealed.hmac) {
@@ -103,6 +99,30 @@ export async function openSecretBox(folder: string): Promise<SecretBox> {
       return text;
     },
   };
+}
+
+async function folderKeys(folder: string): Promise<{ readonly keys: readonly Key[]; readonly made: boolean }> {
+  await makeDurableFolder(folder);
+  let keys = await readKeys(folder);
+  const made = keys.length === 0;
+  if (made) {
+    await makeFirstKey(folder);
+    keys = await readKeys(folder);
+  }
+  // What a key has sealed is worth nothing without it, and whoever made the key may have died before this.
+  await syncFolder(folder);
+  return { keys, made };
+}
+
+/** Base64, oldest first, separated by commas or white space. */
+function parseKeys(text: string): readonly Key[] {
+  return text
+    .trim()
+    .split(/[\s,]+/u)
+    .map((key, index) => {
+      if (/^[\w+/-]{43}=?$/u.test(key)) return keyOf(Buffer.from(key, "base64"));
+      throw new SecretError("key-file", `key ${String(index + 1)} of TENURE_SECRET_KEYS is not 32 bytes in base64`);
+    });
 }
 
 function decrypt(key: Key, hmac: string, ciphertext: Uint8Array): string {

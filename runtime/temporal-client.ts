@@ -4,6 +4,7 @@ import type { RetriedStep } from "../contract/api.ts";
 import { type FailureDetails, FailureType } from "../contract/failure.ts";
 import type { MessageAnswer } from "../contract/messages.ts";
 import { TaskQueue } from "../contract/task-queue.ts";
+import { scoped } from "../contract/temporal-scope.ts";
 import {
   type RunFailure,
   type RunState,
@@ -12,11 +13,12 @@ import {
   TemporalUnavailableError,
   type UpdateAnswer,
 } from "./temporal-port.ts";
+import { hasPollers, unservedSteps } from "./temporal/pollers.ts";
+import type { TemporalSettings } from "./temporal/settings.ts";
 
-export interface TemporalClientOptions {
-  readonly address: string;
-  readonly namespace?: string;
-  readonly ui?: string | undefined;
+export interface TemporalClientOptions extends TemporalSettings {
+  /** See contract/temporal-scope.ts. Default: none. */
+  readonly scope?: string;
   /** Modules with our payload and failure converters; the same ones as the workers'. */
   readonly payloadConverterPath?: string;
   readonly failureConverterPath?: string;
@@ -33,10 +35,11 @@ const STARTED = 2;
 
 /** Connects, and proves that the server answers. Error: `TemporalUnavailableError`. */
 export async function connectTemporal(options: TemporalClientOptions): Promise<TemporalPort> {
-  const { address, namespace = "default" } = options;
+  const { address, namespace = "default", scope = "" } = options;
   const { Client, Connection } = await import("@temporalio/client");
   const connection = await Connection.connect({
     address,
+    ...options.security,
     connectTimeout: options.connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
   }).catch((error: unknown) => {
     throw new TemporalUnavailableError(address, error);
@@ -50,33 +53,35 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
       ...(failureConverterPath === undefined ? {} : { failureConverterPath }),
     },
   });
+  const handle = (id: string): WorkflowHandle => client.workflow.getHandle(scoped(scope, id));
   return {
     address,
     namespace,
     ui: options.ui,
-    start: (request) => engine(address, () => start(client, request)),
-    state: (id) => engine(address, () => state(client.workflow.getHandle(id))),
-    signal: (id, name) => engine(address, () => client.workflow.getHandle(id).signal(name).catch(ignoreClosed)),
+    start: (request) => engine(address, () => start(client, scope, request)),
+    state: (id) => engine(address, () => state(handle(id))),
+    signal: (id, name) => engine(address, () => handle(id).signal(name).catch(ignoreClosed)),
     terminate: (id, reason) =>
       engine(address, async () => {
-        await client.workflow.getHandle(id).terminate(reason).catch(ignoreClosed);
+        await handle(id).terminate(reason).catch(ignoreClosed);
       }),
     update: ({ id, name, updateId, args }) =>
       engine(address, () =>
         client.withDeadline(Date.now() + (options.updateTimeoutMs ?? UPDATE_TIMEOUT_MS), () =>
-          update(client.workflow.getHandle(id), { name, updateId, args }),
+          update(handle(id), { name, updateId, args }),
         ),
       ),
     query: ({ id, name }) =>
       client
-        .withDeadline(Date.now() + (options.queryTimeoutMs ?? QUERY_TIMEOUT_MS), () =>
-          client.workflow.getHandle(id).query(name),
-        )
+        .withDeadline(Date.now() + (options.queryTimeoutMs ?? QUERY_TIMEOUT_MS), () => handle(id).query(name))
         .catch(() => undefined),
     retrying: (id) =>
       client
-        .withDeadline(Date.now() + (options.queryTimeoutMs ?? QUERY_TIMEOUT_MS), () => retriedSteps(client, id))
+        .withDeadline(Date.now() + (options.queryTimeoutMs ?? QUERY_TIMEOUT_MS), () =>
+          retriedSteps(client, scoped(scope, id)),
+        )
         .catch(() => []),
+    hasWorkers: (queue) => engine(address, () => hasPollers(client, scoped(scope, queue))),
     close: () => connection.close(),
   };
 }
@@ -85,11 +90,15 @@ function ignoreClosed(error: unknown): void {
   if (!isNamed(error, "WorkflowNotFoundError")) throw error;
 }
 
-async function start(client: Client, request: Parameters<TemporalPort["start"]>[0]): Promise<StartAnswer> {
+async function start(
+  client: Client,
+  scope: string,
+  request: Parameters<TemporalPort["start"]>[0],
+): Promise<StartAnswer> {
   try {
     await client.workflow.start(request.workflow, {
-      workflowId: request.id,
-      taskQueue: TaskQueue.workflows,
+      workflowId: scoped(scope, request.id),
+      taskQueue: scoped(scope, TaskQueue.workflows),
       args: [request.input],
       workflowIdConflictPolicy: "FAIL",
       workflowIdReusePolicy: request.reuse === "once" ? "REJECT_DUPLICATE" : "ALLOW_DUPLICATE",
@@ -131,7 +140,7 @@ async function retriedSteps(client: Client, id: string): Promise<readonly Retrie
   });
   const children = (raw.pendingChildren ?? []).slice(0, MOST_CHILDREN).map(({ workflowId }) => workflowId ?? "");
   const below = await Promise.all(children.map((child) => retriedSteps(client, child).catch(() => [])));
-  return [...steps, ...below.flat()];
+  return [...steps, ...(await unservedSteps(client, raw)), ...below.flat()];
 }
 
 async function update(

@@ -80,6 +80,8 @@ export interface TemporalPort {
    * empty when the engine does not say.
    */
   retrying(id: string): Promise<readonly RetriedStep[]>;
+  /** Whether a worker polled this activity queue in the last five minutes. */
+  hasWorkers(queue: string): Promise<boolean>;
   close(): Promise<void>;
 }
 

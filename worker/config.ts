@@ -21,8 +21,23 @@ const duration = z
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
 const fileSchema = z.strictObject({
-  temporal: z.strictObject({ address: z.string().optional(), namespace: z.string().default("default") }).prefault({}),
-  api: z.strictObject({ port: z.number().int().min(0).max(65_535).default(0) }).prefault({}),
+  temporal: z
+    .strictObject({
+      address: z.string().optional(),
+      namespace: z.string().default("default"),
+      ui: z.url({ protocol: /^https?$/u }).optional(),
+    })
+    .prefault({}),
+  api: z
+    .strictObject({
+      host: z.string().min(1).optional(),
+      port: z.number().int().min(0).max(65_535).default(0),
+      /** PEM files. */
+      tls: z.strictObject({ cert: z.string().min(1), key: z.string().min(1) }).optional(),
+      /** Allows HTTP beyond loopback. */
+      plaintext: z.boolean().optional(),
+    })
+    .prefault({}),
   approval: z
     .strictObject({
       /** Whether who made a plan may approve it. Default: `may-approve`. */

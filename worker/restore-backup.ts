@@ -3,6 +3,7 @@ import { restoreBackup } from "../graph/backup/restore-backup.ts";
 import { realFiles } from "../graph/files.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { programArguments, runReported, withStore } from "./maintenance.ts";
+import { writeIdentity } from "./temporal/directory-identity.ts";
 
 const [from] = programArguments();
 if (from === undefined) throw new Error("usage: restore-backup DIR");
@@ -11,6 +12,7 @@ await runReported(async () => {
   const manifest = await restoreBackup({ from, dataFolder, files: realFiles, clock: () => new Date() });
   const { records, secretKeys } = manifest;
   return withStore(async (store) => {
+    await writeIdentity(dataFolder, "unused");
     const { findings } = await store.verify();
     const revision = await store.currentRevision();
     const lines = [`${dataFolder} holds records ${records.first} to ${records.last}, up to revision ${revision}`];

@@ -9,7 +9,10 @@ import { SEARCH_ATTRIBUTES } from "../contract/task-queue.ts";
 import { type TenureConfig, readConfig } from "./config.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { type DevServer, startDevServer } from "../runtime/temporal/dev-server.ts";
-import { resolveTemporal } from "../runtime/temporal/resolve-temporal.ts";
+import { checkNamespace } from "../runtime/temporal/namespace.ts";
+import { resolveTemporalProgram } from "../runtime/temporal/resolve-temporal.ts";
+import { devServerFile, temporalSettings } from "../runtime/temporal/settings.ts";
+import { withClient } from "../runtime/temporal/with-client.ts";
 
 const dataFolder = defaultDataFolder();
 const MAX_RESTARTS_A_MINUTE = 5;
@@ -29,13 +32,14 @@ interface Engine {
 }
 
 async function startEngine(config: TenureConfig): Promise<Engine> {
-  const configured = process.env["TEMPORAL_ADDRESS"] ?? config.temporal.address;
-  const env = configured === undefined ? process.env : { ...process.env, TEMPORAL_ADDRESS: configured };
-  const temporal = await resolveTemporal({ env });
-  if (temporal.kind === "running") return { address: temporal.address, ui: undefined, server: undefined };
+  const configured = temporalSettings(dataFolder, config.temporal);
+  if (configured !== undefined) {
+    await withClient(configured, checkNamespace);
+    return { address: configured.address, ui: configured.ui, server: undefined };
+  }
   const server = await startDevServer({
-    program: temporal.path,
-    storage: { kind: "file", path: join(dataFolder, "temporal", "temporal.db") },
+    program: resolveTemporalProgram().path,
+    storage: { kind: "file", path: devServerFile(dataFolder) },
     searchAttributes: SEARCH_ATTRIBUTES,
   });
   return { address: server.address, ui: server.uiUrl, server };
@@ -50,7 +54,7 @@ function startWorker(engine: Engine): ChildProcess {
       env: {
         ...process.env,
         TENURE_HOME: dataFolder,
-        TENURE_TEMPORAL_ADDRESS: engine.address,
+        TENURE_TEMPORAL_ADDRESS: engine.server?.address,
         ...(engine.ui === undefined ? {} : { TENURE_TEMPORAL_UI: engine.ui }),
       },
     },
@@ -58,7 +62,7 @@ function startWorker(engine: Engine): ChildProcess {
 }
 
 /** Shared with the signal handlers. */
-const state: { stopping: boolean } = { stopping: false };
+const state = { stopping: false, wasReady: false };
 let worker: ChildProcess | undefined;
 
 /** Keeps one worker running; resolves with the exit code when it ended for good. */
@@ -76,12 +80,13 @@ async function superviseWorker(engine: Engine): Promise<number> {
     const child = startWorker(engine);
     worker = child;
     child.on("message", (message) => {
+      state.wasReady = true;
       const api = typeof message === "object" && "api" in message ? String(message.api) : "";
       say(`tenure: ready; API ${api}, data folder ${dataFolder}`);
     });
     const code = await new Promise<number | null>((resolve) => child.once("exit", resolve));
     if (isStopping()) return 0;
-    if (HOPELESS.has(code)) return 1;
+    if (HOPELESS.has(code) || (code === 1 && !state.wasReady)) return 1;
     say(`tenure: the worker ended (${code === null ? "killed" : `exit ${String(code)}`}); starting it again`);
   }
 }

@@ -85,6 +85,7 @@ export class GraphContext implements CompileContext {
       providerOptions: record.providerOptions,
       timeouts: record.timeouts === undefined ? profile.timeouts : { ...profile.timeouts, ...record.timeouts },
       save: record.save,
+      site: record.site,
       commitClass: record.commitClass,
       profile: record.chosenProfile ?? record.profile,
       moduleSet: record.moduleSet,

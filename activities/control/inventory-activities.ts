@@ -39,6 +39,7 @@ function recordedFields({
     tls: device.tls,
     providerOptions: device.providerOptions,
     timeouts: device.timeouts,
+    site: device.site,
     save: device.save,
     commitClass: device.commitClass,
     moduleSet: device.moduleSet,

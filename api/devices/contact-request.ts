@@ -3,9 +3,11 @@ import type { ContactRequest, EndpointChoice, PreviousContact } from "../../cont
 import type { SetDeviceRequest, TlsRequest } from "../../contract/api/devices.ts";
 import type { DeviceReference, SshReference, TlsReference } from "../../contract/device-reference.ts";
 import type { DownloadIndexDocument, ModuleSelection } from "../../contract/module-documents.ts";
+import { TaskQueue, siteQueue } from "../../contract/task-queue.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import { conflict } from "../api-error.ts";
 import type { ApiContext } from "../context.ts";
 import { newDeviceId } from "../new-id.ts";
 import { storeModuleFolder } from "./module-upload.ts";
@@ -14,7 +16,7 @@ import { parseAddress } from "./settings-schema.ts";
 /** Until the worker has found the real ones. */
 const ASSUMED = { provider: "netconf", port: 830 };
 
-type Context = Pick<ApiContext, "store" | "profiles">;
+type Context = Pick<ApiContext, "store" | "profiles" | "temporal">;
 
 export function newDeviceRequest(context: Context, name: string, settings: SetDeviceRequest): Promise<ContactRequest> {
   const defaults: DeviceReference = {
@@ -90,7 +92,7 @@ function impliedTransport({ tls, ssh, hostKey, credentials = "" }: SetDeviceRequ
 }
 
 async function contactRequest(
-  { store, profiles }: Context,
+  { store, profiles, temporal }: Context,
   base: DeviceReference,
   settings: SetDeviceRequest,
   choice: EndpointChoice,
@@ -110,9 +112,11 @@ async function contactRequest(
     providerOptions: settings.providerOptions ?? base.providerOptions,
     timeouts: settings.timeouts === undefined ? base.timeouts : { ...base.timeouts, ...settings.timeouts },
     save: settings.save ?? base.save,
+    site: settings.site === null ? undefined : (settings.site ?? base.site),
     moduleSet: base.moduleSet,
     announcement: undefined,
   };
+  await requireSiteWorkers(temporal, device.site);
   return {
     device,
     choice,
@@ -121,6 +125,16 @@ async function contactRequest(
     profiles: profiles && (await store.documents.put(profiles)),
     downloadIndex: await storeDownloadIndex(store),
   };
+}
+
+/** With a misspelled site, the contact would wait forever and block the correction. */
+async function requireSiteWorkers(temporal: Context["temporal"], site: string | undefined): Promise<void> {
+  if (site === undefined || (await temporal.hasWorkers(siteQueue(TaskQueue.devices, site)))) return;
+  throw conflict(
+    "no-site-worker",
+    `no device worker serves site ${site}`,
+    `tenure worker --role devices --site ${site}`,
+  );
 }
 
 function mergedSsh(base: SshReference | undefined, { ssh = {}, hostKey }: SetDeviceRequest): SshReference {

@@ -1,6 +1,7 @@
 /** The connection settings that the device routes accept. */
 import { X509Certificate } from "node:crypto";
 import { z } from "zod";
+import { SITE_NAME, SITE_NAME_FORM } from "../../contract/task-queue.ts";
 import { writeRules } from "../../plan/device/write-rules.ts";
 import { badRequest } from "../api-error.ts";
 
@@ -80,6 +81,7 @@ export const settingsSchema = z.strictObject({
   ssh: ssh.optional(),
   tls: tls.optional(),
   timeouts: writeRules.shape.timeouts,
+  site: z.string().regex(SITE_NAME, SITE_NAME_FORM).nullish(),
   save: z.boolean().optional(),
   modules: z
     .array(z.strictObject({ name: text, text: z.string() }))

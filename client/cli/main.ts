@@ -64,6 +64,10 @@ const GROUPS: readonly VerbGroup[] = [
     load: async () => (await import("./programs.ts")).addPrograms,
   },
   {
+    words: { temporal: "set up and check a Temporal server" },
+    load: async () => (await import("./temporal.ts")).addTemporal,
+  },
+  {
     words: { site: "compile goal files of hosts from a site model" },
     load: async () => (await import("./site/site.ts")).addSite,
   },

@@ -3,12 +3,13 @@ import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
+import { SITE_NAME, SITE_NAME_FORM } from "../../contract/task-queue.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
 import { dataPaths } from "../../runtime/paths.ts";
-import { CliError } from "../cli-error.ts";
+import { CliError, usageError } from "../cli-error.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
-import { type CliRun, addVerb, choice } from "./verb.ts";
+import { type CliRun, addVerb, choice, repeated } from "./verb.ts";
 
 export function addUp(program: Command, cli: CliRun): void {
   addVerb(program, cli, {
@@ -20,10 +21,10 @@ export function addUp(program: Command, cli: CliRun): void {
 }
 
 export function addPrograms(program: Command, cli: CliRun): void {
-  addVerb<{ readonly role: string }>(program, cli, {
+  addVerb<{ readonly role: string; readonly site?: readonly string[] }>(program, cli, {
     usage: "worker",
     summary: "Run one worker against a Temporal server that runs elsewhere.",
-    examples: ["tenure worker --role devices", "tenure worker --role all"],
+    examples: ["tenure worker --role devices", "tenure worker --role devices --site ams", "tenure worker --role all"],
     options: [
       choice("--role <role>", "which task queues it serves", [
         "graph",
@@ -31,8 +32,13 @@ export function addPrograms(program: Command, cli: CliRun): void {
         "workflows",
         "all",
       ]).makeOptionMandatory(),
+      repeated("--site <name>", "serve the devices pinned to this site; repeatable (default: devices without a site)"),
     ],
-    run: ({ options }) => runProgram("main", ["--role", options.role]),
+    run: ({ options: { role, site = [] } }) => {
+      if (site.length > 0 && role !== "devices") throw usageError("--site requires --role devices");
+      if (!site.every((name) => SITE_NAME.test(name))) throw usageError(`--site takes ${SITE_NAME_FORM}`);
+      return runProgram("main", ["--role", role, ...site.map((name) => `--site=${name}`)]);
+    },
   });
 
   const journal = program.command("journal").description("verify the journal");

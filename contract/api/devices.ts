@@ -29,6 +29,8 @@ export interface TlsRequest extends Pick<TlsReference, "mode" | "serverName" | "
   readonly certificate?: string | undefined;
 }
 export interface DeviceSettings extends Pick<DeviceReference, "providerOptions" | "timeouts" | "save"> {
+  /** The site whose workers connect to the device; null removes the pin. */
+  readonly site?: string | null | undefined;
   /** `HOST:PORT`, an IPv6 host in brackets; without port the protocol's own. */
   readonly address: string;
   readonly credentials: string;
@@ -96,7 +98,7 @@ export interface ProbeReport extends ContactView {
 export interface DeviceDetail
   extends DeviceView,
     ContactView,
-    Pick<DeviceReference, "providerOptions" | "timeouts" | "save"> {
+    Pick<DeviceReference, "providerOptions" | "timeouts" | "save" | "site"> {
   /** What the last read left unmanaged. */
   readonly scope?: ScopeReport | undefined;
   /** The device has not been imported with its present module set. */

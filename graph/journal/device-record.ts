@@ -32,6 +32,8 @@ export interface DeviceRecord {
   readonly providerOptions?: Readonly<Record<string, string>> | undefined;
   /** Overrides for the time-outs of the profile, in seconds. */
   readonly timeouts?: { readonly request?: number; readonly read?: number; readonly commit?: number } | undefined;
+  /** The site whose device workers connect to it. */
+  readonly site?: string | undefined;
   /** Whether to save after a confirm. Absent: `startup` of the profile decides. */
   readonly save?: boolean | undefined;
   readonly commitClass?: "two-phase" | "self-guarded" | "direct" | "read-only" | undefined;

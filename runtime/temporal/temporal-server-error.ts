@@ -2,6 +2,11 @@
 export type TemporalServerErrorCode =
   /** `TEMPORAL_ADDRESS` is set and no Temporal server answers there. */
   | "address-unreachable"
+  | "address-missing"
+  | "invalid-settings"
+  | "namespace-missing"
+  | "search-attributes-missing"
+  | "search-attribute-type"
   /** `TEMPORAL_CLI` names something that is not an executable file. */
   | "program-unusable"
   /** No server program was found in any place where it may be. */

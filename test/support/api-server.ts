@@ -1,7 +1,7 @@
 /** The API over a real store in a temporary folder, with a Temporal that the test plays. */
 import { rmSync } from "node:fs";
 import { onTestFinished } from "vitest";
-import { type ServeOptions, serveApi } from "../../api/create-api.ts";
+import { type ServeOptions, serveApi } from "../../api/serve-api.ts";
 import { ACTOR_HEADER, type RetriedStep } from "../../contract/api.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { readApiAccess } from "../../runtime/api-access.ts";
@@ -46,6 +46,9 @@ export class PlayedTemporal implements TemporalPort {
   }
   retrying(id: string): Promise<readonly RetriedStep[]> {
     return Promise.resolve(this.retried.get(id) ?? []);
+  }
+  hasWorkers(): Promise<boolean> {
+    return Promise.resolve(true);
   }
   close(): Promise<void> {
     return Promise.resolve();

@@ -28,6 +28,7 @@ export function deviceText(detail: DeviceDetail): string {
     ["labels", formatLabels(detail.labels)],
     ["variables", variablesText(detail)],
     ...connectionFacts(detail),
+    ["site", detail.site],
     ["credentials", detail.credentials],
     ["options", assignments(detail.providerOptions)],
     ["time-outs", assignments(detail.timeouts)],

@@ -16,6 +16,7 @@ export interface SettingOptions {
   readonly profile?: string;
   readonly timeout?: readonly string[];
   readonly save?: boolean;
+  readonly site?: string | false;
   readonly yang?: string;
   readonly preferYang?: true;
   readonly module?: readonly string[];
@@ -51,6 +52,8 @@ export function settingOptions(login: "required" | "optional"): readonly Option[
     repeated("--timeout <[kind=]seconds>", "reply time-out; kind is request, read or commit (default: all three)"),
     option("--save", "save the configuration after each change (default for a new device)"),
     option("--no-save", "do not save; changes may be lost at a reboot"),
+    option("--site <name>", "connect only from the device workers of this site"),
+    option("--no-site", "connect from the workers without a site (default for a new device)"),
     option("--yang <dir>", "folder with the YANG modules that the device does not serve"),
     option("--prefer-yang", "use the folder's copy of a module even if the device serves it"),
     repeated("--module <name>", "implement a module that the device does not advertise; repeatable"),
@@ -96,6 +99,7 @@ export async function settingsOf(options: SettingOptions): Promise<SetDeviceRequ
     profile: options.profile,
     timeouts: options.timeout && Object.fromEntries(options.timeout.flatMap(timeoutEntries)),
     save: options.save,
+    site: options.site === false ? null : options.site,
     hostKey: options.acceptNewHostKey === true ? { kind: "accept-new" } : pinnedKey(options.hostKey),
     ssh: ifAny({
       jumpHosts: jumpHostsOf(options),

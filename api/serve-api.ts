@@ -1,0 +1,37 @@
+import { newApiToken, writeApiAccess } from "../runtime/api-access.ts";
+import { packageVersion } from "../runtime/package-version.ts";
+import { type ApiOptions, createApi } from "./create-api.ts";
+import { type ListenSettings, listenOnNetwork } from "./deployment/network-listener.ts";
+
+export interface ServeOptions extends Omit<ApiOptions, "token" | "version"> {
+  /** Default: a free port on loopback. */
+  readonly listen?: ListenSettings;
+}
+
+export interface ServedApi {
+  /** The URL of the configured listener. */
+  readonly address: string;
+  close(): Promise<void>;
+}
+
+const LOCAL: ListenSettings = { host: "127.0.0.1", port: 0, tls: undefined };
+
+/** Also writes a loopback address and a new token to the data directory, for the commands on this machine. */
+export async function serveApi({ listen = LOCAL, ...options }: ServeOptions): Promise<ServedApi> {
+  const token = newApiToken();
+  const app = createApi({ ...options, token, version: packageVersion() });
+  const isLocal = listen.host === LOCAL.host && listen.tls === undefined;
+  await app.ready();
+  const network = isLocal ? undefined : await listenOnNetwork(listen, app.routing.bind(app));
+  const local = await app.listen({ host: LOCAL.host, port: isLocal ? listen.port : 0 });
+  await writeApiAccess(options.store.paths.folder, { address: local, token });
+  await options.store.announce(local);
+  const address = network?.address ?? local;
+  options.logger.info({ address }, "the API listens");
+  return {
+    address,
+    close: async () => {
+      await Promise.all([app.close(), network?.close()]);
+    },
+  };
+}

@@ -1,0 +1,28 @@
+import { readFileSync } from "node:fs";
+import { errorMessage } from "./error-message.ts";
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** An empty variable counts as unset: Compose files and unit files pass optional settings that way. */
+export function variable(name: string, env: Environment = process.env): string | undefined {
+  return env[name] === "" ? undefined : env[name];
+}
+
+/** The value of NAME, or the contents of the file that NAME_FILE names. */
+export function secretVariable(name: string, env: Environment = process.env): string | undefined {
+  const file = variable(`${name}_FILE`, env);
+  if (file === undefined) return variable(name, env);
+  if (variable(name, env) !== undefined) throw new Error(`set either ${name} or ${name}_FILE, not both`);
+  try {
+    return readFileSync(file, "utf8").trim();
+  } catch (cause) {
+    throw new Error(`cannot read ${name}_FILE: ${errorMessage(cause)}`, { cause });
+  }
+}
+
+export function portVariable(name: string, env: Environment = process.env): number | undefined {
+  const text = variable(name, env);
+  if (text === undefined) return undefined;
+  if (/^\d+$/u.test(text) && Number(text) <= 65_535) return Number(text);
+  throw new Error(`${name} must be a port number, not "${text}"`);
+}

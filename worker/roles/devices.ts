@@ -1,0 +1,44 @@
+/** The role `devices`: connects to devices, and keeps all state on the Tenure server. */
+import { Worker } from "@temporalio/worker";
+import { createDeviceActivities } from "../../activities/device/device-activities.ts";
+import { TaskQueue, siteQueue } from "../../contract/task-queue.ts";
+import { scoped } from "../../contract/temporal-scope.ts";
+import { secretVariable } from "../../runtime/environment.ts";
+import { ownerClient } from "../../runtime/owner-client.ts";
+import { dataPaths } from "../../runtime/paths.ts";
+import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
+import type { RoleContext } from "./role-context.ts";
+import type { ServerLink } from "./server-link.ts";
+
+export interface DeviceRole {
+  readonly link: ServerLink;
+  readonly scope: string;
+  /** Empty: the devices without a site. */
+  readonly sites: readonly string[];
+  /** The server's current key, if the server is another process. */
+  readonly secretKey?: string;
+}
+
+export async function deviceWorkers(context: RoleContext, role: DeviceRole): Promise<readonly Worker[]> {
+  const { base, registry } = context;
+  const secrets = await openSecrets(context, role);
+  const activities = createDeviceActivities({ registry, secrets, owner: ownerClient(role.link.access) });
+  const options = { ...base, activities, maxConcurrentActivityTaskExecutions: 200, shutdownGraceTime: "5s" } as const;
+  const sites = role.sites.length === 0 ? [undefined] : [...new Set(role.sites)];
+  const queues = sites.flatMap((site) => [siteQueue(TaskQueue.devices, site), siteQueue(TaskQueue.writes, site)]);
+  return Promise.all(queues.map((queue) => Worker.create({ ...options, taskQueue: scoped(role.scope, queue) })));
+}
+
+/** With another key than the server's, every secret would look like drift. */
+async function openSecrets({ dataFolder, logger }: RoleContext, { link, secretKey }: DeviceRole): Promise<SecretBox> {
+  if (link.isRemote && secretVariable("TENURE_SECRET_KEYS") === undefined)
+    throw new Error("a remote device worker needs the server's keys in TENURE_SECRET_KEYS; see docs/deployment.md");
+  const secrets = await openSecretBox(dataPaths(dataFolder).secretKeys);
+  if (secretKey !== undefined && secrets.keyId !== secretKey)
+    throw new Error(
+      `the Tenure server uses secrets key ${secretKey}, not ${secrets.keyId}. Correct TENURE_SECRET_KEYS`,
+    );
+  if (secrets.key === "made")
+    logger.info({ keyId: secrets.keyId }, "made a key for configuration secrets in the data folder; backups omit it");
+  return secrets;
+}

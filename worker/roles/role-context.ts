@@ -1,0 +1,22 @@
+import type { WorkerOptions } from "@temporalio/worker";
+import type { Logger } from "pino";
+import type { ProviderRegistry } from "../../providers/registry.ts";
+import type { TemporalSettings } from "../../runtime/temporal/settings.ts";
+import type { TenureConfig } from "../config.ts";
+import type { Monitor } from "../../api/deployment/monitoring-routes.ts";
+
+export type Closer = () => Promise<unknown>;
+
+/** Shared by the roles of one process. */
+export interface RoleContext {
+  readonly dataFolder: string;
+  readonly config: TenureConfig;
+  readonly temporal: TemporalSettings;
+  readonly registry: ProviderRegistry;
+  readonly logger: Logger;
+  readonly monitor: Monitor;
+  /** Options for every Temporal worker. */
+  readonly base: Omit<WorkerOptions, "taskQueue">;
+  /** Run in reverse order after the workers have ended. */
+  readonly closers: Closer[];
+}

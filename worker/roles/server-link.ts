@@ -1,0 +1,82 @@
+/** How a worker reaches the Tenure server: by TENURE_URL, or through the data directory on the same machine. */
+import { setTimeout } from "node:timers/promises";
+import { WORKER_SETTINGS_PATH, type WorkerSettings } from "../../contract/api/workers.ts";
+import { type ApiAccess, readApiAccess } from "../../runtime/api-access.ts";
+import { secretVariable, variable } from "../../runtime/environment.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
+import { OwnerError } from "../../runtime/owner-client.ts";
+import { packageVersion } from "../../runtime/package-version.ts";
+import type { RoleContext } from "./role-context.ts";
+
+export interface ServerLink {
+  readonly isRemote: boolean;
+  readonly access: () => Promise<ApiAccess | undefined>;
+}
+
+const TIMEOUT_MS = 5000;
+const RETRY_MS = 1000;
+
+/** The secret that the server and its remote workers share. */
+export function workerToken(): string | undefined {
+  const token = secretVariable("TENURE_WORKER_TOKEN");
+  if (token === undefined || /^[!-~]{16,}$/u.test(token)) return token;
+  throw new Error(
+    "TENURE_WORKER_TOKEN needs at least 16 ASCII characters without spaces. Create one with: openssl rand -hex 32",
+  );
+}
+
+export function localLink(dataFolder: string): ServerLink {
+  return { isRemote: false, access: () => readApiAccess(dataFolder) };
+}
+
+export function remoteLink(): ServerLink | undefined {
+  const url = variable("TENURE_URL");
+  if (url === undefined) return undefined;
+  if (!/^https?:\/\/[^@]+$/u.test(url) || !URL.canParse(url))
+    throw new Error("TENURE_URL must have the form https://HOST:PORT");
+  const token = workerToken();
+  if (token === undefined) throw new Error("TENURE_URL is set, so this worker needs the server's TENURE_WORKER_TOKEN");
+  return { isRemote: true, access: () => Promise.resolve({ address: url.replace(/\/+$/u, ""), token }) };
+}
+
+/** Waits for the server, so that processes can start in any order. Rejects if this worker does not match it. */
+export async function joinServer(context: RoleContext, link: ServerLink): Promise<WorkerSettings> {
+  const { namespace = "default" } = context.temporal;
+  const settings = await awaitSettings(context, link);
+  if (settings.namespace !== namespace)
+    throw new Error(`the Tenure server uses namespace ${settings.namespace}, not ${namespace}. Set TEMPORAL_NAMESPACE`);
+  if (settings.version !== packageVersion())
+    throw new Error(`the Tenure server has version ${settings.version}, this worker ${packageVersion()}. Upgrade both`);
+  context.monitor.checks.set("server", async () => {
+    if (JSON.stringify(await fetchSettings(link)) !== JSON.stringify(settings))
+      throw new Error("the settings of the Tenure server changed; restart this worker");
+  });
+  return settings;
+}
+
+async function awaitSettings({ logger }: RoleContext, link: ServerLink): Promise<WorkerSettings> {
+  for (let reported = ""; ; await setTimeout(RETRY_MS)) {
+    try {
+      return await fetchSettings(link);
+    } catch (error) {
+      if (link.isRemote && error instanceof OwnerError && (error.status ?? 500) < 500) throw error;
+      const reason = errorMessage(error instanceof Error ? (error.cause ?? error) : error);
+      if (reason !== reported) logger.warn({ reason }, "waiting for the Tenure server");
+      reported = reason;
+    }
+  }
+}
+
+async function fetchSettings(link: ServerLink): Promise<WorkerSettings> {
+  const access = await link.access();
+  if (access === undefined) throw new Error("no server uses this data directory, and TENURE_URL is not set");
+  const response = await fetch(access.address + WORKER_SETTINGS_PATH, {
+    headers: { authorization: `Bearer ${access.token}` },
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  if (response.ok) return (await response.json()) as WorkerSettings;
+  throw new OwnerError(
+    `${access.address} answered with HTTP ${String(response.status)}. Check TENURE_URL and TENURE_WORKER_TOKEN`,
+    response.status,
+  );
+}

@@ -1,0 +1,123 @@
+/** The role `graph`, the Tenure server: holds the data directory, serves the API and runs the control activities. */
+import { existsSync } from "node:fs";
+import { Worker } from "@temporalio/worker";
+import type { Logger } from "pino";
+import { createGraphActivities } from "../../activities/control/graph-activities.ts";
+import { type GraphActivityOptions, GraphContext } from "../../activities/control/graph-context.ts";
+import { createLockActivities } from "../../activities/control/lock-activities.ts";
+import { profilesDocument } from "../../activities/device-knowledge.ts";
+import { serveApi } from "../../api/serve-api.ts";
+import { TaskQueue } from "../../contract/task-queue.ts";
+import { scoped } from "../../contract/temporal-scope.ts";
+import type { FileOperations } from "../../graph/files.ts";
+import { type GraphStore, openStore } from "../../graph/store.ts";
+import { dataPaths } from "../../runtime/paths.ts";
+import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
+import { connectTemporal } from "../../runtime/temporal-client.ts";
+import type { TemporalPort } from "../../runtime/temporal-port.ts";
+import { withClient } from "../../runtime/temporal/with-client.ts";
+import { checkBasis } from "../../services/ownership/basis.ts";
+import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../config.ts";
+import { dataConverterPaths } from "../data-converter.ts";
+import { readGivenProfiles } from "../device-profiles.ts";
+import { endAtStandstill } from "../end-at-standstill.ts";
+import { superviseRecovery } from "../recovery-supervisor.ts";
+import { chooseScope } from "../temporal/choose-scope.ts";
+import { listenSettings } from "./listen-settings.ts";
+import type { RoleContext } from "./role-context.ts";
+import { workerToken } from "./server-link.ts";
+
+export interface StartedServer {
+  readonly api: string;
+  readonly scope: string;
+  readonly createWorker: () => Promise<Worker>;
+}
+
+export async function startServer(context: RoleContext, files: FileOperations | undefined): Promise<StartedServer> {
+  const { dataFolder, config, logger, monitor, closers } = context;
+  const listen = await listenSettings(dataFolder, config.api);
+  const isNew = !existsSync(dataPaths(dataFolder).journal);
+  const graph = await openGraph(context, files);
+  const scope =
+    context.temporal.shared === true
+      ? await withClient(context.temporal, (client) => chooseScope(client, { dataFolder, isNew }, logger))
+      : "";
+  const temporal = await connectTemporal({ ...context.temporal, ...dataConverterPaths, scope });
+  closers.push(() => temporal.close());
+  const timing = timingOf(config);
+  closers.push(await superviseRecovery({ context: new GraphContext(graph), temporal, logger, timing }));
+  const served = await serveApi({
+    store: graph.store,
+    temporal,
+    logger,
+    listen,
+    timing,
+    transactionLimit: config.transaction.maxDevices,
+    profiles: profilesDocument(graph.profiles),
+    monitor,
+    scope,
+    providers: config.providers,
+    workerToken: workerToken(),
+  });
+  closers.push(() => served.close());
+  return { api: served.address, scope, createWorker: () => controlWorker(context, { graph, temporal, scope }) };
+}
+
+async function openGraph(
+  context: RoleContext,
+  files: FileOperations | undefined,
+): Promise<Required<GraphActivityOptions>> {
+  const { dataFolder, config, registry, logger, monitor, closers } = context;
+  const validationPolicy = await readConfiguredPolicy(dataFolder, config);
+  const approval = await readConfiguredApproval(dataFolder, config);
+  const profiles = await readGivenProfiles(dataFolder, config, registry);
+  const store = await openOwnedStore(dataFolder, logger, files);
+  closers.push(() => store.close());
+  monitor.checks.set("store", () => store.currentRevision());
+  const openSecrets = (): Promise<SecretBox> => openSecretBox(dataPaths(dataFolder).secretKeys);
+  return { store, registry, profiles, approval, validationPolicy, openSecrets };
+}
+
+async function openOwnedStore(
+  dataFolder: string,
+  logger: Logger,
+  files: FileOperations | undefined,
+): Promise<GraphStore> {
+  const store = await openStore({
+    dataFolder,
+    ...(files === undefined ? {} : { files }),
+    checkBasis,
+    report: (event) => {
+      logger.warn({ event }, "the graph was repaired");
+    },
+    standstill: endAtStandstill((message) => {
+      logger.fatal(message);
+    }),
+  });
+  logger.info({ opening: store.opening }, "the journal is open");
+  return store;
+}
+
+interface Control {
+  readonly graph: GraphActivityOptions;
+  readonly temporal: TemporalPort;
+  readonly scope: string;
+}
+
+function controlWorker({ base, config }: RoleContext, { graph, temporal, scope }: Control): Promise<Worker> {
+  return Worker.create({
+    ...base,
+    taskQueue: scoped(scope, TaskQueue.control),
+    activities: {
+      ...createGraphActivities(graph),
+      ...createLockActivities({
+        store: graph.store,
+        isClosed: async (id) => (await temporal.state(id))?.kind !== "running",
+        reapEveryMs: config.locks.reapEvery * 1000,
+      }),
+    },
+    // Each wait for locks takes a slot; a decision must never queue behind them.
+    maxConcurrentActivityTaskExecutions: 2000,
+    shutdownGraceTime: "1s",
+  });
+}
