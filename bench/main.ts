@@ -6,18 +6,20 @@
  */
 import { parseArgs } from "node:util";
 import { type Bench, type Figure, missingFigure } from "./figure.ts";
+import { fleetBench } from "./fleet.ts";
 import { graphBench } from "./graph.ts";
 import { modelBench } from "./model.ts";
 import { planBench } from "./plan.ts";
 import { protocolsBench } from "./protocols.ts";
 import { formatTable } from "./table.ts";
 
-const BENCHES: readonly Bench[] = [modelBench, graphBench, planBench, protocolsBench];
+const BENCHES: readonly Bench[] = [modelBench, graphBench, planBench, protocolsBench, fleetBench];
 
-const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [--part PART].. [--json] [--strict]
+const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [--devices N] [--part PART].. [--json] [--strict]
   --runs N     measure each side N times, the median counts (5)
   --leafs N    size of the large document or device
   --items N    size of the large graph
+  --devices N  size of the fleet
   --part PART  this part only; may be repeated
   --json       the last line only
   --strict     exit 1 when a goal is missed or could not be judged
@@ -39,6 +41,7 @@ async function main(args: readonly string[]): Promise<number> {
       runs: { type: "string", default: "5" },
       leafs: { type: "string" },
       items: { type: "string" },
+      devices: { type: "string" },
       part: { type: "string", multiple: true, default: [] },
       json: { type: "boolean", default: false },
       strict: { type: "boolean", default: false },
@@ -59,12 +62,14 @@ async function main(args: readonly string[]): Promise<number> {
   const sizes = { leafs: 0, items: 0, ...bench?.sizes };
   const leafs = values.leafs === undefined ? sizes.leafs : wholeNumber(values.leafs);
   const items = values.items === undefined ? sizes.items : wholeNumber(values.items);
+  const devices = values.devices === undefined ? undefined : wholeNumber(values.devices);
   const unknownPart = values.part.find((part) => bench?.parts[part] === undefined);
   if (
     bench === undefined ||
     runs === undefined ||
     leafs === undefined ||
     items === undefined ||
+    (values.devices !== undefined && devices === undefined) ||
     unknownPart !== undefined
   ) {
     process.stderr.write(USAGE);
@@ -76,7 +81,7 @@ async function main(args: readonly string[]): Promise<number> {
     if (values.part.length > 0 && !values.part.includes(part)) continue;
     process.stderr.write(`bench: ${name}: ${part} ...\n`);
     try {
-      figures.push(...(await measure({ runs, leafs, items, openConfig, pyang, ncdiff, missing })));
+      figures.push(...(await measure({ runs, leafs, items, devices, openConfig, pyang, ncdiff, missing })));
     } catch (error) {
       // What other parts found is not lost with it.
       figures.push(missingFigure(`${name}: ${part}`, messageOf(error), "that it can be measured"));

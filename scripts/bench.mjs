@@ -14,6 +14,7 @@ await runCommand(async () => {
     ...(asksFor(args, "plan", "ncdiff") ? await fetched(ncdiff) : []),
     ...(asksFor(args, "protocols", "netconf") ? await fetched(ncclient) : []),
     ...(asksFor(args, "protocols", "gnmi") ? await installedPeer("pygnmi") : []),
+    ...(args.includes("fleet") ? await fetched(fleetPeers) : []),
   ];
   const command = ["--import", "tsx", join(root, "bench", "main.ts"), ...args, ...inputs];
   return (await run(process.execPath, command, { cwd: root })).code;
@@ -62,6 +63,11 @@ async function ncdiff() {
 
 async function ncclient() {
   await setUp(["tests"]);
+  return [];
+}
+
+async function fleetPeers() {
+  await setUp(["temporal", "tests", "nornir"]);
   return [];
 }
 

@@ -1,0 +1,83 @@
+/** Cost per device and worker memory as the fleet grows and as plans accumulate. */
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { type Figure, type Sample, boundedFigure, growthFigure, median } from "../figure.ts";
+import { type FleetShape, mtuEdit } from "./devices.ts";
+import { type FleetLab, withFleet } from "./lab.ts";
+
+const MAX_COST_GROWTH = 1.3;
+const MAX_WORKER_MB = 2048;
+const MAX_MEMORY_GROWTH = 1.1;
+const SIZE_RATIO = 20;
+const PLANS = 20;
+
+/** In the order in which they run. */
+const STEPS: Readonly<Record<string, (lab: FleetLab) => Promise<Sample>>> = {
+  "first import": (lab) => lab.importAll(),
+  "plan and apply": (lab) => lab.changeLeaf("per-device"),
+  drift: (lab) => lab.timed("drift", () => lab.tenure("drift")),
+  "import of one changed leaf": (lab) => {
+    for (const { simulator } of lab.devices) simulator.edit(mtuEdit(1400, 1));
+    return lab.importAll();
+  },
+};
+
+interface Measured {
+  readonly devices: number;
+  readonly cpuByStep: ReadonlyMap<string, number>;
+  readonly peakMb: number;
+  readonly diskMb: number;
+}
+
+export async function scaleFigures(shape: FleetShape): Promise<readonly Figure[]> {
+  const small = await withFleet({ ...shape, devices: Math.ceil(shape.devices / SIZE_RATIO) }, runSteps);
+  const large = await withFleet(shape, runSteps);
+  const costs = (step: string): ReadonlyMap<number, number> =>
+    new Map([small, large].map(({ devices, cpuByStep }) => [devices, (cpuByStep.get(step) ?? Number.NaN) / devices]));
+  const size = (name: string, field: "peakMb" | "diskMb"): Parameters<typeof boundedFigure>[0] => ({
+    name: `${name}, ${shape.devices} devices of ${shape.leafs} leafs`,
+    unit: "MB",
+    ours: large[field],
+    note: `${small[field].toFixed(0)} MB at ${small.devices} devices`,
+  });
+  const note = "CPU time of worker, Temporal and CLI";
+  return [
+    ...Object.keys(STEPS).map((step) =>
+      growthFigure({ name: `cost per device: ${step}`, costs: costs(step), atMost: MAX_COST_GROWTH, note }),
+    ),
+    boundedFigure({ ...size("peak worker memory", "peakMb"), atMost: MAX_WORKER_MB }),
+    boundedFigure(size("data directory", "diskMb")),
+  ];
+}
+
+async function runSteps(lab: FleetLab): Promise<Measured> {
+  const cpuByStep = new Map<string, number>();
+  for (const [name, step] of Object.entries(STEPS)) cpuByStep.set(name, (await step(lab)).cpu);
+  return { devices: lab.devices.length, cpuByStep, peakMb: lab.worker().peakMb, diskMb: diskMb(lab.folder) };
+}
+
+function diskMb(folder: string): number {
+  const blocks = readdirSync(folder, { recursive: true, encoding: "utf8" }).map(
+    (name) => statSync(join(folder, name), { throwIfNoEntry: false })?.blocks ?? 0,
+  );
+  return blocks.reduce((sum, count) => sum + count, 0) / 2048;
+}
+
+export async function memoryFigures(lab: FleetLab): Promise<readonly Figure[]> {
+  await lab.importAll();
+  const resident: number[] = [];
+  while (resident.length < PLANS) {
+    await lab.changeLeaf("per-device");
+    resident.push(lab.worker().residentMb);
+  }
+  const [early, late] = [median(resident.slice(5, 10)), median(resident.slice(-5))];
+  return [
+    boundedFigure({
+      name: `worker memory over ${PLANS} plans on ${lab.devices.length} devices`,
+      unit: "times",
+      ours: late / early,
+      atMost: MAX_MEMORY_GROWTH,
+      note: `median of plans 6 to 10: ${early.toFixed(0)} MB; of the last five: ${late.toFixed(0)} MB`,
+    }),
+  ];
+}

@@ -1,0 +1,140 @@
+/** `tenure up` on a new data directory, a fleet of simulated devices, and timed commands against them. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { createApiClient } from "../../client/api-client.ts";
+import { launcher } from "../../client/demo/run-tenure.ts";
+import { startTenure } from "../../client/demo/tenure-up.ts";
+import { MAX_WAIT_SECONDS, type RunView, type StartedRun } from "../../contract/api.ts";
+import type { PlanOptions } from "../../contract/workflows.ts";
+import type { Sample } from "../figure.ts";
+import { withFolder } from "../folder.ts";
+import { interfaceName } from "../graph/network.ts";
+import { runProgram } from "../measure.ts";
+import { type FleetDevice, type FleetShape, LOGIN, startDevices } from "./devices.ts";
+import { type ProcessUsage, descendantWith, usageOf } from "./process-usage.ts";
+
+const PARALLEL_ADDS = 20;
+
+export class FleetLab {
+  readonly folder: string;
+  readonly devices: readonly FleetDevice[];
+  /** The value that the shared service last set. */
+  mtu = 2000;
+  readonly #worker = descendantWith(process.pid, "--role");
+  readonly #temporal = descendantWith(process.pid, "start-dev");
+  #commandCpu = 0;
+
+  constructor(folder: string, devices: readonly FleetDevice[]) {
+    this.folder = folder;
+    this.devices = devices;
+  }
+
+  worker(): ProcessUsage {
+    return usageOf(this.#worker);
+  }
+
+  /** Runs `tenure WORDS --json` and returns its output. Throws unless it exits with 0. */
+  async tenure(...words: readonly string[]): Promise<string> {
+    const { code, cpu, stdout, stderr } = await runProgram(process.execPath, [launcher, ...words, "--json"]);
+    this.#commandCpu += cpu;
+    if (code !== 0)
+      throw new Error(`tenure ${words.join(" ")} exited with ${code}: ${(stderr + stdout).slice(0, 2000)}`);
+    return stdout;
+  }
+
+  /** The CPU time is that of the worker, Temporal and the commands; it excludes the devices. */
+  async timed(name: string, work: () => Promise<unknown>): Promise<Sample> {
+    const clocks = (): readonly number[] => [
+      performance.now() / 1000,
+      this.#commandCpu,
+      ...[this.#worker, this.#temporal, process.pid].map((pid) => usageOf(pid).cpu),
+    ];
+    const before = clocks();
+    await work();
+    const [wall = 0, cli = 0, worker = 0, temporal = 0, devices = 0] = clocks().map(
+      (now, at) => now - (before[at] ?? 0),
+    );
+    const shares = Object.entries({ worker, temporal, cli, devices }).map(([who, cpu]) => `${who} ${cpu.toFixed(2)}`);
+    const memory = this.worker().residentMb.toFixed(0);
+    process.stderr.write(
+      `bench: ${name}, ${this.devices.length} devices: ${wall.toFixed(2)} s; CPU ${shares.join(", ")}; ${memory} MB\n`,
+    );
+    for (const { simulator } of this.devices) simulator.clearRpcs();
+    return { wall, cpu: worker + temporal + cli };
+  }
+
+  importAll(): Promise<Sample> {
+    return this.timed("import", () => this.tenure("import", "--all"));
+  }
+
+  /** Plans and applies a new value of one leaf on every device, through one service, and checks the devices. */
+  async changeLeaf(policy: PlanOptions["policy"]): Promise<Sample> {
+    this.mtu += 1;
+    const file = join(this.folder, "service.yaml");
+    await writeFile(file, serviceDocument(this.mtu));
+    const sample = await this.timed(`plan and apply ${policy}`, async () => {
+      const opened = await this.tenure("service", "put", file, "--policy", policy);
+      const { plan, digest } = JSON.parse(opened) as { readonly plan: string; readonly digest: string };
+      await this.tenure("plan", "approve", plan, "--digest", digest);
+    });
+    for (const { simulator } of this.devices) {
+      if (simulator.state().pending !== undefined || !simulator.configXml("running").includes(`>${this.mtu}<`))
+        throw new Error(`${simulator.name} does not have the change`);
+    }
+    return sample;
+  }
+}
+
+/** The devices are added but not imported. */
+export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<T>): Promise<T> {
+  return withFolder(async (folder) => {
+    const home = join(folder, "data");
+    Object.assign(process.env, { TENURE_HOME: home, BENCH_USERNAME: LOGIN.username, BENCH_PASSWORD: LOGIN.password });
+    const tenure = await startTenure({ logFile: join(folder, "tenure.log"), signal: new AbortController().signal });
+    let devices: readonly FleetDevice[] = [];
+    try {
+      devices = await startDevices(shape);
+      const lab = new FleetLab(folder, devices);
+      await lab.timed("add", () => addDevices(home, devices));
+      return await use(lab);
+    } finally {
+      await tenure.stop();
+      await Promise.all(devices.map(({ stop }) => stop()));
+    }
+  });
+}
+
+async function addDevices(dataFolder: string, devices: readonly FleetDevice[]): Promise<void> {
+  const api = createApiClient({ dataFolder, actor: "bench" });
+  const queue = devices.values();
+  const addNext = async (): Promise<void> => {
+    for (const { simulator, port } of queue) {
+      const { name, host } = simulator;
+      const settings = { name, address: `${host}:${port}`, credentials: "env:BENCH", hostKey: { kind: "accept-new" } };
+      const { run } = await api.post<StartedRun>("/devices", { ...settings, provider: "netconf" });
+      let view: RunView<unknown>;
+      do view = await api.get(`/runs/${run}`, { wait: MAX_WAIT_SECONDS });
+      while (view.kind === "running" && view.retrying.length === 0);
+      if (view.kind !== "completed") throw new Error(`${name} was not added: ${JSON.stringify(view)}`);
+    }
+  };
+  await Promise.all(Array.from({ length: PARALLEL_ADDS }, addNext));
+}
+
+function serviceDocument(mtu: number): string {
+  return `kind: definition
+name: uplink
+version: "1"
+parameters: { type: object, properties: { mtu: { type: integer } } }
+rules:
+  - path: /tenure-bench-interfaces:interfaces/interface[name='${interfaceName(0)}']/mtu
+    value: \${params.mtu}
+---
+kind: service
+name: uplinks
+definition: uplink
+version: "1"
+parameters: { mtu: ${mtu} }
+targets: ["router-*"]
+`;
+}
