@@ -1,6 +1,7 @@
 import type { TransactionTiming } from "../contract/workflows/transaction.ts";
 import type { SchemaCache } from "../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../graph/store.ts";
+import type { ApprovalPolicy } from "../plan/approval/approval-policy.ts";
 import type { TemporalPort } from "../runtime/temporal-port.ts";
 
 /** What every route works with. */
@@ -13,6 +14,9 @@ export interface ApiContext {
   readonly transactionLimit: number;
   /** The document of the device profiles that were given as files; undefined where there are none. */
   readonly profiles: string | undefined;
+  readonly approvalPolicy: ApprovalPolicy | undefined;
+  /** The prefix of workflow ids; see contract/temporal-scope.ts. */
+  readonly scope: string;
   readonly version: string;
   /** Fires when the server closes: whoever waits then answers what it has. */
   readonly closing: AbortSignal;

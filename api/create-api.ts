@@ -12,12 +12,15 @@ import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../graph/store.ts";
 import type { TemporalPort } from "../runtime/temporal-port.ts";
 import { errorAnswer } from "./api-error.ts";
+import { addReviewRoutes } from "./browse/review-routes.ts";
+import { addStructureRoutes } from "./browse/structure-routes.ts";
 import type { ApiContext } from "./context.ts";
 import { type DeploymentOptions, addDeploymentRoutes } from "./deployment/deployment-routes.ts";
 import { addDesiredRoutes } from "./desired-routes.ts";
 import { addDeviceRoutes } from "./device-routes.ts";
 import { addHistoryRoutes } from "./history-routes.ts";
 import { addHostRoutes } from "./host-routes.ts";
+import { addConsoleRoutes } from "./http/console-routes.ts";
 import { addInternalRoutes } from "./internal-routes.ts";
 import { addPlanRoutes } from "./plan-routes.ts";
 import { addRollbackRoutes } from "./rollback-routes.ts";
@@ -38,6 +41,7 @@ export interface ApiOptions extends DeploymentOptions {
   readonly version: string;
   /** Default `DEFAULT_TIMING`. */
   readonly timing?: TransactionTiming;
+  readonly approvalPolicy?: ApiContext["approvalPolicy"];
   /** Default 500 devices. */
   readonly transactionLimit?: number;
   /** The document of the device profiles that were given as files. Left out: none. */
@@ -58,6 +62,8 @@ export function createApi(options: ApiOptions): FastifyInstance {
     timing: options.timing ?? DEFAULT_TIMING,
     transactionLimit: options.transactionLimit ?? DEFAULT_MAX_DEVICES,
     profiles: options.profiles,
+    approvalPolicy: options.approvalPolicy,
+    scope: options.scope ?? "",
     closing: closing.signal,
   };
   // Transaction ids and fingerprints are path parameters, longer than the router's default of 100 characters.
@@ -126,6 +132,9 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addRecoveryRoutes(app, context);
   addDesiredRoutes(app, context);
   addHistoryRoutes(app, context, logger);
+  addReviewRoutes(app, context);
+  addStructureRoutes(app, context);
+  addConsoleRoutes(app);
   addHostRoutes(app, context);
   addInternalRoutes(app, context);
   return app;

@@ -117,7 +117,7 @@ function revisionLine(
   return { revision, time, actor, cause, devices: devices.map((id) => names.get(id) ?? id).sort(compareText) };
 }
 
-async function desiredOf(
+export async function desiredOf(
   { store }: ApiContext,
   idOrName: string,
   query: z.infer<typeof revisionQuery>,
@@ -244,7 +244,7 @@ function carried<T>(result: Result<T>): T {
 }
 
 /** Items at or below a path, and those that are not there though a service owns them or depends on them. */
-function blameLines(desired: DesiredDevice, path: string): readonly BlameLine[] {
+export function blameLines(desired: DesiredDevice, path: string): readonly BlameLine[] {
   const linksAt = new Map<string, DesiredDevice["links"][number][]>();
   for (const link of desired.links) {
     const at = linksAt.get(link.path);

@@ -1,9 +1,12 @@
 import type { PlanDetail, PlanSummary } from "../contract/api.ts";
 import { PlanState } from "../contract/plan-state.ts";
+import { scoped } from "../contract/temporal-scope.ts";
+import { workflowId } from "../contract/workflows.ts";
 import { type PlannedWrites, pausedReasons } from "../graph/paused-writes.ts";
 import type { PlanView } from "../graph/reads.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { type SectionCounts, planRemarks } from "../plan/text/plan-remarks.ts";
+import { isLarge, reviewOf } from "./browse/review-cache.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
 import { planApproval, planOutcomes, planSummary } from "./views.ts";
 import { planWindow } from "../graph/plans/stored-plan.ts";
@@ -39,13 +42,21 @@ export async function planDetail(context: ApiContext, view: PlanView): Promise<P
   const [at, until] = [window.at, window.until].map((time) =>
     time === undefined ? undefined : new Date(time).toISOString(),
   );
+  const isUndecided = UNDECIDED.has(view.state);
+  const { risks, cautions } = isUndecided
+    ? await remarksOn(store, Object.values(sections))
+    : { risks: [], cautions: [] };
+  if (isUndecided && isLarge(view.plan)) await reviewOf(store, digest);
   return {
     ...line,
     remarks: [
       ...staleRemarks(line),
       ...(view.state === PlanState.stale ? await knownStaleness(context, view) : []),
-      ...(UNDECIDED.has(view.state) ? await remarksOn(store, Object.values(sections)) : []),
+      ...risks,
+      ...cautions,
     ],
+    cautions,
+    workflowUrl: workflowUrl(context, plan),
     sections,
     approvals: (await store.approvals(plan)).map(planApproval),
     outcomes,
@@ -54,24 +65,31 @@ export async function planDetail(context: ApiContext, view: PlanView): Promise<P
   };
 }
 
+function workflowUrl({ temporal: { ui, namespace }, scope }: ApiContext, plan: string): string | undefined {
+  const path = ["namespaces", namespace, "workflows", scoped(scope, workflowId.planAndApply(plan))];
+  return ui === undefined ? undefined : [ui.replace(/\/$/u, ""), ...path.map(encodeURIComponent)].join("/");
+}
+
 function staleRemarks({ staleBecause, policy }: PlanSummary): readonly string[] {
   if (staleBecause === undefined) return [];
   const where = policy === "per-device" ? " for the affected devices" : "";
   return [`it is stale and will be refused${where}: ${staleBecause.join("; ")}`];
 }
 
-async function remarksOn(store: GraphStore, digests: readonly string[]): Promise<readonly string[]> {
+async function remarksOn(
+  store: GraphStore,
+  digests: readonly string[],
+): Promise<Record<"risks" | "cautions", readonly string[]>> {
   const sections: SectionCounts[] = [];
   // One after another: together they may be larger than what there is room for.
   for (const digest of digests) sections.push(await sectionFacts(store, digest));
   const written = sections.flatMap(({ device, operations }, index) =>
     operations === 0 ? [] : [{ device, section: digests[index] ?? "" }],
   );
-  return [
-    ...planRemarks(sections),
-    ...(await transportRemarks(store, written)),
-    ...(await pausedReasons(store, written)),
-  ];
+  return {
+    risks: planRemarks(sections),
+    cautions: [...(await transportRemarks(store, written)), ...(await pausedReasons(store, written))],
+  };
 }
 
 const WEAK_TRANSPORTS = [

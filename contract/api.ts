@@ -197,6 +197,10 @@ export interface PlanApproval {
 export interface PlanDetail extends PlanSummary {
   /** What to know before it is approved or started, a line each: dangerous operations, rules that it breaks, what is paused. */
   readonly remarks: readonly string[];
+  /** The remarks that the plan's documents do not show: pauses and unverified connections. */
+  readonly cautions?: readonly string[] | undefined;
+  /** The plan's page in Temporal's UI, if its address is known. */
+  readonly workflowUrl?: string | undefined;
   /** Section digests by device name: what the header, whose digest the plan's is, says. */
   readonly sections: Readonly<Record<string, string>>;
   readonly approvals: readonly PlanApproval[];

@@ -78,7 +78,7 @@ function goalLines({ op, path, before, after }: GoalChange): readonly DiffLine[]
   return json.split("\n").map((text, index) => line(op, 0, index === 0 ? `${path} ${text}` : text));
 }
 
-function instanceLines({ service, before, after }: PlannedInstance): readonly DiffLine[] {
+export function instanceLines({ service, before, after }: PlannedInstance): readonly DiffLine[] {
   if (after === undefined) return [line("delete", 0, `service ${service}`)];
   const [old, next] = [parameterTexts(before?.parameters), parameterTexts(after.parameters)];
   const details = [
@@ -97,7 +97,7 @@ function parameterTexts(parameters: PlainJson | undefined): ReadonlyMap<string, 
   );
 }
 
-function fieldLines(name: string, before: string | undefined, after: string | undefined): readonly DiffLine[] {
+export function fieldLines(name: string, before: string | undefined, after: string | undefined): readonly DiffLine[] {
   if (before === after) return [];
   if (before !== undefined && after !== undefined) return [line("update", 1, `${name} ${before} -> ${after}`)];
   return [line(before === undefined ? "create" : "delete", 1, `${name} ${after ?? before ?? ""}`)];

@@ -45,7 +45,8 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   const temporal = await connectTemporal({ ...context.temporal, ...dataConverterPaths, scope });
   closers.push(() => temporal.close());
   const timing = timingOf(config);
-  closers.push(await superviseRecovery({ context: new GraphContext(graph), temporal, logger, timing }));
+  const control = new GraphContext(graph);
+  closers.push(await superviseRecovery({ context: control, temporal, logger, timing }));
   const served = await serveApi({
     store: graph.store,
     temporal,
@@ -54,6 +55,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     timing,
     transactionLimit: config.transaction.maxDevices,
     profiles: profilesDocument(graph.profiles),
+    approvalPolicy: control.approvalPolicy,
     monitor,
     scope,
     providers: config.providers,

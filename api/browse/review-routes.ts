@@ -1,0 +1,58 @@
+import type { FastifyInstance } from "fastify";
+import { z } from "zod";
+import type { PlanSummary } from "../../contract/api.ts";
+import type { PlanReviewPage } from "../../contract/api/browse.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import { givenApprovals } from "../../graph/reads/plan-reads.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import { groupsOf } from "../../plan/approval/approval-policy.ts";
+import { isNeeded } from "../../plan/approval/approvals.ts";
+import { findRows, parentsOf } from "../../plan/review/review-rows.ts";
+import type { ApiContext } from "../context.ts";
+import { findPlan } from "../find-plan.ts";
+import { route } from "../http/route.ts";
+import { planDetail, planLine } from "../plan-detail.ts";
+import { pageOf, pageQuery } from "./page.ts";
+import { isLarge, reviewOf } from "./review-cache.ts";
+
+export function addReviewRoutes(app: FastifyInstance, context: ApiContext): void {
+  const { store } = context;
+  const waitingPlans = async (): Promise<readonly PlanView[]> =>
+    (await store.plans()).filter(({ state }) => state === PlanState.waiting);
+
+  // Fills the caches after a restart. A damaged plan reports its error when it is opened.
+  app.addHook("onListen", async () => {
+    for (const view of await waitingPlans()) if (isLarge(view.plan)) await planDetail(context, view).catch(() => null);
+  });
+
+  route(app, "GET /v1/inbox", {
+    role: "approver",
+    summary: "List the plans that need the caller's approval",
+    handle: async ({ actor }): Promise<readonly PlanSummary[]> => {
+      const plans: PlanSummary[] = [];
+      for (const view of await waitingPlans())
+        if (await awaits(context, view, actor)) plans.push(await planLine(context, view));
+      return plans;
+    },
+  });
+
+  route(app, "GET /v1/plans/:plan/review", {
+    role: "viewer",
+    summary: "Get one page of a plan's nested diff, with its warnings and totals",
+    query: pageQuery.extend({ find: z.string().max(500).default("").describe("A device name, or text in a line") }),
+    handle: async ({ params, query }): Promise<PlanReviewPage> => {
+      const { digest } = (await findPlan(store, params.plan)).plan;
+      const { blocks, rows: all, ...review } = await reviewOf(store, digest);
+      const rows = query.find === "" ? all : findRows(blocks, query.find);
+      return { ...review, ...pageOf(rows, query), digest, above: parentsOf(rows, query.offset) };
+    },
+  });
+}
+
+async function awaits({ store, approvalPolicy }: ApiContext, { plan }: PlanView, approver: string): Promise<boolean> {
+  if (plan.approval?.author === "may-not-approve" && plan.author === approver) return false;
+  const given = givenApprovals(await store.approvals(plan.plan));
+  if (given.some((each) => each.approver === approver)) return false;
+  const groups = approvalPolicy === undefined ? [] : groupsOf(approvalPolicy, approver);
+  return isNeeded(plan.approval ?? { approvals: 1 }, given, { approver, groups });
+}
