@@ -143,6 +143,7 @@ export default {
       folders([...pureBesidesWorkflows, "runtime"]),
       "The command line asks the API and Temporal; it opens no graph.",
     ),
+    row("console", folders(pureBesidesWorkflows), "The console runs in a browser and uses only the public API."),
     // scripts/, bench/ and test/ may import anything. No other row allows them, so nothing imports them.
     pureNpm(
       "pure-npm-packages",

@@ -18,7 +18,7 @@ const pureSyntax = [
 export default tseslint.config(
   { ignores: ["dist/", ".venv/", ".cache/", ".tenure/", "coverage/", "proto/gen/", "node_modules/"] },
   {
-    files: ["**/*.ts"],
+    files: ["**/*.ts", "**/*.tsx"],
     extends: [tseslint.configs.strictTypeChecked],
     languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
     linterOptions: { reportUnusedDisableDirectives: "error" },

@@ -15,6 +15,7 @@ export const sourceFolders = [
   "simulator",
   "worker",
   "client",
+  "console",
   "scripts",
   "bench",
   "test",

@@ -132,6 +132,7 @@ export async function build() {
     const commands = [
       [tsc, "-b", "tsconfig.workflows.json", "tsconfig.node.json"],
       [join(root, "dist", "worker", "build-workflow-bundle.js")],
+      [join(root, "scripts", "build-console.mjs")],
     ];
     for (const args of commands) {
       const { code, text } = await run(process.execPath, args, { output: "keep", cwd: root });

@@ -49,6 +49,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   simulator: ["model", "codec", "proto"],
   worker: [...pure, "proto", "runtime", "graph", ...allProviders, "activities", "api", "simulator"],
   client: [...pure, "runtime"],
+  console: pure,
 };
 const anything = ["scripts", "bench", "test"];
 const places = [...Object.keys(table), ...anything];

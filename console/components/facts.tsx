@@ -1,0 +1,41 @@
+import { Fragment, type ReactNode } from "react";
+import type { ConditionLine } from "../../contract/api.ts";
+import { Card } from "./page-header.tsx";
+import { Table } from "./table.tsx";
+import { Text, Time } from "./text.tsx";
+
+/** Values by name; undefined ones are left out. */
+export function Facts({ facts }: { readonly facts: Readonly<Record<string, ReactNode>> }): ReactNode {
+  return (
+    <dl>
+      {Object.entries(facts)
+        .filter(([, value]) => value !== undefined)
+        .map(([name, value]) => (
+          <Fragment key={name}>
+            <dt>
+              <Text>{name}</Text>
+            </dt>
+            <dd>{typeof value === "string" ? <Text>{value}</Text> : value}</dd>
+          </Fragment>
+        ))}
+    </dl>
+  );
+}
+
+export function Conditions({ conditions }: { readonly conditions: readonly ConditionLine[] }): ReactNode {
+  const current = conditions.filter(({ describes }) => describes === "current");
+  if (current.length === 0) return null;
+  return (
+    <Card title="Conditions">
+      <Table
+        rows={current}
+        columns={{
+          Type: ({ type }) => type,
+          Status: ({ status }) => status,
+          Message: ({ message }) => <Text>{message}</Text>,
+          Time: ({ time }) => <Time at={time} />,
+        }}
+      />
+    </Card>
+  );
+}

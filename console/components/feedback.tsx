@@ -1,0 +1,73 @@
+/** States, errors and loading. Colour is never the only signal. */
+import type { UseQueryResult } from "@tanstack/react-query";
+import type { ReactNode } from "react";
+import { RequestError } from "../api/request.ts";
+import { Text } from "./text.tsx";
+
+const TONES = {
+  good: ["applied", "in-sync", "consistent"],
+  busy: ["waiting", "held", "planning", "applying"],
+  warn: ["drift", "stale", "partial", "paused", "rolled-back", "compensated", "inconsistent"],
+  bad: ["aborted", "failed", "rejected", "unknown", "not-applied", "compensation-refused"],
+};
+
+export function Badge({ state }: { readonly state: string }): ReactNode {
+  const [tone = ""] = Object.entries(TONES).find(([, states]) => states.includes(state)) ?? [];
+  return <span className={`badge ${tone}`}>{state.replaceAll("-", " ")}</span>;
+}
+
+interface NoticeProps {
+  readonly tone: keyof typeof TONES;
+  readonly title: string;
+  readonly lines: readonly string[];
+}
+
+/** Nothing without lines. */
+export function Notice({ tone, title, lines }: NoticeProps): ReactNode {
+  if (lines.length === 0) return null;
+  return (
+    <div className={`notice ${tone}`} role={tone === "bad" ? "alert" : undefined}>
+      <strong>{title}</strong>
+      <Lines lines={lines} />
+    </div>
+  );
+}
+
+export function Lines({ lines }: { readonly lines: readonly string[] }): ReactNode {
+  return (
+    <ul className="lines">
+      {lines.map((line, index) => (
+        <li key={index}>
+          <Text>{line}</Text>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function Failure({ error }: { readonly error: Error | null }): ReactNode {
+  if (error === null) return null;
+  const { diagnostics = [], remedy = [] } = error instanceof RequestError ? error.body : {};
+  const lines = new Set([error.message, ...diagnostics.map(({ message }) => message), remedy].flat());
+  return <Notice tone="bad" title="Error" lines={[...lines]} />;
+}
+
+interface LoadedProps<T> {
+  readonly query: UseQueryResult<T>;
+  readonly children: (data: T) => ReactNode;
+}
+
+/** After a failed refresh, shows the error above the last data. */
+export function Loaded<T>({ query, children }: LoadedProps<T>): ReactNode {
+  return (
+    <>
+      <Failure error={query.error} />
+      {query.data !== undefined && children(query.data)}
+      {query.isPending && (
+        <p className="empty" role="status">
+          Loading…
+        </p>
+      )}
+    </>
+  );
+}

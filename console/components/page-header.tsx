@@ -1,0 +1,49 @@
+import { type ReactNode, useId } from "react";
+import { Text } from "./text.tsx";
+
+interface HeaderProps {
+  readonly title: string;
+  readonly status?: ReactNode;
+  readonly about?: ReactNode;
+  /** Filters and buttons. */
+  readonly children?: ReactNode;
+}
+
+export function PageHeader({ title, status, about, children }: HeaderProps): ReactNode {
+  return (
+    <div className="page-header">
+      <title>{`${title} · Tenure`}</title>
+      <div>
+        <div className="row">
+          <h1>
+            <Text>{title}</Text>
+          </h1>
+          <span className="row" role="status">
+            {status}
+          </span>
+        </div>
+        <p className="muted">{about}</p>
+      </div>
+      <div className="row">{children}</div>
+    </div>
+  );
+}
+
+interface CardProps {
+  readonly title: string;
+  readonly tools?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function Card({ title, tools, children }: CardProps): ReactNode {
+  const id = useId();
+  return (
+    <section className="card" aria-labelledby={id}>
+      <header>
+        <h2 id={id}>{title}</h2>
+        <div className="row">{tools}</div>
+      </header>
+      {children}
+    </section>
+  );
+}

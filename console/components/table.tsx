@@ -1,0 +1,70 @@
+import { type ReactNode, useState } from "react";
+
+interface PagerProps {
+  readonly offset: number;
+  readonly size: number;
+  readonly total: number;
+  readonly onMove: (offset: number) => void;
+}
+
+export function Pager({ offset, size, total, onMove }: PagerProps): ReactNode {
+  if (total <= size) return null;
+  const last = Math.floor((total - 1) / size) * size;
+  const targets = { First: 0, Previous: Math.max(0, offset - size), Next: Math.min(last, offset + size), Last: last };
+  const [from, to, of] = [offset + 1, Math.min(total, offset + size), total].map((count) => count.toLocaleString("en"));
+  return (
+    <div className="pager row">
+      <span className="muted" role="status">
+        {from}–{to} of {of}
+      </span>
+      {Object.entries(targets).map(([label, target]) => (
+        <button key={label} type="button" aria-disabled={target === offset} onClick={() => onMove(target)}>
+          {label}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** One page of rows that are all loaded, and the props of its pager. */
+export function usePage<Row>(rows: readonly Row[], size: number): readonly [readonly Row[], PagerProps] {
+  const [wanted, onMove] = useState(0);
+  const offset = wanted < rows.length ? wanted : 0;
+  return [rows.slice(offset, offset + size), { offset, size, total: rows.length, onMove }];
+}
+
+interface TableProps<Row> {
+  readonly rows: readonly Row[];
+  /** Cells by column heading. */
+  readonly columns: Readonly<Record<string, (row: Row) => ReactNode>>;
+  readonly keyOf?: (row: Row) => string;
+  readonly empty?: ReactNode;
+}
+
+export function Table<Row>({ rows, columns, keyOf, empty = "None." }: TableProps<Row>): ReactNode {
+  const [page, pager] = usePage(rows, 50);
+  if (rows.length === 0) return <p className="empty">{empty}</p>;
+  return (
+    <div className="table">
+      <table>
+        <thead>
+          <tr>
+            {Object.keys(columns).map((heading) => (
+              <th key={heading}>{heading}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {page.map((row, index) => (
+            <tr key={keyOf?.(row) ?? index}>
+              {Object.entries(columns).map(([heading, cell]) => (
+                <td key={heading}>{cell(row)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <Pager {...pager} />
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+import type { ReactNode } from "react";
+import type { Item } from "../../model/item.ts";
+import { type Value, displayValue } from "../../model/value.ts";
+import { stepOf, stepWords } from "../../plan/review/path-words.ts";
+import { visibleText } from "../../plan/text/value-text.ts";
+
+/** Text from a user or device. React escapes markup; this also shows control characters and isolates the direction. */
+export function Text({ children = "" }: { readonly children: string | undefined }): ReactNode {
+  return <bdi>{visibleText(children)}</bdi>;
+}
+
+export function Time({ at }: { readonly at: string | undefined }): ReactNode {
+  if (at === undefined) return null;
+  return (
+    <time dateTime={at} title={new Date(at).toLocaleString()}>
+      {at.slice(0, 16).replace("T", " ")} UTC
+    </time>
+  );
+}
+
+export function valueLabel(value: Value): string {
+  return value.kind === "plain" && value.type === "string" ? JSON.stringify(value.text) : displayValue(value);
+}
+
+/** Empty for a node whose path says everything. */
+export function itemLabel(item: Item | undefined): string {
+  if (item?.kind === "leaf") return valueLabel(item.value);
+  if (item?.kind === "anydata") return item.content;
+  return item?.kind === "order" ? item.order.map((key) => stepWords(stepOf(key))).join(", ") : "";
+}

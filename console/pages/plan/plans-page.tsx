@@ -1,0 +1,55 @@
+import { type ReactNode, useState } from "react";
+import type { PlanSummary } from "../../../contract/api.ts";
+import { POLL, useGet } from "../../api/queries.ts";
+import { Badge, Loaded } from "../../components/feedback.tsx";
+import { Links } from "../../components/links.tsx";
+import { PageHeader } from "../../components/page-header.tsx";
+import { Search, matches } from "../../components/search.tsx";
+import { Table } from "../../components/table.tsx";
+import { Text, Time } from "../../components/text.tsx";
+import { planTitle, shownState } from "./plan-labels.ts";
+
+export function InboxPage(): ReactNode {
+  return (
+    <>
+      <PageHeader title="Awaiting me" about="Plans that need your approval." />
+      <Loaded query={useGet<readonly PlanSummary[]>("/inbox", POLL)}>
+        {(plans) => <PlanTable plans={plans} empty="No plan needs your approval." />}
+      </Loaded>
+    </>
+  );
+}
+
+export function PlansPage(): ReactNode {
+  const [search, setSearch] = useState("");
+  const isShown = (plan: PlanSummary): boolean =>
+    matches(search, [plan.plan, planTitle(plan), plan.author, shownState(plan)]);
+  return (
+    <>
+      <PageHeader title="Plans" about="Every change to a device is a plan that a person approves.">
+        <Search label="Filter by title, author or state" onChange={setSearch} />
+      </PageHeader>
+      <Loaded query={useGet<readonly PlanSummary[]>("/plans", POLL)}>
+        {(plans) => <PlanTable plans={plans.filter(isShown)} empty="No plans found." />}
+      </Loaded>
+    </>
+  );
+}
+
+function PlanTable({ plans, empty }: { readonly plans: readonly PlanSummary[]; readonly empty: string }): ReactNode {
+  return (
+    <Table
+      rows={plans.toSorted((a, b) => b.opened.localeCompare(a.opened))}
+      keyOf={({ plan }) => plan}
+      empty={empty}
+      columns={{
+        Plan: ({ plan }) => <Links to="plans" names={[plan]} />,
+        Title: (plan) => <Text>{planTitle(plan)}</Text>,
+        State: (plan) => <Badge state={shownState(plan)} />,
+        Operations: ({ operations }) => operations.toLocaleString("en"),
+        Author: ({ author }) => <Text>{author}</Text>,
+        Created: ({ opened }) => <Time at={opened} />,
+      }}
+    />
+  );
+}
