@@ -2,6 +2,8 @@
 import { z } from "zod";
 import type { ChangeOptions, PlanPermissions, StartedSubmission } from "../contract/api.ts";
 import { type PlanLink, type PlanOptions, type Submission, workflowId } from "../contract/workflows.ts";
+import { checkListSchema } from "../services/health/check-spec.ts";
+import { badRequest } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { newSubmission } from "./new-id.ts";
 
@@ -10,11 +12,13 @@ export const permissionsShape = {
   unrelated: z.enum(["refuse", "allow"]).optional(),
   managementPath: z.literal("allow").optional(),
   allowDeleteUnmanaged: z.array(z.string().min(1)).max(200).optional(),
+  checks: checkListSchema.optional(),
+  serviceChecks: z.enum(["run", "skip"]).optional(),
 };
 
 export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
-  const { unrelated = "refuse", managementPath, allowDeleteUnmanaged } = request;
-  return { unrelated, managementPath, allowDeleteUnmanaged };
+  const { unrelated = "refuse", managementPath, allowDeleteUnmanaged, checks, serviceChecks } = request;
+  return { unrelated, managementPath, allowDeleteUnmanaged, checks, serviceChecks };
 }
 
 /** The members of a request that are `ChangeOptions`. */
@@ -30,6 +34,8 @@ export async function startChange(
   submission: Submission,
   { change, actor, follows }: { readonly change: ChangeOptions; readonly actor: string; readonly follows?: PlanLink },
 ): Promise<StartedSubmission> {
+  if (change.mode === "record" && change.checks !== undefined)
+    throw badRequest("--record writes to no device, so it cannot run health checks; give them to the later plan");
   const ids = newSubmission();
   const run = workflowId.changeService(ids.submission);
   await temporal.start({

@@ -15,6 +15,8 @@ export async function startPlan(
     throw badRequest(
       "what is accepted is what was read, so no device may change until then: leave --allow-unrelated out",
     );
+  if (accepts && options.checks !== undefined)
+    throw badRequest("accepting drift writes to no device, so it cannot run health checks");
   const tooLarge = sizeRefusal(accepts ? "all-or-nothing" : options.policy, source.devices.length, transactionLimit);
   if (tooLarge !== undefined) throw badRequest(tooLarge);
   const ids = newSubmission();

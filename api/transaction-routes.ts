@@ -43,6 +43,7 @@ const factsSchema: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
   madeUnmanaged: z.array(z.string()).exactOptional(),
   seen: text,
   adopted: text,
+  baseline: text,
   warnings: z.array(z.string()).exactOptional(),
   failure: text,
   trouble: text,

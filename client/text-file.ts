@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { decodeText } from "../codec/decode-text.ts";
 import { CliError } from "./cli-error.ts";
@@ -15,6 +16,17 @@ export interface TextFile {
 export async function readTextFile(path: string): Promise<TextFile> {
   const { name, bytes } = await readFileBytes(path);
   return { name, text: textOf(bytes, name) };
+}
+
+/** For files that options name; does not read standard input. */
+export function readTextFileSync(path: string): TextFile {
+  let bytes: Uint8Array;
+  try {
+    bytes = readFileSync(path);
+  } catch (error) {
+    throw unreadable(path, error);
+  }
+  return { name: path, text: textOf(bytes, path) };
 }
 
 /** `readTextFile` without decoding. */

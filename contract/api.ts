@@ -2,6 +2,7 @@
  * What the HTTP API of the graph's owner takes and answers (paths below `/v1`). The command line and the console are
  * written against these shapes alone. Members that are `undefined` are absent on the wire.
  */
+import type { CheckOptions } from "../services/health/assign-checks.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
 import type { Value } from "../model/value.ts";
@@ -79,7 +80,7 @@ export interface ImportRequest extends DevicesRequest {
   readonly empty: "refuse" | "allow";
 }
 /** Permissions that every planning request takes. */
-export interface PlanPermissions {
+export interface PlanPermissions extends CheckOptions {
   readonly unrelated?: "refuse" | "allow" | undefined;
   readonly managementPath?: "allow" | undefined;
   readonly allowDeleteUnmanaged?: readonly string[] | undefined;

@@ -1,4 +1,5 @@
 /** Documents that pass between the graph's owner and device workers by digest. All are canonical JSON (RFC 8785). */
+import type { AssignedCheck } from "../services/health/plan-checks.ts";
 import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
 import type { ScopeReport } from "../plan/device/scope-report.ts";
@@ -81,6 +82,12 @@ export interface WishDocument extends DeviceWish {
 export interface OwnersDocument {
   readonly format: "tenure-owners/1";
   readonly owners: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The health checks to plan for one device. */
+export interface ChecksDocument {
+  readonly format: "tenure-checks/1";
+  readonly checks: readonly AssignedCheck[];
 }
 
 /** Nodes that a device made itself below what a plan created: they join desired state unowned. */

@@ -47,6 +47,7 @@ export type DevicePhase =
   | "prepared"
   | "verifying"
   | "writing"
+  | "health-check"
   | "compensating"
   | "saving"
   | "confirming"

@@ -1,4 +1,5 @@
 /** An open transaction as the transaction journal holds it, and the requests that device workers make about it. */
+import type { CheckTiming } from "../plan/documents/health-check.ts";
 import type { CommitClass } from "../plan/device/write-rules.ts";
 import type { DecisionValue } from "./activities/transaction.ts";
 import type { DeviceReference } from "./device-reference.ts";
@@ -35,6 +36,8 @@ export interface DeviceFacts {
   readonly seen?: string;
   /** Digest of an AdoptedDocument. */
   readonly adopted?: string;
+  /** Digest of the operational state before the first write, for health checks. */
+  readonly baseline?: string;
   readonly warnings?: readonly string[];
   /** Why the device failed before the decision. Empty: a later attempt succeeded. */
   readonly failure?: string;
@@ -53,6 +56,7 @@ export type SaveResult =
 
 export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly commitClass: CommitClass;
+  readonly health?: CheckTiming;
   /** Kept here so that a confirm needs nothing from the graph database. */
   readonly reference: DeviceReference;
   /** Persist id of the latest commit. */

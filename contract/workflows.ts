@@ -1,4 +1,5 @@
 /** Inputs and results of the workflows. Configuration never travels here: only ids, digests and counts. */
+import type { CheckOptions } from "../services/health/assign-checks.ts";
 import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "./plan-state.ts";
 import type { TransactionTiming } from "./workflows/transaction.ts";
 
@@ -37,7 +38,7 @@ export type Submission =
   /** The inverse of an applied plan, on top of the current desired state. */
   | { readonly kind: "revert"; readonly plan: string };
 
-export interface PlanOptions {
+export interface PlanOptions extends CheckOptions {
   readonly policy: TransactionPolicy;
   readonly includeDrift: "include" | "leave";
   readonly unrelated: "refuse" | "allow";

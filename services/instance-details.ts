@@ -1,8 +1,11 @@
 /** What a put records of an instance besides its definition, parameters and targets. A stored format: add optional fields only. */
+import type { CheckSpec } from "./health/check-spec.ts";
 import type { SourcePosition } from "../model/diagnostic.ts";
 import type { DeviceId } from "./desired-state.ts";
 
 export interface InstanceDetails {
+  /** The health checks of its definition, with their expressions evaluated. */
+  readonly checks?: readonly { readonly device: string; readonly checks: readonly CheckSpec[] }[];
   /** The directory that the instance was put from. */
   readonly origin?: string;
   readonly resources?: readonly DeviceResources[];

@@ -10,12 +10,13 @@ import type {
 import { rollbackDeadline } from "../../graph/transactions/device-progress.ts";
 import { approvalRefusal } from "../../graph/transactions/fence.ts";
 import type { LegacyTransaction } from "../../graph/transactions/legacy-locks.ts";
+import { longestTiming } from "../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { contentsOf } from "./record-outcomes.ts";
 
-export function participantOf({ device, reference, commitClass, operations }: DeviceProgress): Participant {
-  return { device, name: reference.name, commitClass, operations, timeouts: reference.timeouts };
+export function participantOf({ device, reference, commitClass, operations, health }: DeviceProgress): Participant {
+  return { device, name: reference.name, commitClass, operations, health, timeouts: reference.timeouts };
 }
 
 /** Anybody who reaches Temporal can start a workflow, so its input counts only as far as the approved plan says the same. */
@@ -67,7 +68,7 @@ async function openTransaction(
   const devices: Record<string, DeviceProgress> = {};
   for (const target of targets) {
     const { device, section, operations } = target;
-    const { write } = JSON.parse(await context.read(section)) as Pick<PlanSection, "write">;
+    const { write, checks } = JSON.parse(await context.read(section)) as Pick<PlanSection, "write" | "checks">;
     const reference = await context.referenceOf(await context.device(device));
     const commitClass = write?.commitClass ?? "two-phase";
     devices[device] = {
@@ -76,6 +77,7 @@ async function openTransaction(
       operations,
       reference,
       commitClass,
+      ...(checks && { health: longestTiming(checks) }),
       state: "intended",
       commits: 0,
       ...known?.(target),

@@ -18,6 +18,7 @@ import { statusChanges } from "./status-changes.ts";
 import { canonicalText, readFormat } from "../documents.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { redactedInstanceChanges } from "./instance-changes.ts";
+import { refuseUnusedChecks } from "./health/target-checks.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
 import { storedPlan } from "./stored-plan.ts";
 import { createTransactionActivities } from "./transaction-activities.ts";
@@ -49,6 +50,7 @@ export function createPlanActivities(
       const unread = await Promise.all(
         request.unreachable.map(async ({ device }) => (await context.device(device)).name),
       );
+      await refuseUnusedChecks(context, request);
       const risks = await reviewSections(context, request.direction, named);
       const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
       if (refusal !== undefined) throw new RefusedError(refusal, []);

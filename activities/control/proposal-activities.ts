@@ -25,6 +25,7 @@ import {
 } from "../validation-policy.ts";
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import { compileRevert } from "./compile-revert.ts";
+import { linkedServices, targetChecks } from "./health/target-checks.ts";
 import { redacted } from "./taken-from-devices.ts";
 
 export function createProposalActivities(
@@ -46,7 +47,7 @@ export function createProposalActivities(
       return storeProposal(context, submission, { ...compiled, judged });
     },
 
-    async planTarget({ device, proposal }): Promise<PlanTarget> {
+    async planTarget({ device, proposal, options }): Promise<PlanTarget> {
       const record = await context.device(device);
       const desired = await context.imported(record);
       refuseOtherModules(record, desired);
@@ -66,6 +67,7 @@ export function createProposalActivities(
         const moved = earlier !== undefined && earlier.goal !== goalBefore;
         const owned = ownersOf(desired);
         return {
+          ...(options && (await targetChecks(context, record, await linkedServices(context, desired), options))),
           ...{ ...base, goalAfter: goalBefore, wish: undefined },
           ...(moved ? { earlier } : {}),
           ...(owned === undefined ? {} : { owners: await context.store.documents.put(canonicalText(owned)) }),
@@ -79,6 +81,12 @@ export function createProposalActivities(
       );
       return {
         ...base,
+        ...(await targetChecks(
+          context,
+          record,
+          body.services.filter((each) => each.kind === "put"),
+          options,
+        )),
         goalAfter: await context.goalOf(desired.moduleSet, items.values()),
         wish: document.wishes.find((each) => each.device === device)?.wish,
       };

@@ -2,6 +2,7 @@
 import { Context } from "@temporalio/activity";
 import type { Batch, DeviceWrites } from "../../contract/activities/transaction.ts";
 import { withHeartbeat } from "../heartbeat.ts";
+import { checkHealth, recordBaseline } from "./health/check-steps.ts";
 import { writeDevice } from "./write/commit-change.ts";
 import type { AttemptRequest, WriteServices } from "./write/device-attempt.ts";
 import { preflight } from "./write/preflight.ts";
@@ -17,6 +18,11 @@ export function createDeviceWriteActivities(services: WriteServices): DeviceWrit
     preflightDevices: (batch) => eachDevice(batch, (request) => runStep(services, request, preflight)),
     writeDevices: (batch) => eachDevice(batch, (request) => runStep(services, request, writeDevice)),
     verifyDevices: (batch) => eachDevice(batch, (request) => runStep(services, request, verifyDevice)),
+    recordBaselines: (batch) => eachDevice(batch, (request) => runStep(services, request, recordBaseline)),
+    checkHealth: (batch) =>
+      eachDevice(batch, (request) =>
+        runStep(services, request, (attempt) => checkHealth(attempt, batch.elapsedMs ?? 0)),
+      ),
     resolveDevices: (batch) => eachDevice(batch, (request) => resolveDevice(services, request)),
     saveRunning: ({ device }) => withHeartbeat(() => saveRunning(services, device)),
   };

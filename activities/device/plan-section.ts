@@ -1,6 +1,6 @@
 /** Loads the documents that planning one device needs, calls the planner and stores the plan section. */
 import type { PlanTarget, PlannedSection } from "../../contract/activities/observation.ts";
-import type { OwnersDocument, ProposalDocument, WishDocument } from "../../contract/documents.ts";
+import type { ChecksDocument, OwnersDocument, ProposalDocument, WishDocument } from "../../contract/documents.ts";
 import type { DevicePlanDirection } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import { parseGoal, renderGoal } from "../../goal/device-goal.ts";
@@ -20,6 +20,7 @@ import { tellOwners } from "../owners.ts";
 import { RefusedError } from "../to-application-failure.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../validation-policy.ts";
 import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
+import { sectionChecks } from "./health/section-checks.ts";
 import { attributions, causeOfAll, secretLiterals, servicesOf } from "../proposal-causes.ts";
 
 export interface SectionRequest {
@@ -119,6 +120,8 @@ async function storeSection(
     plan.operations.length === 0
       ? undefined
       : await optional<OwnersDocument>(documents, target.owners, "tenure-owners/1");
+  const operations = owners === undefined ? plan.operations : tellOwners(plan.operations, owners);
+  const assigned = await optional<ChecksDocument>(documents, target.checks, "tenure-checks/1");
   const section = planSection({
     device: target.device.id,
     name: target.device.name,
@@ -133,7 +136,15 @@ async function storeSection(
     datastore: datastoreOf(observed.read.datastore),
     defaultsMode: observed.read.basicMode,
     completeness: "complete",
-    operations: owners === undefined ? plan.operations : tellOwners(plan.operations, owners),
+    operations,
+    ...sectionChecks(assigned?.checks ?? [], {
+      schema: observed.tree.schema,
+      profile: request.knowledge.profile,
+      before: observed.tree,
+      after: plan.expected,
+      direction: request.direction,
+      operations,
+    }),
     services: proposal === undefined ? [] : servicesOf(proposal, target.device.id),
     findings: [...plan.findings, ...secretLiterals(proposal, target.device.id)],
   });

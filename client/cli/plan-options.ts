@@ -2,9 +2,10 @@
 import { InvalidArgumentError, type Option } from "commander";
 import type { PlanPermissions } from "../../contract/api.ts";
 import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
+import { type CheckFlags, checkFlags, checkOptions } from "./health/check-flags.ts";
 import { option, repeated, time } from "./verb.ts";
 
-export interface PermissionFlags {
+export interface PermissionFlags extends CheckFlags {
   readonly allowUnrelated?: true;
   readonly allowManagementPath?: true;
   readonly allowDeleteUnmanaged?: readonly string[];
@@ -14,6 +15,7 @@ export const permissionFlags = (): readonly Option[] => [
   option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
   option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
   repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),
+  ...checkFlags(),
 ];
 
 /** Only what was given: a refresh keeps the other permissions of its plan. */
@@ -22,6 +24,7 @@ export function permissions(flags: PermissionFlags): PlanPermissions {
     ...(flags.allowUnrelated === true ? { unrelated: "allow" } : {}),
     ...(flags.allowManagementPath === true ? { managementPath: "allow" } : {}),
     allowDeleteUnmanaged: flags.allowDeleteUnmanaged,
+    ...checkOptions(flags),
   };
 }
 

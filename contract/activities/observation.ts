@@ -22,6 +22,8 @@ export interface PlanTarget {
   readonly earlier?: { readonly since: number; readonly goal: string };
   /** Drift plans: digest of the OwnersDocument; absent where no service owns anything there. */
   readonly owners?: string;
+  /** Digest of the ChecksDocument; absent without health checks. */
+  readonly checks?: string;
 }
 
 export type AcceptedSection = Required<Pick<PlannedSection, "section" | "observation" | "accepted">> & {
@@ -29,7 +31,12 @@ export type AcceptedSection = Required<Pick<PlannedSection, "section" | "observa
 };
 
 export interface ObservationControl {
-  planTarget(request: { readonly device: string; readonly proposal: string | undefined }): Promise<PlanTarget>;
+  planTarget(request: {
+    readonly device: string;
+    readonly proposal: string | undefined;
+    /** Absent for a drift check. */
+    readonly options?: PlanOptions;
+  }): Promise<PlanTarget>;
   /** Turns an observation into the write set of an import or an accept. */
   importObservation(request: {
     readonly submission: string;

@@ -1,4 +1,5 @@
 /** Activities of a transaction: locks, the decision and device writes. */
+import type { CheckTiming } from "../../plan/documents/health-check.ts";
 import type { DeviceReference } from "../device-reference.ts";
 import type { CommitClass } from "../../plan/device/write-rules.ts";
 import type { DeviceOutcome } from "../plan-state.ts";
@@ -31,6 +32,8 @@ export interface Participant {
   readonly commitClass: CommitClass;
   readonly operations: number;
   readonly timeouts: DeviceReference["timeouts"];
+  /** The longest times of its health checks; absent without checks. */
+  readonly health?: CheckTiming | undefined;
 }
 
 export type DecisionValue = "confirm" | "abort";
@@ -173,6 +176,10 @@ export interface DeviceWrites {
   writeDevices(batch: Batch): Promise<readonly StepResult[]>;
   /** Logs in anew and compares running with the expected state. */
   verifyDevices(batch: Batch): Promise<readonly StepResult[]>;
+  /** Reads the operational state that health checks compare with. */
+  recordBaselines(batch: Batch): Promise<readonly StepResult[]>;
+  /** Runs the health checks once. `busy`: one fails, but has settling time left after `elapsedMs`. */
+  checkHealth(batch: Batch & { readonly elapsedMs?: number | undefined }): Promise<readonly StepResult[]>;
   /** Carries out the decision: confirms and saves, or cancels and compensates. */
   resolveDevices(batch: Batch): Promise<readonly Resolution[]>;
   saveRunning(request: { readonly device: DeviceReference }): Promise<SaveResult>;

@@ -39,9 +39,9 @@ export interface ResolveOptions {
   readonly prefers?: (module: string) => boolean;
   /**
    * A list or leaf-list without predicate at the end of the path: `refuse`, `take` as the list as a whole, or take a
-   * `leaf-list` only. Above the end it is always an error.
+   * `leaf-list` only. Above the end it is an error, except for a `pattern`, which may omit any key.
    */
-  readonly whole: "refuse" | "leaf-list" | "take";
+  readonly whole: "refuse" | "leaf-list" | "take" | "pattern";
   /** Canonical form of the value of a key or of a leaf-list entry. Left out: as written. */
   readonly read?: (leaf: LeafSchema | LeafListSchema, text: string) => Result<PlainValue>;
 }
@@ -151,7 +151,7 @@ function resolveSegment(
   if (predicate === undefined) {
     if (node.kind !== "list" && node.kind !== "leaf-list") return pathOk({ kind: "node", module, name });
     const taken = options.whole === "take" || (options.whole === "leaf-list" && node.kind === "leaf-list");
-    if (last && taken) return pathOk({ kind: "node", module, name });
+    if ((last && taken) || options.whole === "pattern") return pathOk({ kind: "node", module, name });
     if (node.kind === "list" && node.keys.length > 0 && !(last && options.whole === "take"))
       return readProblem(
         text,
@@ -217,10 +217,13 @@ function resolveEntry(
   const given = gatherKeys(list, predicate, text, options);
   if (given.kind === "error") return given;
   const missing = list.keys.filter((key) => !given.value.has(key.name)).map((key) => key.name);
-  if (missing.length > 0) return readProblem(text, segment.at, missingKey(list, missing));
+  if (missing.length > 0 && options.whole !== "pattern")
+    return readProblem(text, segment.at, missingKey(list, missing));
   const keys: KeyValue[] = [];
   for (const leaf of list.keys) {
-    const { at, value } = given.value.get(leaf.name) ?? { at: segment.at, value: "" };
+    const key = given.value.get(leaf.name);
+    if (key === undefined) continue;
+    const { at, value } = key;
     const read = readKey(leaf, value, options);
     if (read.kind === "error") return readProblem(text, at, read.problem);
     keys.push({ name: leaf.name, value: read.text });

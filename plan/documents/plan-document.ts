@@ -28,6 +28,7 @@ import { IMPACT_CLASSES, type ImpactClass, type Operation } from "../operation.t
 import { type OperationDocument, operationToDocument } from "./operation-json.ts";
 import type { PlainJson } from "./plain-json.ts";
 import { findingShape, insertShape } from "./finding-shape.ts";
+import { type HealthCheck, healthChecksShape } from "./health-check.ts";
 import { type SectionWrite, sectionWriteShape } from "./section-write.ts";
 
 export const headerFormat = "tenure-plan/1";
@@ -198,6 +199,8 @@ export interface PlanSection {
   readonly validationPolicy?: Digest;
   /** Absent in sections stored before commit classes existed: those were all two-phase over NETCONF. */
   readonly write?: SectionWrite;
+  /** Absent: none. */
+  readonly checks?: readonly HealthCheck[];
   readonly datastore: "running" | "candidate" | "startup";
   readonly defaultsMode: ServerDefaultsMode;
   readonly completeness: "complete" | "incomplete";
@@ -439,5 +442,9 @@ export const sectionShape = objectOf(
     impact: objectOf({}, Object.fromEntries(IMPACT_CLASSES.map((impact) => [impact, count]))),
     findings: arrayOf(findingShape),
   },
-  { validationPolicy: described(digest, "What the findings were judged by."), write: sectionWriteShape },
+  {
+    validationPolicy: described(digest, "What the findings were judged by."),
+    write: sectionWriteShape,
+    checks: healthChecksShape,
+  },
 );

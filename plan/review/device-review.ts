@@ -4,6 +4,7 @@ import { causeText } from "../attribute.ts";
 import type { PlanDirection, PlanSection } from "../documents/plan-document.ts";
 import type { Finding } from "../finding.ts";
 import { IMPACT_CLASSES, type ImpactClass } from "../operation.ts";
+import { checkText } from "../text/check-text.ts";
 import { valueText } from "../text/value-text.ts";
 import { type Change, changeKind, nestedDiff, withImpliedDeletes } from "./nested-diff.ts";
 import { type Note, findingNote, note, ownershipNote, warning } from "./notes.ts";
@@ -41,6 +42,7 @@ export function reviewDevice(section: PlanSection, direction: PlanDirection): De
       ...section.services.flatMap(({ service, lines }) => lines.flatMap((line) => ownershipNote(service, line) ?? [])),
       ...notes,
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
+      ...(section.checks ?? []).map((check) => note(checkText(check))),
       ...writeNotes(section),
     ],
   };

@@ -3,6 +3,7 @@ import { isWithin, parentPathText } from "../../model/path.ts";
 import { describeNeeds } from "../approval/approvals.ts";
 import type { GoalChange } from "../compare/goal-changes.ts";
 import { causeText } from "../attribute.ts";
+import { checkText } from "./check-text.ts";
 import { describeFinding, describeServiceLine } from "./finding-text.ts";
 import type { Finding } from "../finding.ts";
 import type { OperationDocument } from "../documents/operation-json.ts";
@@ -199,6 +200,7 @@ function sectionLines(section: PlanSection, direction: PlanDirection): readonly 
   const read = section.completeness === "complete" ? "" : ` (observation ${section.completeness})`;
   const lines = [`device ${section.name}: ${countText(section, direction)}${read}`];
   if (section.write !== undefined && section.operations.length > 0) lines.push(`  ${writeText(section.write)}`);
+  lines.push(...(section.checks ?? []).map((check) => `  ${checkText(check)}`));
   const groups = new Map<string, OperationDocument[]>();
   for (const operation of section.operations) {
     const cause = operation.causes.map(causeText).join(" and ");

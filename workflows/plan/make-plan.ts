@@ -28,7 +28,7 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
   const proposal = source.kind === "change" ? source.proposal : undefined;
   const unreachable: { readonly device: string; readonly name: string; readonly message: string }[] = [];
   const planned = await inWindows([...new Set(source.devices)], DEVICE_WINDOW, async (device) => {
-    const target = await graph.planTarget({ device, proposal });
+    const target = await graph.planTarget({ device, proposal, options });
     run.names.set(device, target.device.name);
     try {
       const section = await readFrom(`plan ${target.device.name}`, target.device).planDevice({

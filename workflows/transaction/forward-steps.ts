@@ -2,6 +2,7 @@
 import { condition } from "@temporalio/workflow";
 import type { StepResult } from "../../contract/activities/transaction.ts";
 import type { DevicePhase } from "../../contract/messages.ts";
+import { longestTiming } from "../../plan/documents/health-check.ts";
 import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
 import { failureWords } from "../failure-words.ts";
@@ -19,7 +20,7 @@ import {
 interface Step {
   readonly verb: string;
   readonly name: TransactionStep;
-  readonly activity: "preflightDevices" | "writeDevices" | "verifyDevices";
+  readonly activity: "preflightDevices" | "writeDevices" | "verifyDevices" | "recordBaselines" | "checkHealth";
   readonly during: DevicePhase;
   readonly after: DevicePhase;
 }
@@ -46,6 +47,14 @@ const VERIFY: Step = {
   after: "prepared",
 };
 const WRITE: Step = { verb: "write", name: "writing", activity: "writeDevices", during: "writing", after: "prepared" };
+const BASELINE: Step = { ...PREFLIGHT, verb: "baseline", activity: "recordBaselines" };
+const HEALTH: Step = {
+  verb: "health check",
+  name: "checking health",
+  activity: "checkHealth",
+  during: "health-check",
+  after: "prepared",
+};
 
 const UNREACHABLE_ATTEMPTS = 4;
 
@@ -54,6 +63,8 @@ interface Pass {
   readonly token: number;
   /** Epoch milliseconds. */
   readonly deadline: number;
+  /** Since the first round of health checks. */
+  readonly elapsedMs?: number;
 }
 
 /** Preflights, writes and verifies all devices. Returns the deadline of the decision. */
@@ -66,8 +77,11 @@ export async function writeAll(state: TransactionState, token: number): Promise<
   const writing = runs.filter(({ operations }) => operations > 0);
   const ofClass = (wanted: DeviceRun["commitClass"]): readonly DeviceRun[] =>
     writing.filter(({ commitClass }) => commitClass === wanted);
+  const checked = runs.filter(({ health }) => health !== undefined);
+  refuseLongChecks(state, checked);
   // A write begins with the checks of the preflight, which is enough for a single one.
   await runStep(startPass(), PREFLIGHT, writing.length > 1 ? runs : runs.filter(({ operations }) => operations === 0));
+  await runStep(startPass(), BASELINE, checked);
 
   const pass = startPass();
   await runStep(pass, PREPARE, ofClass("two-phase"));
@@ -78,7 +92,38 @@ export async function writeAll(state: TransactionState, token: number): Promise<
   }
   // A later write may have cut off a device that was verified earlier.
   if (writing.length > 1 && ofClass("two-phase").length < writing.length) await runStep(pass, VERIFY, writing);
+  if (checked.length > 0 && !isAborting(state)) await awaitHealth(pass, checked);
   return pass.deadline;
+}
+
+function refuseLongChecks(state: TransactionState, runs: readonly DeviceRun[]): void {
+  const { delaySeconds, settleSeconds } = longestTiming(runs.flatMap(({ health }) => health ?? []));
+  const { confirmWindowMs, reserveMs } = state.input.timing;
+  const [needed, available] = [delaySeconds + settleSeconds, (confirmWindowMs - reserveMs) / 1000];
+  if (runs.length === 0 || needed < available) return;
+  const reason = `the health checks may take ${String(needed)}s, but the decision is due after ${String(available)}s; shorten their delay and settling time, or raise transaction.confirmWindow`;
+  state.abort ??= { kind: "aborted", reason };
+}
+
+/** Repeats all health checks until they pass in the same round: a device that passed may fail while another settles. */
+async function awaitHealth(pass: Pass, runs: readonly DeviceRun[]): Promise<void> {
+  const { state, deadline } = pass;
+  const { delaySeconds, settleSeconds } = longestTiming(runs.flatMap(({ health }) => health ?? []));
+  const pause = (ms: number): Promise<boolean> =>
+    condition(() => isAborting(state), Math.max(1, Math.min(ms, deadline - workflowNow())));
+  enterStep(state, HEALTH.name);
+  enterPhase(state, runs, HEALTH.during);
+  if (delaySeconds > 0) await pause(delaySeconds * 1000);
+  const start = workflowNow();
+  const unreachable = new Map<DeviceRun, number>();
+  for (let round = 0; !isAborting(state); round += 1) {
+    const timed = { ...pass, elapsedMs: workflowNow() - start };
+    const open = await Promise.all(batchesOf(runs).map((batch) => runAttempt(timed, HEALTH, batch, unreachable)));
+    if (open.flat().length === 0) return;
+    // About ten rounds however long the settling time is, and the last one at its end.
+    const left = start + settleSeconds * 1000 - workflowNow();
+    await pause(Math.min(backoffMs(round, Math.max(2_000, settleSeconds * 125)), Math.max(1_000, left)));
+  }
 }
 
 async function runStep(pass: Pass, step: Step, runs: readonly DeviceRun[]): Promise<void> {
@@ -94,21 +139,31 @@ async function runBatch(pass: Pass, step: Step, batch: readonly DeviceRun[]): Pr
   for (let open = batch, attempt = 0; open.length > 0 && !isAborting(state); attempt += 1) {
     if (attempt > 0)
       await condition(() => isAborting(state), Math.max(1, Math.min(backoffMs(attempt - 1), deadline - workflowNow())));
-    const asked = open;
-    open = await inWindow(state, asked, async () => {
-      const results = await attemptBatch(pass, step, asked);
-      enterPhase(
-        state,
-        asked.filter((_, index) => results[index]?.kind === "done"),
-        step.after,
-      );
-      return asked.filter((run, index) => needsRetry(state, run, results[index], unreachable));
-    });
+    open = await runAttempt(pass, step, open, unreachable);
   }
 }
 
+/** Returns the devices to try again. */
+function runAttempt(
+  pass: Pass,
+  step: Step,
+  asked: readonly DeviceRun[],
+  unreachable: Map<DeviceRun, number>,
+): Promise<readonly DeviceRun[]> {
+  const { state } = pass;
+  return inWindow(state, asked, async () => {
+    const results = await attemptBatch(pass, step, asked);
+    enterPhase(
+      state,
+      asked.filter((_, index) => results[index]?.kind === "done"),
+      step.after,
+    );
+    return asked.filter((run, index) => needsRetry(state, run, results[index], unreachable));
+  });
+}
+
 async function attemptBatch(
-  { state, token, deadline }: Pass,
+  { state, token, deadline, elapsedMs }: Pass,
   step: Step,
   batch: readonly DeviceRun[],
 ): Promise<readonly StepResult[]> {
@@ -118,7 +173,12 @@ async function attemptBatch(
       kind: "failed",
       message: `${step.verb} did not finish in time: ${trouble}`,
     }));
-  const request = { transaction: state.input.transaction, token, devices: batch.map(({ device }) => device) };
+  const request = {
+    transaction: state.input.transaction,
+    token,
+    elapsedMs,
+    devices: batch.map(({ device }) => device),
+  };
   try {
     return await activitiesFor(state, step.verb, batch)[step.activity](request);
   } catch (error) {

@@ -24,6 +24,7 @@ export type TransactionStep =
   | "preparing"
   | "verifying"
   | "writing"
+  | "checking health"
   | "confirming"
   | "aborting"
   | "recovering";

@@ -1,0 +1,82 @@
+/** The two health steps of a transaction on one device. Each uses a new login. */
+import { cutText } from "../../../contract/cut-outcomes.ts";
+import { type HealthCheck, longestTiming } from "../../../plan/documents/health-check.ts";
+import { visibleText } from "../../../plan/text/value-text.ts";
+import type { DeviceState } from "../../../services/health/device-state.ts";
+import { type Baseline, checkFailures, readBaseline } from "../../../services/health/run-checks.ts";
+import { readFormat } from "../../documents.ts";
+import type { DeviceAttempt } from "../write/device-attempt.ts";
+import { StepError, failureKind } from "../write/step-error.ts";
+import { withReadSession } from "../write/write-session.ts";
+import { stateOf } from "./state-of.ts";
+
+const FORMAT = "tenure-health-baseline/1";
+const SHOWN_FAILURES = 8;
+const SHOWN_CHARACTERS = 1_000;
+
+interface BaselineDocument {
+  readonly format: typeof FORMAT;
+  /** In the order of the section's checks. */
+  readonly baselines: readonly Baseline[];
+}
+
+interface Failure {
+  readonly check: HealthCheck;
+  readonly text: string;
+}
+
+export async function recordBaseline(attempt: DeviceAttempt): Promise<void> {
+  const { section, planned } = attempt.approved;
+  const baselines: Baseline[] = [];
+  await withState(attempt, async (state) => {
+    for (const check of section.checks ?? []) baselines.push(await readBaseline(check, state, planned));
+  }).catch((error: unknown) => {
+    throw new StepError(failureKind(error), `health check unreadable before the change: ${attempt.describe(error)}`);
+  });
+  const document: BaselineDocument = { format: FORMAT, baselines };
+  await attempt.report({ baseline: await attempt.services.documents.put(JSON.stringify(document)) });
+}
+
+/** A failure is `busy`, which the workflow retries, while its check has settling time left. */
+export async function checkHealth(attempt: DeviceAttempt, elapsedMs: number): Promise<void> {
+  const { checks = [] } = attempt.approved.section;
+  const seconds = elapsedMs / 1000;
+  const failures = await readFailures(attempt, checks).catch((error: unknown) => {
+    const isFinal = failureKind(error) === "failed" || seconds >= longestTiming(checks).settleSeconds;
+    throw new StepError(isFinal ? "failed" : "busy", `health check unreadable: ${attempt.describe(error)}`);
+  });
+  if (failures.length === 0) return;
+  const final = failures.filter(({ check }) => seconds >= check.settleSeconds);
+  throw final.length === 0
+    ? new StepError("busy", `health check has not passed: ${failuresText(failures)}`)
+    : new StepError("failed", `health check failed: ${failuresText(final)}`);
+}
+
+async function readFailures(attempt: DeviceAttempt, checks: readonly HealthCheck[]): Promise<readonly Failure[]> {
+  const { baseline } = attempt.progress;
+  if (baseline === undefined) throw new StepError("failed", "the state before the change was not recorded");
+  const { baselines } = await readFormat<BaselineDocument>(
+    (each) => attempt.services.documents.get(each),
+    baseline,
+    FORMAT,
+  );
+  return withState(attempt, async (state) => {
+    const failures: Failure[] = [];
+    for (const [index, check] of checks.entries()) {
+      for (const text of await checkFailures(check, state, baselines[index] ?? [])) failures.push({ check, text });
+    }
+    return failures;
+  });
+}
+
+function withState<T>(attempt: DeviceAttempt, work: (state: DeviceState) => Promise<T>): Promise<T> {
+  return withReadSession(attempt, ({ connection }) => work(stateOf(connection, attempt.base)));
+}
+
+function failuresText(failures: readonly Failure[]): string {
+  const shown = failures
+    .slice(0, SHOWN_FAILURES)
+    .map(({ check: { service }, text }) => (service === undefined ? text : `${text} (service ${service})`));
+  const more = failures.length - shown.length;
+  return cutText(visibleText(shown.join("; ")), SHOWN_CHARACTERS) + (more === 0 ? "" : `; and ${String(more)} more`);
+}

@@ -1,0 +1,59 @@
+/** The health checks of one device. They are part of its plan section, and so of the approved digest. */
+import { type Shape, arrayOf, count, described, objectOf, oneOf, text, unionOf } from "./document-shape.ts";
+
+export const MONITORED_KINDS = ["Interface", "BGPPeer"] as const;
+export type MonitoredKind = (typeof MONITORED_KINDS)[number];
+
+/** Everything of this kind that is up before the change must be up after it. */
+export interface StayUpCheck {
+  readonly kind: "stay-up";
+  readonly of: MonitoredKind;
+  /** Ids, in which `*` is a wildcard. Includes those that the plan removes or disables. */
+  readonly except: readonly string[];
+}
+
+export interface StatusCheck {
+  readonly kind: "status";
+  readonly of: MonitoredKind;
+  /** An interface name, a peer address, or `ADDRESS vrf NAME`. */
+  readonly id: string;
+  readonly state: "up" | "down";
+}
+
+export interface PathCheck {
+  readonly kind: "path";
+  readonly path: string;
+  /** CEL. */
+  readonly condition: string;
+}
+
+export type CheckSubject = StayUpCheck | StatusCheck | PathCheck;
+
+export interface CheckTiming {
+  /** From the last write to the first read. */
+  readonly delaySeconds: number;
+  /** From the first read until a failure is final. */
+  readonly settleSeconds: number;
+}
+
+export type HealthCheck = CheckSubject & CheckTiming & { readonly service?: string };
+
+export function longestTiming(timings: readonly CheckTiming[]): CheckTiming {
+  const longest = (field: keyof CheckTiming): number => timings.reduce((most, each) => Math.max(most, each[field]), 0);
+  return { delaySeconds: longest("delaySeconds"), settleSeconds: longest("settleSeconds") };
+}
+
+function checkShape(members: Readonly<Record<string, Shape>>): Shape {
+  return objectOf({ kind: text, ...members, delaySeconds: count, settleSeconds: count }, { service: text });
+}
+
+export const healthChecksShape: Shape = described(
+  arrayOf(
+    unionOf("kind", {
+      "stay-up": checkShape({ of: oneOf(MONITORED_KINDS), except: arrayOf(text) }),
+      status: checkShape({ of: oneOf(MONITORED_KINDS), id: text, state: oneOf(["up", "down"]) }),
+      path: checkShape({ path: text, condition: text }),
+    }),
+  ),
+  "Health checks that must pass before the change is confirmed.",
+);

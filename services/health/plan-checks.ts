@@ -1,0 +1,72 @@
+/** Turns requested checks into those of a plan section, with the device's modules and the planned change. */
+import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
+import { formatInstancePath } from "../../model/path.ts";
+import type { DataTree } from "../../model/tree.ts";
+import type { CheckSubject, HealthCheck, MonitoredKind } from "../../plan/documents/health-check.ts";
+import { KIND_NOUNS } from "../../plan/text/check-text.ts";
+import { type StatusReader, peerSubject } from "../../resources/status.ts";
+import { checkProblem } from "./check-problem.ts";
+import { type CheckSpec, durationSeconds } from "./check-spec.ts";
+import { type DeviceModel, devicePath, statusReader, subjectId } from "./device-state.ts";
+
+/** A check for one device. `resources` has been replaced by a check for each resource. */
+export type AssignedCheck = Exclude<CheckSpec, { readonly check: "resources" }> & { readonly service?: string };
+
+export interface PlannedChange extends DeviceModel {
+  readonly before: DataTree;
+  readonly after: DataTree;
+}
+
+/** Read at once, a link or session that the change breaks may still show as up. */
+const STAY_UP_DELAY_SECONDS = 10;
+const SETTLE_SECONDS = 60;
+
+export function planChecks(assigned: readonly AssignedCheck[], change: PlannedChange): Result<readonly HealthCheck[]> {
+  const checks = assigned.map((spec) =>
+    mapOk(
+      subjectOf(spec, change),
+      (subject): HealthCheck => ({
+        ...subject,
+        delaySeconds: durationSeconds(spec.delay ?? "") ?? (subject.kind === "stay-up" ? STAY_UP_DELAY_SECONDS : 0),
+        settleSeconds: durationSeconds(spec.settle ?? "") ?? SETTLE_SECONDS,
+        ...(spec.service === undefined ? {} : { service: spec.service }),
+      }),
+    ),
+  );
+  return mapOk(allOk(checks), (all) => [...new Map(all.map((check) => [JSON.stringify(check), check])).values()]);
+}
+
+function subjectOf(spec: AssignedCheck, change: PlannedChange): Result<CheckSubject> {
+  if (spec.check === "path")
+    return mapOk(devicePath(change, spec.path), (path) => ({
+      kind: "path",
+      path: formatInstancePath(path),
+      condition: spec.condition,
+    }));
+  const of = spec.check === "interface" || spec.check === "interfaces" ? "Interface" : "BGPPeer";
+  const reader = statusReader(change, of);
+  if (reader === undefined) return unsupported(of);
+  if (spec.check === "interface" || spec.check === "bgp-peer") {
+    const id = spec.check === "interface" ? spec.name : subjectId(peerSubject(spec.address, spec.vrf));
+    return ok({ kind: "status", of, id, state: spec.state ?? "up" });
+  }
+  return ok({
+    kind: "stay-up",
+    of,
+    except: [...new Set([...(spec.except ?? []), ...takenDown(reader, change)])].sort(),
+  });
+}
+
+function takenDown(reader: StatusReader, { before, after }: PlannedChange): readonly string[] {
+  const remaining = new Set(reader.enabled(after).map(subjectId));
+  return reader
+    .enabled(before)
+    .map(subjectId)
+    .filter((id) => !remaining.has(id));
+}
+
+function unsupported(kind: MonitoredKind): Result<never> {
+  const message = `cannot check ${KIND_NOUNS[kind]}s: the device has no supported state model for them`;
+  const remedy = "use a path check, or limit the check with `devices` in a check file";
+  return failure([{ ...checkProblem("check-unsupported", message), remedy }]);
+}
