@@ -8,6 +8,7 @@ import type { Finding } from "../plan/finding.ts";
 import type { OperationCause } from "../plan/operation.ts";
 import type { Explanation } from "../services/ownership/explanation.ts";
 import { serviceLines } from "./device/service-lines.ts";
+import { MANUAL_EDIT } from "../services/desired-state.ts";
 
 export function attributions(
   schema: Schema,
@@ -27,6 +28,7 @@ export function attributions(
 /** Of what a change brings along without an explanation of its own: a node that waited for a condition which is true from now on. */
 export function causeOfAll(proposal: ProposalDocument | undefined): OperationCause | undefined {
   if (proposal?.to !== undefined) return { kind: "rollback", revision: proposal.to };
+  if (proposal?.kind === "edit") return { kind: "edit" };
   const service = proposal?.services[0];
   return service && { kind: service.effect === "put" ? "service-put" : "service-remove", service: service.name };
 }
@@ -51,7 +53,9 @@ function causeOf(
     case "overrides":
     case "removed":
     case "swept":
+    case "placed":
     case "case-ended":
+      if (explanation.service === MANUAL_EDIT) return { kind: "edit" };
       return effects.get(explanation.service) === "removed"
         ? { kind: "service-remove", service: explanation.service }
         : { kind: "service-put", service: explanation.service };
@@ -69,9 +73,16 @@ export function servicesOf(proposal: ProposalDocument, device: string): readonly
     ),
   }));
   const named = new Set(own.map((each) => each.service));
+  const byEdit = proposal.explanations
+    .filter((each) => each.kind === "overrides")
+    .filter((each) => each.device === device && each.service === MANUAL_EDIT);
   const affected = proposal.statuses
     .filter((each) => !named.has(each.service))
-    .map((each) => ({ service: each.service, effect: "affected" as const, lines: [] }));
+    .map((each) => ({
+      service: each.service,
+      effect: "affected" as const,
+      lines: serviceLines(byEdit.filter((one) => one.overridden === each.service)),
+    }));
   return [...own, ...affected];
 }
 

@@ -37,7 +37,7 @@ export interface SubmissionDocument {
 /** What a person reads of a proposal before any plan: what changes, goes and stays, and why. */
 export interface ProposalDocument {
   readonly format: "tenure-proposal/1";
-  readonly kind: "put" | "remove" | "rollback";
+  readonly kind: "put" | "remove" | "rollback" | "edit";
   /** Revision that a rollback returns to. */
   readonly to?: number | undefined;
   readonly services: readonly { readonly name: string; readonly effect: "put" | "removed" }[];

@@ -25,6 +25,11 @@ export type Item =
   | { readonly kind: "anydata"; readonly path: string; readonly encoding: "xml" | "json"; readonly content: string }
   | { readonly kind: "order"; readonly path: string; readonly order: readonly string[] };
 
+/** False for an order, and for a default that the device only reports. */
+export function isConfigured(item: Item | undefined): boolean {
+  return item !== undefined && item.kind !== "order" && (item.kind !== "leaf" || item.origin !== "default");
+}
+
 /** Do two items of one path say the same? Origin counts: explicitness is kept. */
 export function itemsEqual(a: Item, b: Item): boolean {
   return JSON.stringify(normal(a)) === JSON.stringify(normal(b));

@@ -114,6 +114,24 @@ export function isAtOrBelow(text: string, ancestor: string): boolean {
   return ancestor === "/" || text === ancestor || text.startsWith(`${ancestor}/`);
 }
 
+/** As `isAtOrBelow`, and a list or leaf-list without a predicate contains its entries. */
+export function isInSubtree(text: string, root: string): boolean {
+  return isAtOrBelow(text, root) || text.startsWith(`${root}[`);
+}
+
+/** Every root for which `isInSubtree` holds: the path, its ancestors, their lists and `/`. */
+export function subtreeRoots(text: string): readonly string[] {
+  if (text === "/") return [text];
+  const list = listPathText(text);
+  return [text, ...(list === text ? [] : [list]), ...subtreeRoots(parentPathText(text))];
+}
+
+/** `listPath` for the text form. */
+export function listPathText(text: string): string {
+  const predicates = text.indexOf("[", parentPathText(text).length);
+  return predicates < 0 ? text : text.slice(0, predicates);
+}
+
 /** Is the path, or one above it, among these? All in the text form of `formatInstancePath`. */
 export function isWithin(text: string, paths: ReadonlySet<string>): boolean {
   for (let path = text; path !== "/"; path = parentPathText(path)) if (paths.has(path)) return true;

@@ -36,6 +36,8 @@ export function causeText(cause: OperationCause): string {
       return `service ${cause.service}`;
     case "service-remove":
       return `removal of service ${cause.service}`;
+    case "edit":
+      return "manual edit";
     case "rollback":
       return `rollback to revision ${String(cause.revision)}`;
     case "recorded":

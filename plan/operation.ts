@@ -20,6 +20,8 @@ import type { Value } from "../model/value.ts";
 export type OperationCause =
   | { readonly kind: "service-put"; readonly service: string }
   | { readonly kind: "service-remove"; readonly service: string }
+  /** `tenure set`, `delete` or `load`. */
+  | { readonly kind: "edit" }
   | { readonly kind: "rollback"; readonly revision: number }
   /** `services`: who owns what the device lacks; absent where nobody does. */
   | { readonly kind: "recorded"; readonly since: number; readonly services?: readonly string[] }

@@ -3,8 +3,8 @@
  * so a change never carries somebody's unrelated drift to the device. The operations of the plan are then `compare(target, observed)`, and its
  * expected state is the target.
  */
-import type { Item } from "../model/item.ts";
-import { type InstancePath, listPath } from "../model/path.ts";
+import { type Item, isConfigured } from "../model/item.ts";
+import { type InstancePath, listPath, subtreeRoots } from "../model/path.ts";
 import { parseInstancePath } from "../model/paths/parse-path.ts";
 import type { DataSchemaNode, Schema } from "../model/schema.ts";
 import type { DataNode, DataTree, ParentNode } from "../model/tree.ts";
@@ -17,6 +17,7 @@ import { type Operation, operationPath } from "./operation.ts";
 import { PathIndex } from "./path-index.ts";
 import { schemaAlong } from "./schema-along.ts";
 import { TreeDraft, implicitAncestors } from "./compare/tree-draft.ts";
+import { itemsOf } from "../codec/items.ts";
 
 /** The part of a proposal that is about one device. */
 export interface DeviceChange {
@@ -24,6 +25,18 @@ export interface DeviceChange {
   readonly put: readonly Item[];
   /** Paths that vanish from desired state with all below them. */
   readonly remove: readonly string[];
+  /** Subtrees in which everything but `put` is deleted, also if only the device has it. */
+  readonly clear?: readonly string[];
+}
+
+/** `remove`, and the observed nodes that `clear` deletes. */
+export function removedPaths(observed: DataTree, { put, remove, clear = [] }: DeviceChange): readonly string[] {
+  if (clear.length === 0) return remove;
+  const [roots, kept] = [new Set(clear), new Set(put.map(({ path }) => path))];
+  const cleared = itemsOf(observed).filter(
+    (item) => isConfigured(item) && !kept.has(item.path) && subtreeRoots(item.path).some((root) => roots.has(root)),
+  );
+  return [...new Set([...remove, ...cleared.map(({ path }) => path)])];
 }
 
 /**

@@ -14,6 +14,7 @@ export type DeviceId = string;
 export type Setter =
   | { readonly kind: "import" }
   | { readonly kind: "service"; readonly service: string }
+  | { readonly kind: "edit"; readonly actor: string }
   | { readonly kind: "accept"; readonly plan: string }
   | { readonly kind: "adopted"; readonly plan: string }
   | { readonly kind: "rollback"; readonly revision: number };
@@ -31,6 +32,18 @@ export type LinkRelation = "owns" | "depends";
 export type LinkScope = "node" | "subtree";
 export type OnRemove = "delete" | "keep";
 
+/** Stands for the service name where `set`, `delete` or `load` made a change. No service can have this name. */
+export const MANUAL_EDIT = "manual edit";
+
+/** The position of an entry in a user-ordered list. `listed`: only the order among the given entries counts. */
+export interface Placement {
+  readonly where: "first" | "last" | "before" | "after" | "listed";
+  /** Segment key of the entry that `before` and `after` refer to. */
+  readonly anchor?: string | undefined;
+  /** How many entries of the service share `first` or `last`. */
+  readonly count?: number | undefined;
+}
+
 /** One `OWNS` or `DEPENDS_ON` edge from a service instance to an item of one device. */
 export interface ServiceLink {
   readonly service: string;
@@ -39,6 +52,9 @@ export interface ServiceLink {
   readonly relation: LinkRelation;
   /** Required value of a leaf, leaf-list entry; undefined where only existence is required. */
   readonly value: Value | undefined;
+  /** Requires that nothing exists at or below the path. */
+  readonly absent?: true | undefined;
+  readonly insert?: Placement | undefined;
   readonly scope: LinkScope;
   readonly onRemove: OnRemove;
   /** The item existed before any service took it; kept on the link so that a removal plan can say so. */
@@ -63,7 +79,7 @@ export interface DesiredDevice {
 }
 
 /** Why an instance is `inconsistent`. Evidence names the item, what was required and what was found. */
-export interface Inconsistency {
+export interface Inconsistency extends Pick<ServiceLink, "absent" | "insert"> {
   readonly reason: "overridden" | "missing" | "contradicted";
   readonly device: DeviceId;
   readonly path: string;
@@ -201,7 +217,7 @@ export interface RevisionBody {
   readonly devices: readonly DeviceWrites[];
   readonly services: readonly ServiceWrite[];
   readonly definitions: readonly DefinitionWrite[];
-  /** Names of definitions that go: only a rollback to a time before them does that. Absent: none. */
+  /** Names of the definitions to remove. Absent: none. */
   readonly removedDefinitions?: readonly string[] | undefined;
   readonly statuses: readonly StatusWrite[];
   readonly evidence: readonly Evidence[];

@@ -4,7 +4,10 @@
  */
 import { itemValue } from "./ownership/assert-yields.ts";
 import type { DeviceId, Inconsistency, ServiceLink, ServiceStatus } from "./desired-state.ts";
-import { type DeviceDraft, optionalValuesEqual } from "./ownership/device-draft.ts";
+import { type DeviceDraft, optionalValuesEqual, placementsEqual } from "./ownership/device-draft.ts";
+import { isConfigured } from "../model/item.ts";
+import { listPathText, subtreeRoots } from "../model/path.ts";
+import { isPlaced } from "./ownership/list-order.ts";
 
 export type StatusCause =
   /** `writers` gives the service that last wrote a path, or ended its case, in the submission. */
@@ -49,25 +52,47 @@ export function servicesNear(drafts: ReadonlyMap<DeviceId, DeviceDraft>): Set<st
   const near = new Set<string>();
   for (const draft of drafts.values()) {
     const touched = new Set(draft.touched());
-    for (const link of draft.links()) if (touched.has(link.path)) near.add(link.service);
+    let roots: ReadonlySet<string> | undefined;
+    for (const link of draft.links()) {
+      const changed = link.absent === true ? (roots ??= new Set([...touched].flatMap(subtreeRoots))) : touched;
+      if (watchedPaths(link).some((path) => changed.has(path))) near.add(link.service);
+    }
   }
   return near;
 }
 
 /** Paths that the statuses of these services are judged by: when one of them changes, a status may be another. */
 export function judgedPaths(services: Iterable<string>, draft: DeviceDraft): readonly string[] {
-  return [...services].flatMap((service) => draft.linksOf(service).map((link) => link.path));
+  return [...services].flatMap((service) => draft.linksOf(service).flatMap(watchedPaths));
+}
+
+function watchedPaths({ path, insert }: ServiceLink): readonly string[] {
+  return insert === undefined ? [path] : [path, listPathText(path)];
 }
 
 export interface Unmet {
   readonly kind: "missing" | "differs";
   readonly found: Inconsistency["found"];
+  /** Set if the entry exists at another position. */
+  readonly insert?: Inconsistency["insert"];
 }
 
 /** What is wrong with the item that a link requires; undefined where nothing is. */
-export function unmetRequirement(draft: DeviceDraft, link: Pick<ServiceLink, "path" | "value">): Unmet | undefined {
+export function unmetRequirement(
+  draft: DeviceDraft,
+  link: Pick<ServiceLink, "path" | "value" | "absent" | "insert">,
+): Unmet | undefined {
   const item = draft.item(link.path)?.item;
+  if (link.absent === true)
+    return draft.subtree(link.path).some((path) => isConfigured(draft.item(path)?.item))
+      ? { kind: "differs", found: item && itemValue(item) }
+      : undefined;
   if (item === undefined) return { kind: "missing", found: undefined };
+  if (link.insert !== undefined) {
+    const list = listPathText(link.path);
+    if (!isPlaced(draft.order(list), link.path.slice(list.length), link.insert))
+      return { kind: "differs", found: undefined, insert: link.insert };
+  }
   if (link.value === undefined) return undefined;
   const found = itemValue(item);
   return optionalValuesEqual(found, link.value) ? undefined : { kind: "differs", found };
@@ -94,7 +119,13 @@ function earlierWords(
 ): Inconsistency | undefined {
   return said
     .get(placeOf(link))
-    ?.find((each) => optionalValuesEqual(each.required, link.value) && optionalValuesEqual(each.found, problem.found));
+    ?.find(
+      (each) =>
+        each.absent === link.absent &&
+        placementsEqual(each.insert, problem.insert) &&
+        optionalValuesEqual(each.required, link.value) &&
+        optionalValuesEqual(each.found, problem.found),
+    );
 }
 
 function newWords(link: ServiceLink, problem: Unmet, service: string, cause: StatusCause): Inconsistency {
@@ -105,6 +136,8 @@ function newWords(link: ServiceLink, problem: Unmet, service: string, cause: Sta
     device: link.device,
     path: link.path,
     required: link.value,
+    ...(link.absent && { absent: true }),
+    ...(problem.insert && { insert: problem.insert }),
     found: problem.found,
     by,
     revision: 0,

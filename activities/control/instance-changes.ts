@@ -1,5 +1,5 @@
 /** What a plan makes of service instances, as its reviewer reads it. */
-import { parseInstancePath } from "../../model/paths/parse-path.ts";
+import { parseShortPath } from "../../codec/path/short-path.ts";
 import { redactParameters } from "../../services/compile/secret-parameters.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { storedDefinition } from "./stored-definition.ts";
@@ -62,7 +62,7 @@ function secretRules(context: GraphContext): (instance: InstanceContent | undefi
     const key = JSON.stringify([document, device.moduleSet, device.chosenProfile ?? device.profile]);
     const schema = await context.schemaOf(device.moduleSet);
     const setsSecret = ({ path }: Rule): boolean => {
-      const parsed = parseInstancePath(schema, path);
+      const parsed = parseShortPath(schema, path, { keys: "as-written" });
       return parsed.kind === "ok" && parsed.value.schema !== undefined && context.isSecret(device, parsed.value.schema);
     };
     const rules = known.get(key) ?? storedDefinition(await context.read(document), name).rules.filter(setsSecret);

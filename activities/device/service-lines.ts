@@ -45,6 +45,7 @@ export function serviceLines(explanations: readonly Explanation[]): readonly Ser
             kind: "overrides",
             path: explanation.path,
             overridden: explanation.overridden,
+            ...(explanation.requirement === undefined ? {} : { requirement: explanation.requirement }),
             ...(explanation.before === undefined ? {} : { before: valueToJson(explanation.before) }),
             ...(explanation.after === undefined ? {} : { after: valueToJson(explanation.after) }),
           },
@@ -62,6 +63,7 @@ export function serviceLines(explanations: readonly Explanation[]): readonly Ser
         return [{ kind: "taken", path: explanation.path, since: explanation.since }];
       case "set":
       case "created":
+      case "placed":
       case "case-ended":
       // A rollback is told by the causes of its operations; links have no lines of their own.
       case "restored":

@@ -2,6 +2,7 @@ import type { ProposalDocument, ProposalFinding } from "../../contract/documents
 import { compareText } from "../../model/compare-text.ts";
 import type { Explanation } from "../../services/ownership/explanation.ts";
 import { setByText, valueText } from "./words.ts";
+import { placementText } from "../../services/ownership/list-order.ts";
 
 /** A proposal as a person reads it: by device what is set, goes and stays, and why. */
 export function proposalText(proposal: ProposalDocument): string {
@@ -54,9 +55,13 @@ export function explanationText(each: Explanation): string {
         : `~ ${each.path}: ${valueText(each.before)} -> ${valueText(each.after)} (${each.service})`;
     case "created":
       return `+ ${each.path} (${each.service})`;
+    case "placed":
+      return `> ${each.path}: ${placementText(each.insert)} (${each.service})`;
     case "taken":
       return `@ ${each.path}: ${each.service} owns it from now on, as it is since revision ${String(each.since)}`;
     case "overrides":
+      if (each.after === undefined)
+        return `! ${each.path}: no longer ${each.requirement ?? valueText(each.before)}, ${each.service} overrides ${each.overridden}`;
       return `! ${each.path}: ${valueText(each.before)} -> ${valueText(each.after)}, ${each.service} overrides ${each.overridden}`;
     case "removed": {
       const { existedBefore } = each;
@@ -132,6 +137,7 @@ function changesAnItem(each: Explanation): boolean {
     case "removed":
     case "swept":
     case "case-ended":
+    case "placed":
     case "undone":
       return true;
     case "restored":

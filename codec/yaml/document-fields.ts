@@ -76,7 +76,7 @@ function fieldOfPointer(document: PositionedValue | undefined, pointer: string):
   return path;
 }
 
-function valueAt(document: PositionedValue, path: FieldPath): PositionedValue | undefined {
+export function valueAt(document: PositionedValue, path: FieldPath): PositionedValue | undefined {
   let here: PositionedValue | undefined = document;
   for (const step of path) {
     if (here?.kind === "sequence" && typeof step === "number") here = here.items[step];

@@ -48,10 +48,12 @@ export interface SpelledPath {
 /**
  * - `xpath`: XPath 1.0 literals (section 3.7), which cannot hold both kinds of quotes.
  * - `doubling`: a quote that stands twice inside its own kind of quotes is one character of the value.
+ * - `short`: as `doubling`, or without quotes up to the closing bracket; `\]` and `\\` escape, as in gNMI.
  */
-export type LiteralStyle = "xpath" | "doubling";
+export type LiteralStyle = "xpath" | "doubling" | "short";
 
 const NAME = /[A-Za-z_][A-Za-z0-9_.-]*/y;
+const UNQUOTED = /(?:[^\]\\]|\\.)+/y;
 const BLANKS = /[ \t]*/y;
 /** positive-integer-value of RFC 7950 section 14, as far as a number holds it exactly. */
 const POSITION = /[1-9][0-9]{0,14}(?![0-9])/y;
@@ -140,7 +142,7 @@ class PathScanner {
   #mayFollow(before: Predicate | undefined, next: Predicate): boolean {
     if (before === undefined) return true;
     if (before.kind === "key") return next.kind === "key";
-    return before.kind === "value" && next.kind === "position" && this.#literals === "doubling";
+    return before.kind === "value" && next.kind === "position" && this.#literals !== "xpath";
   }
 
   #predicate(): PathResult<Predicate> {
@@ -162,6 +164,7 @@ class PathScanner {
     this.#at += 1;
     this.#skipBlanks();
     const valueAt = this.#at;
+    if (this.#literals === "short" && text.startsWith("*]", valueAt)) return wildcard(text, valueAt);
     const value = this.#literal();
     if (value === undefined) return syntaxProblem(text, valueAt, "a value in quotes");
     return this.#closed(
@@ -181,7 +184,7 @@ class PathScanner {
   #literal(): string | undefined {
     const text = this.#text;
     const mark = text[this.#at];
-    if (mark !== "'" && mark !== '"') return undefined;
+    if (mark !== "'" && mark !== '"') return this.#literals === "short" ? this.#unquoted() : undefined;
     let value = "";
     let from = this.#at + 1;
     for (;;) {
@@ -195,6 +198,12 @@ class PathScanner {
       value += mark;
       from = close + 2;
     }
+  }
+
+  #unquoted(): string | undefined {
+    const value = matchAt(UNQUOTED, this.#text, this.#at);
+    this.#at += value?.length ?? 0;
+    return value?.trimEnd().replace(/\\([\]\\])/g, "$1");
   }
 
   #skipBlanks(): void {

@@ -166,6 +166,8 @@ export type ServiceLine =
       readonly kind: "overrides";
       readonly path: string;
       readonly overridden: string;
+      /** Set if the broken requirement is not a value: `present`, `absent` or a position. */
+      readonly requirement?: string;
       readonly before?: PlainJson;
       readonly after?: PlainJson;
     }
@@ -390,6 +392,7 @@ export const headerShape = objectOf(
 const causeShape = unionOf("kind", {
   "service-put": objectOf({ kind: text, service: text }),
   "service-remove": objectOf({ kind: text, service: text }),
+  edit: objectOf({ kind: text }),
   rollback: objectOf({ kind: text, revision: count }),
   recorded: objectOf({ kind: text, since: count }, { services: arrayOf(text) }),
   drift: objectOf({ kind: text }, { services: arrayOf(text) }),
@@ -416,7 +419,10 @@ const lineShape = unionOf("kind", {
     },
     { heldBy: arrayOf(text), value: anyJson },
   ),
-  overrides: objectOf({ kind: text, path: text, overridden: text }, { before: anyJson, after: anyJson }),
+  overrides: objectOf(
+    { kind: text, path: text, overridden: text },
+    { requirement: text, before: anyJson, after: anyJson },
+  ),
   taken: objectOf({ kind: text, path: text, since: count }),
   missing: objectOf({ kind: text, path: text }, { required: anyJson, found: anyJson }),
 });

@@ -135,6 +135,8 @@ export function ownershipNote(service: string, line: ServiceLine): Note | undefi
     case "kept":
       return note(`Kept: ${path}${line.value === undefined ? "" : ` ${valueText(line.value)}`} (${keptReason(line)})`);
     case "overrides":
+      if (line.requirement !== undefined)
+        return warning(`overrides service ${line.overridden}, which requires ${path} to be ${line.requirement}.`);
       return warning(`overrides ${path} ${valueText(line.before)} of service ${line.overridden}.`);
     case "taken":
       return note(`Service ${service} takes ownership of the existing ${path}`);

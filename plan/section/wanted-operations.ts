@@ -9,7 +9,7 @@ import { type DesiredScope, withStoredNodes } from "../device/desired-scope.ts";
 import { withoutReserved } from "../device/without-nodes.ts";
 import { type AcceptedDrift, type DriftRequest, acceptDrift, changeOfItems, enforceDrift } from "../drift.ts";
 import type { Finding } from "../finding.ts";
-import { type DeviceChange, changeDrift, changeTarget } from "../target.ts";
+import { type DeviceChange, changeDrift, changeTarget, removedPaths } from "../target.ts";
 import type { PlanningInput } from "./planning-input.ts";
 
 export interface Planning {
@@ -54,7 +54,7 @@ function changeOnly(planning: Planning): Comparison {
   const observed = input.observed.tree;
   const before = whens.possible(planning.goalBefore);
   const put = input.change.put.filter(({ path }) => scope.index.covering(path) === undefined);
-  const change = withAwakened(planning, { put, remove: input.change.remove }, before.findings);
+  const change = withAwakened(planning, { put, remove: removedPaths(observed, input.change) }, before.findings);
   const { operations, findings } = towards(planning, input.seal(changeTarget(observed, change)), observed);
   const alone = new Set(findings.flatMap((each) => (each.kind === "left-alone" ? [each.path] : [])));
   const drift = changeDrift(before.tree, observed, change, options).filter(

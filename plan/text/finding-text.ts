@@ -125,6 +125,8 @@ function serviceLineText(line: ServiceLine): string {
       return `stays: ${line.path}${value}, set by ${line.setBy}: ${keptText(line)}`;
     }
     case "overrides":
+      if (line.requirement !== undefined)
+        return `overrides ${line.overridden}: ${line.path} is no longer ${line.requirement}`;
       return `overrides ${line.overridden}: ${line.path}: ${valueText(line.before)} -> ${valueText(line.after)}`;
     case "taken":
       return `owns from now on: ${line.path}, there since revision ${String(line.since)}`;

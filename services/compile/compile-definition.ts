@@ -2,19 +2,20 @@
  * A definition made ready to yield items: its expressions read and its names known. What is wrong with it whatever the
  * device is said here, once, and not for every target.
  */
-import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import type { KnownNames } from "./cel.ts";
 import type { DefinitionDocument, Rule } from "../documents/documents.ts";
-import { type Expression, type Template, readExpression, readTemplate, GLOBAL_NAMES } from "./expression.ts";
+import { type Template, readTemplate } from "./expression.ts";
 import { parameterNames, parameterSchema } from "../documents/parameters.ts";
-
-export type DefinitionDiagnosticCode = "rule-path-structure" | "rule-for";
+import { type DataTemplate, readDataTemplate } from "./data-template.ts";
+import { type Rounds, compileRounds } from "./rounds.ts";
+import { ruleProblem } from "./rule-problem.ts";
 
 export interface CompiledRule {
   readonly rule: Rule;
-  readonly loops: readonly { readonly variable: string; readonly list: Expression }[];
-  readonly when: Expression | undefined;
-  readonly value: Template | undefined;
+  readonly rounds: Rounds;
+  readonly value: DataTemplate | undefined;
+  readonly anchor: DataTemplate | undefined;
   /** The template that a key value of the path is. */
   readonly keyTemplate: (text: string) => Result<Template>;
 }
@@ -45,24 +46,26 @@ function compileRule(rule: Rule, parameters: KnownNames["parameters"], errors: D
     errors.push(...read.diagnostics);
     return undefined;
   };
-  const variables = new Set(GLOBAL_NAMES);
-  const loops = rule.for.flatMap(({ variable, expression, position }, depth) => {
-    const list = take(readExpression(expression, position, { parameters, variables: new Set(variables) }));
-    if (rule.for.slice(0, depth).some((outer) => outer.variable === variable))
-      errors.push(problem("rule-for", `the variable ${variable} stands twice`, position, "a name of its own for each"));
-    variables.add(variable);
-    return list === undefined ? [] : [{ variable, list }];
-  });
-  const names: KnownNames = { variables, parameters };
-  const when =
-    rule.when === undefined ? undefined : take(readExpression(rule.when.expression, rule.when.position, names));
-  const value =
-    rule.value === undefined ? undefined : take(readTemplate(rule.value.template, rule.value.position, names));
+  const rounds = compileRounds(rule, parameters, errors);
+  const { names } = rounds;
+  const value = rule.value && take(readDataTemplate(rule.value.data, names));
+  const anchor = rule.insert?.anchor && take(readDataTemplate(rule.insert.anchor, names));
+  if (rule.absent && rule.value !== undefined)
+    errors.push(
+      ruleProblem(
+        "rule-value-not-taken",
+        "a rule with absent: true takes no value",
+        rule.value.position,
+        "a leaf-list entry in the path, as [.='VALUE']",
+      ),
+    );
+  if (rule.insert !== undefined && (rule.absent || rule.relation === "depends"))
+    errors.push(ruleProblem("rule-insert", "only a rule that owns an entry can place it", rule.insert.position));
   // Which node a key value belongs to is for the schema of a device to say.
   const literals = [...rule.path.matchAll(/'((?:[^']|'')*)'|"((?:[^"]|"")*)"/g)];
   if (/\$\{/.test(literals.reduce((text, [literal]) => text.replace(literal, () => ""), rule.path))) {
     const message = `\`${rule.path}\`: an expression may fill a quoted key value, never the structure of a path`;
-    errors.push(problem("rule-path-structure", message, rule.pathPosition, "[key='${..}']"));
+    errors.push(ruleProblem("rule-path-structure", message, rule.pathPosition, "[key='${..}']"));
   } else
     for (const [, single, double = ""] of literals)
       take(readTemplate(single?.replaceAll("''", "'") ?? double.replaceAll('""', '"'), rule.pathPosition, names));
@@ -73,14 +76,5 @@ function compileRule(rule: Rule, parameters: KnownNames["parameters"], errors: D
     templates.set(text, read);
     return read;
   };
-  return { rule, loops, when, value, keyTemplate };
-}
-
-function problem(
-  code: DefinitionDiagnosticCode,
-  message: string,
-  position: SourcePosition,
-  expected: string,
-): Diagnostic<DefinitionDiagnosticCode> {
-  return { code, severity: "error", message, places: [{ kind: "source", position }], expected };
+  return { rule, rounds, value, anchor, keyTemplate };
 }

@@ -76,7 +76,7 @@ function positioned(value: unknown, expression: Expression): Result<PositionedVa
     }));
   if (!isPlainObject(value)) {
     const message = `\`${expression.text}\` gives no string, number, boolean, list or map`;
-    return failure([{ code: "expression-value", severity: "error", message, places: [{ kind: "source", position }] }]);
+    return failure([ruleProblem("expression-value", message, position)]);
   }
   const members = Object.entries(value).map(([key, member]) =>
     mapOk(positioned(member, expression), (each) => ({ key, position, value: each })),

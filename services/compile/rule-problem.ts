@@ -1,6 +1,7 @@
 import { type Diagnostic, type Result, type SourcePosition, failure } from "../../model/diagnostic.ts";
 
 export type CompileDiagnosticCode =
+  | "expression-value"
   | "rule-path"
   | "rule-key"
   | "rule-value"

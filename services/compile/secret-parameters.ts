@@ -14,7 +14,6 @@ function lastNames(expression: string): readonly string[] {
 export function redactParameters(parameters: PlainJson, rules: readonly Rule[]): PlainJson {
   const names = new Set<string>();
   for (const rule of rules) {
-    if (rule.value?.isSecretRef === true) continue;
     const template = rule.value?.template ?? /\[\s*\.\s*=.*$/.exec(rule.path)?.[0] ?? "";
     if (template.includes("${")) for (const name of lastNames(template)) names.add(name);
     for (const { variable, expression } of [...rule.for].reverse()) {

@@ -13,16 +13,22 @@ const name = z
   .regex(/^[a-z][a-z0-9-]{0,62}$/, "lower-case letters, digits and hyphens, at most 63, a letter first");
 const version = z.union([z.string().min(1).max(40), integer.transform(String)]);
 const description = z.string().optional().describe("For people.");
-const scalar = z.union(
+const key = z.union([z.string(), integer, z.boolean()]);
+const value = z.union(
   [
-    z.string(),
-    integer,
-    z.boolean(),
+    key,
     z.strictObject({
       secretRef: z.string().min(1).describe("env:NAME, file:/PATH or command:/PATH on the Tenure server."),
     }),
+    z.array(z.unknown()),
+    z.record(z.string().regex(/^(?!secretRef$)/), z.unknown()),
   ],
-  "a string, an integer, a boolean or { secretRef: REF }",
+  "a scalar, a map, a list or { secretRef: REF }",
+);
+const anchor = z.union([key, z.record(z.string(), key)]);
+const insert = z.union(
+  [z.enum(["first", "last"]), z.strictObject({ before: anchor }), z.strictObject({ after: anchor })],
+  "first, last, { before: KEY } or { after: KEY }",
 );
 
 /** A variable may not hide what every expression sees, nor begin as our own names do. */
@@ -35,9 +41,13 @@ const rule = z.strictObject({
     .min(1)
     .max(SERVICE_LIMITS.textLength)
     .describe("Instance path of the item; `${..}` in quoted key values only, `$$` is one dollar sign."),
-  value: scalar
+  value: value
     .optional()
-    .describe("What a leaf or an entry of a leaf-list is set to; `${..}` is an expression, `$$` one dollar sign."),
+    .describe(
+      "A scalar or { secretRef: REF } for a leaf, a map for a container or entry, a list for a list or leaf-list. `${..}` is an expression.",
+    ),
+  absent: z.boolean().optional().describe("Nothing may exist at or below the path."),
+  insert: insert.optional().describe("Position in a user-ordered list or leaf-list."),
   relation: z.enum(["owns", "depends"]).default("owns").describe("Own the item, or only need it."),
   for: z
     .union(

@@ -3,7 +3,7 @@
  * them. Every error names file:line:column of the field it is about.
  */
 import type { z } from "zod";
-import { fieldProblems } from "../../codec/yaml/document-fields.ts";
+import { fieldProblems, valueAt } from "../../codec/yaml/document-fields.ts";
 import {
   type PositionedValue,
   jsonData,
@@ -17,13 +17,17 @@ import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
 import { LOOP, definitionSchema, instanceSchema } from "./document-schema.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { type Target, readTargets } from "./targets.ts";
+import { type RuleInsert, type RuleValue, ruleInsert, ruleValue } from "./rule-fields.ts";
+import { fieldHint, jinjaWarnings } from "./common-mistakes.ts";
 
 export interface Rule {
   /** Path template: `${..}` only in quoted key values. */
   readonly path: string;
   readonly pathPosition: SourcePosition;
-  /** Value template, or a plain scalar as text; undefined where only existence is meant. */
+  /** Undefined where only existence is meant. */
   readonly value: RuleValue | undefined;
+  readonly absent: boolean;
+  readonly insert: RuleInsert | undefined;
   readonly relation: LinkRelation;
   /** Lists that the rule goes through, each within the one before it; none: the rule yields once. */
   readonly for: readonly RuleLoop[];
@@ -38,14 +42,6 @@ export interface Rule {
 export interface RuleLoop {
   readonly variable: string;
   readonly expression: string;
-  readonly position: SourcePosition;
-}
-
-export interface RuleValue {
-  /** What a scalar says as text: `9000`, `true`, or a template. */
-  readonly template: string;
-  /** The template gives a reference to the value. */
-  readonly isSecretRef?: true;
   readonly position: SourcePosition;
 }
 
@@ -96,6 +92,7 @@ export function readServiceDocuments(source: string, text: string): Result<reado
   const read = readYaml(source, text);
   if (read.kind === "error") return failure(read.diagnostics);
   const errors: Diagnostic[] = [];
+  const warnings: Diagnostic[] = [];
   const documents: ServiceDocument[] = [];
   for (const value of read.value) {
     const kind = value.kind === "map" ? value.entries.find((entry) => entry.key === "kind") : undefined;
@@ -103,6 +100,7 @@ export function readServiceDocuments(source: string, text: string): Result<reado
       errors.push(problem("document-kind", "a document says its `kind`", value.position, "kind: definition | service"));
       continue;
     }
+    warnings.push(...jinjaWarnings(value));
     const refused = refusedValues(value);
     if (refused.length > 0) {
       errors.push(...refused);
@@ -126,7 +124,7 @@ export function readServiceDocuments(source: string, text: string): Result<reado
         );
     }
   }
-  return errors.length > 0 ? failure(errors) : ok(documents);
+  return errors.length > 0 ? failure(errors) : ok(documents, warnings);
 }
 
 export interface Submission {
@@ -141,6 +139,7 @@ export interface Submission {
 export function readSubmission(files: readonly { readonly name: string; readonly text: string }[]): Result<Submission> {
   const errors: Diagnostic[] = [];
   const documents: ServiceDocument[] = [];
+  const warnings: Diagnostic[] = [];
   let characters = 0;
   for (const file of files) {
     characters += file.text.length;
@@ -149,8 +148,10 @@ export function readSubmission(files: readonly { readonly name: string; readonly
       return failure([tooMuch("more characters in one submission", SERVICE_LIMITS.characters, start)]);
     }
     const read = readServiceDocuments(file.name, file.text);
-    if (read.kind === "ok") documents.push(...read.value);
-    else errors.push(...read.diagnostics);
+    if (read.kind === "ok") {
+      documents.push(...read.value);
+      warnings.push(...read.warnings);
+    } else errors.push(...read.diagnostics);
   }
   const beyond = documents[SERVICE_LIMITS.documents];
   if (beyond !== undefined)
@@ -159,10 +160,13 @@ export function readSubmission(files: readonly { readonly name: string; readonly
     );
   errors.push(...duplicatesIn(documents));
   if (errors.length > 0) return failure(errors);
-  return ok({
-    definitions: documents.filter((each) => each.kind === "definition"),
-    instances: documents.filter((each) => each.kind === "service"),
-  });
+  return ok(
+    {
+      definitions: documents.filter((each) => each.kind === "definition"),
+      instances: documents.filter((each) => each.kind === "service"),
+    },
+    warnings,
+  );
 }
 
 function duplicatesIn(documents: readonly ServiceDocument[]): readonly Diagnostic[] {
@@ -226,7 +230,7 @@ function refusedValues(value: PositionedValue): readonly Diagnostic[] {
             "document-value",
             "a field without a value",
             value.position,
-            'a value, "" for the empty text, or no field',
+            'a value, "" for the empty string, or no field; a rule deletes a node with absent: true',
           ),
         ];
       if (typeof value.value === "number")
@@ -282,7 +286,9 @@ function memberOf(value: PositionedValue, key: string): PositionedValue | undefi
 
 function fieldErrors(value: PositionedValue, error: z.ZodError): Result<never> {
   return failure(
-    fieldProblems(value, error).map(({ message, position }) => problem("document-field", message, position)),
+    fieldProblems(value, error).map(({ message, position }) =>
+      problem("document-field", message, position, fieldHint(message)),
+    ),
   );
 }
 
@@ -313,15 +319,9 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
       return {
         path: rule.path,
         pathPosition: at("path"),
-        value:
-          rule.value === undefined
-            ? undefined
-            : {
-                ...(typeof rule.value === "object"
-                  ? { template: rule.value.secretRef, isSecretRef: true }
-                  : { template: String(rule.value) }),
-                position: at("value"),
-              },
+        value: ruleValue(valueAt(value, ["rules", index, "value"])),
+        absent: rule.absent === true,
+        insert: ruleInsert(valueAt(value, ["rules", index, "insert"])),
         relation: rule.relation,
         for:
           typeof rule.for === "string"

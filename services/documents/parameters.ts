@@ -6,6 +6,7 @@ import { roundedData } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import type { DefinitionDocument, InstanceDocument } from "./documents.ts";
 import { linearPattern } from "./linear-pattern.ts";
+import { parameterHint } from "./common-mistakes.ts";
 
 export type ParameterDiagnosticCode = "parameter" | "definition-schema";
 
@@ -117,13 +118,14 @@ function parameterProblem(error: ErrorObject, definition: DefinitionDocument, in
   const { path, isUnknown, position } = fieldOfSchemaError(instance.parametersSource, error);
   const where = path.length === 0 ? "parameters" : `parameters.${path.join(".")}`;
   const names = path.length === 1 && isUnknown ? [...(parameterNames(definition) ?? [])].sort() : [];
+  const expected = names.length === 0 ? parameterHint(error) : names.join(", ");
   return {
     ...problem(
       "parameter",
       `${where} ${isUnknown ? "is no parameter" : (error.message ?? "is not right")}`,
       position ?? instance.position,
     ),
-    ...(names.length === 0 ? {} : { expected: names.join(", ") }),
+    ...(expected === undefined ? {} : { expected }),
   };
 }
 

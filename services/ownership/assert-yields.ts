@@ -25,7 +25,12 @@ export function assertYields(
   explain: Explanation[],
 ): readonly ServiceLink[] {
   const links = new Map<string, ServiceLink>();
-  const earlier = new Map(draft.linksOf(service).map((link) => [`${link.relation} ${link.path}`, link]));
+  const earlier = new Map(
+    draft
+      .linksOf(service)
+      .filter(needsNode)
+      .map((link) => [`${link.relation} ${link.path}`, link]),
+  );
   const setBy = { kind: "service", service } as const;
   const device = draft.base.device;
   const addLink = (link: ServiceLink): void => {
@@ -39,7 +44,9 @@ export function assertYields(
     known === undefined ? existenceBefore(draft, path) : known.existedBefore;
 
   // What stands in others comes after these, so that an entry with a rule of its own is created by that rule.
-  const owns = oneEach(yields, "owns").sort((a, b) => a.path.length - b.path.length);
+  const owns = oneEach(yields, "owns")
+    .filter(needsNode)
+    .sort((a, b) => a.path.length - b.path.length);
   for (const each of owns) {
     for (const [index, schema] of schemaAlong(draft.schema, each.path).slice(0, -1).entries()) {
       if (!existsByItself(schema)) continue;
@@ -83,12 +90,13 @@ export function assertYields(
       explain.push({ kind: "taken", device, path: each.text, service, since: stood.since });
   }
 
-  for (const each of oneEach(yields, "depends")) {
+  for (const each of [...oneEach(yields, "depends"), ...yields.filter((one) => !needsNode(one))]) {
     addLink({
       service,
       device,
       path: each.text,
-      relation: "depends",
+      relation: each.relation,
+      ...(each.absent && { absent: true }),
       value: each.value,
       scope: "node",
       onRemove: each.onRemove,
@@ -97,6 +105,10 @@ export function assertYields(
     });
   }
   return [...links.values()];
+}
+
+export function needsNode({ absent }: Pick<ServiceLink, "absent">): boolean {
+  return absent !== true;
 }
 
 /** One yield an item; what only one of several rules says about it counts (where two differ, it was refused before). */
@@ -118,7 +130,10 @@ function oneEach(yields: readonly Yield[], relation: Yield["relation"]): Yield[]
  * submission made, nor what a former owner left behind.
  */
 function existenceBefore(draft: DeviceDraft, path: string): ExistedBefore | undefined {
-  const owners = [...draft.linksAt(path).filter((link) => link.relation === "owns"), ...draft.ownersBefore(path)];
+  const owners = [
+    ...draft.linksAt(path).filter((link) => link.relation === "owns"),
+    ...draft.ownersBefore(path),
+  ].filter(needsNode);
   if (owners.length > 0) return owners.find((link) => link.existedBefore !== undefined)?.existedBefore;
   const base = draft.base.items.get(path);
   return base === undefined || base.retained ? undefined : { since: base.since, value: itemValue(base.item) };
@@ -129,7 +144,7 @@ function isAsWanted(stood: Item, wanted: Value | undefined): boolean {
   return wanted === undefined || (value !== undefined && valuesEqual(value, wanted));
 }
 
-function explainPut(
+export function explainPut(
   device: string,
   each: Yield,
   stood: Item | undefined,
@@ -170,7 +185,7 @@ export function itemValue(item: Item): Value | undefined {
   return item.kind === "leaf" || item.kind === "leaf-list-entry" ? item.value : undefined;
 }
 
-function structuralItem(draft: DeviceDraft, path: InstancePath, schema: DataSchemaNode): Item {
+export function structuralItem(draft: DeviceDraft, path: InstancePath, schema: DataSchemaNode): Item {
   const text = formatInstancePath(path);
   const last = path.at(-1);
   if (schema.kind !== "list" || last?.kind !== "entry") return { kind: "container", path: text };
@@ -187,7 +202,8 @@ function structuralItem(draft: DeviceDraft, path: InstancePath, schema: DataSche
   return { kind: "entry", path: text, keyTypes };
 }
 
-function yieldItem(draft: DeviceDraft, each: Yield): Item {
+export function yieldItem(draft: DeviceDraft, each: Yield): Item {
+  if (each.opaque !== undefined) return each.opaque;
   if (each.value !== undefined) {
     return each.schema.kind === "leaf"
       ? { kind: "leaf", path: each.text, value: each.value, origin: "set" }

@@ -4,7 +4,7 @@
  * everybody who says something is named. Who only depends on an item writes nothing: a value that is not met is a note.
  */
 import { type Diagnostic, type DiagnosticPlace, type SourcePosition, formatPlace } from "../../model/diagnostic.ts";
-import { formatInstancePath } from "../../model/path.ts";
+import { formatInstancePath, subtreeRoots } from "../../model/path.ts";
 import { type ParentSchemaNode, childSchemas, isParentSchema } from "../../model/schema.ts";
 import type { Schema } from "../../model/schema.ts";
 import { displayValue } from "../../model/value.ts";
@@ -18,7 +18,7 @@ export interface SubmittedYield {
   readonly instance: SourcePosition;
 }
 
-type Matter = "value" | "case" | "required" | "link";
+type Matter = "value" | "case" | "required" | "link" | "presence";
 
 interface Claim {
   readonly by: SubmittedYield;
@@ -42,9 +42,16 @@ export function conflictsOf(yields: readonly SubmittedYield[]): readonly Diagnos
     if (all === undefined) claims.set(key, { matter, on, said: [{ by, what }] });
     else all.said.push({ by, what });
   };
+  const absent = new Set(yields.filter((by) => by.yield.absent).map((by) => `${by.device} ${by.yield.text}`));
   for (const by of yields) {
     const { relation, text, value, onRemove, scope } = by.yield;
     const on = `${by.device} ${text}`;
+    if (by.yield.absent === true) {
+      claim("presence", on, "absent", by);
+      continue;
+    }
+    for (const root of absent.size === 0 ? [] : subtreeRoots(text))
+      if (absent.has(`${by.device} ${root}`)) claim("presence", `${by.device} ${root}`, "present", by);
     if (relation === "depends") {
       if (value !== undefined) claim("required", on, displayValue(value), by);
       continue;
@@ -93,6 +100,7 @@ const WORDS: Readonly<Record<Matter, { readonly verb: string; readonly gets: str
   value: { verb: "writes", gets: "gets different values" },
   case: { verb: "writes", gets: "gets different cases" },
   required: { verb: "needs", gets: "is needed with different values" },
+  presence: { verb: "requires it", gets: "is both present and absent" },
   link: { verb: "says", gets: "is said in two ways" },
 };
 
@@ -116,6 +124,7 @@ function conflict({ matter, on, said }: Claims): Diagnostic {
 function resolution(matter: Matter, [first = "", ...others]: readonly string[]): string {
   if (others.length === 0) return `take one of the rules of ${first} out, or tell them apart with \`when\``;
   const names = others.join(" and ");
+  if (matter === "presence") return `change the rule of ${first}, or that of ${names}`;
   return matter === "case"
     ? `let ${first} and ${names} agree on one case, or submit them one after the other: the case that comes last ends the other`
     : `let ${first} own it and ${names} depend on it (relation: depends), give all of them the same value, or submit them one after the other: the value that comes last stands`;

@@ -31,7 +31,7 @@ export type DependencyDiagnosticCode = "dependency-cycle";
  */
 export function dependencyCycles({ links, submitted, deviceName }: DependencyQuestion): readonly Diagnostic[] {
   if (submitted.every((each) => each.depends.length === 0)) return [];
-  const waiting = waitingServices([...links]);
+  const waiting = waitingServices([...links].filter(({ absent }) => absent !== true));
   const places = placesOf(submitted);
   const told = new Set<string>();
   const diagnostics: Diagnostic[] = [];

@@ -17,6 +17,7 @@ import type {
   LinkKey,
   ServiceLink,
   Setter,
+  Placement,
 } from "../desired-state.ts";
 import { LinkIndex, linkText } from "./link-index.ts";
 import { GrowingPaths, SortedPaths, prefixBelow } from "./sorted-paths.ts";
@@ -91,6 +92,17 @@ export class DeviceDraft {
     return this.startingWith(prefixBelow(path));
   }
 
+  /** Paths of the items at or below a path, which may name a whole list. Parents come first. */
+  subtree(path: string): readonly string[] {
+    return [...(this.item(path) === undefined ? [] : [path]), ...this.below(path), ...this.startingWith(`${path}[`)];
+  }
+
+  /** Segment keys of the entries of a user-ordered list. */
+  order(list: string): readonly string[] {
+    const item = this.item(list)?.item;
+    return item?.kind === "order" ? item.order : [];
+  }
+
   /** Paths of the items whose path starts with this text, as they stand now; sorted. */
   startingWith(prefix: string): readonly string[] {
     const paths = [...SortedPaths.of(this.base.items).startingWith(prefix), ...this.#added.startingWith(prefix)];
@@ -109,8 +121,9 @@ export class DeviceDraft {
     return this.#links.all();
   }
 
+  /** Without links that require absence: these keep nothing. */
   linksAtOrBelow(path: string): readonly ServiceLink[] {
-    return this.#links.atOrBelow(path);
+    return this.#links.atOrBelow(path).filter((link) => link.absent !== true);
   }
 
   linksAt(path: string): readonly ServiceLink[] {
@@ -161,8 +174,7 @@ export class DeviceDraft {
   }
 
   /**
-   * Appends a new entry to the order of its user-ordered list, or takes a removed one out. An order belongs to no
-   * service: who adds an entry adds it at the end, and whoever moves it later (a device, a person) is not contradicted.
+   * Appends a new entry to the order of its user-ordered list, or takes a removed one out. Positions are in placement.ts.
    */
   reorder(path: InstancePath, change: "append" | "take-out", setBy: Setter): void {
     const last = path.at(-1);
@@ -262,10 +274,16 @@ export function linksEqual(a: ServiceLink | undefined, b: ServiceLink): boolean 
     a.scope === b.scope &&
     a.onRemove === b.onRemove &&
     a.implied === b.implied &&
+    a.absent === b.absent &&
+    placementsEqual(a.insert, b.insert) &&
     a.existedBefore?.since === b.existedBefore?.since &&
     optionalValuesEqual(a.existedBefore?.value, b.existedBefore?.value) &&
     optionalValuesEqual(a.value, b.value)
   );
+}
+
+export function placementsEqual(a: Placement | undefined, b: Placement | undefined): boolean {
+  return a?.where === b?.where && a?.anchor === b?.anchor && a?.count === b?.count;
 }
 
 /** Two values that may both be absent. */

@@ -18,7 +18,7 @@ export function endOtherCases(draft: DeviceDraft, path: InstancePath): readonly 
   for (const { choices, others } of otherCases(draft.schema, path)) {
     // Each is noted, also where the first is new already.
     if (choices.filter((choice) => draft.chooseCase(choice)).length === 0) continue;
-    for (const each of others().flatMap((other) => instancesOf(draft, other))) {
+    for (const each of others().flatMap((other) => draft.subtree(other))) {
       draft.remove(each);
       ended.push(each);
     }
@@ -60,10 +60,4 @@ function inOtherCase(node: DataSchemaNode, sibling: DataSchemaNode): boolean {
   return node.cases.some((mine) =>
     sibling.cases.some((theirs) => theirs.choice === mine.choice && theirs.case !== mine.case),
   );
-}
-
-/** Every item at or below an instance of a node, order items included. */
-function instancesOf(draft: DeviceDraft, node: string): readonly string[] {
-  const itself = draft.item(node) === undefined ? [] : [node];
-  return [...itself, ...draft.startingWith(`${node}/`), ...draft.startingWith(`${node}[`)];
 }

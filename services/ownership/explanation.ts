@@ -1,6 +1,6 @@
 /** Why each item changes, goes or stays: the lines a person reads before approving. */
 import type { Value } from "../../model/value.ts";
-import type { DeviceId, ExistedBefore, LinkRelation, Setter } from "../desired-state.ts";
+import type { DeviceId, ExistedBefore, LinkRelation, Setter, Placement } from "../desired-state.ts";
 
 /** An edge that keeps an item. */
 export interface Keeper {
@@ -19,6 +19,14 @@ export type Explanation =
       readonly after: Value | undefined;
     }
   | { readonly kind: "created"; readonly device: DeviceId; readonly path: string; readonly service: string }
+  /** An entry of a user-ordered list gets a position. */
+  | {
+      readonly kind: "placed";
+      readonly device: DeviceId;
+      readonly path: string;
+      readonly service: string;
+      readonly insert: Placement;
+    }
   /** There already, as the service wants it, since revision `since`: from now on the service owns it. */
   | {
       readonly kind: "taken";
@@ -34,6 +42,8 @@ export type Explanation =
       readonly path: string;
       readonly service: string;
       readonly overridden: string;
+      /** Set if the broken requirement is not a value: `present`, `absent` or a position. */
+      readonly requirement?: string | undefined;
       readonly before: Value | undefined;
       readonly after: Value | undefined;
     }

@@ -155,7 +155,7 @@ function evidenceOf(draft: DeviceDraft, observed: ObservedDevice): readonly Evid
   const found = new Map<string, Omit<Evidence, "services" | "expected"> & GatheredEvidence>();
   const touched = new Set(draft.touched().filter((path) => !isRetypedAlone(draft, path)));
   for (const link of draft.links()) {
-    if (!touched.has(link.path)) continue;
+    if (link.absent === true || !touched.has(link.path)) continue;
     const item = draft.item(link.path)?.item;
     const value = item === undefined ? undefined : itemValue(item);
     if (item !== undefined && (link.value === undefined || optionalValuesEqual(value, link.value))) continue;

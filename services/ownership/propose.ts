@@ -28,6 +28,9 @@ import { type Judged, judgedBy } from "./judged.ts";
 import { missingParents } from "./missing-parents.ts";
 import { release } from "./release.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual, unmetRequirement } from "../status.ts";
+import { deleteNodes } from "./delete-nodes.ts";
+import { structuralOverrides } from "./overrides.ts";
+import { placeEntries, placedLists } from "./placement.ts";
 
 /** One instance of the submission, compiled on each target. */
 export interface PutInstance {
@@ -64,6 +67,8 @@ export interface DeviceWish {
   readonly device: DeviceId;
   readonly put: readonly Item[];
   readonly remove: readonly string[];
+  /** Subtrees in which the device must have nothing but `put`, whatever was added out of band. */
+  readonly clear?: readonly string[];
 }
 
 export type ProposeDiagnosticCode = "conflict" | "unknown-service" | "parent-missing" | DependencyDiagnosticCode;
@@ -98,7 +103,10 @@ export function propose(
   const drafts = draftsOf(state, schemas);
   const asserted = new Map<DeviceId, string[]>();
   const writers = new Map<string, string>();
-  for (const draft of drafts.values()) applyChanges(draft, changes, asserted, writers, explanations);
+  const misplaced = [...drafts.values()].flatMap((draft) =>
+    applyChanges(draft, changes, asserted, writers, explanations),
+  );
+  if (misplaced.length > 0) return failure(misplaced);
   const cycles = dependencyCycles({
     links: [...[...drafts.values()].flatMap((draft) => [...draft.links()]), ...linksElsewhere],
     submitted: changes.flatMap(dependenciesOf),
@@ -133,7 +141,9 @@ export function propose(
   }
   return ok({
     explanations,
-    wishes: [...touched.keys()].sort().map((id) => wishOf(draftOf(drafts, id), asserted.get(id) ?? [])),
+    wishes: [...touched.keys()]
+      .sort()
+      .map((id) => wishOf(draftOf(drafts, id), asserted.get(id) ?? [], absentPaths(yieldsOn(id, changes)))),
     devices: [...touched.keys()].sort(),
     body: {
       format: "tenure-revision/1",
@@ -160,10 +170,11 @@ function dependenciesOf(change: Change): readonly SubmittedDependencies[] {
 }
 
 /** What the writes of a draft and the asserted paths want of the device, with what these stand in. */
-export function wishOf(draft: DeviceDraft, asserted: readonly string[]): DeviceWish {
+export function wishOf(draft: DeviceDraft, asserted: readonly string[], clear: readonly string[] = []): DeviceWish {
   const writes = draft.writes();
   const put = new Map<string, Item>(writes.put.map((each) => [each.item.path, each.item]));
   for (const path of asserted) {
+    if (draft.item(path) === undefined) continue;
     for (let at = path; at !== "/"; at = parentPathText(at)) {
       const item = draft.item(at)?.item;
       if (item !== undefined) put.set(at, item);
@@ -173,7 +184,16 @@ export function wishOf(draft: DeviceDraft, asserted: readonly string[]): DeviceW
     device: draft.base.device,
     put: [...put.values()].sort((a, b) => compareText(a.path, b.path)),
     remove: writes.remove,
+    ...(clear.length === 0 ? {} : { clear: [...new Set(clear)].sort() }),
   };
+}
+
+function yieldsOn(device: DeviceId, changes: readonly Change[]): readonly Yield[] {
+  return changes.flatMap((change) => (change.kind === "put" ? (change.yields.get(device) ?? []) : []));
+}
+
+export function absentPaths(yields: readonly Yield[]): readonly string[] {
+  return yields.filter(({ absent, relation }) => absent === true && relation === "owns").map(({ text }) => text);
 }
 
 function draftOf(drafts: ReadonlyMap<DeviceId, DeviceDraft>, id: DeviceId): DeviceDraft {
@@ -205,15 +225,18 @@ function applyChanges(
   asserted: Map<DeviceId, string[]>,
   writers: Map<string, string>,
   explanations: Explanation[],
-): void {
+): readonly Diagnostic[] {
   const device = draft.base.device;
   const released: ServiceLink[] = [];
   const explained = explanations.length;
-  const paths: string[] = [];
+  const submitted = yieldsOn(device, changes);
+  const paths = [...placedLists(submitted)];
   for (const change of changes) {
     if (change.kind === "put" && change.waitingOn?.has(device) === true) continue;
     const before = draft.linksOf(change.name);
-    const yields = change.kind === "put" ? (change.yields.get(device) ?? []) : [];
+    const yields = yieldsOn(device, [change]);
+    for (const path of absentPaths(yields))
+      deleteNodes(draft, draft.subtree(path), { kind: "service", service: change.name }, explanations);
     const after = assertYields(draft, change.name, yields, explanations);
     for (const link of before) draft.removeLink(link);
     for (const link of after) draft.putLink(link);
@@ -229,9 +252,20 @@ function applyChanges(
   for (const each of explanations.slice(explained))
     if (each.kind === "case-ended") writers.set(`${device} ${each.path}`, each.service);
   release(draft, released, explanations);
+  const errors = placeEntries(draft, submitted, (service) => ({ kind: "service", service }), explanations);
+  for (const each of structuralOverrides(draft, explanations.slice(explained))) {
+    writers.set(`${device} ${each.path}`, each.service);
+    explanations.push(each);
+  }
+  explainUnmet(draft, changes, explanations);
+  return errors;
+}
+
+function explainUnmet(draft: DeviceDraft, changes: readonly Change[], explanations: Explanation[]): void {
+  const { device } = draft.base;
   for (const change of changes) {
     for (const link of draft.linksOf(change.name)) {
-      const unmet = link.relation === "depends" ? unmetRequirement(draft, link) : undefined;
+      const unmet = link.relation === "depends" && link.absent !== true ? unmetRequirement(draft, link) : undefined;
       if (unmet === undefined) continue;
       const { path, service, value: required } = link;
       explanations.push({ kind: "missing", device, path, service, required, found: unmet.found });

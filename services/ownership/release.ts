@@ -6,13 +6,13 @@
  * First it is decided what stays, until nothing more is added to that (what stays may refer to, or stand in, something
  * that was about to go); only then is anything removed.
  */
-import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import { isAtOrBelow, parentPathText } from "../../model/path.ts";
-import { itemValue } from "./assert-yields.ts";
+import { itemValue, needsNode } from "./assert-yields.ts";
 import type { ServiceLink } from "../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 import type { Explanation, Keeper } from "./explanation.ts";
 import { Referrers } from "./referrers.ts";
+import { removeItem } from "./delete-nodes.ts";
 
 type KeptReason = Extract<Explanation, { readonly kind: "kept" }>["reason"];
 
@@ -27,7 +27,9 @@ export function release(draft: DeviceDraft, released: readonly ServiceLink[], ex
   if (released.length === 0) return;
   const referrers = new Referrers(draft);
   const referredTo = new Map(draft.retained().map((path) => [path, referrers.of(path)]));
-  const owned = strongest(released.filter((link) => link.relation === "owns" && draft.item(link.path) !== undefined));
+  const owned = strongest(
+    released.filter((link) => needsNode(link) && link.relation === "owns" && draft.item(link.path) !== undefined),
+  );
   const stays = decideStays(draft, owned, referrers);
   for (const link of owned.values()) {
     const stay = stays.get(link.path);
@@ -186,7 +188,7 @@ function remove(
     );
   }
   for (const path of draft.below(link.path)) draft.remove(path);
-  removeItem(draft, link.path, service);
+  removeItem(draft, link.path, { kind: "service", service });
   explain.push({ kind: "removed", device, path: link.path, service, existedBefore: link.existedBefore });
 }
 
@@ -217,7 +219,7 @@ function releaseRetained(
       if (stillReferring.length > 0) continue;
       if (draft.linksAtOrBelow(path).length > 0 || contentsOf(draft, path).length > 0) continue;
       for (const reference of referrers.to(path)) draft.watch(reference);
-      removeItem(draft, path, concerned.service);
+      removeItem(draft, path, { kind: "service", service: concerned.service });
       explain.push({
         kind: "removed",
         device: concerned.device,
@@ -228,10 +230,4 @@ function releaseRetained(
       again = true;
     }
   }
-}
-
-function removeItem(draft: DeviceDraft, path: string, service: string): void {
-  const parsed = parseCanonicalPath(draft.schema, path);
-  draft.remove(path);
-  if (parsed.kind === "ok") draft.reorder(parsed.value.path, "take-out", { kind: "service", service });
 }

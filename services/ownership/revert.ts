@@ -1,7 +1,7 @@
 /** The desired state without one earlier change: a three-way merge that never overwrites anything newer. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { type Item, itemsEqualButTypes } from "../../model/item.ts";
-import { isWithin, parentPathText } from "../../model/path.ts";
+import { isWithin, parentPathText, subtreeRoots } from "../../model/path.ts";
 import type { DesiredDevice, DesiredState, ServiceLink } from "../desired-state.ts";
 import { linksEqual } from "./device-draft.ts";
 import { instancesEqual } from "./instance-differences.ts";
@@ -81,8 +81,9 @@ function undoDevice(versions: Versions<DesiredDevice>, plan: string): UndoneDevi
   const newerLinks = now.links.filter(
     (link) => !linkVersions.after.has(linkText(link)) && !linkVersions.before.has(linkText(link)),
   );
-  const needed = newerLinks.filter(
-    ({ path, value }) => isWithin(path, removed) || (value !== undefined && items.undone.has(path)),
+  const restored = new Set([...items.undone].filter((path) => !removed.has(path)).flatMap(subtreeRoots));
+  const needed = newerLinks.filter(({ path, value, absent }) =>
+    absent === true ? restored.has(path) : isWithin(path, removed) || (value !== undefined && items.undone.has(path)),
   );
   return {
     device: { ...now, items: items.merged, links: [...links.merged.values()] },

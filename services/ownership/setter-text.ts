@@ -7,6 +7,8 @@ export function setterText(setter: Setter): string {
       return "import";
     case "service":
       return `service ${setter.service}`;
+    case "edit":
+      return `user ${setter.actor}`;
     case "accept":
       return `accepted by plan ${setter.plan}`;
     case "adopted":

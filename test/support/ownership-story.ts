@@ -35,7 +35,10 @@ import { valueOf } from "./results.ts";
 /** A rule as the documents have it. */
 export interface StoryRule {
   readonly path: string;
-  readonly value?: string;
+  readonly value?: unknown;
+  readonly absent?: boolean;
+  readonly insert?: unknown;
+  readonly for?: string;
   readonly relation?: "owns" | "depends";
   readonly scope?: "node" | "subtree";
   readonly onRemove?: "delete" | "keep";
@@ -384,6 +387,7 @@ function line(each: Explanation): string {
     case "overrides":
       return `${head} of ${each.overridden}: ${text(each.before)} -> ${text(each.after)}`;
     case "created":
+    case "placed":
       return head;
     case "taken":
       return `${head} there since ${String(each.since)}`;

@@ -134,8 +134,8 @@ describe("service documents", () => {
     ]);
   });
 
-  test("a secret reference is said to be not resolved yet", () => {
-    expect(documents(definition.replace("value: x", "value: [x]"))).toEqual(["document-field 6:5"]);
+  test("a secret reference must be a string", () => {
+    expect(documents(definition.replace("value: x", "value: {secretRef: [x]}"))).toEqual(["document-field 6:5"]);
   });
 
   test("a variable cannot hide what every expression sees, and a target stands once", () => {

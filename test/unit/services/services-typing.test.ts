@@ -126,7 +126,7 @@ describe("what does not fit is said at its place, with the path and what was exp
     ["small", "128", /\/base:all\/small/],
     ["flag", '"yes"', /\/base:all\/flag/],
     ["mixed", "300", /\/base:all\/mixed/],
-    ["transport", "tls", /\/base:all\/transport/],
+    ["transport", "carrier-pigeon", /\/base:all\/transport/],
     ["transport", '"nope:ssh"', /\/base:all\/transport/],
     ["bits", '"one one"', /\/base:all\/bits/],
     ["raw", '"#"', /\/base:all\/raw/],
@@ -144,7 +144,7 @@ describe("what does not fit is said at its place, with the path and what was exp
 
   test.each([
     ["/base:all/txet", "rule-path", /text/],
-    ["/all/text", "rule-path", /base/],
+    ["/other:all/text", "rule-path", /base/],
     ["/base:all/plain", "rule-path", /presence/],
     ["/base:all/extra", "rule-path", undefined],
     ["/base:all/seen", "rule-not-writable", /config true/],

@@ -1,0 +1,89 @@
+/** Types the value of a leaf, or of one entry of a leaf-list. */
+import { keyReader } from "../../codec/path/key-text.ts";
+import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import { type Result, type SourcePosition, failure, mapOk, ok } from "../../model/diagnostic.ts";
+import { formatInstancePath } from "../../model/path.ts";
+import type { LeafListSchema, LeafSchema } from "../../model/schema.ts";
+import type { PlainValue } from "../../model/value.ts";
+import { describeType, simpleTypesOf } from "../../model/values/canonical-value.ts";
+import { scalarAt } from "./data-template.ts";
+import { atRule, ruleProblem } from "./rule-problem.ts";
+import { secretReferenceOf } from "./secret-reference.ts";
+import type { CompileTarget, Yield } from "./yield.ts";
+
+type Leaf = LeafSchema | LeafListSchema;
+
+export function leafYield(
+  made: Yield,
+  schema: Leaf,
+  data: PositionedValue | undefined,
+  target: CompileTarget,
+): Result<Yield> {
+  const last = made.path.at(-1);
+  if (last?.kind === "leaf-list-entry") {
+    if (data === undefined) return withLiteral(made, schema, scalarAt(last.value, made.writer), target);
+    return failure([ruleProblem("rule-value-not-taken", `${made.text} has its value in its path`, data.position)]);
+  }
+  if (schema.kind === "leaf" && meansEmpty(schema, data))
+    return withLiteral(made, schema, scalarAt("", made.writer), target);
+  if (data === undefined) {
+    if (schema.kind === "leaf" && made.relation === "depends") return ok(made);
+    return failure([
+      ruleProblem("rule-value-missing", `${made.text} needs a value`, made.writer, describeType(schema.type)),
+    ]);
+  }
+  const reference = secretReferenceOf(data, made.text, target.isSecret(schema));
+  return reference === undefined
+    ? withLiteral(made, schema, data, target)
+    : mapOk(reference, (secretRef) => ({ ...made, secretRef }));
+}
+
+/** A leaf of type `empty` is set by no value, `true`, or the `[null]` of RFC 7951. */
+function meansEmpty(schema: LeafSchema, data: PositionedValue | undefined): boolean {
+  const only = data?.kind === "sequence" && data.items.length === 1 ? data.items[0] : data;
+  const isMark =
+    only === undefined || (only.kind === "scalar" && (only.value === null || String(only.value) === "true"));
+  return isMark && simpleTypesOf(schema.type).every((type) => type.kind === "empty");
+}
+
+function withLiteral(made: Yield, schema: Leaf, data: PositionedValue, target: CompileTarget): Result<Yield> {
+  if (target.isSecret(schema) && target.acceptsLiteral?.(schema) !== true) return secretProblem(schema, made.writer);
+  return mapOk(typedValue(schema, data, made.text, target), (value) => {
+    if (schema.kind === "leaf") return { ...made, value };
+    const entry = { kind: "leaf-list-entry", module: schema.module, name: schema.name, value: value.text } as const;
+    const path = [...made.path.slice(0, -1), entry];
+    return { ...made, path, text: formatInstancePath(path), value };
+  });
+}
+
+/** Errors start with `subject` and never quote a secret. */
+export function typedValue(
+  leaf: Leaf,
+  data: PositionedValue,
+  subject: string,
+  target: CompileTarget,
+): Result<PlainValue> {
+  const invalid = (why: string, expected = describeType(leaf.type)): Result<never> =>
+    failure([ruleProblem("rule-value", `${subject}: ${why}`, data.position, expected)]);
+  if (data.kind !== "scalar") {
+    const message = `${subject} takes one value, not a ${data.kind === "map" ? "map" : "list"}`;
+    return failure([ruleProblem("expression-value", message, data.position, describeType(leaf.type))]);
+  }
+  if (data.value === null) return invalid("the value is missing");
+  if (typeof data.value === "number") return invalid("an unquoted fraction may lose digits", "the number in quotes");
+  const read = keyReader(target.schema, { kind: "modules-or-alone" })(leaf, String(data.value));
+  if (read.kind === "ok") return read;
+  return target.isSecret(leaf)
+    ? invalid("invalid secret")
+    : atRule("rule-value", subject, data.position, read.diagnostics);
+}
+
+export function secretProblem(schema: Leaf, position: SourcePosition): Result<never> {
+  const expected =
+    schema.kind === "leaf" && schema.isKey
+      ? "a profile rule with returned: clear, since a list key cannot be encrypted"
+      : "value: { secretRef: env:NAME }";
+  return failure([
+    ruleProblem("rule-secret-literal", `${schema.schemaPath} is a secret; a literal is refused`, position, expected),
+  ]);
+}

@@ -1,0 +1,42 @@
+/** The typed data nodes that rules, resources and edits compile to. */
+import type { DeviceMetadata } from "../../model/device-metadata.ts";
+import type { SourcePosition } from "../../model/diagnostic.ts";
+import type { Item } from "../../model/item.ts";
+import type { InstancePath } from "../../model/path.ts";
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import type { Value } from "../../model/value.ts";
+import type { LinkRelation, LinkScope, OnRemove, Placement } from "../desired-state.ts";
+import type { CompileBudget } from "./compile-budget.ts";
+
+/** One item that a rule yields on one device. */
+export interface Yield {
+  readonly service: string;
+  readonly path: InstancePath;
+  readonly text: string;
+  readonly schema: DataSchemaNode;
+  /** Leaf and leaf-list entry: the value (undefined for a depends without one). */
+  readonly value: Value | undefined;
+  /** Where a secret comes from; `sealYields` fills in the value. */
+  readonly secretRef?: string;
+  /** Nothing may exist at or below the path. */
+  readonly absent?: true;
+  readonly insert?: Placement | undefined;
+  /** The content of an anydata or anyxml node. */
+  readonly opaque?: Item;
+  readonly relation: LinkRelation;
+  readonly scope: LinkScope | undefined;
+  readonly onRemove: OnRemove;
+  /** Rule and value that say it. */
+  readonly writer: SourcePosition;
+}
+
+export interface CompileTarget {
+  readonly device: string;
+  readonly metadata?: DeviceMetadata;
+  readonly schema: Schema;
+  /** Secret leafs take no literal, unless `acceptsLiteral` says so. */
+  readonly isSecret: (node: DataSchemaNode) => boolean;
+  readonly acceptsLiteral?: (node: DataSchemaNode) => boolean;
+  /** Shared by what is compiled for one submission; without it this device has one of its own. */
+  readonly budget?: CompileBudget;
+}

@@ -1,0 +1,34 @@
+/** The `value` and `insert` of a rule, read from a document that matches its schema. */
+import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import type { SourcePosition } from "../../model/diagnostic.ts";
+import type { Placement } from "../desired-state.ts";
+
+export interface RuleValue {
+  readonly data: PositionedValue;
+  /** The literals and templates in `data`, one per line, without secret references. */
+  readonly template: string;
+  readonly position: SourcePosition;
+}
+
+export interface RuleInsert {
+  readonly where: Exclude<Placement["where"], "listed">;
+  /** The key of the neighbouring entry, or a map of its keys. */
+  readonly anchor?: PositionedValue | undefined;
+  readonly position: SourcePosition;
+}
+
+export function ruleValue(data: PositionedValue | undefined): RuleValue | undefined {
+  return data && { data, template: literals(data).join("\n"), position: data.position };
+}
+
+function literals(data: PositionedValue): readonly string[] {
+  if (data.kind === "scalar") return [String(data.value)];
+  if (data.kind === "sequence") return data.items.flatMap(literals);
+  return data.entries.flatMap(({ key, value }) => (key === "secretRef" ? [] : literals(value)));
+}
+
+export function ruleInsert(data: PositionedValue | undefined): RuleInsert | undefined {
+  if (data?.kind === "scalar") return { where: data.value === "first" ? "first" : "last", position: data.position };
+  const entry = data?.kind === "map" ? data.entries[0] : undefined;
+  return entry && { where: entry.key === "before" ? "before" : "after", anchor: entry.value, position: entry.position };
+}
