@@ -4,13 +4,13 @@ import type { Result } from "../../../model/diagnostic.ts";
 import { withoutChange } from "../../../services/ownership/revert.ts";
 import { rollback } from "../../../services/ownership/rollback.ts";
 import { at, network } from "../../support/ownership-network.ts";
-import { Story, type StoryRule } from "../../support/ownership-story.ts";
+import { OwnershipStory, type StoryRule } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";
 
 const DNS = "/net:system/dns";
-const withDns = (...servers: readonly string[]): Story =>
-  new Story().import("r1", { set: servers.map((each) => [at.dns(each)]) });
-const dnsOf = (story: Story): string =>
+const withDns = (...servers: readonly string[]): OwnershipStory =>
+  new OwnershipStory().import("r1", { set: servers.map((each) => [at.dns(each)]) });
+const dnsOf = (story: OwnershipStory): string =>
   story
     .order(DNS)
     .map((key) => key.split("'")[1])
@@ -21,7 +21,7 @@ const codes = (result: Result<unknown>): readonly string[] =>
 
 describe("structured values", () => {
   test("a map sets a subtree, and removal deletes only that", () => {
-    const story = new Story().import("r1", { set: [[at.description("e0"), "kept"]] });
+    const story = new OwnershipStory().import("r1", { set: [[at.description("e0"), "kept"]] });
     const value = { mtu: "${9000 + 1}", fast: true, ospf: {}, filter: [{ seq: 20, action: "permit" }, { seq: 10 }] };
     story.putOne("a", { path: "/interfaces/interface[name=e0]", value });
     expect(story.item(at.mtu("e0"))).toBe("9001, set by a, since 2, owned by a");
@@ -31,7 +31,7 @@ describe("structured values", () => {
   });
 
   test("an expression gives a list of entries", () => {
-    const story = new Story().putOne("a", {
+    const story = new OwnershipStory().putOne("a", {
       path: "/vlans/vlan",
       value: '${range(10, 30, 10).map(n, {"id": n, "name": "v" + string(n)})}',
     });
@@ -53,7 +53,7 @@ describe("structured values", () => {
     [dns("${range(1, 2, 0)}"), "expression-value"],
     [dns("${range(99999999999)}"), "expression-value"],
   ])("%j is refused with %s", (rule, code) => {
-    expect(codes(new Story().propose({ name: "a", rules: [rule] }))).toEqual([code]);
+    expect(codes(new OwnershipStory().propose({ name: "a", rules: [rule] }))).toEqual([code]);
   });
 });
 
@@ -69,7 +69,7 @@ describe("absent", () => {
   });
 
   test("the later put overrides, in both directions", () => {
-    const story = new Story().putOne("a", dns("x")).putOne("b", noDns);
+    const story = new OwnershipStory().putOne("a", dns("x")).putOne("b", noDns);
     expect(story.status("a")).toEqual([expect.stringMatching(/^overridden .* by b/)]);
     story.putOne("a", dns("x"));
     expect(story.lastExplanations).toContainEqual(expect.objectContaining({ overridden: "b", requirement: "absent" }));
@@ -77,13 +77,13 @@ describe("absent", () => {
   });
 
   test("conflicts with a node below it in the same submission", () => {
-    expect(codes(new Story().propose({ name: "a", rules: [dns("x")] }, { name: "b", rules: [noDns] }))).toEqual([
-      "conflict",
-    ]);
+    expect(
+      codes(new OwnershipStory().propose({ name: "a", rules: [dns("x")] }, { name: "b", rules: [noDns] })),
+    ).toEqual(["conflict"]);
   });
 
   test("neither creates nor keeps its parents", () => {
-    const story = new Story().putOne("b", { path: at.ospf("e0"), absent: true });
+    const story = new OwnershipStory().putOne("b", { path: at.ospf("e0"), absent: true });
     expect(story.paths()).toEqual([]);
     expect(
       story
@@ -99,7 +99,7 @@ describe("absent", () => {
   });
 
   test("a revert does not restore what a newer service forbids", () => {
-    const story = new Story().putOne("a", dns("x"));
+    const story = new OwnershipStory().putOne("a", dns("x"));
     const states = { before: story.state, after: story.remove("a").state, now: story.putOne("b", noDns).state };
     expect(codes(withoutChange(states, "p1"))).toEqual(["revert-conflict"]);
   });
