@@ -7,6 +7,11 @@ import { dirname, join } from "node:path";
  */
 export const packageRoot = findPackageRoot(import.meta.dirname);
 
+/** False for an installed package, which has no sources. */
+export function isClone(folder: string = packageRoot): boolean {
+  return existsSync(join(folder, "tsconfig.json"));
+}
+
 function findPackageRoot(start: string): string {
   for (let folder = start; ; folder = dirname(folder)) {
     if (existsSync(join(folder, "package.json"))) return folder;

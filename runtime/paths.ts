@@ -1,5 +1,6 @@
 import { homedir } from "node:os";
 import { isAbsolute, join, resolve } from "node:path";
+import type { Environment } from "./environment.ts";
 
 /** Where everything lies inside one data folder. The folder is private to its user. */
 export interface DataPaths {
@@ -27,6 +28,14 @@ export function defaultDataFolder(environment: Readonly<Record<string, string | 
   // The XDG specification has relative paths ignored.
   const base = state !== undefined && isAbsolute(state) ? state : join(homedir(), ".local", "state");
   return join(base, "tenure");
+}
+
+/** `TENURE_CACHE_DIR`, else `$XDG_CACHE_HOME/tenure`, else `~/.cache/tenure`. */
+export function cacheFolder(environment: Environment = process.env): string {
+  const own = environment["TENURE_CACHE_DIR"] ?? "";
+  if (own !== "") return resolve(own);
+  const xdg = environment["XDG_CACHE_HOME"] ?? "";
+  return join(isAbsolute(xdg) ? xdg : join(homedir(), ".cache"), "tenure");
 }
 
 export function dataPaths(folder: string): DataPaths {

@@ -1,7 +1,7 @@
 // Compiles and bundles when sources have changed: `npm run build`, and `prepare` at the end of `npm ci`.
-import { build, runCommand } from "./lib/setup.mjs";
+import { buildPackage, runCommand } from "./lib/setup.mjs";
 
 await runCommand(async () => {
-  await build();
+  await buildPackage();
   return 0;
 });

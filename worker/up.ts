@@ -10,7 +10,8 @@ import { type TenureConfig, readConfig } from "./config.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { type DevServer, startDevServer } from "../runtime/temporal/dev-server.ts";
 import { checkNamespace } from "../runtime/temporal/namespace.ts";
-import { resolveTemporalProgram } from "../runtime/temporal/resolve-temporal.ts";
+import { obtainProgram } from "../runtime/temporal/install/obtain-program.ts";
+import { TEMPORAL_CLI } from "../runtime/temporal/install/programs.ts";
 import { devServerFile, temporalSettings } from "../runtime/temporal/settings.ts";
 import { withClient } from "../runtime/temporal/with-client.ts";
 
@@ -38,7 +39,12 @@ async function startEngine(config: TenureConfig): Promise<Engine> {
     return { address: configured.address, ui: configured.ui, server: undefined };
   }
   const server = await startDevServer({
-    program: resolveTemporalProgram().path,
+    program: await obtainProgram(TEMPORAL_CLI, {
+      signal: stopping.signal,
+      report: (line) => {
+        say(`tenure: ${line}`);
+      },
+    }),
     storage: { kind: "file", path: devServerFile(dataFolder) },
     searchAttributes: SEARCH_ATTRIBUTES,
   });
@@ -62,7 +68,8 @@ function startWorker(engine: Engine): ChildProcess {
 }
 
 /** Shared with the signal handlers. */
-const state = { stopping: false, wasReady: false };
+const stopping = new AbortController();
+const state = { wasReady: false };
 let worker: ChildProcess | undefined;
 
 /** Keeps one worker running; resolves with the exit code when it ended for good. */
@@ -92,11 +99,11 @@ async function superviseWorker(engine: Engine): Promise<number> {
 }
 
 function isStopping(): boolean {
-  return state.stopping;
+  return stopping.signal.aborted;
 }
 
 function stop(): void {
-  state.stopping = true;
+  stopping.abort();
   const asked = worker;
   asked?.kill("SIGTERM");
   // Whatever it acknowledged is on the disk, so this loses nothing.
@@ -135,7 +142,7 @@ try {
     stop();
   });
   const code = await superviseWorker(engine);
-  state.stopping = true;
+  stopping.abort();
   await engine.server?.stop();
   process.exit(code);
 } catch (error) {

@@ -20,6 +20,7 @@ const GROUPS: readonly VerbGroup[] = [
     words: { up: "Temporal, worker and API on this machine" },
     load: async () => (await import("./programs.ts")).addUp,
   },
+  { words: { demo: "a guided tour on simulated devices" }, load: async () => (await import("./demo.ts")).addDemo },
   {
     words: { status: "what runs, waits, is locked, is out of sync" },
     load: async () => (await import("./status.ts")).addStatus,

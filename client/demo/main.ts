@@ -1,13 +1,17 @@
 /**
  * The demo: simulated devices, `tenure up`, and a story that is played by `tenure` commands (story.ts). Run by
- * `npm run demo`. Exit code 0 only if every fact of the story held; everything that it started has ended then, also
+ * `tenure demo`. Exit code 0 only if every fact of the story held; everything that it started has ended then, also
  * after Ctrl-C.
  */
 import { mkdtemp, realpath, rm } from "node:fs/promises";
 import { once } from "node:events";
-import { constants, tmpdir } from "node:os";
+import { constants, devNull, tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { errorMessage } from "../../runtime/error-message.ts";
+import { obtainProgram } from "../../runtime/temporal/install/obtain-program.ts";
+import { TEMPORAL_CLI } from "../../runtime/temporal/install/programs.ts";
+import { TemporalServerError } from "../../runtime/temporal/temporal-server-error.ts";
 import { BrokenStory } from "./fact.ts";
 import { handedOver } from "./handed-over.ts";
 import { credentialVariables } from "./initial-config.ts";
@@ -17,10 +21,10 @@ import { createStage, play } from "./stage.ts";
 import { labDevices, opening, story, storyDevices } from "./story.ts";
 import { startTenure } from "./tenure-up.ts";
 
-const help = `npm run demo [-- --yes] [-- --by-hand] [-- --keep]
-  --yes    approve every plan without asking
+const help = `Usage: tenure demo [--yes] [--by-hand] [--keep]
+  --yes      approve every plan without asking
   --by-hand  no story: Tenure and two NETCONF devices stay up, until Ctrl-C
-  --keep   leave the data folder for a look
+  --keep     leave the data folder for a look
 `;
 
 /** Things to put away, newest first. */
@@ -40,6 +44,7 @@ async function runDemo(
   closers.push(() => {
     narrator.close();
   });
+  await obtainProgram(TEMPORAL_CLI, { signal, report: (line) => process.stderr.write(`setup: ${line}\n`) });
   const lab = by === "story" ? storyDevices : labDevices;
   narrator.say(`Starting Tenure and ${String(lab.length)} simulated devices.`);
   const tracked = async <T extends { stop(): Promise<void> }>(starting: Promise<T>): Promise<T> => {
@@ -61,15 +66,18 @@ async function runDemo(
   if (!signal.aborted) await once(signal, "abort");
 }
 
+function readOptions(): Partial<Record<"yes" | "by-hand" | "keep" | "help", boolean>> {
+  const flag = { type: "boolean" } as const;
+  try {
+    return parseArgs({ options: { yes: flag, "by-hand": flag, keep: flag, help: { ...flag, short: "h" } } }).values;
+  } catch (error) {
+    process.stderr.write(`${errorMessage(error)}\n${help}`);
+    process.exit(2);
+  }
+}
+
 async function main(): Promise<number> {
-  const { values } = parseArgs({
-    options: {
-      yes: { type: "boolean" },
-      "by-hand": { type: "boolean" },
-      keep: { type: "boolean" },
-      help: { type: "boolean" },
-    },
-  });
+  const values = readOptions();
   if (values.help === true) {
     process.stdout.write(help);
     return 0;
@@ -95,7 +103,7 @@ async function main(): Promise<number> {
     code = 0;
   } catch (error) {
     if (interruptedBy !== undefined) code = 128 + constants.signals[interruptedBy];
-    else process.stderr.write(`\nThe demo failed: ${error instanceof BrokenStory ? error.message : describe(error)}\n`);
+    else process.stderr.write(`\nThe demo failed: ${describe(error)}\n`);
   } finally {
     for (const close of closers.reverse()) await close();
     if (values.keep === true)
@@ -109,8 +117,14 @@ async function main(): Promise<number> {
 
 /** What every process of the demo sees: a data folder of its own, the devices' login, no Temporal server but its own. */
 function prepareEnvironment(dataFolder: string): void {
-  Object.assign(process.env, { TENURE_HOME: dataFolder, TENURE_SSH_CONFIG: "none", ...credentialVariables });
-  delete process.env["TEMPORAL_ADDRESS"];
+  const deployment = /^(TEMPORAL_(?!CLI$)|TENURE_(URL|TOKEN|API_|MONITOR_|WORKER_|SECRET_))/u;
+  for (const name of Object.keys(process.env)) if (deployment.test(name)) Reflect.deleteProperty(process.env, name);
+  Object.assign(process.env, {
+    TEMPORAL_CONFIG_FILE: devNull,
+    TENURE_HOME: dataFolder,
+    TENURE_SSH_CONFIG: "none",
+    ...credentialVariables,
+  });
 }
 
 function seconds(since: number): string {
@@ -118,6 +132,7 @@ function seconds(since: number): string {
 }
 
 function describe(error: unknown): string {
+  if (error instanceof BrokenStory || error instanceof TemporalServerError) return error.message;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 

@@ -1,17 +1,12 @@
 /** Environment settings of the YANG compiler and its cache. */
-import { homedir } from "node:os";
-import { isAbsolute, join, resolve } from "node:path";
+import { join } from "node:path";
 import { type Result, failure, ok } from "../../model/diagnostic.ts";
 import { DEFAULT_MAX_NODES, MAX_NODES_SETTING } from "../../model/yang/node-budget.ts";
+import type { Environment } from "../environment.ts";
+import { cacheFolder } from "../paths.ts";
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
-/** `schemas` in `TENURE_CACHE_DIR`, else in `$XDG_CACHE_HOME/tenure`, else in `~/.cache/tenure`. */
 export function schemaCacheFolder(environment: Environment = process.env): string {
-  const own = environment["TENURE_CACHE_DIR"] ?? "";
-  if (own !== "") return resolve(own, "schemas");
-  const xdg = environment["XDG_CACHE_HOME"] ?? "";
-  return join(isAbsolute(xdg) ? xdg : join(homedir(), ".cache"), "tenure", "schemas");
+  return join(cacheFolder(environment), "schemas");
 }
 
 export function maxSchemaNodes(environment: Environment = process.env): Result<number> {

@@ -1,3 +1,4 @@
+import { execFile } from "node:child_process";
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import { claimData, type DataClaim } from "./data-record.ts";
@@ -20,7 +21,7 @@ export type SearchAttributeTypeName = "Keyword" | "KeywordList" | "Text" | "Int"
 export type DevServerStorage = { readonly kind: "memory" } | { readonly kind: "file"; readonly path: string };
 
 export interface StartDevServerOptions {
-  /** Path of the `temporal` program, see resolveTemporal. */
+  /** Path of the `temporal` program. */
   readonly program: string;
   /** Where histories are kept; folders of a file are created. */
   readonly storage: DevServerStorage;
@@ -96,7 +97,8 @@ async function tryStart(options: StartDevServerOptions, claim: DataClaim | undef
   const args = [
     ...["server", "start-dev", "--ip", host, "--port", String(port), "--ui-port", String(uiPort)],
     ...["--http-port", String(http), "--metrics-port", String(metrics)],
-    ...["--ui-disable-news-fetch", "--log-level", "warn", "--namespace", namespace],
+    ...(await optionalFlags(options.program)),
+    ...["--log-level", "warn", "--namespace", namespace],
     ...attributes.flatMap(([name, type]) => ["--search-attribute", `${name}=${type}`]),
     ...(options.storage.kind === "file" ? ["--db-filename", options.storage.path] : []),
   ];
@@ -130,6 +132,15 @@ async function tryStart(options: StartDevServerOptions, claim: DataClaim | undef
       },
     },
   };
+}
+
+/** Versions that lack this flag refuse to start with it. */
+function optionalFlags(program: string): Promise<readonly string[]> {
+  return new Promise((resolve) => {
+    execFile(program, ["server", "start-dev", "--help"], { timeout: 10_000 }, (_error, help) => {
+      resolve(["--ui-disable-news-fetch"].filter((flag) => help.includes(flag)));
+    });
+  });
 }
 
 /** Returns why the server is not healthy in time, undefined when it is. */

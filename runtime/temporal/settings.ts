@@ -1,5 +1,5 @@
 /** Selects the Temporal server from Temporal's standard environment configuration and `config.yaml`. */
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type ClientConnectConfig, loadClientConfigProfile, toClientOptions } from "@temporalio/envconfig";
 import type { Environment } from "../environment.ts";
@@ -53,7 +53,9 @@ function load(env: Record<string, string>, disableFile: boolean): ClientConnectC
   if (file !== undefined && !existsSync(file)) throw invalid(`TEMPORAL_CONFIG_FILE ${file} does not exist`);
   if (!["true", "false", "1", "0"].includes(tls)) throw invalid(`TEMPORAL_TLS must be true or false, not "${tls}"`);
   try {
-    const profile = loadClientConfigProfile({ overrideEnvVars: env, disableFile });
+    // The library fails on a file that has no profiles.
+    const isEmpty = file !== undefined && env["TEMPORAL_PROFILE"] === undefined && statSync(file).size === 0;
+    const profile = loadClientConfigProfile({ overrideEnvVars: env, disableFile: disableFile || isEmpty });
     if ((profile.tls?.clientCert === undefined) !== (profile.tls?.clientKey === undefined))
       throw new Error("a client certificate and its key must be given together");
     return toClientOptions(profile);

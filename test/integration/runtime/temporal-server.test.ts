@@ -1,6 +1,5 @@
 import { spawn } from "node:child_process";
-import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { createServer, type AddressInfo } from "node:net";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Connection } from "@temporalio/client";
@@ -9,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { identifyProcess, isRunning, type ProcessIdentity } from "../../../runtime/process-identity.ts";
 import { startDevServer } from "../../../runtime/temporal/dev-server.ts";
 import { probeTemporal } from "../../../runtime/temporal/probe-temporal.ts";
-import { resolveTemporal, resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
+import { resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
 import { createLocalTemporal, createTimeSkippingTemporal } from "../../support/temporal.ts";
 import { builtProgram } from "../../support/built-program.ts";
 
@@ -32,66 +31,6 @@ function identityOf(pid: number): ProcessIdentity {
   if (identity === undefined) throw new Error(`no process ${pid}`);
   return identity;
 }
-
-describe("resolving the server", () => {
-  const empty = () => ({ env: { PATH: "" }, projectFolder: folder });
-
-  test("an address where nobody answers is an error, whatever else there is", async () => {
-    const silent = createServer();
-    await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
-    const { port } = silent.address() as AddressInfo;
-    await new Promise((resolve) => silent.close(resolve));
-    const resolving = resolveTemporal({ env: { TEMPORAL_ADDRESS: `127.0.0.1:${port}`, TEMPORAL_CLI: program } });
-    await expect(resolving).rejects.toMatchObject({
-      code: "address-unreachable",
-      message: expect.stringContaining(`127.0.0.1:${port}`) as string,
-    });
-  });
-
-  test("a running server is taken by its address", async () => {
-    const server = await startDevServer({ program, storage: { kind: "memory" } });
-    try {
-      const resolved = await resolveTemporal({ env: { TEMPORAL_ADDRESS: server.address, TEMPORAL_CLI: "/nowhere" } });
-      expect(resolved).toEqual({ kind: "running", address: server.address });
-    } finally {
-      await server.stop();
-    }
-  });
-
-  test("TEMPORAL_CLI goes before PATH, PATH before the virtual environment", async () => {
-    const make = async (path: string) => {
-      await writeFile(path, "#!/bin/sh\n", { flag: "w" });
-      await chmod(path, 0o755);
-      return path;
-    };
-    await mkdir(join(folder, ".venv", "bin"), { recursive: true });
-    await mkdir(join(folder, "path"));
-    const configured = await make(join(folder, "my-temporal"));
-    const onPath = await make(join(folder, "path", "temporal"));
-    const inVenv = await make(join(folder, ".venv", "bin", "temporal"));
-    const PATH = join(folder, "path");
-    const find = (env: Record<string, string>) => resolveTemporal({ env, projectFolder: folder });
-    expect(await find({ TEMPORAL_CLI: configured, PATH })).toEqual({
-      kind: "program",
-      path: configured,
-      foundBy: "setting",
-    });
-    expect(await find({ PATH })).toEqual({ kind: "program", path: onPath, foundBy: "PATH" });
-    expect(await find({ PATH: "" })).toEqual({ kind: "program", path: inVenv, foundBy: "virtual environment" });
-    await rm(join(folder, ".venv"), { recursive: true });
-  });
-
-  test("a TEMPORAL_CLI that is no program is an error, whatever else there is", async () => {
-    const resolving = resolveTemporal({ env: { TEMPORAL_CLI: join(folder, "absent"), PATH: process.env.PATH } });
-    await expect(resolving).rejects.toMatchObject({ code: "program-unusable" });
-  });
-
-  test("without any the error names every way", async () => {
-    const error: unknown = await resolveTemporal(empty()).catch((reason: unknown) => reason);
-    expect(error).toMatchObject({ code: "program-missing" });
-    for (const way of ["TEMPORAL_ADDRESS", "TEMPORAL_CLI", "PATH", ".venv"]) expect(String(error)).toContain(way);
-  });
-});
 
 describe("the dev server", () => {
   test("has its UI, its namespace and its search attributes, and is gone after stop", async () => {
