@@ -6,6 +6,7 @@ import { canonicalJson, digestOf } from "../graph/canonical-json.ts";
 import { must, readFormat, readObservation, treeOfContent } from "../graph/documents/typed-documents.ts";
 import { assertedBody, movedBasis } from "../graph/moved-basis.ts";
 import type { PlanView } from "../graph/reads.ts";
+import { rekeyStaleness } from "../graph/rekeyed.ts";
 import type { GraphStore } from "../graph/store.ts";
 import type { DeviceMemory } from "../plan/device/device-memory.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
@@ -33,6 +34,10 @@ async function cached(key: readonly unknown[], compute: () => Promise<readonly s
 export async function knownStaleness(context: ApiContext, view: PlanView): Promise<readonly string[]> {
   const { store } = context;
   const header = await readHeader(store, view.plan.digest);
+  const [first] = Object.values(header.sections);
+  const rekeyed =
+    first === undefined ? [] : await rekeyStaleness(store, view.opened, (await sectionFacts(store, first)).device);
+  if (rekeyed.length > 0) return rekeyed;
   const reasons: string[] = [];
   for (const section of Object.values(header.sections)) {
     if (reasons.length >= MOST_REASONS) break;

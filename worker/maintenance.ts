@@ -2,6 +2,7 @@ import { writeSync } from "node:fs";
 import { StoreError, type StoreErrorDetails, isStoreError } from "../graph/store-error.ts";
 import { type GraphStore, openStore } from "../graph/store.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
+import { SecretError } from "../runtime/secret-keys.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
 import { endAtStandstill } from "./end-at-standstill.ts";
 
@@ -64,7 +65,10 @@ const REMEDIES: Readonly<Record<string, string>> = {
 };
 
 function errorText(error: unknown): string {
-  const code = isStoreError(error) || error instanceof TemporalServerError ? error.code : "internal";
+  const code =
+    isStoreError(error) || error instanceof SecretError || error instanceof TemporalServerError
+      ? error.code
+      : "internal";
   const details: StoreErrorDetails | undefined = isStoreError(error) ? error.details : undefined;
   const message = error instanceof Error ? error.message : String(error);
   const remedy = REMEDIES[code];

@@ -3,6 +3,7 @@ import type { BaseQuestion, BaseVerdict } from "../../contract/activities/transa
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import { assertedBody, movedBasis } from "../../graph/moved-basis.ts";
 import { pausedReasons } from "../../graph/paused-writes.ts";
+import { rekeyStaleness } from "../../graph/rekeyed.ts";
 import { quarantineOf } from "../../graph/transactions/quarantine.ts";
 import { fewReasons } from "../stale-reasons.ts";
 import type { GraphContext } from "./graph-context.ts";
@@ -16,7 +17,12 @@ export async function checkBase(context: GraphContext, question: BaseQuestion): 
   const view = await store.plan(plan);
   if (view?.plan.digest !== digest)
     return { kind: "stale", reasons: [`plan ${plan} has another digest than the one approved`] };
-  const stale = [...(await desiredChanges(context, view.plan, question)), ...(await failedImports(context, devices))];
+  const anyDevice = devices[0] ?? (await contentsOf(context, view.plan.contents)).sections[0]?.device;
+  const stale = [
+    ...(await rekeyStaleness(store, view.opened, anyDevice)),
+    ...(await desiredChanges(context, view.plan, question)),
+    ...(await failedImports(context, devices)),
+  ];
   if (stale.length > 0) return { kind: "stale", reasons: fewReasons(stale) };
   if (devices.length === 0) return { kind: "valid" };
   const { sections } = await contentsOf(context, view.plan.contents);

@@ -8,6 +8,7 @@ import type { DesiredDevice, DesiredItem, DesiredState, RevisionBody } from "../
 import { type Versions, sameValue, withoutChange } from "../../services/ownership/revert.ts";
 import { rollback } from "../../services/ownership/rollback.ts";
 import { readFormat, readObservation, treeOfContent } from "../documents.ts";
+import { withCurrentKey } from "./rekey/with-current-key.ts";
 import { RefusedError } from "../to-application-failure.ts";
 import { type CompiledSubmission, schemasFor, stateFor } from "./compile-submission.ts";
 import { desiredNow } from "./desired-now.ts";
@@ -22,7 +23,8 @@ export async function compileRevert(context: GraphContext, plan: string): Promis
   const revision = await committedRevision(context.store, view);
   const states =
     revision === undefined ? await aroundWrites(context, view, now) : await aroundRevision(context, revision, now);
-  const then = withoutChange(states, plan);
+  const [before, after] = [await withCurrentKey(context, states.before), await withCurrentKey(context, states.after)];
+  const then = withoutChange({ before, after, now }, plan);
   if (then.kind === "error")
     throw new RefusedError(
       `cannot revert plan ${plan} without overwriting newer changes; revert those first, or use tenure rollback`,

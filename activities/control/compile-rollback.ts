@@ -4,6 +4,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
 import { instanceChanges, rollback, targetsOf } from "../../services/ownership/rollback.ts";
 import { type CompileContext, type CompiledSubmission, schemasFor } from "./compile-submission.ts";
+import { withCurrentKey } from "./rekey/with-current-key.ts";
 import { RefusedError } from "../to-application-failure.ts";
 
 /** Errors: `unknown-revision` and `pruned` of the store; Refused with the diagnostics of `rollback`. */
@@ -33,7 +34,12 @@ export async function compileRollback(
     { revision: current },
   );
   const then = await store.desiredState({ devices: near, services: "all" }, { revision: to });
-  const made = rollback({ now, then, schemas: await schemasFor(context, now), devices });
+  const made = rollback({
+    now,
+    then: await withCurrentKey(context, then),
+    schemas: await schemasFor(context, now),
+    devices,
+  });
   if (made.kind === "ok") return { state: now, proposal: made.value };
   const [first] = made.diagnostics;
   const head = made.diagnostics.length === 1 ? first?.message : `${String(made.diagnostics.length)} errors`;

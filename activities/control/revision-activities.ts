@@ -57,7 +57,7 @@ async function fittingPart(
   return { ...adopted, items: adoptableItems(schema, paths, adopted.items) };
 }
 
-const emptyBody: RevisionBody = {
+export const emptyBody: RevisionBody = {
   format: "tenure-revision/1",
   devices: [],
   services: [],

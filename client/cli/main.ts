@@ -65,6 +65,10 @@ const GROUPS: readonly VerbGroup[] = [
     load: async () => (await import("./programs.ts")).addPrograms,
   },
   {
+    words: { secrets: "rotate or export the key that encrypts secrets" },
+    load: async () => (await import("./secrets.ts")).addSecrets,
+  },
+  {
     words: { temporal: "set up and check a Temporal server" },
     load: async () => (await import("./temporal.ts")).addTemporal,
   },

@@ -39,6 +39,8 @@ export function causeText(cause: RevisionCause): string {
     case "import":
     case "record":
       return `${cause.kind} ${cause.submission}`;
+    case "rekey":
+      return `secrets key rotated to ${cause.to}`;
     case "change":
     case "accept":
     case "adopted":

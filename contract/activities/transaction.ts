@@ -76,6 +76,8 @@ export type RevisionCause =
   | { readonly kind: "change"; readonly plan: string }
   | { readonly kind: "record"; readonly submission: string }
   | { readonly kind: "accept"; readonly plan: string }
+  /** Ids of secrets keys. */
+  | { readonly kind: "rekey"; readonly from: readonly string[]; readonly to: string }
   | { readonly kind: "adopted"; readonly plan: string };
 export type CommitResult =
   | { readonly kind: "committed"; readonly revision: number }

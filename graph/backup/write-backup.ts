@@ -1,8 +1,9 @@
 import { join, resolve } from "node:path";
+import { encryptingKeyId } from "../../runtime/secrets.ts";
 import { digestOf } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { StoredFile } from "../documents/retained-files.ts";
-import type { SealedDocuments } from "../documents/sealed-documents.ts";
+import { type SealedDocuments, fingerprintOfName } from "../documents/sealed-documents.ts";
 import type { FileOperations } from "../files.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { Mutex } from "../mutex.ts";
@@ -71,9 +72,11 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
   const keys = new Set<string>();
   const secretList = await copyAll(sealedDocuments.list(), {
     writer,
-    read: (name) => {
-      keys.add(keyIdOf(name));
-      return sealedDocuments.get(sealedValueOf(name));
+    read: async (name) => {
+      const fingerprint = fingerprintOfName(name);
+      const ciphertext = await sealedDocuments.get(fingerprint);
+      keys.add(encryptingKeyId(fingerprint, ciphertext));
+      return ciphertext;
     },
     place: (name) => join(paths.secrets, name),
     list: paths.secretList,
@@ -116,12 +119,4 @@ async function copyAll(
   const text = listText(lines);
   await options.writer.write(options.list, Buffer.from(text, "utf8"));
   return { count: lines.length, bytes, sha256: digestOf(text) };
-}
-
-function keyIdOf(name: string): string {
-  return name.slice(0, name.indexOf("/"));
-}
-
-function sealedValueOf(name: string): { readonly keyId: string; readonly hmac: string } {
-  return { keyId: keyIdOf(name), hmac: name.slice(name.indexOf("/") + 1) };
 }

@@ -1,6 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import type { SealedValue } from "../../model/value.ts";
+import type { Fingerprint } from "../../plan/device/device-memory.ts";
+import { encryptingKeyId } from "../../runtime/secrets.ts";
 import { type FileOperations, isMissing, replaceFile } from "../files.ts";
 import { StoreError } from "../store-error.ts";
 import { type StoredFile, retainedFiles } from "./retained-files.ts";
@@ -12,6 +14,8 @@ import { type StoredFile, retainedFiles } from "./retained-files.ts";
 export interface SealedDocuments {
   /** Durable when it returns. A ciphertext that stands already for this sealed value is kept. */
   put(sealed: SealedValue, ciphertext: Uint8Array): Promise<void>;
+  /** Overwrites a ciphertext atomically, for a key rotation. */
+  replace(sealed: Fingerprint, ciphertext: Uint8Array): Promise<void>;
   /** Error `document-missing` when none was put. Authenticity is checked by whoever decrypts (AES-GCM). */
   get(sealed: Pick<SealedValue, "keyId" | "hmac">): Promise<Uint8Array>;
   /** Everything that is stored, named `<keyId>/<hmac>`, in no order. */
@@ -21,6 +25,12 @@ export interface SealedDocuments {
 }
 
 const SAFE = /^[0-9a-zA-Z_-]{1,128}$/;
+
+/** The fingerprint of a name from `list`. */
+export function fingerprintOfName(name: string): Fingerprint {
+  const [keyId = "", hmac = ""] = name.split("/");
+  return { keyId, hmac };
+}
 
 /** Files `<folder>/<keyId>/<hmac>`. */
 export function openSealedDocuments(folder: string, files: FileOperations): SealedDocuments {
@@ -39,14 +49,21 @@ export function openSealedDocuments(folder: string, files: FileOperations): Seal
       const place = placeOf(sealed);
       await files.makeFolder(place.folder);
       await retained.put(place.path, async () => {
-        if ((await files.size(place.path)) === undefined) {
+        const size = await files.size(place.path);
+        if (size === undefined) {
           await replaceFile(files, place.path, join(folder, `tmp-${randomUUID()}`), ciphertext);
         } else {
+          if (size !== ciphertext.length) refuseRetiredKey(sealed, await files.read(place.path));
           await retained.freshen(place.path);
         }
       });
       await files.syncFolder(place.folder);
       await files.syncFolder(folder);
+    },
+    async replace(sealed, ciphertext) {
+      const place = placeOf(sealed);
+      await replaceFile(files, place.path, join(folder, `tmp-${randomUUID()}`), ciphertext);
+      await files.syncFolder(place.folder);
     },
     async get(sealed) {
       const place = placeOf(sealed);
@@ -74,8 +91,17 @@ export function openSealedDocuments(folder: string, files: FileOperations): Seal
       }
     },
     removeIfOlder(name, than) {
-      const [keyId = "", hmac = ""] = name.split("/");
-      return retained.removeIfOlder(placeOf({ keyId, hmac }).path, than);
+      return retained.removeIfOlder(placeOf(fingerprintOfName(name)).path, than);
     },
   };
+}
+
+/** A device worker that kept running through a key rotation would store fingerprints that compare with nothing. */
+function refuseRetiredKey(sealed: Fingerprint, stored: Uint8Array): void {
+  const current = encryptingKeyId(sealed, stored);
+  if (current === sealed.keyId) return;
+  throw new StoreError(
+    "key-conflict",
+    `secrets key ${sealed.keyId} is retired; restart the device workers with key ${current}`,
+  );
 }

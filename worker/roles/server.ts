@@ -12,6 +12,7 @@ import { scoped } from "../../contract/temporal-scope.ts";
 import type { FileOperations } from "../../graph/files.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { dataPaths } from "../../runtime/paths.ts";
+import { readKeyRing } from "../../runtime/secret-keys.ts";
 import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
 import { connectTemporal } from "../../runtime/temporal-client.ts";
 import type { TemporalPort } from "../../runtime/temporal-port.ts";
@@ -76,6 +77,8 @@ async function openGraph(
   const store = await openOwnedStore(dataFolder, logger, files);
   closers.push(() => store.close());
   monitor.checks.set("store", () => store.currentRevision());
+  if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)
+    logger.warn("several secrets keys are in use; to finish the rotation, stop Tenure and run: tenure secrets rotate");
   const openSecrets = (): Promise<SecretBox> => openSecretBox(dataPaths(dataFolder).secretKeys);
   return { store, registry, profiles, approval, validationPolicy, openSecrets };
 }
