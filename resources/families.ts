@@ -5,7 +5,8 @@ import { iosxe } from "./families/iosxe/family.ts";
 import { junos } from "./families/junos/family.ts";
 import { openconfig } from "./families/openconfig/family.ts";
 import { srlinux } from "./families/srlinux/family.ts";
-import type { ModelFamily } from "./family.ts";
+import type { Capability, Kind, ModelFamily } from "./family.ts";
+import { CORE_KINDS } from "./kinds.ts";
 
 /** In order of preference: a native model covers more of a device than its standard models do. */
 export const FAMILIES: readonly ModelFamily[] = [iosxe, junos, srlinux, openconfig, ietf];
@@ -13,4 +14,18 @@ export const FAMILIES: readonly ModelFamily[] = [iosxe, junos, srlinux, openconf
 /** `managedRoots` are the top-level nodes that the device's profile lets Tenure write. */
 export function familyOf(managedRoots: readonly DataSchemaNode[]): ModelFamily | undefined {
   return FAMILIES.find((family) => managedRoots.some(family.recognises));
+}
+
+/** Core and vendor kinds by the name that documents use, in compile order. */
+export const KINDS: ReadonlyMap<string, Kind> = new Map<string, Kind>([
+  ...Object.entries(CORE_KINDS),
+  ...FAMILIES.flatMap(vendorKindsOf),
+]);
+
+export function capabilitiesOf(family: ModelFamily): ReadonlyMap<string, Capability> {
+  return new Map<string, Capability>([...Object.entries(family.kinds), ...vendorKindsOf(family)]);
+}
+
+function vendorKindsOf({ name, vendorKinds = {} }: ModelFamily): [string, Kind & Capability][] {
+  return Object.entries(vendorKinds).map(([kind, implementation]) => [`${name}/${kind}`, implementation]);
 }

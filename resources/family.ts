@@ -1,9 +1,54 @@
+/** The contract between resource kinds and model families. */
+import type { z } from "zod";
 import type { DataSchemaNode } from "../model/schema.ts";
-import type { StatusKind, StatusReader } from "./status.ts";
+import type { CORE_KINDS } from "./kinds.ts";
+import type { ConfigNode } from "./mapping/config-node.ts";
+import type { StatusReader, StatusSubject } from "./status.ts";
+
+export interface Kind<Spec = unknown> {
+  /** A closed object schema. */
+  readonly schema: z.ZodType<Spec>;
+  /** Absent if a device has only one resource of the kind. */
+  identify?(spec: Spec): StatusSubject & { readonly disabled?: true };
+}
+
+export interface ResourceRequest<Spec> {
+  readonly spec: Spec;
+  readonly root: ConfigNode;
+  /** The vendor document, valid by the family's `configSchema`. Empty if there is none. */
+  readonly providerConfig: unknown;
+}
+
+/** How one family implements one kind. Both methods are pure. */
+export interface Capability<Spec = unknown> {
+  /** Yields the resource's data nodes through `request.root`. */
+  ensure(request: ResourceRequest<Spec>): void;
+  /** List entries that removing the resource deletes with all their content, even if they existed before. */
+  delete(request: ResourceRequest<Spec>): readonly ConfigNode[];
+  readonly status?: StatusReader;
+  /** Fields that no revision of the model can express, each with the reason. */
+  readonly unsupported?: Readonly<Record<string, string>>;
+  /** Remarks on supported fields, for the documentation. */
+  readonly notes?: Readonly<Record<string, string>>;
+}
+
+/** The `delete` of a kind for which the ownership rules suffice. */
+export function ownedNodesOnly(): readonly ConfigNode[] {
+  return [];
+}
+
+export type VendorKind<Spec = unknown> = Kind<Spec> & Capability<Spec>;
+
+type CoreKinds = typeof CORE_KINDS;
 
 export interface ModelFamily {
   readonly name: string;
+  /** Increase it when an unchanged resource would yield other data nodes. */
   readonly version: number;
   readonly recognises: (root: DataSchemaNode) => boolean;
-  readonly kinds: Partial<Record<StatusKind, { readonly status?: StatusReader }>>;
+  readonly kinds: { readonly [K in keyof CoreKinds]?: Capability<z.output<CoreKinds[K]["schema"]>> };
+  /** Documents name these as `FAMILY/KIND`. */
+  readonly vendorKinds?: Readonly<Record<string, VendorKind>>;
+  /** The `spec` of a providerConfig document. Every field is optional. */
+  readonly configSchema: z.ZodType;
 }

@@ -45,13 +45,13 @@ export function typedefCanonicaliser(typedefs: readonly string[]): ((text: strin
 }
 
 /** RFC 5952; the zone (RFC 4007) is kept as written, since only the device knows its number. */
-function ipv6Address(text: string): string {
+export function ipv6Address(text: string): string {
   const percent = text.indexOf("%");
   const groups = parseIpv6(percent < 0 ? text : text.slice(0, percent));
   return groups === undefined ? text : formatIpv6(groups) + (percent < 0 ? "" : text.slice(percent));
 }
 
-function ipv6AddressAndPrefix(text: string): string {
+export function ipv6AddressAndPrefix(text: string): string {
   const slash = text.indexOf("/");
   const length = prefixLength(text, slash, 128);
   return length === undefined ? text : `${ipv6Address(text.slice(0, slash))}/${String(length)}`;

@@ -1,9 +1,23 @@
 import type { ModelFamily } from "../../family.ts";
-import { interfaceStatus, peerStatus } from "./status.ts";
+import { bgpCapability, peerCapability } from "./bgp.ts";
+import { configSchema } from "./config.ts";
+import { interfaceCapability } from "./interface.ts";
+import { vlanCapability, vrfCapability } from "./network.ts";
+import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",
   version: 1,
-  recognises: ({ module }) => /^openconfig-(interfaces|network-instance|system)$/u.test(module),
-  kinds: { Interface: { status: interfaceStatus }, BGPPeer: { status: peerStatus } },
+  recognises: ({ module }) => /^openconfig-(interfaces|network-instance|system|vlan)$/u.test(module),
+  kinds: {
+    VRF: vrfCapability,
+    VLAN: vlanCapability,
+    Interface: interfaceCapability,
+    BGP: bgpCapability,
+    BGPPeer: peerCapability,
+    NTP: ntpCapability,
+    DNS: dnsCapability,
+    Syslog: syslogCapability,
+  },
+  configSchema,
 };

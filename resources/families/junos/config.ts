@@ -1,0 +1,12 @@
+import { z } from "zod";
+import { integer, name } from "../../kinds/fields.ts";
+
+export const configSchema = z.strictObject({
+  peerGroup: name
+    .optional()
+    .describe("The group of a BGPPeer. Default: its present group, else tenure-external or tenure-internal."),
+  bfd: z
+    .strictObject({ minimumInterval: integer(1, 255_000), multiplier: integer(1, 255).optional() })
+    .optional()
+    .describe("`bfd-liveness-detection` of a BGPPeer: { minimumInterval, multiplier }."),
+});

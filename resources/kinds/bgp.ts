@@ -1,0 +1,86 @@
+/** BGP and BGPPeer. */
+import { z } from "zod";
+import type { Kind } from "../family.ts";
+import { peerSubject } from "../status.ts";
+import {
+  IP_VERSIONS,
+  type IpVersion,
+  asNumber,
+  description,
+  enabled,
+  integer,
+  ipAddress,
+  ipVersionOf,
+  listOf,
+  secret,
+  text,
+  vrf,
+} from "./fields.ts";
+
+const addressFamilies = listOf(z.enum(IP_VERSIONS)).min(1);
+
+const bgp = z.strictObject({
+  asn: asNumber.describe("Local AS number."),
+  routerId: z.ipv4("expected an IPv4 address").optional(),
+  vrf,
+  addressFamilies: addressFamilies.default(["ipv4"]).describe("List of ipv4, ipv6 (unicast). Default: ipv4."),
+  maximumPaths: integer(1, 1024).optional().describe("Equal-cost eBGP paths, also from different neighbouring ASes."),
+  redistribute: listOf(z.enum(["connected", "static"]))
+    .default([])
+    .describe("List of connected, static."),
+});
+
+const peer = z.strictObject({
+  address: ipAddress,
+  peerAs: asNumber,
+  vrf,
+  description,
+  enabled,
+  localAddress: ipAddress.optional().describe("Source address of the session."),
+  password: secret.optional().describe("TCP MD5 key, as { secretRef: REF }."),
+  holdTime: integer(3, 65_535).optional().describe("Seconds. The keepalive interval is a third of it."),
+  multihop: integer(2, 255).optional().describe("TTL of an eBGP session."),
+  routeReflectorClient: z.boolean().default(false),
+  addressFamilies: addressFamilies.optional().describe("List of ipv4, ipv6 (unicast). Default: that of the address."),
+  importPolicy: text.optional().describe("An existing policy or route map. Default: accept all routes."),
+  exportPolicy: text
+    .optional()
+    .describe("An existing policy or route map. Default: advertise BGP and redistributed routes."),
+});
+
+export type BgpSpec = z.output<typeof bgp>;
+export type PeerSpec = z.output<typeof peer>;
+
+export const bgpKind: Kind<BgpSpec> = {
+  schema: bgp,
+  identify: (spec) => ({ name: String(spec.asn), ...(spec.vrf === undefined ? {} : { vrf: spec.vrf }) }),
+};
+
+export const peerKind: Kind<PeerSpec> = {
+  schema: peer.refine((spec) => ipVersionOf(spec.localAddress ?? spec.address) === ipVersionOf(spec.address), {
+    path: ["localAddress"],
+    error: "expected the IP version of address",
+  }),
+  identify: (spec) => ({ ...peerSubject(spec.address, spec.vrf), ...(spec.enabled ? {} : { disabled: true }) }),
+};
+
+export function peerFamilies(spec: PeerSpec): readonly IpVersion[] {
+  return spec.addressFamilies ?? [ipVersionOf(spec.address)];
+}
+
+export function keepaliveOf({ holdTime }: PeerSpec): number | undefined {
+  return holdTime === undefined ? undefined : Math.floor(holdTime / 3);
+}
+
+export function peerPolicies(spec: PeerSpec): { direction: "import" | "export"; field: string; policy: string }[] {
+  return (["import", "export"] as const).flatMap((direction) => {
+    const field = `${direction}Policy` as const;
+    const policy = spec[field];
+    return policy === undefined ? [] : [{ direction, field, policy }];
+  });
+}
+
+/** Names the BGP instance of a peer in messages. */
+export function instanceLabel(spec: PeerSpec): string {
+  return spec.vrf === undefined ? "BGP" : `BGP in VRF ${spec.vrf}`;
+}

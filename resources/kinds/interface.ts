@@ -1,0 +1,88 @@
+import { z } from "zod";
+import type { Kind } from "../family.ts";
+import {
+  description,
+  enabled,
+  integer,
+  ipv4Prefix,
+  ipv6Prefix,
+  listOf,
+  name,
+  splitPrefix,
+  vlanId,
+  vrf,
+} from "./fields.ts";
+
+const switchport = z.discriminatedUnion(
+  "mode",
+  [
+    z.strictObject({ mode: z.literal("access"), vlan: vlanId }),
+    z.strictObject({ mode: z.literal("trunk"), vlans: listOf(vlanId).min(1), nativeVlan: vlanId.optional() }),
+  ],
+  "expected mode: access or mode: trunk",
+);
+
+const fields = z.strictObject({
+  name: name.describe("The device's full name for it. PORT.N is a subinterface."),
+  description,
+  enabled,
+  mtu: integer(68, 65_535).optional().describe("Largest IP packet in bytes, without the Ethernet header."),
+  ipv4: listOf(ipv4Prefix, (each) => splitPrefix(each).address)
+    .default([])
+    .describe("List of ADDRESS/LENGTH. The first is the primary address."),
+  ipv6: listOf(ipv6Prefix, (each) => splitPrefix(each).address)
+    .default([])
+    .describe("List of ADDRESS/LENGTH."),
+  vrf,
+  vlan: vlanId.optional().describe("802.1Q tag of subinterface PORT.N. Default: its present tag, else N."),
+  switchport: switchport.optional().describe("{ mode: access, vlan } or { mode: trunk, vlans, nativeVlan }."),
+});
+
+export type InterfaceSpec = z.output<typeof fields>;
+export type Switchport = z.output<typeof switchport>;
+
+export const interfaceKind: Kind<InterfaceSpec> = {
+  schema: fields
+    .refine((spec) => spec.switchport === undefined || !(isRouted(spec) || splitName(spec.name).unit > 0), {
+      path: ["switchport"],
+      error: "a switchport cannot have addresses or a VRF, or be a subinterface",
+    })
+    .refine((spec) => spec.vlan === undefined || splitName(spec.name).unit > 0, {
+      path: ["vlan"],
+      error: "only a subinterface (PORT.N) has a tag; for an access port, use switchport",
+    }),
+  identify: (spec) => ({ name: spec.name, ...(spec.enabled ? {} : { disabled: true }) }),
+};
+
+export function isRouted(spec: InterfaceSpec): boolean {
+  return spec.ipv4.length > 0 || spec.ipv6.length > 0 || spec.vrf !== undefined;
+}
+
+/** Unit 0 is the port itself. */
+export function splitName(full: string): { readonly port: string; readonly unit: number } {
+  const [, port = full, unit = "0"] = /^(.+)\.(\d+)$/u.exec(full) ?? [];
+  return { port, unit: Number(unit) };
+}
+
+/** Sorted, and with the native VLAN. */
+export function carriedVlans(port: Switchport): number[] {
+  if (port.mode === "access") return [port.vlan];
+  return [...new Set(port.vlans.concat(port.nativeVlan ?? []))].sort((a, b) => a - b);
+}
+
+/** The MTU for devices that count the Ethernet header and the VLAN tag. */
+export function frameSize(spec: InterfaceSpec): number | undefined {
+  return spec.mtu === undefined ? undefined : spec.mtu + (spec.switchport?.mode === "trunk" ? 18 : 14);
+}
+
+const IANA_TYPES = [
+  [/^(?:lo|system)/iu, "softwareLoopback"],
+  [/^(?:vlan|irb)/iu, "l3ipvlan"],
+  [/^(?:port-?channel|bundle-ether|ae\d|lag|bond)/iu, "ieee8023adLag"],
+  [/^tun/iu, "tunnel"],
+] as const;
+
+/** The iana-if-type that a port's name suggests. */
+export function ianaTypeOf(port: string): (typeof IANA_TYPES)[number][1] | "ethernetCsmacd" {
+  return IANA_TYPES.find(([pattern]) => pattern.test(port))?.[1] ?? "ethernetCsmacd";
+}

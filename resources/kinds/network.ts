@@ -1,0 +1,25 @@
+/** VLAN and VRF. */
+import { z } from "zod";
+import type { Kind } from "../family.ts";
+import { description, name, vlanId } from "./fields.ts";
+
+const vlan = z.strictObject({ id: vlanId.describe("1 to 4094."), name: name.optional() });
+
+const community = z
+  .string()
+  .regex(/^(?:\d{1,10}|\d{1,3}(?:\.\d{1,3}){3}):\d{1,10}$/u, "expected ASN:NUMBER or ADDRESS:NUMBER")
+  .optional();
+
+const vrf = z.strictObject({
+  name: name.refine((given) => given !== "default", "the default VRF always exists; omit this resource"),
+  description,
+  routeDistinguisher: community.describe("ASN:NUMBER or ADDRESS:NUMBER."),
+  importTarget: community.describe("Route target to import."),
+  exportTarget: community.describe("Route target to export."),
+});
+
+export type VlanSpec = z.output<typeof vlan>;
+export type VrfSpec = z.output<typeof vrf>;
+
+export const vlanKind: Kind<VlanSpec> = { schema: vlan, identify: (spec) => ({ name: String(spec.id) }) };
+export const vrfKind: Kind<VrfSpec> = { schema: vrf, identify: (spec) => ({ name: spec.name }) };

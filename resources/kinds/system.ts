@@ -1,0 +1,45 @@
+/** NTP, DNS and Syslog. */
+import { z } from "zod";
+import type { Kind } from "../family.ts";
+import { domainName, host, integer, ipAddress, listOf, vrf } from "./fields.ts";
+
+export const SYSLOG_PORT = 514;
+const SERVER = "expected a map such as { address: 192.0.2.1 }";
+const byAddress = ({ address }: { readonly address: string }): string => address;
+const sourceAddress = ipAddress.optional().describe("An address of the device.");
+
+const ntp = z.strictObject({
+  servers: listOf(z.strictObject({ address: host, prefer: z.boolean().default(false) }, SERVER), byAddress)
+    .min(1)
+    .describe("List of { address, prefer }."),
+  vrf,
+  sourceAddress,
+});
+
+const dns = z.strictObject({
+  servers: listOf(z.strictObject({ address: ipAddress }, SERVER), byAddress)
+    .min(1)
+    .describe("List of { address }."),
+  searchDomains: listOf(domainName).default([]),
+  vrf,
+});
+
+const syslog = z.strictObject({
+  servers: listOf(z.strictObject({ address: host, port: integer(1, 65_535).optional() }, SERVER), byAddress)
+    .min(1)
+    .describe("List of { address, port }, over UDP."),
+  severity: z
+    .enum(["emergency", "alert", "critical", "error", "warning", "notice", "informational", "debug"])
+    .default("informational")
+    .describe("Lowest severity to send, from emergency to debug. Default: informational."),
+  vrf,
+  sourceAddress,
+});
+
+export type NtpSpec = z.output<typeof ntp>;
+export type DnsSpec = z.output<typeof dns>;
+export type SyslogSpec = z.output<typeof syslog>;
+
+export const ntpKind: Kind<NtpSpec> = { schema: ntp };
+export const dnsKind: Kind<DnsSpec> = { schema: dns };
+export const syslogKind: Kind<SyslogSpec> = { schema: syslog };

@@ -1,0 +1,77 @@
+/** Steps through a device's schema by local names, and types keys and values on the way. */
+import { type InstancePath, type KeyValue, type PathSegment, formatSegment } from "../../model/path.ts";
+import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
+import type { PlainValue } from "../../model/value.ts";
+import { parseValue, simpleTypesOf } from "../../model/values/canonical-value.ts";
+import { childNamed } from "./local-names.ts";
+import type { ResourceError } from "./mapping.ts";
+
+export type Scalar = string | number | boolean;
+
+export interface Location {
+  readonly path: InstancePath;
+  readonly text: string;
+  /** Undefined at the root. */
+  readonly schema: DataSchemaNode | undefined;
+}
+
+export type Problem = Pick<ResourceError, "reason" | "message">;
+
+export const ROOT: Location = { path: [], text: "", schema: undefined };
+
+/** `step` may list alternatives, newest revision first: `new-name|old-name`. */
+export function childLocation(
+  schema: Schema,
+  parent: Location,
+  step: string,
+  keys: readonly Scalar[],
+): Location | Problem {
+  const names = step.split("|");
+  const node = names.map((name) => childNamed(schema, parent.schema, name)).find((each) => each?.config === true);
+  if (node === undefined) return unsupported(`${parent.text}/${names.join(" or ")}`);
+  const segment = segmentOf(schema, node, keys);
+  if ("reason" in segment) return segment;
+  return {
+    path: [...parent.path, segment],
+    text: `${parent.text}/${formatSegment(segment, parent.schema?.module)}`,
+    schema: node,
+  };
+}
+
+function segmentOf(schema: Schema, node: DataSchemaNode, keys: readonly Scalar[]): PathSegment | Problem {
+  const { module, name } = node;
+  if (keys.length === 0) return { kind: "node", module, name };
+  if (node.kind !== "list" || node.keys.length !== keys.length)
+    return unsupported(`list ${name} with ${String(keys.length)} keys`);
+  const typed: KeyValue[] = [];
+  for (const [index, leaf] of node.keys.entries()) {
+    const value = typedValue(schema, leaf, keys[index] ?? "");
+    if ("reason" in value) return value;
+    typed.push({ name: leaf.name, value: value.text });
+  }
+  return { kind: "entry", module, name, keys: typed };
+}
+
+export function unsupported(what: string): Problem {
+  return { reason: "UnsupportedField", message: `the device's modules have no ${what}` };
+}
+
+/** An identity may lack its module, and `true` sets a leaf of type empty. */
+export function typedValue(schema: Schema, leaf: LeafSchema | LeafListSchema, given: Scalar): PlainValue | Problem {
+  const text = given === true && leaf.type.kind === "empty" ? "" : qualified(schema, leaf, String(given));
+  const value = parseValue(leaf.type, text, { schema, form: { kind: "json", module: leaf.module } });
+  if (value.kind === "ok") return value.value;
+  const reasons = value.diagnostics.map(({ message, expected }) =>
+    expected === undefined ? message : `expected ${expected}`,
+  );
+  return {
+    reason: "InvalidArgument",
+    message: `the device does not accept ${JSON.stringify(given)} for ${leaf.name}; ${reasons.join("; ")}`,
+  };
+}
+
+function qualified(schema: Schema, leaf: LeafSchema | LeafListSchema, name: string): string {
+  const bases = simpleTypesOf(leaf.type).flatMap((type) => (type.kind === "identityref" ? type.bases : []));
+  const identities = bases.flatMap((base) => [...(schema.identities.get(base)?.derived ?? [])]);
+  return identities.find((identity) => identity.endsWith(`:${name}`)) ?? name;
+}
