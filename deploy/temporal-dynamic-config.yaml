@@ -1,0 +1,2 @@
+# Temporal's dynamic configuration. The file must exist; Tenure works with the defaults.
+{}
