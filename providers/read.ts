@@ -44,6 +44,12 @@ export function configRead(read: Result<ReadTree>, { target, profile, ...facts }
     const { schema, roots, unmanaged = [], readWarnings: warnings = [] } = read.value;
     return { ...facts, tree: { schema, roots }, unmanaged, warnings };
   }
+  const syntax = read.diagnostics.find(({ code }) => code === "json-syntax" || code === "xml-syntax");
+  if (syntax !== undefined)
+    throw new ProviderError({
+      code: ProviderErrorCode.ProtocolError,
+      message: `the reply of ${target} is truncated or malformed: ${formatDiagnostic(syntax)}`,
+    });
   const strict = (["unknownNodes", "invalidValues"] as const).filter((field) => profile[field] === "error");
   const remedy =
     strict.length === 0

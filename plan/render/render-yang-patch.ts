@@ -3,14 +3,17 @@
  * An edit stands for one operation of the plan, so what the server says about an edit is about that operation.
  */
 import { type JsonMember, type JsonObject, jsonObject, jsonString } from "../../codec/json/json-value.ts";
-import { formatRestconfPath } from "../../codec/path/restconf-path.ts";
-import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { ietfNamespace } from "../../codec/restconf-names.ts";
+import { nodeToXml } from "../../codec/xml/data-to-xml.ts";
+import { type XmlElement, xmlElement, xmlTextElement } from "../../codec/xml/xml-element.ts";
+import { type Result, failure, ok } from "../../model/diagnostic.ts";
 import type { InstancePath } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
-import { type DataNode, segmentOf } from "../../model/tree.ts";
+import type { DataNode } from "../../model/tree.ts";
 import { nodesToIetfJson } from "./nodes-to-ietf-json.ts";
-import type { Insert, Operation } from "../operation.ts";
-import { type SecretOptions, revealNode } from "./reveal.ts";
+import type { Operation } from "../operation.ts";
+import { type RestconfEdit, restconfEdits } from "./restconf-edits.ts";
+import type { SecretOptions } from "./reveal.ts";
 
 export interface YangPatchOptions extends SecretOptions {
   /** Names the patch in the server's answer and in its log: the same for the same plan, another one for another plan. */
@@ -35,76 +38,47 @@ export function renderYangPatch(
   operations: readonly Operation[],
   options: YangPatchOptions,
 ): Result<JsonObject> {
-  const renderer = new Renderer(schema, options);
-  const edits = operations.map((operation, index) =>
-    jsonObject([text("edit-id", String(index + 1)), ...renderer.edit(operation)]),
+  const edits = encoded(restconfEdits(schema, operations, options), (node, above) => nodesToIetfJson(schema, [node], above));
+  if (edits.kind === "error") return edits;
+  const items = edits.value.map(({ leafs, value }) =>
+    jsonObject([...leafs.map((leaf) => text(...leaf)), ...(value === undefined ? [] : [{ name: "value", value }])]),
   );
-  if (renderer.problems.length > 0) return failure(renderer.problems);
-  const patch = jsonObject([
-    text("patch-id", options.patchId),
-    { name: "edit", value: { kind: "array", items: edits } },
-  ]);
+  const patch = jsonObject([text("patch-id", options.patchId), { name: "edit", value: { kind: "array", items } }]);
   return ok(jsonObject([{ name: "ietf-yang-patch:yang-patch", value: patch }]));
 }
 
-class Renderer {
-  readonly problems: Diagnostic[] = [];
-  readonly #schema: Schema;
-  readonly #options: SecretOptions;
-
-  constructor(schema: Schema, options: SecretOptions) {
-    this.#schema = schema;
-    this.#options = options;
-  }
-
-  edit(operation: Operation): readonly JsonMember[] {
-    const { path } = operation;
-    switch (operation.op) {
-      case "move":
-        return [text("operation", "move"), this.#path("target", path), ...this.#place(operation.insert)];
-      case "delete": {
-        const { before } = operation;
-        // What goes stays sealed, but for the value that says which entry of a leaf-list it is.
-        const node = before.kind === "leaf-list-entry" ? revealNode(before, path, this.#options) : before;
-        return [text("operation", "remove"), this.#path("target", pathOf(node, path))];
-      }
-      case "create":
-      case "replace": {
-        const node = revealNode(operation.after, path, this.#options);
-        const insert = operation.op === "create" ? operation.insert : undefined;
-        const word = insert !== undefined ? "insert" : node.kind === "anydata" ? "replace" : "merge";
-        return [
-          text("operation", word),
-          this.#path("target", pathOf(node, path)),
-          ...(insert === undefined ? [] : this.#place(insert)),
-          {
-            name: "value",
-            value: this.#take(nodesToIetfJson(this.#schema, [node], path.slice(0, -1))) ?? jsonObject([]),
-          },
-        ];
-      }
-    }
-  }
-
-  #place(insert: Insert): readonly JsonMember[] {
-    const isBeside = insert.where === "before" || insert.where === "after";
-    return [...(isBeside ? [this.#path("point", insert.anchor)] : []), text("where", insert.where)];
-  }
-
-  #path(name: "target" | "point", path: InstancePath): JsonMember {
-    return text(name, this.#take(formatRestconfPath(this.#schema, path)) ?? "");
-  }
-
-  #take<T>(result: Result<T>): T | undefined {
-    if (result.kind === "ok") return result.value;
-    this.problems.push(...result.diagnostics);
-    return undefined;
-  }
+/** The same patch in XML. */
+export function renderYangPatchXml(schema: Schema, operations: readonly Operation[], options: YangPatchOptions): Result<XmlElement> {
+  const edits = encoded(restconfEdits(schema, operations, options), (node) => nodeToXml(schema, node));
+  if (edits.kind === "error") return edits;
+  const namespace = ietfNamespace("ietf-yang-patch");
+  const leaf = (name: string, value: string): XmlElement => xmlTextElement({ namespace, name }, value);
+  const parent = (name: string, children: readonly XmlElement[]): XmlElement => xmlElement({ namespace, name, children });
+  const elements = edits.value.map(({ leafs, value }) =>
+    parent("edit", [...leafs.map((each) => leaf(...each)), ...(value === undefined ? [] : [parent("value", [value])])]),
+  );
+  return ok(parent("yang-patch", [leaf("patch-id", options.patchId), ...elements]));
 }
 
-/** Where the node stands by its own keys or value: in a leaf-list of secrets that is the clear text. */
-function pathOf(node: DataNode, path: InstancePath): InstancePath {
-  return [...path.slice(0, -1), segmentOf(node)];
+interface EncodedEdit<Value> {
+  readonly leafs: readonly [string, string][];
+  readonly value: Value | undefined;
+}
+
+function encoded<Value>(
+  edits: Result<readonly RestconfEdit[]>,
+  encode: (node: DataNode, above: InstancePath) => Result<Value>,
+): Result<readonly EncodedEdit<Value>[]> {
+  if (edits.kind === "error") return edits;
+  const values = edits.value.map(({ source, value }) => value && encode(value, source.path.slice(0, -1)));
+  const problems = values.flatMap((value) => (value?.kind === "error" ? value.diagnostics : []));
+  if (problems.length > 0) return failure(problems);
+  return ok(
+    edits.value.map(({ fields }, index) => ({
+      leafs: Object.entries({ "edit-id": String(index + 1), ...fields }),
+      value: values[index]?.kind === "ok" ? values[index].value : undefined,
+    })),
+  );
 }
 
 function text(name: string, value: string): JsonMember {

@@ -3,6 +3,7 @@ import { type XmlElement, xmlElement } from "../../codec/xml/xml-element.ts";
 import type { DiscoveryRules } from "../../plan/device/discovery-rules.ts";
 import type { AdvertisedModule, FetchModule, ListModules, ModuleList, ModuleName } from "../capability.ts";
 import { isProviderError, ProviderErrorCode } from "../error.ts";
+import { libraryModules } from "../library-modules.ts";
 import { type SchemaRequest, dataOf, getSchema } from "./client/get-schema.ts";
 import {
   type FetchableSchema,
@@ -85,13 +86,6 @@ async function listModules(session: NetconfSession, list: SchemaList, rules: Dis
 function completed(first: readonly AdvertisedModule[], second: readonly AdvertisedModule[]): AdvertisedModule[] {
   const names = new Set(first.map(({ name }) => name));
   return [...first, ...second.filter(({ name }) => !names.has(name))].filter(({ name }) => name !== "");
-}
-
-function libraryModules({ modules }: ModuleLibrary): readonly AdvertisedModule[] {
-  return modules.flatMap(({ name, revision, conformance, features, deviations, submodules }): AdvertisedModule[] => [
-    { name, revision, role: conformance, features, deviations },
-    ...submodules.map((submodule) => ({ ...submodule, role: "submodule" as const })),
-  ]);
 }
 
 /** The newest revision of each listed schema. The list says nothing about features. */

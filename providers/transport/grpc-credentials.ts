@@ -2,7 +2,8 @@
 import type { Socket } from "node:net";
 import { CallCredentials, ChannelCredentials, Metadata, type experimental } from "@grpc/grpc-js";
 import type { Credentials } from "../capability.ts";
-import { ProviderError, ProviderErrorCode } from "../error.ts";
+import type { ProviderError } from "../error.ts";
+import { loginError } from "./request-errors.ts";
 
 /**
  * Passes each TCP connection of a channel through `handshake`. The TLS of grpc-js cannot pin a self-signed
@@ -38,11 +39,7 @@ export class HandshakeCredentials extends ChannelCredentials {
 
 export function loginMetadata(target: string, { username, proof }: Credentials): Metadata {
   const refuse = (problem: string, remedy: string): ProviderError =>
-    new ProviderError({
-      code: ProviderErrorCode.AuthenticationFailed,
-      message: `cannot log in to ${target}: ${problem}`,
-      remedy,
-    });
+    loginError(target, problem, remedy);
   if (proof.kind === "private-key" || proof.kind === "agent")
     throw refuse("gRPC does not take SSH keys", "use credentials with a password, a token or a client certificate");
   const metadata = new Metadata();

@@ -1,9 +1,9 @@
 /** Words a failed gRPC call as a ProviderError. */
 import { status as Status } from "@grpc/grpc-js";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
-import { type ReplyFailure, RpcEffect, classifyGrpcStatus, classifyReplyFailure } from "./classify-error.ts";
+import { type ReplyFailure, type RpcEffect, classifyGrpcStatus, classifyReplyFailure } from "./classify-error.ts";
 import { deviceText } from "./device-text.ts";
-import { formatSeconds } from "./limits.ts";
+import { timeoutError } from "./request-errors.ts";
 
 export interface GrpcStatus {
   readonly code: Status;
@@ -48,18 +48,6 @@ const LOCAL_SIZE_LIMIT =
 const MALFORMED_REPLY =
   /^(Response message parsing error|No status information|Failed to decompress|Received message compressed|Received HTTP status code (?!429|50[234]))/u;
 const RESET_STREAM = /^(Bandwidth exhausted|Protocol not secure enough|Received RST_STREAM|Write error)/u;
-
-/** The detail tells a time-out from a lost connection: the device may still be working, so a write is not repeated. */
-function timeoutError({ name, target, effect, timeoutMs }: SentCall): ProviderError {
-  const description = `no complete reply within ${formatSeconds(timeoutMs)}`;
-  return new ProviderError({
-    code: classifyReplyFailure("lost", effect),
-    message: `${name} on ${target} failed: ${description}`,
-    ...(effect === RpcEffect.None
-      ? { remedy: "check the device's load, or raise the limit with tenure device set --timeout" }
-      : { details: [{ fieldPath: "timeouts.commit", description }] }),
-  });
-}
 
 export function malformedError(call: SentCall, problem: string): ProviderError {
   return replyError(call, "malformed", `the reply is not valid gRPC (${problem})`);

@@ -1,0 +1,93 @@
+/** Sends the requests of one change, each on the condition that nobody else has written since the change's base was read. */
+import { formatInstancePath, isWithin, listPath } from "../../../model/path.ts";
+import { compare } from "../../../plan/compare/compare.ts";
+import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
+import { type Operation, impliedDeletes, operationPath } from "../../../plan/operation.ts";
+import { ProviderError, ProviderErrorCode } from "../../error.ts";
+import type { Change } from "../../write.ts";
+import { type Reply, type RestconfRequest, entityTagOf, isSuccess } from "../client/restconf-client.ts";
+import { readConfig, readDatastoreTag } from "../read/read-config.ts";
+import { type RestconfSession, send } from "../restconf-session.ts";
+
+type Condition = Readonly<Partial<Record<"if-match" | "if-none-match", string>>>;
+
+export class ConditionalEdits {
+  readonly #session: RestconfSession;
+  readonly #change: Change;
+  /** Undefined if the last edit returned none. */
+  #tag: string | undefined;
+  #isGuarded: boolean;
+
+  constructor(session: RestconfSession, change: Change) {
+    this.#session = session;
+    this.#change = change;
+    this.#tag = change.base.entityTag;
+    this.#isGuarded = session.options.ifMatch && this.#tag !== undefined;
+  }
+
+  /** `done` counts the operations that earlier requests carried out. */
+  async send(request: RestconfRequest, done: number): Promise<Reply> {
+    if (this.#isGuarded && this.#tag === undefined) {
+      this.#tag = await this.#reread(done);
+      this.#isGuarded = this.#isNew(this.#tag);
+    }
+    const tag = this.#isGuarded ? this.#tag : undefined;
+    if (tag === undefined) return send(this.#session, request);
+    const reply = await this.#sendIf(request, { "if-match": tag });
+    if (reply.status !== 412 || request.method === "PATCH") return reply;
+    // A server may keep a tag for each resource (RFC 8040, 3.5.2), and a new resource matches no tag.
+    const own = await this.#resourceCondition(request);
+    if (own === undefined || own["if-match"] === tag) return reply;
+    const current = await this.#reread(done);
+    return done === 0 && current !== tag ? reply : this.#sendIf(request, own);
+  }
+
+  /** Call after the last edit. A tag that a write does not change guards nothing, as on OpenDaylight. */
+  async wereGuarded(): Promise<boolean> {
+    return this.#isGuarded && this.#isNew(this.#tag ?? (await readDatastoreTag(this.#session).catch(() => undefined)));
+  }
+
+  #isNew(tag: string | undefined): boolean {
+    return tag !== undefined && tag !== this.#change.base.entityTag;
+  }
+
+  async #sendIf(request: RestconfRequest, condition: Condition): Promise<Reply> {
+    const reply = await send(this.#session, { ...request, headers: { ...request.headers, ...condition } });
+    if (isSuccess(reply)) this.#tag = entityTagOf(reply);
+    return reply;
+  }
+
+  async #resourceCondition({ path, name = path }: RestconfRequest): Promise<Condition | undefined> {
+    const reply = await send(this.#session, { name, method: "HEAD", path: path.replace(/\?.*/u, "") });
+    if (reply.status === 404) return { "if-none-match": "*" };
+    const tag = isSuccess(reply) ? entityTagOf(reply) : undefined;
+    return tag === undefined ? undefined : { "if-match": tag };
+  }
+
+  /** Returns the datastore's tag. Throws if the configuration differs from the base by more than our own edits. */
+  async #reread(done: number): Promise<string | undefined> {
+    const { base, operations } = this.#change;
+    const { profile, client } = this.#session;
+    const current = await readConfig(this.#session, base.tree.schema);
+    const own = operations.slice(0, done);
+    const paths = new Set([...own, ...own.flatMap(impliedDeletes)].map(({ path }) => formatInstancePath(path)));
+    const lists = new Set(own.map(listOf));
+    const foreign = compare(current.tree, base.tree, { defaultsMode: base.basicMode }).operations.find((found) => {
+      if (isWithin(operationPath(found), paths)) return false;
+      if (found.op === "move") return !lists.has(listOf(found));
+      // A device may show a secret differently in each read.
+      return !isSecretLeaf(profile, (found.op === "create" ? found.after : found.before).schema);
+    });
+    if (foreign === undefined) return current.entityTag;
+    const message = `${client.target} was changed out of band during the write, at ${listOf(foreign)}`;
+    throw new ProviderError({
+      code: ProviderErrorCode.FailedPrecondition,
+      message,
+      reports: [{ type: "protocol", tag: "operation-failed", severity: "error", message, info: [] }],
+    });
+  }
+}
+
+function listOf({ path }: Operation): string {
+  return formatInstancePath(listPath(path));
+}

@@ -1,0 +1,83 @@
+/** The write primitives of RESTCONF: one YANG Patch, or a sequence of single edits. */
+import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
+import { RpcEffect } from "../../transport/classify-error.ts";
+import type { Change, DeviceWriter, Saving, WriteReply } from "../../write.ts";
+import { descendants, replyDocument } from "../client/reply-document.ts";
+import { type Reply, type RestconfRequest, isMissing } from "../client/restconf-client.ts";
+import { operationRequest } from "../operation-request.ts";
+import { type RestconfSession, capabilityOf, send } from "../restconf-session.ts";
+import { ConditionalEdits } from "./conditional-edits.ts";
+import { EditRequests } from "./edit-requests.ts";
+
+export function restconfWriter(session: RestconfSession): DeviceWriter {
+  return {
+    check: (change) => {
+      const requests = new EditRequests(session, change);
+      if (usesYangPatch(session)) requests.yangPatch();
+      else requests.singleEdits();
+    },
+    commit: (change) => commit(session, change),
+    saving: savingOf(session),
+  };
+}
+
+export function usesYangPatch(session: RestconfSession): boolean {
+  const { write } = session.options;
+  return write === "auto" ? capabilityOf(session, "yang-patch") !== undefined : write === "yang-patch";
+}
+
+async function commit(session: RestconfSession, change: Change): Promise<WriteReply> {
+  const requests = new EditRequests(session, change);
+  const edits = new ConditionalEdits(session, change);
+  const patched = usesYangPatch(session) ? await edits.send(requests.yangPatch(), 0) : undefined;
+  const isRefused = patched !== undefined && session.options.write === "auto" && lacksYangPatch(patched);
+  if (patched === undefined || isRefused) await sendEach(session, edits, requests.singleEdits());
+  else session.client.checkWritten(patched);
+  return { warnings: isRefused ? [PATCH_REFUSED] : [], conditional: await edits.wereGuarded() };
+}
+
+const PATCH_REFUSED = {
+  type: "protocol",
+  tag: "operation-not-supported",
+  severity: "warning",
+  message: "the device advertises YANG Patch but refused it; the change was sent as single edits",
+  info: [],
+} as const;
+
+/** The server refused the method or the media type, and did not look at the edits. */
+function lacksYangPatch(reply: Reply): boolean {
+  return [405, 415, 501].includes(reply.status) && descendants(replyDocument(reply), "yang-patch-status").length === 0;
+}
+
+async function sendEach({ client }: RestconfSession, edits: ConditionalEdits, requests: readonly RestconfRequest[]): Promise<void> {
+  for (const [done, request] of requests.entries()) {
+    try {
+      const reply = await edits.send(request, done);
+      // An earlier edit may have deleted the node implicitly.
+      if (request.method !== "DELETE" || !isMissing(reply)) client.checkWritten(reply);
+    } catch (error) {
+      if (done === 0 || !isProviderError(error)) throw error;
+      throw new ProviderError({
+        code: ProviderErrorCode.OutcomeUnknown,
+        message: `${error.message}; ${String(done)} of ${String(requests.length)} edits had been applied`,
+        reports: error.reports,
+        details: error.details,
+      });
+    }
+  }
+}
+
+function savingOf(session: RestconfSession): Saving {
+  const { save = "if-advertised" } = session.profile;
+  // A RESTCONF server updates its startup datastore with each edit (RFC 8040, 1.4).
+  if (save === "if-advertised" || save === "by-commit") return { method: "by-commit" };
+  if (typeof save === "string") return { method: "none" };
+  return {
+    method: "rpc",
+    save: async () => {
+      const request = { ...operationRequest(session.encoding, save), effect: RpcEffect.MayChange };
+      session.client.checkWritten(await send(session, request));
+      return { warnings: [] };
+    },
+  };
+}

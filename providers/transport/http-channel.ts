@@ -1,0 +1,167 @@
+/** HTTP/1.1 to one device, on the shared TLS code. Sends each request once and follows no redirect. */
+import { Client, type Dispatcher, errors } from "undici";
+import type { Credentials, TlsEndpoint } from "../capability.ts";
+import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
+import { type ReplyFailure, RpcEffect, classifyReplyFailure } from "./classify-error.ts";
+import { deviceText, secretsOf } from "./device-text.ts";
+import { CONNECT_TIMEOUT_MS, type SessionLimits, remainingMs } from "./limits.ts";
+import { loginError, timeoutError } from "./request-errors.ts";
+import { connectTls, connectionError, targetOf } from "./tls-connection.ts";
+
+export interface HttpChannelOptions extends SessionLimits {
+  readonly endpoint: TlsEndpoint;
+  readonly credentials: Credentials;
+  readonly maxReplyBytes: number;
+}
+
+export interface HttpRequest {
+  /** For messages. Holds no secret, which `path` may. */
+  readonly name: string;
+  readonly method: "GET" | "HEAD" | "POST" | "PUT" | "PATCH" | "DELETE";
+  /** Percent-encoded, with its query. Sent as it is. */
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: string | undefined;
+  /** For the whole reply, so that a slow trickle ends too. */
+  readonly timeoutMs: number;
+  readonly effect: RpcEffect;
+}
+
+export interface HttpReply {
+  readonly status: number;
+  /** By lower-case name. */
+  readonly header: (name: string) => string | undefined;
+  readonly body: Uint8Array;
+}
+
+const REMEDIES: Partial<Record<ProviderErrorCode, string>> = {
+  [ProviderErrorCode.LimitExceeded]: "raise options.maxReplyMiB in the device profile",
+  [ProviderErrorCode.ProtocolError]: "check that this port serves RESTCONF, and options.root in the device profile",
+};
+
+export class HttpChannel {
+  /** `host:port`. */
+  readonly target: string;
+  /** The URL that the device knows itself by. */
+  readonly origin: URL;
+  /** The credentials, as a reply could echo them. */
+  readonly secrets: readonly string[];
+  readonly #options: HttpChannelOptions;
+  readonly #login: Readonly<Record<string, string>>;
+  readonly #client: Client;
+  #address: string | undefined;
+  #connectTimeoutMs = CONNECT_TIMEOUT_MS;
+  #hasAnswered = false;
+
+  constructor(options: HttpChannelOptions) {
+    const { endpoint, credentials, maxReplyBytes } = options;
+    this.#options = options;
+    this.target = targetOf(endpoint);
+    this.origin = originOf(endpoint);
+    this.secrets = secretsOf(credentials);
+    this.#login = loginHeaders(this.target, credentials);
+    this.#client = new Client(this.origin, {
+      headersTimeout: 0,
+      bodyTimeout: 0,
+      maxResponseSize: maxReplyBytes,
+      connect: (_, done) => {
+        connectTls(endpoint, { ...options, timeoutMs: this.#connectTimeoutMs }).then(
+          (socket) => {
+            this.#address = socket.remoteAddress;
+            done(null, socket);
+          },
+          (error: unknown) => done(connectionError(endpoint, error), null),
+        );
+      },
+    });
+  }
+
+  /** The device's IP address, once connected. */
+  get address(): string | undefined {
+    return this.#address;
+  }
+
+  /** Resolves with a complete reply of any status. Throws only ProviderError. */
+  async send(request: HttpRequest): Promise<HttpReply> {
+    const { method, path, headers, body = null } = request;
+    const { signal } = this.#options;
+    const timeoutMs = remainingMs(this.target, this.#options, request.timeoutMs);
+    this.#connectTimeoutMs = Math.min(timeoutMs, CONNECT_TIMEOUT_MS);
+    const ended = new AbortController();
+    const end = (): void => ended.abort();
+    const timer = setTimeout(end, timeoutMs);
+    signal.addEventListener("abort", end);
+    try {
+      const sent = { method, path, body, headers: { "user-agent": "tenure", ...headers, ...this.#login } };
+      const response = await this.#client.request({ ...sent, signal: ended.signal, idempotent: false });
+      this.#hasAnswered = true;
+      return await replyOf(response);
+    } catch (error) {
+      // An error of connectTls: nothing was sent.
+      if (isProviderError(error)) throw error;
+      if (signal.aborted) throw this.failure(request, "cancelled", "cancelled");
+      if (ended.signal.aborted) throw timeoutError({ ...request, target: this.target, timeoutMs });
+      throw this.#broken(request, error);
+    } finally {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", end);
+    }
+  }
+
+  /** The error for a request that was sent and has no usable reply. */
+  failure({ name, effect }: HttpRequest, failure: ReplyFailure, reason: string): ProviderError {
+    const code = classifyReplyFailure(failure, effect);
+    const remedy = REMEDIES[code];
+    const message = `${name} on ${this.target} failed: ${deviceText(reason, this.secrets)}`;
+    return new ProviderError({ code, message, ...(remedy === undefined ? {} : { remedy }) });
+  }
+
+  close(): Promise<void> {
+    return this.#client.destroy();
+  }
+
+  #broken(request: HttpRequest, error: unknown): ProviderError {
+    const { endpoint, maxReplyBytes } = this.#options;
+    if (error instanceof errors.ResponseExceededMaxSizeError)
+      return this.failure(request, "too-large", `the reply exceeds ${String(maxReplyBytes / 2 ** 20)} MiB`);
+    if (error instanceof errors.HTTPParserError || error instanceof errors.HeadersOverflowError)
+      return this.failure(request, "malformed", "the reply is not valid HTTP/1.1");
+    const reason = error instanceof Error ? error.message : String(error);
+    if (this.#hasAnswered || request.effect !== RpcEffect.None)
+      return this.failure(request, "lost", `the connection ended before the reply was complete (${reason})`);
+    return connectionError(endpoint, endpoint.mode === "plaintext" ? `${reason}; the port may require TLS` : error);
+  }
+}
+
+async function replyOf({ statusCode, headers, body }: Dispatcher.ResponseData): Promise<HttpReply> {
+  return { status: statusCode, header: (name) => [headers[name]].flat()[0], body: await body.bytes() };
+}
+
+function originOf(endpoint: TlsEndpoint): URL {
+  // A URL cannot hold the zone of an IPv6 address.
+  const host = (endpoint.serverName ?? endpoint.host).replace(/%.*/u, "");
+  const url = URL.parse(`${endpoint.mode === "plaintext" ? "http" : "https"}://${targetOf({ ...endpoint, host })}`);
+  if (url !== null) return new URL(url.origin);
+  throw new ProviderError({
+    code: ProviderErrorCode.InvalidArgument,
+    message: `${deviceText(host)} is not a valid host name`,
+  });
+}
+
+function loginHeaders(target: string, { username, proof }: Credentials): Readonly<Record<string, string>> {
+  switch (proof.kind) {
+    case "certificate":
+      return {};
+    case "password":
+      if (username.includes(":"))
+        throw loginError(target, "HTTP Basic cannot carry a user name with a colon", "use another user or a token");
+      return { authorization: `Basic ${Buffer.from(`${username}:${proof.password}`).toString("base64")}` };
+    case "token":
+      if (/[^!-~]/u.test(proof.token))
+        throw loginError(target, "an HTTP header cannot carry this token", "use printable ASCII without spaces");
+      return { authorization: `Bearer ${proof.token}` };
+    case "private-key":
+    case "agent":
+      throw loginError(target, "HTTP does not take SSH keys", "use a password, a token or a client certificate");
+  }
+}
