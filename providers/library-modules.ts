@@ -8,4 +8,3 @@ export function libraryModules({ modules }: ModuleLibrary): readonly AdvertisedM
     ...submodules.map((submodule) => ({ ...submodule, role: "submodule" as const })),
   ]);
 }
-

@@ -19,7 +19,7 @@ import { consistent, overridden, putService } from "./steps/services.ts";
 export const storyDevices: readonly DemoDevice[] = [
   { name: "r1", protocol: "netconf" },
   { name: "r2", protocol: "gnmi" },
-  { name: "r3", protocol: "gnmi" },
+  { name: "r3", protocol: "restconf" },
 ];
 
 /** For `--by-hand`: the targets of the example services. */

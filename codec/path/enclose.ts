@@ -11,11 +11,17 @@ export function encloseJson(ancestors: readonly PathStep[], content: JsonObject)
   return ancestors.reduceRight((inner, step) => {
     const keys = keysOf(step).map(([leaf, value]) => ({ name: leaf.name, value: valueToJson(value) }));
     const object = jsonObject([...keys, ...inner.members]);
-    return jsonObject([{ name: step.schema.id, value: step.kind === "entry" ? { kind: "array", items: [object] } : object }]);
+    return jsonObject([
+      { name: step.schema.id, value: step.kind === "entry" ? { kind: "array", items: [object] } : object },
+    ]);
   }, content);
 }
 
-export function encloseXml(schema: Schema, ancestors: readonly PathStep[], content: readonly XmlElement[]): readonly XmlElement[] {
+export function encloseXml(
+  schema: Schema,
+  ancestors: readonly PathStep[],
+  content: readonly XmlElement[],
+): readonly XmlElement[] {
   return ancestors.reduceRight((inner, step) => {
     const keys = keysOf(step).map(([leaf, value]) => valueToXml(schema, leaf, value));
     return [xmlElement({ namespace: step.schema.namespace, name: step.schema.name, children: [...keys, ...inner] })];

@@ -38,7 +38,9 @@ export function renderYangPatch(
   operations: readonly Operation[],
   options: YangPatchOptions,
 ): Result<JsonObject> {
-  const edits = encoded(restconfEdits(schema, operations, options), (node, above) => nodesToIetfJson(schema, [node], above));
+  const edits = encoded(restconfEdits(schema, operations, options), (node, above) =>
+    nodesToIetfJson(schema, [node], above),
+  );
   if (edits.kind === "error") return edits;
   const items = edits.value.map(({ leafs, value }) =>
     jsonObject([...leafs.map((leaf) => text(...leaf)), ...(value === undefined ? [] : [{ name: "value", value }])]),
@@ -48,12 +50,17 @@ export function renderYangPatch(
 }
 
 /** The same patch in XML. */
-export function renderYangPatchXml(schema: Schema, operations: readonly Operation[], options: YangPatchOptions): Result<XmlElement> {
+export function renderYangPatchXml(
+  schema: Schema,
+  operations: readonly Operation[],
+  options: YangPatchOptions,
+): Result<XmlElement> {
   const edits = encoded(restconfEdits(schema, operations, options), (node) => nodeToXml(schema, node));
   if (edits.kind === "error") return edits;
   const namespace = ietfNamespace("ietf-yang-patch");
   const leaf = (name: string, value: string): XmlElement => xmlTextElement({ namespace, name }, value);
-  const parent = (name: string, children: readonly XmlElement[]): XmlElement => xmlElement({ namespace, name, children });
+  const parent = (name: string, children: readonly XmlElement[]): XmlElement =>
+    xmlElement({ namespace, name, children });
   const elements = edits.value.map(({ leafs, value }) =>
     parent("edit", [...leafs.map((each) => leaf(...each)), ...(value === undefined ? [] : [parent("value", [value])])]),
   );

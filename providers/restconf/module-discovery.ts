@@ -24,7 +24,10 @@ export function restconfDiscovery(session: RestconfSession): ListModules & Fetch
   return {
     listModules: async () => {
       const { modules, contentId } = await library();
-      const warnings = [...(modules.length > 0 ? [] : [NO_LIBRARY]), ...(usesYangPatch(session) ? [] : [NO_YANG_PATCH])];
+      const warnings = [
+        ...(modules.length > 0 ? [] : [NO_LIBRARY]),
+        ...(usesYangPatch(session) ? [] : [NO_YANG_PATCH]),
+      ];
       return { modules, contentId, warnings };
     },
     fetchModule: async (module) => {
@@ -76,5 +79,7 @@ async function getSchema(session: RestconfSession, { name, revision }: ModuleNam
   const input = { identifier: name, ...(revision === undefined ? {} : { version: revision }) };
   const rpc = { rpc: "ietf-netconf-monitoring:get-schema", namespace: monitoringNamespace, input };
   const reply = await send(session, operationRequest(session.encoding, rpc));
-  return descendants(optionalDocument(session, reply), "data").map(textOf).find((text) => text.trim() !== "");
+  return descendants(optionalDocument(session, reply), "data")
+    .map(textOf)
+    .find((text) => text.trim() !== "");
 }

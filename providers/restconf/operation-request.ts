@@ -13,7 +13,11 @@ interface Rpc {
 }
 
 export function operationRequest(encoding: RestconfEncoding, { rpc, namespace, input = {} }: Rpc): RestconfRequest {
-  const request = { method: "POST", path: `/operations/${rpc}`, headers: { "content-type": dataMediaType(encoding) } } as const;
+  const request = {
+    method: "POST",
+    path: `/operations/${rpc}`,
+    headers: { "content-type": dataMediaType(encoding) },
+  } as const;
   const leafs = Object.entries(input);
   if (leafs.length === 0) return request;
   if (encoding === "json") {
@@ -24,5 +28,8 @@ export function operationRequest(encoding: RestconfEncoding, { rpc, namespace, i
   const children = leafs.map(([name, value]) => xmlTextElement({ namespace, name }, value));
   const body = formatXml(xmlElement({ namespace, name: "input", children }));
   if (body.kind === "ok") return { ...request, body: body.value };
-  throw new ProviderError({ code: ProviderErrorCode.InvalidArgument, message: `invalid input for ${rpc}: ${body.error.message}` });
+  throw new ProviderError({
+    code: ProviderErrorCode.InvalidArgument,
+    message: `invalid input for ${rpc}: ${body.error.message}`,
+  });
 }

@@ -25,7 +25,11 @@ export interface RestconfSession extends Api {
 const CAPABILITIES = { path: "/data/ietf-restconf-monitoring:restconf-state/capabilities" };
 const CONTENT_IDS = { "yang-library": "content-id", "modules-state": "module-set-id" } as const;
 
-export async function openSession(client: RestconfClient, profile: DeviceProfile, options: RestconfOptions): Promise<RestconfSession> {
+export async function openSession(
+  client: RestconfClient,
+  profile: DeviceProfile,
+  options: RestconfOptions,
+): Promise<RestconfSession> {
   const root = (options.root ?? (await discoverRoot(client))).replace(/\/$/u, "");
   const { api, reply } = await negotiate({ client, root }, options);
   const capabilities = valuesOf(optionalDocument(api, reply), "capability");
@@ -50,7 +54,10 @@ export function optionalDocument({ client }: Api, reply: Reply, namespace?: stri
 }
 
 /** The advertised URI, with its parameters. */
-export function capabilityOf({ capabilities }: RestconfSession, name: Parameters<typeof restconfCapability>[0]): string | undefined {
+export function capabilityOf(
+  { capabilities }: RestconfSession,
+  name: Parameters<typeof restconfCapability>[0],
+): string | undefined {
   return capabilities.find((uri) => uri.split("?")[0] === restconfCapability(name));
 }
 
@@ -63,14 +70,18 @@ export function libraryRoots({ yangLibrary = "auto" }: DeviceProfile): readonly 
 async function discoverRoot(client: RestconfClient): Promise<string> {
   const reply = await client.send({ path: "/.well-known/host-meta", headers: { accept: "application/xrd+xml" } });
   if (reply.status === 401) throw client.rejection(reply);
-  const field = (link: XmlElement, name: string): string | undefined => attributeValue(link, "", name) ?? childTexts(link, name)[0];
+  const field = (link: XmlElement, name: string): string | undefined =>
+    attributeValue(link, "", name) ?? childTexts(link, name)[0];
   const link = descendants(replyDocument(reply), "Link", "links").find((each) => field(each, "rel") === "restconf");
   const href = link && field(link, "href");
   return (href === undefined ? undefined : client.localPath(href)?.split("?")[0]) ?? "/restconf";
 }
 
 /** Asks for the capabilities in JSON. A server that has only XML refuses that, or answers in XML. */
-async function negotiate(server: Omit<Api, "encoding">, { encoding }: RestconfOptions): Promise<{ readonly api: Api; readonly reply: Reply }> {
+async function negotiate(
+  server: Omit<Api, "encoding">,
+  { encoding }: RestconfOptions,
+): Promise<{ readonly api: Api; readonly reply: Reply }> {
   const api = { ...server, encoding: encoding ?? "json" };
   const reply = await send(api, CAPABILITIES);
   if (encoding !== undefined) return { api, reply };

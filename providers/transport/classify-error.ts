@@ -40,7 +40,7 @@ export function classifyErrorTags(tags: readonly string[], effect: RpcEffect): C
     : Code.DeviceRejected;
 }
 
-/** An HTTP status outside 2xx, with the error-tags of its body if it has any (RFC 8040, 7). */
+/** An HTTP status that is no success, with the error-tags of its body if it has any (RFC 8040, 7). */
 export function classifyHttpStatus(status: number, tags: readonly string[], effect: RpcEffect): Code {
   if (status === 401) return Code.AuthenticationFailed;
   if (status === 408 || status === 412 || status === 429) return Code.FailedPrecondition;
@@ -49,6 +49,7 @@ export function classifyHttpStatus(status: number, tags: readonly string[], effe
   if (status >= 502 && status <= 504) return classifyReplyFailure("lost", effect);
   if (tags.length > 0) return classifyErrorTags(tags, effect);
   if (status >= 500 && status !== 501) return classifyReplyFailure("lost", effect);
+  if (status < 300) return classifyReplyFailure("malformed", effect);
   return status >= 400 ? Code.DeviceRejected : Code.ProtocolError;
 }
 

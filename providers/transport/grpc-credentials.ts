@@ -38,8 +38,7 @@ export class HandshakeCredentials extends ChannelCredentials {
 }
 
 export function loginMetadata(target: string, { username, proof }: Credentials): Metadata {
-  const refuse = (problem: string, remedy: string): ProviderError =>
-    loginError(target, problem, remedy);
+  const refuse = (problem: string, remedy: string): ProviderError => loginError(target, problem, remedy);
   if (proof.kind === "private-key" || proof.kind === "agent")
     throw refuse("gRPC does not take SSH keys", "use credentials with a password, a token or a client certificate");
   const metadata = new Metadata();

@@ -129,7 +129,9 @@ export class HttpChannel {
     const reason = error instanceof Error ? error.message : String(error);
     if (this.#hasAnswered || request.effect !== RpcEffect.None)
       return this.failure(request, "lost", `the connection ended before the reply was complete (${reason})`);
-    return connectionError(endpoint, endpoint.mode === "plaintext" ? `${reason}; the port may require TLS` : error);
+    const first = connectionError(endpoint, error);
+    const needed = endpoint.mode === "plaintext" ? "TLS" : "a client certificate that it trusts";
+    return first.retryable ? connectionError(endpoint, `${reason}; the server may require ${needed}`) : first;
   }
 }
 

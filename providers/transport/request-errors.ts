@@ -27,4 +27,3 @@ export function timeoutError({ name, target, effect, timeoutMs }: TimedRequest):
       : { details: [{ fieldPath: "timeouts.commit", description }] }),
   });
 }
-

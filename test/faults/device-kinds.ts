@@ -42,6 +42,20 @@ function gnmi(commitClass: CommitClass): DeviceKind {
   };
 }
 
+function restconf(name: string, yangPatch: "offered" | "none"): DeviceKind {
+  return {
+    name: `restconf ${name}`,
+    commitClass: "direct",
+    features: yangPatch === "offered" ? ["atomic"] : [],
+    simulator: { restconf: { yangPatch } },
+    settings: ({ ports, tls }) => ({
+      provider: "restconf",
+      address: `127.0.0.1:${String(ports.restconf)}`,
+      tls: { ca: tls.ca },
+    }),
+  };
+}
+
 export const TWO_PHASE = netconf("two-phase", "two-phase");
 export const WRITABLE_RUNNING = netconf("writable-running", "direct", {
   candidate: "none",
@@ -62,4 +76,6 @@ export const DEVICE_KINDS: readonly DeviceKind[] = [
   netconf("plain-commit", "direct", { confirmedCommit: "none" }),
   gnmi("two-phase"),
   gnmi("direct"),
+  restconf("yang-patch", "offered"),
+  restconf("single-edits", "none"),
 ];

@@ -185,6 +185,7 @@ export const vendorDevices: readonly VendorDevice[] = [
     secrets: 1,
     description: "/huawei-ifm:ifm/interfaces/interface[name='GigabitEthernet0/1/0']/description",
   },
+  { ...iosxe, provider: "restconf", simulator: { ...iosxe.simulator, restconf: { yangPatch: "advertised-only" } } },
   {
     ...srlinux,
     provider: "gnmi",

@@ -67,6 +67,8 @@ function invalid(message: string): RefusedError {
   return new RefusedError(message, [], FailureType.invalidArgument);
 }
 
+const HTTPS_PORT = 443;
+
 interface Miss {
   readonly device: DeviceReference;
   readonly error: Error;
@@ -85,7 +87,10 @@ export async function firstAnswering<T>(
     } catch (error) {
       if (candidates.length === 1 || connected.has(device) || !allowsAnother(error)) throw error;
       // An untrusted certificate must not hide an SSH server that is trusted.
-      if (isUntrusted(error) && candidates.slice(index + 1).every(({ tls }) => tls !== undefined)) throw error;
+      // Nor must that of a web interface hide why the other ports failed.
+      const mayBeWeb = device.port === HTTPS_PORT && misses.some((miss) => miss.device.port !== HTTPS_PORT);
+      if (isUntrusted(error) && !mayBeWeb && candidates.slice(index + 1).every(({ tls }) => tls !== undefined))
+        throw error;
       misses.push({ device, error });
     }
   }

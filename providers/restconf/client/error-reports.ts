@@ -27,7 +27,8 @@ export function errorReports(document: XmlElement | undefined, context: ReportCo
 }
 
 function reportOf(error: XmlElement, editPath: string | undefined, secrets?: readonly string[]): DeviceReport {
-  const field = (name: string): string | undefined => childTexts(error, name).map((text) => deviceText(text, secrets))[0];
+  const field = (name: string): string | undefined =>
+    childTexts(error, name).map((text) => deviceText(text, secrets))[0];
   const path = field("error-path") ?? editPath;
   const appTag = field("error-app-tag");
   const message = field("error-message") ?? field("error-info");

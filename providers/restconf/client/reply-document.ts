@@ -41,7 +41,11 @@ export function replyDocument(reply: HttpReply, namespace = ""): XmlElement | un
     return xml.kind === "ok" ? xmlElement({ namespace, name: "", children: [xml.value] }) : undefined;
   }
   if (kind !== "json") return undefined;
-  const json = parseJson(decodeLossy(reply.body), { source: "reply", tolerant: true, limits: { maxValues: MAX_NODES } });
+  const json = parseJson(decodeLossy(reply.body), {
+    source: "reply",
+    tolerant: true,
+    limits: { maxValues: MAX_NODES },
+  });
   return json.kind === "ok" ? elementsOf(namespace, "", json.value)[0] : undefined;
 }
 
@@ -50,7 +54,9 @@ function elementsOf(namespace: string, member: string, json: JsonValue): readonl
   if (json.kind === "array") return json.items.flatMap((item) => elementsOf(namespace, member, item));
   if (json.kind === "null") return [xmlElement(name)];
   if (json.kind !== "object") return [xmlTextElement(name, json.kind === "number" ? json.text : String(json.value))];
-  return [xmlElement({ ...name, children: json.members.flatMap((each) => elementsOf(namespace, each.name, each.value)) })];
+  return [
+    xmlElement({ ...name, children: json.members.flatMap((each) => elementsOf(namespace, each.name, each.value)) }),
+  ];
 }
 
 /** By local name, in document order. */

@@ -77,7 +77,11 @@ export class RestconfClient {
     const { status, request } = reply;
     const secrets = [...this.#channel.secrets, ...(request.secrets ?? [])];
     const errors = errorReports(replyDocument(reply), { ...request, secrets });
-    const code = classifyHttpStatus(status, errors.map(({ tag }) => tag), request.effect);
+    const code = classifyHttpStatus(
+      status,
+      errors.map(({ tag }) => tag),
+      request.effect,
+    );
     const line = `HTTP ${String(status)} ${STATUS_CODES[status] ?? ""}`.trim();
     const reason = errors.length > 0 ? `: ${describeReports(errors.slice(0, 3))}` : deviceNote(reply, secrets);
     // A report tells that the device has finished with the request, which a gateway's error does not show.

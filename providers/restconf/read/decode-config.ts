@@ -58,7 +58,8 @@ function jsonObjectOf({ client, schema }: Decoding, part: Part): string {
 function feedXml({ client, schema }: Decoding, part: Part, reader: XmlDataReader): void {
   const expected = part.node === undefined ? [...schema.roots.values()] : [part.node];
   let root: XmlName | undefined;
-  const isNode = (start: XmlName): boolean => expected.some(({ name, namespace }) => name === start.name && namespace === start.namespace);
+  const isNode = (start: XmlName): boolean =>
+    expected.some(({ name, namespace }) => name === start.name && namespace === start.namespace);
   const handler: XmlHandler = {
     open: (start, end) => {
       if (root !== undefined || isNode(start)) reader.open(start, end);
@@ -72,7 +73,8 @@ function feedXml({ client, schema }: Decoding, part: Part, reader: XmlDataReader
   const read = readXml(repairXml(part.reply.body).trimStart(), handler);
   if (read.kind === "failed")
     throw client.malformed(part.reply, `the reply is truncated or malformed: ${describeXmlError(read.error)}`);
-  if (root !== undefined && !isNode(root) && !XML_WRAPPERS.includes(root.name)) throw unexpected(client, part, root.name);
+  if (root !== undefined && !isNode(root) && !XML_WRAPPERS.includes(root.name))
+    throw unexpected(client, part, root.name);
 }
 
 function unexpected(client: RestconfClient, { reply, node }: Part, found: string): Error {

@@ -15,8 +15,10 @@ type Defaults = Pick<ConfigRead, "defaultsMode" | "basicMode">;
 export async function readConfig(session: RestconfSession, schema: Schema): Promise<ConfigRead> {
   const advertised = /basic-mode=([\w-]+)/u.exec(capabilityOf(session, "defaults") ?? "")?.[1];
   const read = (defaults: Defaults): Promise<ConfigRead> => new ConfigReader(session, schema, defaults).read();
-  if (advertised === "explicit" || advertised === "trim") return read({ basicMode: advertised, defaultsMode: advertised });
-  if (advertised === undefined || capabilityOf(session, "with-defaults") === undefined) return read(UNKNOWN_EXPLICITNESS);
+  if (advertised === "explicit" || advertised === "trim")
+    return read({ basicMode: advertised, defaultsMode: advertised });
+  if (advertised === undefined || capabilityOf(session, "with-defaults") === undefined)
+    return read(UNKNOWN_EXPLICITNESS);
   // RESTCONF does not advertise which other modes a server has.
   return read({ basicMode: "report-all", defaultsMode: "explicit" }).catch((error: unknown) => {
     if (isRefusal(error)) return read(UNKNOWN_EXPLICITNESS);
@@ -84,7 +86,10 @@ class ConfigReader {
   #decode(parts: readonly Part[], entityTag: string | undefined): ConfigRead {
     const { client, profile } = this.#session;
     const context = { target: client.target, profile, datastore: "running", ...this.#defaults };
-    return decodeConfig({ client, schema: this.#schema }, parts, { ...context, ...(entityTag === undefined ? {} : { entityTag }) });
+    return decodeConfig({ client, schema: this.#schema }, parts, {
+      ...context,
+      ...(entityTag === undefined ? {} : { entityTag }),
+    });
   }
 
   #noData(root: Reply | undefined): ProviderError {

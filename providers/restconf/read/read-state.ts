@@ -35,7 +35,11 @@ export async function readState(session: RestconfSession, schema: Schema, patter
   if (node === undefined) return emptyTree(schema);
   const path = pattern.slice(0, depth);
   const url = open === 0 ? `/${node.id}` : valid(formatRestconfPath(schema, path));
-  const reply = await get(session, `/data${url}`, steps.slice(depth).some(isWildcard) ? fieldsOf(node, steps.slice(depth)) : undefined);
+  const reply = await get(
+    session,
+    `/data${url}`,
+    steps.slice(depth).some(isWildcard) ? fieldsOf(node, steps.slice(depth)) : undefined,
+  );
   if (reply.status === 204 || isMissing(reply)) return emptyTree(schema);
   if (!isSuccess(reply)) throw session.client.rejection(reply);
   const resource = { schema, node, ancestors: valid(pathSteps(schema, path.slice(0, -1), { whole: "refuse" })) };
@@ -74,17 +78,26 @@ function fromJson({ client, profile }: RestconfSession, { schema, node, ancestor
   if (given === undefined) throw client.malformed(reply);
   // IOS-XE sends a list entry without the array around it.
   const value = node.kind === "list" && given.kind === "object" ? ({ kind: "array", items: [given] } as const) : given;
-  return stateFromJson(schema, encloseJson(ancestors, jsonObject([{ name: node.id, value }])), { target: client.target, profile });
+  return stateFromJson(schema, encloseJson(ancestors, jsonObject([{ name: node.id, value }])), {
+    target: client.target,
+    profile,
+  });
 }
 
 function fromXml({ client, profile }: RestconfSession, { schema, node, ancestors }: Resource, reply: Reply): ReadTree {
   const xml = parseXml(repairXml(reply.body).trimStart());
   if (xml.kind === "failed" || ![node.name, "collection"].includes(xml.value.name)) throw client.malformed(reply);
   const content = xml.value.name === node.name ? [xml.value] : childElements(xml.value);
-  return stateRead(dataFromXml(schema, encloseXml(schema, ancestors, content), stateReadOptions(profile)), client.target);
+  return stateRead(
+    dataFromXml(schema, encloseXml(schema, ancestors, content), stateReadOptions(profile)),
+    client.target,
+  );
 }
 
 function valid<Value>(result: Result<Value>): Value {
   if (result.kind === "ok") return result.value;
-  throw new ProviderError({ code: ProviderErrorCode.InvalidArgument, message: result.diagnostics.map(formatDiagnostic).join("; ") });
+  throw new ProviderError({
+    code: ProviderErrorCode.InvalidArgument,
+    message: result.diagnostics.map(formatDiagnostic).join("; "),
+  });
 }

@@ -55,17 +55,19 @@ export class EditRequests {
   singleEdits(): readonly RestconfRequest[] {
     const { tree } = this.#change.base;
     const moved = movedEntries(tree, this.#operations, []);
-    return this.#value(restconfEdits(tree.schema, this.#operations, this.#revealing)).map(({ source, fields, value }) => {
-      const node = source.op === "move" ? this.#rewritten(source, moved.get(source)) : value;
-      return {
-        name: operationPath(source),
-        method: source.op === "delete" ? "DELETE" : "PUT",
-        path: `/data${fields.target}${positionQuery(fields)}`,
-        body: node && this.#body(source, node),
-        effect: RpcEffect.MayChange,
-        secrets: this.#secrets,
-      };
-    });
+    return this.#value(restconfEdits(tree.schema, this.#operations, this.#revealing)).map(
+      ({ source, fields, value }) => {
+        const node = source.op === "move" ? this.#rewritten(source, moved.get(source)) : value;
+        return {
+          name: operationPath(source),
+          method: source.op === "delete" ? "DELETE" : "PUT",
+          path: `/data${fields.target}${positionQuery(fields)}`,
+          body: node && this.#body(source, node),
+          effect: RpcEffect.MayChange,
+          secrets: this.#secrets,
+        };
+      },
+    );
   }
 
   /** A PUT that moves an entry also replaces it, so all of its content must be known. */
@@ -87,7 +89,9 @@ export class EditRequests {
 
   #body({ path }: Operation, node: DataNode): string {
     const { schema } = this.#change.base.tree;
-    return this.#text(this.#session.encoding === "json" ? nodesToIetfJson(schema, [node], path.slice(0, -1)) : nodeToXml(schema, node));
+    return this.#text(
+      this.#session.encoding === "json" ? nodesToIetfJson(schema, [node], path.slice(0, -1)) : nodeToXml(schema, node),
+    );
   }
 
   /** Notes a secret as a URL or an XML body would spell it, for redaction. */

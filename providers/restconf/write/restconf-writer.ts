@@ -1,4 +1,5 @@
 /** The write primitives of RESTCONF: one YANG Patch, or a sequence of single edits. */
+import { textOf } from "../../../codec/xml/xml-element.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
 import { RpcEffect } from "../../transport/classify-error.ts";
 import type { Change, DeviceWriter, Saving, WriteReply } from "../../write.ts";
@@ -32,7 +33,7 @@ async function commit(session: RestconfSession, change: Change): Promise<WriteRe
   const patched = usesYangPatch(session) ? await edits.send(requests.yangPatch(), 0) : undefined;
   const isRefused = patched !== undefined && session.options.write === "auto" && lacksYangPatch(patched);
   if (patched === undefined || isRefused) await sendEach(session, edits, requests.singleEdits());
-  else session.client.checkWritten(patched);
+  else checkPatched(session, patched);
   return { warnings: isRefused ? [PATCH_REFUSED] : [], conditional: await edits.wereGuarded() };
 }
 
@@ -49,7 +50,11 @@ function lacksYangPatch(reply: Reply): boolean {
   return [405, 415, 501].includes(reply.status) && descendants(replyDocument(reply), "yang-patch-status").length === 0;
 }
 
-async function sendEach({ client }: RestconfSession, edits: ConditionalEdits, requests: readonly RestconfRequest[]): Promise<void> {
+async function sendEach(
+  { client }: RestconfSession,
+  edits: ConditionalEdits,
+  requests: readonly RestconfRequest[],
+): Promise<void> {
   for (const [done, request] of requests.entries()) {
     try {
       const reply = await edits.send(request, done);
@@ -57,14 +62,30 @@ async function sendEach({ client }: RestconfSession, edits: ConditionalEdits, re
       if (request.method !== "DELETE" || !isMissing(reply)) client.checkWritten(reply);
     } catch (error) {
       if (done === 0 || !isProviderError(error)) throw error;
-      throw new ProviderError({
-        code: ProviderErrorCode.OutcomeUnknown,
-        message: `${error.message}; ${String(done)} of ${String(requests.length)} edits had been applied`,
-        reports: error.reports,
-        details: error.details,
-      });
+      throw partlyApplied(error, `${String(done)} of ${String(requests.length)} edits had been applied`);
     }
   }
+}
+
+/** Some servers commit each edit of a patch by itself. A final refusal is read back anyway; one to be retried is not. */
+function checkPatched({ client }: RestconfSession, reply: Reply): void {
+  try {
+    client.checkWritten(reply);
+  } catch (error) {
+    const wasStarted = descendants(replyDocument(reply), "edit-id").some((id) => textOf(id) !== "1");
+    throw wasStarted && isProviderError(error) && error.retryable
+      ? partlyApplied(error, "earlier edits may be in effect")
+      : error;
+  }
+}
+
+function partlyApplied({ message, reports, details }: ProviderError, state: string): ProviderError {
+  return new ProviderError({
+    code: ProviderErrorCode.OutcomeUnknown,
+    message: `${message}; ${state}`,
+    reports,
+    details,
+  });
 }
 
 function savingOf(session: RestconfSession): Saving {

@@ -17,7 +17,10 @@ export function discover(device: Device, options: RestconfServerOptions, request
     return textReply("application/xrd+xml", `<XRD xmlns="http://docs.oasis-open.org/ns/xri/xrd-1.0">${link}</XRD>`);
   }
   if (!`${request.path}/`.startsWith(`${root}/`)) throw notFound();
-  const names = request.path.slice(root.length).split("/").filter((name) => name !== "");
+  const names = request.path
+    .slice(root.length)
+    .split("/")
+    .filter((name) => name !== "");
   if (names[0] === "modules") {
     const module = findModuleText(device.library, names[1] ?? "", names[2]);
     if (module.kind === "error") throw notFound();
@@ -45,11 +48,22 @@ function restconfState({ offer: { withDefaults } }: Device, { yangPatch }: Restc
     ...(withDefaults.capability === "offered" ? [restconfCapability("with-defaults")] : []),
     ...(yangPatch === "none" ? [] : [restconfCapability("yang-patch")]),
   ];
-  return element("restconf-state", [element("capabilities", uris.map((uri) => element("capability", uri)))]);
+  return element("restconf-state", [
+    element(
+      "capabilities",
+      uris.map((uri) => element("capability", uri)),
+    ),
+  ]);
 }
 
 function libraries({ offer, library, datastores }: Device, api: string): readonly XmlElement[] {
-  const state = deviceState({ offer: { ...offer, monitoring: "none" }, capabilities: [], library, datastores, sessions: [] });
+  const state = deviceState({
+    offer: { ...offer, monitoring: "none" },
+    capabilities: [],
+    library,
+    datastores,
+    sessions: [],
+  });
   return state.map((root) => withUrls(root, api, root.name === "yang-library" ? "location" : "schema"));
 }
 
@@ -57,5 +71,8 @@ function withUrls(element: XmlElement, api: string, leaf: string): XmlElement {
   const children = element.children.map((child) => (child.kind === "text" ? child : withUrls(child, api, leaf)));
   if (!element.name.endsWith("module")) return { ...element, children };
   const id = ["name", "revision"].flatMap((name) => findChild(element, element.namespace, name) ?? []).map(textOf);
-  return { ...element, children: [...children, builderOf("ietf-yang-library")(leaf, `${api}/modules/${id.join("/")}`)] };
+  return {
+    ...element,
+    children: [...children, builderOf("ietf-yang-library")(leaf, `${api}/modules/${id.join("/")}`)],
+  };
 }

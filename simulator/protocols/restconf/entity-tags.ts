@@ -24,7 +24,9 @@ export class EntityTags {
 
   check({ headers }: Request, resource: string): void {
     const matches = (tags: string): boolean =>
-      tags === "*" ? this.#nodeOf(resource) !== undefined : tags.split(",").some((tag) => tag.trim() === this.#tagOf(resource));
+      tags === "*"
+        ? this.#nodeOf(resource) !== undefined
+        : tags.split(",").some((tag) => tag.trim() === this.#tagOf(resource));
     const { "if-match": wanted, "if-none-match": unwanted } = headers;
     if ((wanted !== undefined && !matches(wanted)) || (unwanted !== undefined && matches(unwanted)))
       throw new HttpRefusal(412, "operation-failed", "the resource has changed");

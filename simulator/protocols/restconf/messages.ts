@@ -73,7 +73,9 @@ export type ElementBuilder = (name: string, content?: string | readonly XmlEleme
 export function builderOf(module: string): ElementBuilder {
   const namespace = ietfNamespace(module);
   return (name, content = []) =>
-    typeof content === "string" ? xmlTextElement({ namespace, name }, content) : xmlElement({ namespace, name, children: content });
+    typeof content === "string"
+      ? xmlTextElement({ namespace, name }, content)
+      : xmlElement({ namespace, name, children: content });
 }
 
 export interface Writing {
@@ -81,7 +83,11 @@ export interface Writing {
   readonly encoding: RestconfEncoding;
 }
 
-export function errorsElement({ schema, encoding }: Writing, errors: readonly RpcError[], element: ElementBuilder): XmlElement {
+export function errorsElement(
+  { schema, encoding }: Writing,
+  errors: readonly RpcError[],
+  element: ElementBuilder,
+): XmlElement {
   const entries = errors.map(({ type, tag, appTag, path, message }) => {
     const fields = [element("error-type", type), element("error-tag", tag)];
     if (appTag !== undefined) fields.push(element("error-app-tag", appTag));
@@ -95,7 +101,11 @@ export function errorsElement({ schema, encoding }: Writing, errors: readonly Rp
 }
 
 export function errorReply(writing: Writing, errors: readonly RpcError[], status = statusOf(errors)): Reply {
-  return { ...documentReply(writing.encoding, errorsElement(writing, errors, builderOf("ietf-restconf"))), status, errors };
+  return {
+    ...documentReply(writing.encoding, errorsElement(writing, errors, builderOf("ietf-restconf"))),
+    status,
+    errors,
+  };
 }
 
 export function textReply(type: string, body: string): Reply {

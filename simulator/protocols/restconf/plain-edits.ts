@@ -26,12 +26,17 @@ export function plainEdit(running: DataTree, request: Request, resource: string)
     return { edits: [{ operation: "delete", path }] };
   }
   const node = nodeAt(schema, path, parseBody(request));
-  if (method === "PUT") return { edits: [{ operation: "replace", path, node, ...position }], ...(exists ? {} : { created: resource }) };
+  if (method === "PUT")
+    return { edits: [{ operation: "replace", path, node, ...position }], ...(exists ? {} : { created: resource }) };
   if (!exists && (node.kind !== "container" || node.schema.presence)) throw notFound();
   return { edits: [{ operation: "merge", path, node }] };
 }
 
-export function positionOf(schema: Schema, where: string | undefined, point: string | undefined): Pick<PathEdit, "insert"> {
+export function positionOf(
+  schema: Schema,
+  where: string | undefined,
+  point: string | undefined,
+): Pick<PathEdit, "insert"> {
   if (where === undefined) return {};
   if (where === "first" || where === "last") return { insert: { kind: where } };
   const anchor = valid(parseRestconfPath(schema, point ?? "")).path.at(-1);
@@ -44,11 +49,15 @@ function post(schema: Schema, request: Request, parent: InstancePath, position: 
   const [node, another] = nodesBelow(schema, parent, parseBody(request)).values();
   if (node === undefined || another !== undefined) throw badRequest("the body must hold exactly one new child");
   const path = [...parent, segmentOf(node)];
-  return { edits: [{ operation: "create", path, node, ...position }], created: valid(formatRestconfPath(schema, path)) };
+  return {
+    edits: [{ operation: "create", path, node, ...position }],
+    created: valid(formatRestconfPath(schema, path)),
+  };
 }
 
 function datastoreEdits({ schema, roots }: DataTree, request: Request): readonly PathEdit[] {
-  if (request.method === "DELETE") throw new HttpRefusal(405, "operation-not-supported", "the datastore cannot be deleted");
+  if (request.method === "DELETE")
+    throw new HttpRefusal(405, "operation-not-supported", "the datastore cannot be deleted");
   const nodes = nodesBelow(schema, [], partOf(parseBody(request), "ietf-restconf:data"));
   const replaced = request.method === "PUT" ? [...roots.values()] : [];
   return [

@@ -8,12 +8,25 @@ import { type ReportMode, reported } from "../../datastore/with-defaults.ts";
 import type { Device } from "../../device.ts";
 import type { Fault } from "../../faults/faults.ts";
 import { treeXml } from "../../report.ts";
-import { type Reply, type Request, badRequest, builderOf, documentReply, notFound, textReply, valid } from "./messages.ts";
+import {
+  type Reply,
+  type Request,
+  badRequest,
+  builderOf,
+  documentReply,
+  notFound,
+  textReply,
+  valid,
+} from "./messages.ts";
 
 /** `resource` is the path below the datastore. */
 export function readData(device: Device, request: Request, resource: string, faults: readonly Fault[]): Reply {
   const mode = reportModeOf(device, request.query.get("with-defaults"));
-  const whole = contentOf(device, reported(device.read("running", faults), mode), request.query.get("content") ?? "all");
+  const whole = contentOf(
+    device,
+    reported(device.read("running", faults), mode),
+    request.query.get("content") ?? "all",
+  );
   const tree = selected(whole, resource);
   if (resource !== "" && tree.roots.size === 0) throw notFound();
   if (request.method === "HEAD") return textReply(dataMediaType(request.encoding), "");

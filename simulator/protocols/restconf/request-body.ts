@@ -30,7 +30,8 @@ export function parseBody({ body, headers }: Request): Content {
 
 /** The container or the list entries with this JSON name. */
 export function partsOf(content: Content, name: string): readonly Content[] {
-  if (content.kind === "element") return childElements(content).filter((child) => child.name === name.replace(/^.*:/u, ""));
+  if (content.kind === "element")
+    return childElements(content).filter((child) => child.name === name.replace(/^.*:/u, ""));
   const value = memberOf(content, name);
   return (value?.kind === "array" ? value.items : [value]).filter((item) => item?.kind === "object");
 }
@@ -42,7 +43,10 @@ export function partOf(content: Content, name: string): Content {
 }
 
 export function leafOf(content: Content, name: string): string | undefined {
-  if (content.kind === "element") return childElements(content).filter((child) => child.name === name).map(textOf)[0];
+  if (content.kind === "element")
+    return childElements(content)
+      .filter((child) => child.name === name)
+      .map(textOf)[0];
   const value = memberOf(content, name);
   return value?.kind === "string" ? value.value : undefined;
 }
@@ -56,7 +60,8 @@ export function nodesBelow(schema: Schema, parent: InstancePath, content: Conten
       ? dataFromJson(schema, encloseJson(ancestors, content), options)
       : dataFromXml(schema, encloseXml(schema, ancestors, childElements(content)), options),
   );
-  for (const { node } of walkTree(tree)) if (!node.schema.config) throw badRequest(`${node.schema.name} is not configuration`);
+  for (const { node } of walkTree(tree))
+    if (!node.schema.config) throw badRequest(`${node.schema.name} is not configuration`);
   if (parent.length === 0) return tree.roots;
   const found = findNode(tree, parent);
   return found !== undefined && hasChildren(found) ? found.children : new Map();
@@ -67,6 +72,7 @@ export function nodeAt(schema: Schema, path: InstancePath, content: Content): Da
   const nodes = nodesBelow(schema, path.slice(0, -1), content);
   const last = path.at(-1);
   const node = last && nodes.get(segmentKey(last));
-  if (node === undefined || nodes.size > 1) throw badRequest("the body must hold exactly the target, with the same keys");
+  if (node === undefined || nodes.size > 1)
+    throw badRequest("the body must hold exactly the target, with the same keys");
   return node;
 }

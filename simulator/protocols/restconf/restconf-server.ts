@@ -34,7 +34,10 @@ class RestconfServer {
     const serve = (message: IncomingMessage, response: ServerResponse): void => {
       this.#serve(message, response).catch(() => response.destroy());
     };
-    const server = options.security === "plaintext" ? createHttpServer(serve) : createHttpsServer({ ca, cert, key, requestCert }, serve);
+    const server =
+      options.security === "plaintext"
+        ? createHttpServer(serve)
+        : createHttpsServer({ ca, cert, key, requestCert }, serve);
     server.keepAliveTimeout = KEEP_ALIVE_MS;
     this.listener = new LoopbackListener(options.port, (socket) => server.emit("connection", socket));
     context.device.subscribe(({ kind }) => {
@@ -90,7 +93,8 @@ async function requestOf(message: IncomingMessage, { encodings, security }: Rest
 function credentialsOf({ headers: { authorization = "" }, socket }: IncomingMessage): Credentials {
   const [scheme = "", value = ""] = authorization.split(" ");
   if (scheme.toLowerCase() === "bearer") return { kind: "token", token: value };
-  const certified = socket instanceof TLSSocket && socket.authorized ? socket.getPeerCertificate().subject.CN : undefined;
+  const certified =
+    socket instanceof TLSSocket && socket.authorized ? socket.getPeerCertificate().subject.CN : undefined;
   if (authorization === "" && typeof certified === "string") return { kind: "verified", user: certified };
   const [user = "", ...password] = Buffer.from(value, "base64").toString().split(":");
   return { kind: "password", user, password: password.join(":") };

@@ -67,14 +67,16 @@ export class RestconfTarget {
     this.#checkForm(request);
     if (this.roleOf(request) === "save") return this.#save(request);
     const allowed = ["OPTIONS", ...READS, ...(resource === undefined ? [] : EDITS)];
-    if (!allowed.includes(method)) throw new HttpRefusal(405, "operation-not-supported", `${method} is not allowed here`);
+    if (!allowed.includes(method))
+      throw new HttpRefusal(405, "operation-not-supported", `${method} is not allowed here`);
     if (method === "OPTIONS")
       return { status: 200, headers: { allow: allowed.join(", "), "accept-patch": this.#mediaTypes.join(", ") } };
     if (resource === undefined) return discover(this.#device, this.#options, request);
     if (method === "GET" && resource === "" && this.#options.rootGet === "refused")
       throw badRequest("the datastore cannot be read as a whole");
     const kind = READS.includes(method) ? "read" : "write";
-    const reply = kind === "read" ? readData(this.#device, request, resource, faults) : this.#edit(request, resource, faults);
+    const reply =
+      kind === "read" ? readData(this.#device, request, resource, faults) : this.#edit(request, resource, faults);
     return { ...reply, headers: { ...reply.headers, ...this.#tags.header(resource, kind) } };
   }
 
@@ -95,7 +97,10 @@ export class RestconfTarget {
     if (request.method === "PATCH" && request.headers["content-type"]?.includes("yang-patch") === true)
       return this.#patch(request, resource, faults);
     const { edits, created } = plainEdit(datastores.running, request, resource);
-    const errors = this.#write(edits.map((edit) => editAt(schema, edit)), faults);
+    const errors = this.#write(
+      edits.map((edit) => editAt(schema, edit)),
+      faults,
+    );
     if (errors.length > 0) return this.refuse(request, errors);
     if (created === undefined) return { status: 204 };
     return { status: 201, headers: { location: `${request.origin}${this.#options.root}/data${created}` } };

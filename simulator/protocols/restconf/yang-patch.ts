@@ -6,7 +6,18 @@ import { applyEdit } from "../../datastore/apply-edit.ts";
 import type { EditNode } from "../../datastore/edit.ts";
 import { type PathEdit, editAt } from "../../datastore/path-edit.ts";
 import type { RpcError } from "../../rpc-error.ts";
-import { HttpRefusal, type Reply, type Request, type Writing, badRequest, builderOf, documentReply, errorsElement, statusOf, valid } from "./messages.ts";
+import {
+  HttpRefusal,
+  type Reply,
+  type Request,
+  type Writing,
+  badRequest,
+  builderOf,
+  documentReply,
+  errorsElement,
+  statusOf,
+  valid,
+} from "./messages.ts";
 import { positionOf } from "./plain-edits.ts";
 import { type Content, leafOf, nodeAt, parseBody, partOf, partsOf } from "./request-body.ts";
 
@@ -59,7 +70,8 @@ export function patchStatus(writing: Writing, patch: Patch, errors: readonly Rpc
   const at = formatInstancePath(errors[0]?.path ?? []);
   const failed = patch.edits.find(({ path }) => isAtOrBelow(at, path));
   const result = errors.length === 0 ? element("ok") : errorsElement(writing, errors, element);
-  const status = failed === undefined ? result : element("edit-status", [element("edit", [element("edit-id", failed.id), result])]);
+  const status =
+    failed === undefined ? result : element("edit-status", [element("edit", [element("edit-id", failed.id), result])]);
   const reply = documentReply(writing.encoding, element("yang-patch-status", [element("patch-id", patch.id), status]));
   return { ...reply, status: statusOf(errors), errors };
 }

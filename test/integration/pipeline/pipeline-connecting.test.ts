@@ -19,7 +19,7 @@ import {
 import { runInProcess } from "../../support/run-cli.ts";
 
 const YANG = fileURLToPath(new URL("../../../examples/yang", import.meta.url));
-const ALL_PROTOCOLS = { gnmi: {}, netconfTls: {} };
+const ALL_PROTOCOLS = { gnmi: {}, netconfTls: {}, restconf: {} };
 
 let site: Site;
 beforeAll(async () => {
@@ -69,6 +69,7 @@ test("the protocol that answers is detected, and each gives the same items", asy
       `--tls-pin=SHA256:${new X509Certificate(device.tls.cert).fingerprint256}`,
       `--yang=${YANG}`,
     ],
+    restconf: [at(device.ports.restconf), ca(device)],
   };
   for (const [provider, options] of Object.entries(ways)) {
     expect(JSON.parse(await tenure("device", "probe", login(), ...options, "--json"))).toMatchObject({ provider });
@@ -90,6 +91,7 @@ test("device set --provider keeps sync, history and ownership", async () => {
   await setMtu(9000);
   const steps = [
     ["gnmi", at(device.ports.gnmi), ca(device)],
+    ["restconf", at(device.ports.restconf), ca(device)],
     ["netconf", at(device.port)],
   ];
   for (const [index, step] of steps.entries()) {
@@ -101,6 +103,34 @@ test("device set --provider keeps sync, history and ownership", async () => {
     await setMtu(9001 + index);
     expect(new Set(device.rpcs().map(({ protocol }) => protocol))).toEqual(new Set([step[0]]));
   }
+});
+
+test("--provider-option is validated, used, and dropped with its provider", async () => {
+  const [device] = await site.imported(["opted"], ALL_PROTOCOLS);
+  const set = ["device", "set", "opted", "--provider=restconf", at(device.ports.restconf), ca(device)];
+  for (const [option, problem] of Object.entries({ "write=fast": "single-edits", "origin=x": "origin", write: "=" })) {
+    const { code, err } = await run(...set, `--provider-option=${option}`);
+    expect(code).not.toBe(0);
+    expect(err).toContain(problem);
+  }
+  await tenure(...set, "--provider-option=write=single-edits");
+  expect(await tenure("device", "show", "opted")).toContain("write=single-edits");
+  await site.apply(await site.put(mtuService({ name: "opted", definition: "opted", mtu: 4000, targets: ["opted"] })));
+  expect(device.rpcs().filter(({ role }) => role === "write")).toMatchObject([{ operation: "PUT" }]);
+  await tenure("device", "set", "opted", "--provider=gnmi", at(device.ports.gnmi));
+  expect(await tenure("device", "show", "opted")).not.toContain("single-edits");
+});
+
+test.each(["none", "not-atomic"] as const)("case 85: half a change is compensated, YANG Patch %s", async (name) => {
+  const device = await site.start(name, { restconf: { yangPatch: name }, initialConfigXml: TWO_PORTS });
+  await tenure("device", "add", name, login(), at(device.ports.restconf), ca(device));
+  await tenure("import", name);
+  device.edit(interfaceXml("eth0", "<description>drifted</description><mtu>4000</mtu>"));
+  const action = { kind: "refuse-edit", path: mtuPath(), tag: "invalid-value", message: "in service" } as const;
+  device.setFaults([{ id: "mtu", operation: "write", occurrence: "every", action }]);
+  const { outcomes } = await site.apply(await site.createPlan({ devices: [name], direction: "enforce" }));
+  expect(outcomes).toMatchObject([{ kind: "compensated", message: expect.stringContaining("in service") }]);
+  expect(device.events().map(({ running }) => running.includes("drifted"))).toEqual([true, false, true]);
 });
 
 test("NETCONF over TLS; a backup holds the certificates and no key", async () => {

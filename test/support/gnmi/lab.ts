@@ -7,10 +7,10 @@ import type { Schema } from "../../../model/schema.ts";
 import { type YangSource, compileYang } from "../../../model/yang/compile-yang.ts";
 import { compare } from "../../../plan/compare/compare.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import type { ConnectRequest, TlsEndpoint } from "../../../providers/capability.ts";
+import type { ConnectRequest, DeviceConnection, Provider, TlsEndpoint } from "../../../providers/capability.ts";
 import { type GnmiConnection, gnmiProvider } from "../../../providers/gnmi/gnmi-provider.ts";
-import { type ConfigRead, UNKNOWN_EXPLICITNESS } from "../../../providers/read.ts";
-import type { Change, DeviceWriter } from "../../../providers/write.ts";
+import { type ConfigRead, type ReadConfig, UNKNOWN_EXPLICITNESS } from "../../../providers/read.ts";
+import type { Change, DeviceWriter, WriteConfig } from "../../../providers/write.ts";
 import { generateTlsIdentity } from "../../../simulator/protocols/certificates.ts";
 import { type Simulator, type SimulatorOptions, startSimulator } from "../../../simulator/simulator.ts";
 import { jsonTree } from "../json-tree.ts";
@@ -73,8 +73,8 @@ export interface LabSettings extends Partial<Pick<ConnectRequest, "credentials" 
   readonly schema?: Schema;
 }
 
-export interface Lab {
-  readonly connection: GnmiConnection;
+export interface Lab<Connection = GnmiConnection> {
+  readonly connection: Connection;
   readonly writer: DeviceWriter;
   /** The running configuration in RFC 7951. */
   readonly read: () => Promise<unknown>;
@@ -86,10 +86,18 @@ export interface Lab {
 export const SEALED = { keyId: "k1", hmac: "0".repeat(64) };
 export const REVEALED = 'clear "text" secret';
 
-export async function connect(port: number, settings: LabSettings = {}): Promise<Lab> {
+export function connect(port: number, settings: LabSettings = {}): Promise<Lab> {
+  return connectWith(gnmiProvider, port, settings);
+}
+
+export async function connectWith<Connection extends DeviceConnection & ReadConfig & WriteConfig>(
+  provider: Pick<Provider, "profiles"> & { readonly connect: (request: ConnectRequest) => Promise<Connection> },
+  port: number,
+  settings: LabSettings,
+): Promise<Lab<Connection>> {
   const { schema = boxSchema, options = {} } = settings;
-  const profile = { ...gnmiProvider.profiles[0], options, ...settings.profile };
-  const connection = await gnmiProvider.connect({
+  const profile = { ...provider.profiles[0], options, ...settings.profile };
+  const connection = await provider.connect({
     credentials: { username: USER.name, proof: { kind: "password", password: USER.password } },
     signal: new AbortController().signal,
     deadline: Infinity,

@@ -59,3 +59,13 @@ it.each<[ProviderErrorCode, number]>([
   await expect(firstAnswering(candidates({}), connect)).rejects.toThrow("the reason");
   expect(connect).toHaveBeenCalledTimes(attempts);
 });
+
+it("reports the SSH failure beside an untrusted certificate on port 443", async () => {
+  const all = [
+    ...candidates({}),
+    ...candidates({ detectProvider: false, defaultPort: false, transport: "tls" }, { provider: "gnmi", port: 443 }),
+  ];
+  const connect = ({ port }: DeviceReference): Promise<never> =>
+    Promise.reject(new ProviderError({ code: port === 443 ? "HostKeyUnknown" : "Unreachable", message: String(port) }));
+  await expect(firstAnswering(all, connect)).rejects.toThrow(/830.*443/su);
+});
