@@ -51,7 +51,10 @@ function figure(name: string, ours: number, peer: number): Figure {
 
 async function driftPlan(site: Site, operations: number): Promise<string> {
   const config = (mtu: number): string => {
-    const ports = Array.from({ length: operations }, (_, index) => `<port><name>p${index}</name><mtu>${mtu}</mtu></port>`);
+    const ports = Array.from(
+      { length: operations },
+      (_, index) => `<port><name>p${index}</name><mtu>${mtu}</mtu></port>`,
+    );
     return `<ports xmlns="urn:tenure:bench:ports">${ports.join("")}</ports>`;
   };
   const modules = [{ name: "ports.yang", text: MODULE }];

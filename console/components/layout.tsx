@@ -1,14 +1,14 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { NavLink, Outlet, useLocation } from "react-router";
-import type { PlanSummary } from "../../contract/api.ts";
-import { POLL, useGet } from "../api/queries.ts";
+import { useInbox } from "../pages/plan/plans-page.tsx";
 import { Account } from "../session/account.tsx";
 import { ThemeSelect } from "./theme.tsx";
 
 export function Layout(): ReactNode {
   const { pathname, key } = useLocation();
   const main = useRef<HTMLElement>(null);
-  const awaiting = useGet<readonly PlanSummary[]>("/inbox", POLL).data?.length ?? 0;
+  const inbox = useInbox();
+  const awaiting = inbox.data?.length ?? 0;
   // After a link, keyboard and screen reader continue at the top of the new page.
   useEffect(() => {
     if (key !== "default") main.current?.focus();
@@ -22,9 +22,11 @@ export function Layout(): ReactNode {
         </a>
         <span className="brand">Tenure</span>
         <nav aria-label="Main">
-          <NavLink to="/" end>
-            Awaiting me {awaiting > 0 && <span className="badge busy">{awaiting}</span>}
-          </NavLink>
+          {inbox.isEnabled && (
+            <NavLink to="/" end>
+              Awaiting me {awaiting > 0 && <span className="badge busy">{awaiting}</span>}
+            </NavLink>
+          )}
           <NavLink to="/plans">Plans</NavLink>
           <NavLink to="/devices">Devices</NavLink>
           <NavLink to="/services">Services</NavLink>

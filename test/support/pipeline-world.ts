@@ -151,7 +151,11 @@ async function assemble(
   let temporal = await startDevServer(server);
   closers.push(() => temporal.stop());
   const start = (): Promise<WorkerProcess> =>
-    startWorkerProcess({ folder, temporal: temporal.address, env: { ...CREDENTIALS_ENV, TENURE_TEMPORAL_UI: temporal.uiUrl } });
+    startWorkerProcess({
+      folder,
+      temporal: temporal.address,
+      env: { ...CREDENTIALS_ENV, TENURE_TEMPORAL_UI: temporal.uiUrl },
+    });
   let worker = await start();
   closers.push(() => worker.shutDown());
   /** What did not come in time may stand explained in the worker's log. */

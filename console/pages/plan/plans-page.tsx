@@ -1,4 +1,6 @@
+import type { UseQueryResult } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
+import { Navigate } from "react-router";
 import type { PlanSummary } from "../../../contract/api.ts";
 import { POLL, useGet } from "../../api/queries.ts";
 import { Badge, Loaded } from "../../components/feedback.tsx";
@@ -7,15 +9,20 @@ import { PageHeader } from "../../components/page-header.tsx";
 import { Search, matches } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
 import { Text, Time } from "../../components/text.tsx";
+import { useRole } from "../../session/session.ts";
 import { planTitle, shownState } from "./plan-labels.ts";
 
+export function useInbox(): UseQueryResult<readonly PlanSummary[]> {
+  return useGet("/inbox", { ...POLL, enabled: useRole("approver") });
+}
+
 export function InboxPage(): ReactNode {
+  const inbox = useInbox();
+  if (!inbox.isEnabled) return <Navigate replace to="/plans" />;
   return (
     <>
       <PageHeader title="Awaiting me" about="Plans that need your approval." />
-      <Loaded query={useGet<readonly PlanSummary[]>("/inbox", POLL)}>
-        {(plans) => <PlanTable plans={plans} empty="No plan needs your approval." />}
-      </Loaded>
+      <Loaded query={inbox}>{(plans) => <PlanTable plans={plans} empty="No plan needs your approval." />}</Loaded>
     </>
   );
 }
