@@ -25,6 +25,6 @@ export async function lockWait(store: GraphStore, who: string): Promise<string |
 
 /** The workflows of a plan, its transactions and their recovery all have the plan's id as their second segment. */
 function ownerOf(workflow: string): string {
-  const plan = /^(?:plan|apply|recover)\/([^/]+)/u.exec(workflow)?.[1];
-  return plan === undefined ? workflow : `plan ${plan}`;
+  const plan = /^(?:plan|apply|recover|rollout)\/([^/]+)/u.exec(workflow)?.[1];
+  return plan === undefined ? workflow.replace(/^read\//u, "") : `plan ${plan}`;
 }

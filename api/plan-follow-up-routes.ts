@@ -20,6 +20,8 @@ import { route } from "./http/route.ts";
 import { askUntil } from "./request.ts";
 import { changeOptionsShape, permissionsOf, permissionsShape, startChange } from "./start-change.ts";
 import { startPlan } from "./start-plan.ts";
+import type { List } from "../contract/list.ts";
+import { storeList } from "../graph/documents/stored-list.ts";
 
 const retrySchema = z.strictObject({
   devices: z.array(z.string().min(1)).default([]),
@@ -57,7 +59,7 @@ export function addFollowUpRoutes(app: FastifyInstance, context: ApiContext): vo
         });
         throw conflict(code, message, remedy);
       }
-      await startRetry(context, view, { retry, devices: scope.devices });
+      await startRetry(context, view, { retry, devices: await storeList(store, scope.devices) });
       await untilReopened(context, view);
       const isWidened = named.length > 0 && scope.devices.length > new Set(named).size;
       const notice = isWidened ? `plan ${plan} is all-or-nothing, so all its devices are retried` : undefined;
@@ -95,7 +97,11 @@ export function addFollowUpRoutes(app: FastifyInstance, context: ApiContext): vo
       if (state !== PlanState.applied && state !== PlanState.partial)
         throw conflict("wrong-state", `plan ${plan} is ${state}; only an applied or partial plan can be reverted`);
       const link = { kind: "revert", plan } as const;
-      return startChange(context, link, { change: { policy, ...change }, actor, follows: link });
+      return startChange(context, link, {
+        change: { policy: change.rollout === undefined ? policy : "per-device", ...change },
+        actor,
+        follows: link,
+      });
     },
   });
 }
@@ -104,7 +110,7 @@ export function addFollowUpRoutes(app: FastifyInstance, context: ApiContext): vo
 async function startRetry(
   { store, temporal, timing, closing }: ApiContext,
   { plan: record }: PlanView,
-  { retry, devices }: { readonly retry: PlanRetry; readonly devices: readonly string[] },
+  { retry, devices }: { readonly retry: PlanRetry; readonly devices: List<string> },
 ): Promise<void> {
   const { plan, author, proposal, body } = record;
   const id = workflowId.planAndApply(plan);
@@ -158,7 +164,11 @@ async function refresh(
     });
   }
   const contents = await planContents(store, view.plan);
-  const options = { ...contents.options, ...permissionsOf({ ...contents.options, ...permissions }) };
+  const rollout =
+    permissions.rollout === undefined
+      ? contents.options.rollout
+      : { ...contents.options.rollout, ...permissions.rollout };
+  const options = { ...contents.options, ...permissionsOf({ ...contents.options, ...permissions, rollout }) };
   if (direction === "change" && (await committedRevision(store, view)) === undefined) {
     if (contents.submission !== undefined)
       return startChange(context, contents.submission, { change: { ...options, mode: "plan" }, actor, follows });
@@ -171,10 +181,15 @@ async function refresh(
   // Desired state has the change already, or there was none: plan what the remaining devices lack.
   const devices = await remainingDevices(store, plan, contents);
   const paths = direction === "change" ? await touchedPaths(store, contents, devices) : contents.paths;
-  return startPlan(context, { actor, follows, options, source: driftSource(view.plan, devices, paths) });
+  return startPlan(context, {
+    actor,
+    follows,
+    options,
+    source: driftSource(view.plan, await storeList(store, devices), paths),
+  });
 }
 
-function driftSource({ direction }: PlanRecord, devices: readonly string[], paths: readonly string[]): PlanSource {
+function driftSource({ direction }: PlanRecord, devices: List<string>, paths: readonly string[]): PlanSource {
   return { kind: "drift", direction: direction === "accept" ? "accept" : "enforce", devices, paths };
 }
 

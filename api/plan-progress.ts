@@ -5,9 +5,10 @@ import { FINAL_PLAN_STATES, PlanState } from "../contract/plan-state.ts";
 import { workflowId } from "../contract/workflows.ts";
 import type { PlanView } from "../graph/reads.ts";
 import type { ApiContext } from "./context.ts";
-import { deviceNames } from "./views.ts";
 import { planLockWait } from "./lock-waits.ts";
 import { namesText } from "../plan/text/value-text.ts";
+import type { RolloutProgress } from "../contract/workflows/fleet.ts";
+import { countsText } from "../plan/rollout/rollout-text.ts";
 
 /** Phases come from the running transactions; a workflow that does not answer is left out. */
 export async function progressOf({ store, temporal }: ApiContext, view: PlanView): Promise<PlanProgressView> {
@@ -15,7 +16,10 @@ export async function progressOf({ store, temporal }: ApiContext, view: PlanView
   const progress = (await temporal.query({ id: workflowId.planAndApply(plan), name: Message.progress })) as
     | PlanProgress
     | undefined;
-  const names = await deviceNames(store);
+  const rollout =
+    progress?.rollout === undefined
+      ? undefined
+      : ((await temporal.query({ id: progress.rollout, name: Message.progress })) as RolloutProgress | undefined);
   const transactions = view.state === PlanState.applying ? (progress?.transactions ?? []) : [];
   const answers = await Promise.all(
     transactions.map((transaction) =>
@@ -25,8 +29,10 @@ export async function progressOf({ store, temporal }: ApiContext, view: PlanView
   const running = answers.flatMap((answer) => (answer as TransactionProgress | undefined)?.devices ?? []);
   const done =
     view.state === PlanState.applying ? (progress?.devices ?? []).filter(({ phase }) => phase === "done") : [];
-  const devices = [...running, ...done];
-  const named = devices.map((each) => ({ ...each, name: names.get(each.device) ?? each.device }));
+  const devices = rollout?.devices ?? [...running, ...done];
+  const named = await Promise.all(
+    devices.map(async (each) => ({ ...each, name: (await store.device(each.device))?.name ?? each.device })),
+  );
   const asked = named.flatMap(({ name, phase, trouble }): readonly RetriedStep[] =>
     trouble === undefined ? [] : [{ step: `${phase} ${name}`, message: trouble }],
   );
@@ -34,7 +40,8 @@ export async function progressOf({ store, temporal }: ApiContext, view: PlanView
   return {
     plan,
     state: view.state,
-    waitingFor: (await planLockWait(store, plan)) ?? progress?.waitingFor,
+    waitingFor: (await planLockWait(store, plan)) ?? (rollout ?? progress)?.waitingFor,
+    counts: rollout?.counts,
     devices: named.map(({ device, name, phase, outcome }) => ({
       ...{ device, name, phase },
       ...(outcome === undefined ? {} : { outcome: outcome.kind }),
@@ -44,7 +51,9 @@ export async function progressOf({ store, temporal }: ApiContext, view: PlanView
 }
 
 /** What a plan that is being applied waits for, in one line. */
-export function progressText({ devices, retrying, waitingFor }: PlanProgressView): string | undefined {
+export function progressText({ devices, retrying, waitingFor, counts }: PlanProgressView): string | undefined {
+  if (counts !== undefined)
+    return waitingFor === undefined ? countsText(counts) : `${waitingFor} (${countsText(counts)})`;
   const active = devices.filter(({ phase }) => phase !== "done" && phase !== "waiting");
   if (active.length === 0) return waitingFor;
   const [trouble] = retrying;

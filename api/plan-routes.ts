@@ -19,6 +19,7 @@ import { startPlan } from "./start-plan.ts";
 import { addFollowUpRoutes } from "./plan-follow-up-routes.ts";
 import { progressOf } from "./plan-progress.ts";
 import { permissionsOf, permissionsShape } from "./start-change.ts";
+import { storeList } from "../graph/documents/stored-list.ts";
 
 const createSchema = z.strictObject({
   devices: z.array(z.string().min(1)).optional(),
@@ -132,7 +133,10 @@ async function startDriftPlan(
     source: {
       kind: "drift",
       direction: body.direction,
-      devices: found.map((device) => device.id),
+      devices: await storeList(
+        store,
+        found.map(({ id }) => id),
+      ),
       paths: [...(body.paths ?? [])].sort(),
     },
     options: { policy, includeDrift: "leave", ...permissionsOf(body) },

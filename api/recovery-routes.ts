@@ -66,8 +66,8 @@ async function resolveDevice(
   return { device: name, result: "released", plan: open?.record.plan };
 }
 
-async function wake({ temporal }: ApiContext, { record: { transaction } }: OpenDevice): Promise<void> {
-  await temporal.signal(workflowId.applyTransaction(transaction), RESOLVE_SIGNAL);
+async function wake({ temporal }: ApiContext, { record: { transaction, host } }: OpenDevice): Promise<void> {
+  await temporal.signal(host ?? workflowId.applyTransaction(transaction), RESOLVE_SIGNAL);
   await temporal.signal(workflowId.recoverTransaction(transaction), RESOLVE_SIGNAL);
 }
 

@@ -9,6 +9,9 @@ import { newRunId } from "./new-id.ts";
 import { route } from "./http/route.ts";
 import { askUntil, waitSchema } from "./request.ts";
 import { lockWait } from "./lock-waits.ts";
+import { loadList, storeList } from "../graph/documents/stored-list.ts";
+import type { ListedOutcomes } from "../contract/workflows/observation.ts";
+import type { GraphStore } from "../graph/store.ts";
 
 const devices = z.array(z.string().min(1)).optional();
 const importSchema = z.strictObject({
@@ -41,7 +44,10 @@ export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {
       const run = workflowId.importDevices(submission);
       const input = {
         submission,
-        devices: found.map((device) => device.id),
+        devices: await storeList(
+          store,
+          found.map(({ id }) => id),
+        ),
         actor,
         mode: body.mode,
         empty: body.empty,
@@ -63,7 +69,14 @@ export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {
       await temporal.start({
         workflow: "checkDrift",
         id: run,
-        input: { submission, devices: found.map((device) => device.id), actor },
+        input: {
+          submission,
+          devices: await storeList(
+            store,
+            found.map(({ id }) => id),
+          ),
+          actor,
+        },
         reuse: "once",
       });
       return { run };
@@ -90,15 +103,20 @@ export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {
   });
 }
 
-async function runView({ temporal }: ApiContext, run: string): Promise<RunView<unknown>> {
+async function runView({ store, temporal }: ApiContext, run: string): Promise<RunView<unknown>> {
   const state = await temporal.state(run);
   if (state === undefined) throw notFound("unknown-run", `there is no run ${run}`);
   switch (state.kind) {
     case "running":
       return { kind: "running", run, retrying: [] };
     case "completed":
-      return { kind: "completed", run, result: state.result };
+      return { kind: "completed", run, result: await withOutcomes(store, state.result) };
     case "failed":
       return { kind: "failed", run, error: failureBody(state.failure) };
   }
+}
+
+async function withOutcomes(store: GraphStore, result: unknown): Promise<unknown> {
+  const listed = result as Partial<ListedOutcomes<unknown>> | undefined;
+  return listed?.outcomes === undefined ? result : { ...listed, outcomes: await loadList(store, listed.outcomes) };
 }

@@ -6,19 +6,21 @@ import { checkListSchema } from "../services/health/check-spec.ts";
 import { badRequest } from "./api-error.ts";
 import type { ApiContext } from "./context.ts";
 import { newSubmission } from "./new-id.ts";
+import { checkRollout, rolloutSchema } from "./rollout/rollout-request.ts";
 
 /** The members of a request that are `PlanPermissions`. */
 export const permissionsShape = {
   unrelated: z.enum(["refuse", "allow"]).optional(),
   managementPath: z.literal("allow").optional(),
   allowDeleteUnmanaged: z.array(z.string().min(1)).max(200).optional(),
+  rollout: rolloutSchema.optional(),
   checks: checkListSchema.optional(),
   serviceChecks: z.enum(["run", "skip"]).optional(),
 };
 
 export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
-  const { unrelated = "refuse", managementPath, allowDeleteUnmanaged, checks, serviceChecks } = request;
-  return { unrelated, managementPath, allowDeleteUnmanaged, checks, serviceChecks };
+  const { unrelated = "refuse", managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout } = request;
+  return { unrelated, managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout };
 }
 
 /** The members of a request that are `ChangeOptions`. */
@@ -30,12 +32,20 @@ export const changeOptionsShape = {
 };
 
 export async function startChange(
-  { temporal, timing, transactionLimit }: ApiContext,
+  { store, temporal, timing, transactionLimit }: ApiContext,
   submission: Submission,
   { change, actor, follows }: { readonly change: ChangeOptions; readonly actor: string; readonly follows?: PlanLink },
 ): Promise<StartedSubmission> {
   if (change.mode === "record" && change.checks !== undefined)
     throw badRequest("--record writes to no device, so it cannot run health checks; give them to the later plan");
+  if (change.mode === "record" && change.rollout !== undefined)
+    throw badRequest("--record writes to no device, so it has no rollout; give its options to the later plan");
+  const options: PlanOptions = {
+    policy: change.policy ?? (change.rollout === undefined ? "all-or-nothing" : "per-device"),
+    includeDrift: change.includeDrift ?? "leave",
+    ...permissionsOf(change),
+  };
+  await checkRollout(store, options);
   const ids = newSubmission();
   const run = workflowId.changeService(ids.submission);
   await temporal.start({
@@ -47,11 +57,7 @@ export async function startChange(
       submission,
       actor,
       mode: change.mode,
-      options: {
-        policy: change.policy ?? "all-or-nothing",
-        includeDrift: change.includeDrift ?? "leave",
-        ...permissionsOf(change),
-      },
+      options,
       timing,
       follows,
       maxDevices: transactionLimit,

@@ -3,10 +3,11 @@ import { type PlanAndApplyInput, sizeRefusal, workflowId } from "../contract/wor
 import type { ApiContext } from "./context.ts";
 import { newSubmission } from "./new-id.ts";
 import { badRequest } from "./api-error.ts";
+import { checkRollout } from "./rollout/rollout-request.ts";
 
 /** Starts a plan that needs no proposal: against drift, or for a host. */
 export async function startPlan(
-  { temporal, timing, transactionLimit }: ApiContext,
+  { store, temporal, timing, transactionLimit }: ApiContext,
   request: Pick<PlanAndApplyInput, "actor" | "source" | "options" | "follows">,
 ): Promise<StartedSubmission> {
   const { source, options } = request;
@@ -17,6 +18,9 @@ export async function startPlan(
     );
   if (accepts && options.checks !== undefined)
     throw badRequest("accepting drift writes to no device, so it cannot run health checks");
+  if (accepts && options.rollout !== undefined)
+    throw badRequest("accepting drift writes to no device, so it has no rollout");
+  await checkRollout(store, options);
   const tooLarge = sizeRefusal(accepts ? "all-or-nothing" : options.policy, source.devices.length, transactionLimit);
   if (tooLarge !== undefined) throw badRequest(tooLarge);
   const ids = newSubmission();

@@ -6,7 +6,14 @@ import type { InventoryControl, DeviceContact } from "./activities/inventory.ts"
 import type { ObservationControl, DeviceReads } from "./activities/observation.ts";
 import type { PlanControl } from "./activities/plan.ts";
 import type { TransactionControl, DeviceWrites } from "./activities/transaction.ts";
+import type { ListActivities, RolloutActivities } from "./activities/fleet.ts";
 
-export interface GraphActivities extends InventoryControl, ObservationControl, TransactionControl, PlanControl {}
+export interface GraphActivities
+  extends InventoryControl,
+    ObservationControl,
+    TransactionControl,
+    PlanControl,
+    ListActivities,
+    RolloutActivities {}
 
 export interface DeviceActivities extends DeviceContact, DeviceReads, DeviceWrites {}

@@ -12,6 +12,7 @@ import type { LockRequest, RevisionCause } from "./activities/transaction.ts";
 import type { DevicePhase } from "./messages.ts";
 import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "./plan-state.ts";
 import type { DeviceView } from "./api/devices.ts";
+import type { RolloutCounts, RolloutRequest } from "../plan/rollout/rollout.ts";
 
 /** Header that names the acting person, percent-encoded, until there are users. */
 export const ACTOR_HEADER = "x-tenure-actor";
@@ -84,6 +85,7 @@ export interface PlanPermissions extends CheckOptions {
   readonly unrelated?: "refuse" | "allow" | undefined;
   readonly managementPath?: "allow" | undefined;
   readonly allowDeleteUnmanaged?: readonly string[] | undefined;
+  readonly rollout?: RolloutRequest | undefined;
 }
 export interface ChangeOptions extends PlanPermissions {
   readonly mode: "plan" | "preview" | "record";
@@ -228,6 +230,8 @@ export interface PlanProgressView {
   readonly plan: string;
   readonly state: PlanState;
   readonly waitingFor: string | undefined;
+  /** Of a rollout or a large per-device plan. `devices` then holds only the devices in progress. */
+  readonly counts?: RolloutCounts | undefined;
   readonly devices: readonly {
     readonly device: string;
     readonly name: string;

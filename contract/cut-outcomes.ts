@@ -38,6 +38,10 @@ export function cutOutcomes(outcomes: readonly DeviceOutcome[]): readonly Device
   });
 }
 
+export function notApplied(device: string, message: string): DeviceOutcome {
+  return { device, kind: "not-applied", message, observation: undefined, differences: [] };
+}
+
 export function cutText(text: string, limit: number): string {
   return text.length <= limit ? text : `${text.slice(0, limit - 1)}…`;
 }

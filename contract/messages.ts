@@ -63,6 +63,9 @@ export interface PlanProgress {
   readonly waitingFor: string | undefined;
   /** Ids of the transactions that are running. */
   readonly transactions?: readonly string[];
+  /** Id of the running rollout workflow, whose own query has the devices in progress. */
+  readonly rollout?: string | undefined;
+  /** Of a large plan, only the first. */
   readonly devices: readonly {
     readonly device: string;
     readonly phase: DevicePhase;

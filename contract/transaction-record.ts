@@ -81,6 +81,7 @@ export interface TransactionHeader extends Omit<ApplyTransactionInput, "devices"
   readonly revisionError?: string;
   /** Its locks are released and every device has an outcome, perhaps `unknown`. */
   readonly concluded?: boolean;
+  /** Recovery has taken it over. */
   readonly recovered?: boolean;
 }
 

@@ -2,6 +2,8 @@
 import type { CheckOptions } from "../services/health/assign-checks.ts";
 import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "./plan-state.ts";
 import type { TransactionTiming } from "./workflows/transaction.ts";
+import type { List } from "./list.ts";
+import type { RolloutRequest } from "../plan/rollout/rollout.ts";
 
 /** Names under which workflows are registered. */
 export const WorkflowName = {
@@ -14,6 +16,8 @@ export const WorkflowName = {
   applyTransaction: "applyTransaction",
   recoverTransaction: "recoverTransaction",
   saveDevice: "saveDevice",
+  readDevices: "readDevices",
+  rollOut: "rollOut",
 } as const;
 
 /** Workflow ids are made of business ids, so that the same submission cannot run twice. */
@@ -27,7 +31,20 @@ export const workflowId = {
   applyTransaction: (transaction: string) => `apply/${transaction}`,
   saveDevice: (deviceId: string, cause: string) => `save/${deviceId}/${cause}`,
   recoverTransaction: (transaction: string) => `recover/${transaction}`,
+  readDevices: (kind: string, id: string) => `read/${kind}/${id}`,
+  rollOut: (attempt: string) => `rollout/${attempt}`,
 } as const;
+
+/** A decision is never reversed, so each attempt at a plan has transactions of its own. */
+export function attemptId({
+  plan,
+  retry,
+}: {
+  readonly plan: string;
+  readonly retry?: Pick<PlanRetry, "id"> | undefined;
+}): string {
+  return retry === undefined ? plan : `${plan}/${retry.id}`;
+}
 
 /** What a change is made of. */
 export type Submission =
@@ -46,6 +63,7 @@ export interface PlanOptions extends CheckOptions {
   readonly managementPath?: "allow" | undefined;
   /** Paths of unmanaged nodes that the plan may delete. */
   readonly allowDeleteUnmanaged?: readonly string[] | undefined;
+  readonly rollout?: RolloutRequest | undefined;
 }
 
 /** The earlier plan that a new one replaces or reverts. */
@@ -90,7 +108,7 @@ export type PlanSource =
       readonly proposal: string;
       /** Undefined: desired state stays as it is. */
       readonly body: string | undefined;
-      readonly devices: readonly string[];
+      readonly devices: List<string>;
       /** Lock keys of the instances and definitions that the body writes or was compiled from. */
       readonly keys: readonly string[];
       /** Kept with the plan, so that a refresh can compile it again. */
@@ -99,7 +117,7 @@ export type PlanSource =
   | {
       readonly kind: "drift";
       readonly direction: "enforce" | "accept";
-      readonly devices: readonly string[];
+      readonly devices: List<string>;
       readonly paths: readonly string[];
     }
   /** The goal file (its digest) that a host is to have. The host fetches it: no device is read or written. */
@@ -121,6 +139,7 @@ export interface PlanResult {
   readonly direction: PlanDirection;
   readonly state: PlanState;
   readonly revision: number | undefined;
+  /** Of a large plan, the first few hundred, failures first. The journal has all. */
   readonly outcomes: readonly DeviceOutcome[];
 }
 

@@ -77,9 +77,10 @@ async function supervise(
     await releaseRemoved(context, listed);
     await endPlanAfter(context, listed);
   } else if (!needsRecovery(listed)) return;
-  if ((await isRunning(workflowId.applyTransaction(transaction))) || (await isRunning(recovery))) return;
+  if ((await isAttended(listed, isRunning)) || (await isRunning(recovery))) return;
   // Read again: its workflow may have concluded it just before closing.
-  const record = store.transactions.get(transaction);
+  const record = store.transactions.find(transaction);
+  if (record === undefined) return;
   if (needsRecovery(record)) {
     await store.transactions.update(transaction, { header: { recovered: true } });
     await temporal.start({
@@ -91,6 +92,14 @@ async function supervise(
   } else if (isOrphan && Object.values(listed.devices).every(({ recorded }) => recorded === true)) {
     await store.transactions.forget(transaction);
   }
+}
+
+/** A rollout goes on with other devices after it has left a transaction to recovery. */
+async function isAttended(record: TransactionRecord, isRunning: IsRunning): Promise<boolean> {
+  const { transaction, host, concluded, recovered } = record;
+  if (host === undefined) return isRunning(workflowId.applyTransaction(transaction));
+  const isLeft = needsRecovery(record) && (concluded === true || recovered === true);
+  return !isLeft && (await isRunning(host));
 }
 
 function needsRecovery({ concluded, devices }: TransactionRecord): boolean {

@@ -10,7 +10,7 @@ import type { DeviceActivities, GraphActivities } from "../contract/activities.t
 import type { DeviceWrites, LockActivities, TransactionControl } from "../contract/activities/transaction.ts";
 import type { DeviceReference } from "../contract/device-reference.ts";
 import { FailureType } from "../contract/failure.ts";
-import { TaskQueue } from "../contract/task-queue.ts";
+import { TaskQueue, siteQueue } from "../contract/task-queue.ts";
 import type { TransactionTiming } from "../contract/workflows/transaction.ts";
 
 const TERMINAL: string[] = [
@@ -44,7 +44,6 @@ const control: ActivityOptions = {
 };
 
 const deviceRead: ActivityOptions = {
-  taskQueue: TaskQueue.devices,
   heartbeatTimeout: "10 seconds",
   retry: {
     initialInterval: "1 second",
@@ -58,7 +57,12 @@ const deviceRead: ActivityOptions = {
 const HEARTBEAT_MS = 10_000;
 const DEFAULT_REPLY_SECONDS = 60;
 
-type Timed = Pick<DeviceReference, "timeouts">;
+type Timed = Pick<DeviceReference, "timeouts" | "site">;
+
+/** A site without a running worker must not hold locks, and the other sites' devices, for ever. */
+export function routeTo(queue: Parameters<typeof siteQueue>[0], { site }: Timed = {}): ActivityOptions {
+  return { taskQueue: siteQueue(queue, site), ...(site === undefined ? {} : { scheduleToStartTimeout: "2 minutes" }) };
+}
 
 /** Room for this many of the slowest replies that the devices' time-outs allow, in milliseconds. */
 function timeFor(replies: number, devices: readonly Timed[]): number {
@@ -90,16 +94,17 @@ export function waitForLocks(summary: string): Pick<LockActivities, "acquireLock
 export function readFrom(summary: string, device: Timed = {}): DeviceActivities {
   return proxyActivities<DeviceActivities>({
     ...deviceRead,
+    ...routeTo(TaskQueue.devices, device),
     startToCloseTimeout: timeFor(5, [device]),
     summary,
     activityId: summary,
   });
 }
 
-/** One attempt at a device write, e.g. `prepare r1`, named as reads are. */
+/** One attempt at a device write, e.g. `prepare r1`, named as reads are. The devices are of one site. */
 export function writeTo(summary: string, devices: readonly Timed[], heartbeatMs = HEARTBEAT_MS): DeviceWrites {
   return proxyActivities<DeviceWrites>({
-    taskQueue: TaskQueue.writes,
+    ...routeTo(TaskQueue.writes, devices[0]),
     startToCloseTimeout: timeFor(10, devices),
     heartbeatTimeout: heartbeatMs,
     retry: { maximumAttempts: 1 },

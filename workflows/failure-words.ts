@@ -9,6 +9,17 @@ export interface FailureWords {
   readonly details: FailureDetails | undefined;
 }
 
+const UNSERVED = "no worker of the device's site took the task. Run there: tenure worker --role devices --site SITE";
+
+/** Only the task queues of sites have a schedule-to-start time-out. */
+export function isUnserved(error: unknown): boolean {
+  return (
+    error instanceof ActivityFailure &&
+    error.cause instanceof TimeoutFailure &&
+    error.cause.timeoutType === "SCHEDULE_TO_START"
+  );
+}
+
 export function failureWords(error: unknown): FailureWords {
   let cause = error;
   for (
@@ -26,6 +37,7 @@ export function failureWords(error: unknown): FailureWords {
       details: isFailureDetails(cause.details?.[0]) ? cause.details[0] : undefined,
     };
   }
+  if (isUnserved(error)) return { type: "Lost", message: UNSERVED, details: undefined };
   if (cause instanceof TimeoutFailure) return { type: "Lost", message: cause.message, details: undefined };
   const message = cause instanceof Error ? cause.message : String(cause);
   return { type: "Lost", message, details: undefined };

@@ -7,3 +7,5 @@ export { importDevices } from "./import-devices.ts";
 export { planAndApply } from "./plan/plan-and-apply.ts";
 export { recoverTransaction } from "./transaction/recover-transaction.ts";
 export { saveDevice } from "./transaction/save-device.ts";
+export { readDevices } from "./read/read-devices.ts";
+export { rollOut } from "./rollout/roll-out.ts";

@@ -6,6 +6,7 @@ import { ApplicationFailure, type WorkflowInterceptorsFactory, workflowInfo } fr
 import { FailureType } from "../contract/failure.ts";
 import { isUndecodable, requireFits } from "../contract/payload-converter.ts";
 import { scopeInterceptor } from "./scope-interceptor.ts";
+import { batchingInterceptor } from "./fleet/batching.ts";
 
 /** Signals are left to their handlers: a refused one becomes a record, and nobody waits for an answer. */
 export const interceptors: WorkflowInterceptorsFactory = () => ({
@@ -30,6 +31,7 @@ export const interceptors: WorkflowInterceptorsFactory = () => ({
     },
   ],
   outbound: [
+    batchingInterceptor,
     scopeInterceptor,
     {
       async scheduleActivity(input, next) {

@@ -12,6 +12,8 @@ import { createPlanActivities } from "./plan-activities.ts";
 import { createProposalActivities } from "./proposal-activities.ts";
 import { createRevisionActivities } from "./revision-activities.ts";
 import { translated } from "../to-application-failure.ts";
+import { createListActivities } from "../fleet/list-activities.ts";
+import { createRolloutActivities } from "../fleet/rollout-activities.ts";
 
 export function createGraphActivities(options: GraphActivityOptions): GraphActivities {
   const context = new GraphContext(options);
@@ -22,6 +24,8 @@ export function createGraphActivities(options: GraphActivityOptions): GraphActiv
     ...createPlanActivities(context),
     ...createHostGoalActivities(context),
     ...createRevisionActivities(context),
+    ...createListActivities(context.store),
+    ...createRolloutActivities(context),
   };
   return translated(beating(activities));
 }

@@ -13,8 +13,9 @@ import type { GraphStore } from "../../graph/store.ts";
 import { isRecoverable, isTouched, quarantineMessage } from "../../graph/transactions/device-progress.ts";
 import { RefusedError, translated } from "../to-application-failure.ts";
 import { participantOf } from "./open-transaction.ts";
+import { type ListStore, loadList } from "../../graph/documents/stored-list.ts";
 
-type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide">;
+type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide"> & ListStore;
 
 export interface LockActivityOptions {
   readonly store: LockStore;
@@ -30,7 +31,16 @@ const REAP_EVERY_MS = 60_000;
 export function createLockActivities(options: LockActivityOptions): LockActivities {
   const { store, reapEveryMs = REAP_EVERY_MS } = options;
   return translated<LockActivities>({
-    async acquireLocks(request): Promise<LockGrant> {
+    async tryLocks(request) {
+      const answer = await store.locks.request(request);
+      if (answer.kind !== "granted") return undefined;
+      refuseUnstable(store, request);
+      return { token: answer.token };
+    },
+
+    async acquireLocks({ devices = [], ...listed }): Promise<LockGrant> {
+      const keys = [...(await loadList(store, devices)).map((device) => `device/${device}`), ...listed.keys];
+      const request = { ...listed, keys };
       const context = Context.current();
       let nextReap = performance.now() + reapEveryMs;
       for (;;) {

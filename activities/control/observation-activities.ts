@@ -20,6 +20,7 @@ import type { GraphContext } from "./graph-context.ts";
 import { type TakenConfiguration, configurationToImport, learnFromRevision, redacted } from "./taken-from-devices.ts";
 import { IMPORTED, recordCondition, recordSeen, seenRevision } from "./record-condition.ts";
 import { RefusedError } from "../to-application-failure.ts";
+import { loadList } from "../../graph/documents/stored-list.ts";
 
 export function createObservationActivities(
   context: GraphContext,
@@ -71,7 +72,8 @@ export function createObservationActivities(
       };
     },
 
-    async compileAccept({ plan, devices }) {
+    async compileAccept({ plan, devices: listed }) {
+      const devices = await loadList(context.store, listed);
       const now = await desiredNow(context.store);
       const state = await stateFor(
         now,

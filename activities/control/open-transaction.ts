@@ -16,7 +16,15 @@ import type { GraphContext } from "./graph-context.ts";
 import { contentsOf } from "./record-outcomes.ts";
 
 export function participantOf({ device, reference, commitClass, operations, health }: DeviceProgress): Participant {
-  return { device, name: reference.name, commitClass, operations, health, timeouts: reference.timeouts };
+  return {
+    device,
+    name: reference.name,
+    commitClass,
+    operations,
+    health,
+    timeouts: reference.timeouts,
+    site: reference.site,
+  };
 }
 
 /** Anybody who reaches Temporal can start a workflow, so its input counts only as far as the approved plan says the same. */

@@ -27,6 +27,8 @@ import { RefusedError } from "../to-application-failure.ts";
 import { createApprovalActivities } from "./approval-activities.ts";
 import { createRetryActivities } from "./retry-activities.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
+import { loadList } from "../../graph/documents/stored-list.ts";
+import { rolloutTerms } from "../fleet/rollout-terms.ts";
 
 export function createPlanActivities(
   context: GraphContext,
@@ -40,7 +42,9 @@ export function createPlanActivities(
     ...createApprovalActivities(context),
     ...createRetryActivities(context),
 
-    async storePlan(request): Promise<StoredPlan> {
+    async storePlan(listed): Promise<StoredPlan> {
+      const sections = await loadList(context.store, listed.sections);
+      const request = { ...listed, sections, unreachable: await loadList(context.store, listed.unreachable) };
       // A repeat is told what stands: the approval policy may be another one by now.
       const present = await context.store.plan(request.plan);
       if (present !== undefined) return storedPlan(present.plan, { unreachable: request.unreachable.length });
@@ -73,6 +77,7 @@ export function createPlanActivities(
         ...(request.body === undefined ? {} : { revisionBody: request.body }),
         approval,
         ...effects,
+        ...(await rolloutTerms(context.store, request)),
         ...(definitions.length === 0 ? {} : { definitions }),
         ...(unread.length === 0 ? {} : { unread }),
         sections: Object.fromEntries(named.map((each) => [each.name, each.section])),

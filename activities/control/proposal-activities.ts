@@ -27,6 +27,7 @@ import { instancesEqual } from "../../services/ownership/instance-differences.ts
 import { compileRevert } from "./compile-revert.ts";
 import { linkedServices, targetChecks } from "./health/target-checks.ts";
 import { redacted } from "./taken-from-devices.ts";
+import { storeList } from "../../graph/documents/stored-list.ts";
 
 export function createProposalActivities(
   context: GraphContext,
@@ -178,7 +179,7 @@ async function storeProposal(
   return {
     proposal: await context.store.documents.put(canonicalText(document)),
     body,
-    devices: proposal.devices,
+    devices: await storeList(context.store, proposal.devices),
     services: services.map((write) => write.name).sort(),
     definitions: [
       ...new Set([

@@ -13,19 +13,24 @@ import { readFormat } from "../documents.ts";
 import { RefusedError } from "../to-application-failure.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { storedPlan } from "./stored-plan.ts";
+import { loadList, storeList } from "../../graph/documents/stored-list.ts";
+import { attemptDevices } from "../fleet/rollout-activities.ts";
 
-type ReopenRequest = Parameters<PlanControl["reopenPlan"]>[0];
+type ReopenRequest = Omit<Parameters<PlanControl["reopenPlan"]>[0], "devices"> & {
+  readonly devices: readonly string[];
+};
 
 export function createRetryActivities(context: GraphContext): Pick<PlanControl, "reopenPlan" | "requireUnpaused"> {
   const { store } = context;
   return {
     async reopenPlan(request) {
-      const { plan, devices } = request;
+      const { plan } = request;
+      const devices = await loadList(store, request.devices);
       const view = await store.plan(plan);
       if (view === undefined) throw new RefusedError(`there is no plan ${plan}`, []);
       const revision = await committedRevision(store, view);
       const isRepeat = view.state === PlanState.applying && view.latest.comment === request.retry;
-      if (!isRepeat) await reopen(store, view, request);
+      if (!isRepeat) await reopen(store, view, { ...request, devices });
       const { sections, unreachable } = await planContents(store, view.plan);
       const retried = new Set(devices);
       const others = (await store.outcomes(plan)).filter(({ device }) => !retried.has(device));
@@ -34,11 +39,7 @@ export function createRetryActivities(context: GraphContext): Pick<PlanControl, 
       const body = revision === undefined ? view.plan.body : undefined;
       return {
         stored: storedPlan(view.plan, { unreachable: unreachable.length }),
-        sections: await Promise.all(
-          sections
-            .filter(({ device }) => retried.has(device))
-            .map(async (each) => ({ ...each, name: (await context.device(each.device)).name })),
-        ),
+        sections: await storeList(store, await attemptDevices(store, { plan, retry: { id: request.retry, devices } })),
         body,
         keys: body === undefined ? [] : await lockKeysOf(context, body),
         revision,
@@ -65,7 +66,7 @@ async function reopen(
 ): Promise<void> {
   const scope = await retryScope(store, view, devices);
   if (scope.kind === "refused") throw new RefusedError(scope.message, []);
-  if (scope.devices.some((device) => !devices.includes(device)))
+  if (scope.devices.length > new Set(devices).size)
     throw new RefusedError(`plan ${plan} can only be retried on all its devices`, []);
   await store.recordPlanState({
     plan,

@@ -50,6 +50,7 @@ export function createTransactionActivities(context: GraphContext): Omit<Transac
       const { transaction } = input;
       if (store.transactions.find(transaction) === undefined)
         await adoptTransaction(context, input, { parent, commits: [] });
+      await store.transactions.update(transaction, { header: { recovered: true } });
       while (store.transactions.get(transaction).concluded !== true) await Context.current().sleep(POLL_MS);
       return transactionResult(store.transactions.get(transaction));
     },

@@ -1,11 +1,12 @@
 /** Options that several plan commands share. */
-import { InvalidArgumentError, type Option } from "commander";
+import type { Option } from "commander";
 import type { PlanPermissions } from "../../contract/api.ts";
-import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
 import { type CheckFlags, checkFlags, checkOptions } from "./health/check-flags.ts";
-import { option, repeated, time } from "./verb.ts";
+import { option, repeated, time, duration } from "./verb.ts";
+import { rolloutFlags, rolloutOf } from "./rollout/rollout-flags.ts";
+import type { RolloutRequest } from "../../plan/rollout/rollout.ts";
 
-export interface PermissionFlags extends CheckFlags {
+export interface PermissionFlags extends CheckFlags, RolloutRequest {
   readonly allowUnrelated?: true;
   readonly allowManagementPath?: true;
   readonly allowDeleteUnmanaged?: readonly string[];
@@ -16,6 +17,7 @@ export const permissionFlags = (): readonly Option[] => [
   option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
   repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),
   ...checkFlags(),
+  ...rolloutFlags(),
 ];
 
 /** Only what was given: a refresh keeps the other permissions of its plan. */
@@ -25,6 +27,7 @@ export function permissions(flags: PermissionFlags): PlanPermissions {
     ...(flags.allowManagementPath === true ? { managementPath: "allow" } : {}),
     allowDeleteUnmanaged: flags.allowDeleteUnmanaged,
     ...checkOptions(flags),
+    rollout: rolloutOf(flags),
   };
 }
 
@@ -44,11 +47,6 @@ export const windowFlags = (): readonly Option[] => [
     .conflicts("hold"),
   option("--until <time>", "the approval expires at this time; no change is sent after it").argParser(windowTime),
 ];
-
-function duration(text: string): string {
-  if (parseDuration(text) === undefined) throw new InvalidArgumentError(`Expected ${DURATION_FORM}.`);
-  return text;
-}
 
 function windowTime(text: string): string {
   return text.startsWith("+") ? `+${duration(text.slice(1))}` : time(text);

@@ -3,6 +3,7 @@ import { usageError } from "../cli-error.ts";
 import type { ExitCode } from "./exit-code.ts";
 import { type Session, createSession, reportError } from "./session.ts";
 import type { OutputForm, Terminal } from "./terminal.ts";
+import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
 
 /** The command line that is being run. `finish` takes the exit code of the verb that ran. */
 export interface CliRun {
@@ -81,6 +82,11 @@ export interface AtRevisionOptions {
 
 function revisionNumber(text: string): string {
   if (!/^[0-9]+$/.test(text)) throw new InvalidArgumentError("It is not a revision number.");
+  return text;
+}
+
+export function duration(text: string): string {
+  if (parseDuration(text) === undefined) throw new InvalidArgumentError(`Expected ${DURATION_FORM}.`);
   return text;
 }
 

@@ -4,6 +4,7 @@ import type { DevicePlanDirection } from "../plan-state.ts";
 import type { PlanOptions } from "../workflows.ts";
 import type { DriftOutcome, ImportOutcome } from "../workflows/observation.ts";
 import type { CompiledProposal } from "./plan.ts";
+import type { List } from "../list.ts";
 
 /** What the device side needs to plan one device. */
 export interface PlanTarget {
@@ -47,10 +48,7 @@ export interface ObservationControl {
     readonly empty: "refuse" | "allow";
   }): Promise<ImportOutcome>;
   /** Computes the revision body that takes over what the sections of an accepting plan say. */
-  compileAccept(request: {
-    readonly plan: string;
-    readonly devices: readonly AcceptedSection[];
-  }): Promise<CompiledProposal>;
+  compileAccept(request: { readonly plan: string; readonly devices: List<AcceptedSection> }): Promise<CompiledProposal>;
   /** The condition `Imported` of a device whose import failed: until one succeeds, plans for it are stale. */
   recordFailedImport(request: { readonly device: string; readonly message: string }): Promise<void>;
   /** The condition `Reachable` of a device, as the newest read found it; `code` is a FailureType when it failed. */

@@ -3,6 +3,9 @@ import type { DeviceOutcome, PlanDirection, PlanState } from "../plan-state.ts";
 import type { ApproveArgs, DecisionArgs } from "../messages.ts";
 import type { PlanLink, PlanOptions, Submission } from "../workflows.ts";
 import type { ApprovalWindow } from "../../plan/approval/approval-window.ts";
+import type { List } from "../list.ts";
+import type { NamedDevice } from "../workflows/fleet.ts";
+import type { PlannedDevices } from "../planned-devices.ts";
 
 export interface CompiledProposal {
   /** Digest of the ProposalDocument (what a person reads: assertions, kept and removed items with why). */
@@ -10,7 +13,7 @@ export interface CompiledProposal {
   /** Digest of the RevisionBody. */
   readonly body: string;
   /** Device ids touched. */
-  readonly devices: readonly string[];
+  readonly devices: List<string>;
   readonly services: readonly string[];
   readonly definitions: readonly string[];
   /** True when desired state would not change at all. */
@@ -61,7 +64,7 @@ export type ApprovalVerdict =
 export interface ReopenedPlan {
   readonly stored: StoredPlan;
   /** Of the devices to retry. */
-  readonly sections: readonly (StorePlanRequest["sections"][number] & { readonly name: string })[];
+  readonly sections: List<NamedDevice>;
   /** The revision body, unless it is committed already. */
   readonly body: string | undefined;
   readonly keys: readonly string[];
@@ -77,7 +80,7 @@ export interface PlanControl {
     readonly plan: string;
     readonly retry: string;
     readonly actor: string;
-    readonly devices: readonly string[];
+    readonly devices: List<string>;
   }): Promise<ReopenedPlan>;
   /** Fails, retryably, while the device or a service that its section writes for is paused. */
   requireUnpaused(request: { readonly device: string; readonly section: string }): Promise<void>;
@@ -86,7 +89,9 @@ export interface PlanControl {
     readonly submission: Submission;
     readonly actor: string;
   }): Promise<CompiledProposal>;
-  storePlan(request: StorePlanRequest): Promise<StoredPlan>;
+  storePlan(
+    request: Omit<StorePlanRequest, "sections" | "unreachable"> & Pick<PlannedDevices, "sections" | "unreachable">,
+  ): Promise<StoredPlan>;
   /** The same for a host: its goal file against the one that it may fetch until now. */
   storeHostPlan(request: {
     readonly plan: string;

@@ -5,6 +5,7 @@ import type { CommitClass } from "../../plan/device/write-rules.ts";
 import type { DeviceOutcome } from "../plan-state.ts";
 import type { SaveResult } from "../transaction-record.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, SaveDeviceInput } from "../workflows/transaction.ts";
+import type { List } from "../list.ts";
 
 export interface LockRequest {
   /** Idempotency key of the request; the transaction, import or commit it is for. */
@@ -20,6 +21,8 @@ export interface LockRequest {
   /** Id of a device whose running configuration the holder relies on. Refused while that may still be rolled back. */
   readonly reads?: string;
 }
+/** As a workflow asks: `devices` holds the ids of further devices to lock. */
+export type ListedLockRequest = LockRequest & { readonly devices?: List<string> };
 export interface LockGrant {
   readonly token: number;
 }
@@ -32,6 +35,7 @@ export interface Participant {
   readonly commitClass: CommitClass;
   readonly operations: number;
   readonly timeouts: DeviceReference["timeouts"];
+  readonly site?: DeviceReference["site"];
   /** The longest times of its health checks; absent without checks. */
   readonly health?: CheckTiming | undefined;
 }
@@ -46,7 +50,9 @@ export interface DecideRequest {
 
 export interface LockActivities {
   /** Waits (heartbeating) until every key is granted together. Idempotent by `request`. */
-  acquireLocks(request: LockRequest): Promise<LockGrant>;
+  acquireLocks(request: ListedLockRequest): Promise<LockGrant>;
+  /** Does not wait. Undefined: the request is queued. */
+  tryLocks(request: LockRequest): Promise<LockGrant | undefined>;
   /** Token 0 gives up a wait, whether or not it was granted meanwhile. */
   releaseLocks(request: { readonly request: string; readonly token: number }): Promise<void>;
   /** Compare-and-set in the journal: the first value stands and is returned. */

@@ -1,4 +1,5 @@
 /** Inputs and results of imports and drift checks. */
+import type { List } from "../list.ts";
 
 /** Both fields are absent if a read had nothing to report. */
 export interface ScopeSummary {
@@ -10,7 +11,7 @@ export interface ScopeSummary {
 
 export interface ImportDevicesInput {
   readonly submission: string;
-  readonly devices: readonly string[];
+  readonly devices: List<string>;
   readonly actor: string;
   readonly mode: "record" | "preview";
   readonly empty: "refuse" | "allow";
@@ -43,7 +44,7 @@ export interface ImportDevicesResult {
 
 export interface CheckDriftInput {
   readonly submission: string;
-  readonly devices: readonly string[];
+  readonly devices: List<string>;
   readonly actor: string;
 }
 export type DriftOutcome = DriftResult & ScopeSummary;
@@ -62,4 +63,9 @@ type DriftResult =
   | { readonly kind: "failed"; readonly device: string; readonly code: string; readonly message: string };
 export interface CheckDriftResult {
   readonly outcomes: readonly DriftOutcome[];
+}
+
+/** What the workflow returns. The API answers with the whole list. */
+export interface ListedOutcomes<Outcome> {
+  readonly outcomes: List<Outcome>;
 }

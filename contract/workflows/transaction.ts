@@ -31,6 +31,8 @@ export interface ApplyTransactionInput {
   /** Revision body that becomes desired state at the decision; undefined when none does. */
   readonly body: string | undefined;
   readonly unrelated: "refuse" | "allow";
+  /** Id of the rollout workflow that runs it. Absent: it has a workflow of its own. */
+  readonly host?: string | undefined;
   readonly timing: TransactionTiming;
 }
 export interface ApplyTransactionResult {

@@ -4,6 +4,8 @@ import { hasExpired } from "../../plan/approval/approval-window.ts";
 import type { PlanView } from "../reads.ts";
 import type { GraphStore } from "../store.ts";
 import { appliedDevices, committedRevision, planContents, planWindow } from "./stored-plan.ts";
+import { storedRollout } from "./stored-rollout.ts";
+import type { Rollout } from "../../plan/rollout/rollout.ts";
 
 export interface RetryRefusal {
   readonly kind: "refused";
@@ -35,14 +37,32 @@ export async function retryScope(store: GraphStore, view: PlanView, named: reado
   const planned =
     view.plan.operations === 0 && view.plan.body === undefined ? [] : sections.map(({ device }) => device);
   const failed = planned.filter((device) => isWhole || !applied.has(device));
-  const other = named.find((device) => !failed.includes(device));
+  const open = new Set(failed);
+  const other = named.find((device) => !open.has(device));
   if (other !== undefined) {
     const what = applied.has(other) ? "is already applied to" : "has no changes planned for";
     return refusal("wrong-device", `plan ${plan} ${what} ${await nameOf(store, other)}`, `tenure plan show ${plan}`);
   }
   if (failed.length === 0) return refusal("wrong-state", `plan ${plan} has no planned changes left to retry`, refresh);
   const devices = isWhole || named.length === 0 ? failed : [...new Set(named)];
+  const rollout = await storedRollout(store, view.plan);
+  const canary = rollout?.canary === true ? skippedCanary(rollout, applied, devices) : undefined;
+  if (canary !== undefined)
+    return refusal(
+      "wrong-device",
+      `canary ${await nameOf(store, canary)} must be applied before other devices`,
+      `retry it first, or choose another: ${refresh} --canary DEVICE`,
+    );
   return (await blockedDevice(store, devices, refresh)) ?? { kind: "devices", devices };
+}
+
+function skippedCanary(
+  { batches: [canaries = []] }: Rollout,
+  applied: ReadonlySet<string>,
+  retried: readonly string[],
+): string | undefined {
+  if (retried.every((device) => canaries.includes(device))) return undefined;
+  return canaries.find((device) => !applied.has(device) && !retried.includes(device));
 }
 
 /** An all-or-nothing plan stays all-or-nothing until one of its attempts is decided confirm. */

@@ -30,6 +30,7 @@ import type { PlainJson } from "./plain-json.ts";
 import { findingShape, insertShape } from "./finding-shape.ts";
 import { type HealthCheck, healthChecksShape } from "./health-check.ts";
 import { type SectionWrite, sectionWriteShape } from "./section-write.ts";
+import { type Rollout, rolloutShape } from "../rollout/rollout.ts";
 
 export const headerFormat = "tenure-plan/1";
 export const sectionFormat = "tenure-plan-section/1";
@@ -109,6 +110,8 @@ export interface PlanHeader {
   readonly definitions?: readonly PlannedDefinition[];
   /** Devices of the plan that could not be read, by name: they have no section. Absent: none. */
   readonly unread?: readonly string[];
+  /** Per-device plans. Absent: no batches and no failure limit. */
+  readonly rollout?: Rollout;
   /** Section digests by device name. */
   readonly sections: Readonly<Record<string, Digest>>;
 }
@@ -370,6 +373,7 @@ export const headerShape = objectOf(
       arrayOf(objectOf({ name: text, version: text, effect: oneOf(["put", "removed"]) })),
       "Definitions of services that come, change or go.",
     ),
+    rollout: rolloutShape,
     unread: described(arrayOf(text), "Devices that could not be read when the plan was made: nothing is sent to them."),
     affected: arrayOf(
       objectOf(

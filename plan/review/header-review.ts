@@ -7,12 +7,14 @@ import { isContent, valueText } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import { pathWords } from "./path-words.ts";
 import type { DiffLine, ReviewBlock } from "./review.ts";
+import { rolloutLines } from "../rollout/rollout-text.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
   const { scope, approval } = header;
   const author = approval.author === "may-approve" ? "" : ", not from its author";
   return [
     policyText(header),
+    ...rolloutLines(header.rollout),
     ...(scope.kind === "devices" ? scope.paths.map((path) => `Limited to ${path}.`) : []),
     ...(header.includeDrift ? ["Also corrects all other drift on these devices."] : []),
     ...(header.allowUnrelated ? ["Applies even if unrelated configuration changes first."] : []),

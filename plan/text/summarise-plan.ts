@@ -22,6 +22,7 @@ import type {
 import type { PlainJson } from "../documents/plain-json.ts";
 import { counted, namesText, valueText, visibleText } from "./value-text.ts";
 import { writeText, writeWarnings } from "./write-text.ts";
+import { rolloutLines } from "../rollout/rollout-text.ts";
 
 /**
  * The plan as the person reads it who signs it. First what it is and what holds for all of it, then the number of changes on each device and
@@ -78,6 +79,7 @@ function conditionLines(header: PlanHeader): readonly string[] {
   return [
     `${directionText(header.direction)}${scope.kind === "host" ? hostText(scope) : `, ${header.policy}`}`,
     ...(scope.kind === "devices" ? scope.paths.map((path) => `only at and below ${path}`) : []),
+    ...rolloutLines(header.rollout),
     ...(header.includeDrift ? ["makes good all other drift on these devices too"] : []),
     ...(header.allowUnrelated ? ["applies even if unrelated configuration changes until then"] : []),
     ...unread.map((device) => `${device} could not be read: ${nothing}`),

@@ -25,9 +25,11 @@ import {
 import { transactionResult } from "../../graph/transactions/transaction-result.ts";
 import { memoryLog } from "./memory-log.ts";
 import { type DeviceStep, type FakeDevice, partsOf, referenceTo } from "./workflow-device.ts";
+import type { ListStore } from "../../graph/documents/stored-list.ts";
 
 interface Surroundings {
   readonly log: string[];
+  readonly documents: ListStore["documents"];
   device(id: string): FakeDevice;
   isClosed(workflowId: string): Promise<boolean>;
   commit(body: string): number;
@@ -72,6 +74,7 @@ export class FakeTransactions {
     return createLockActivities({
       store: {
         locks: this.locks,
+        documents: this.#world.documents,
         transactions: this.journal,
         decide: ({ transaction, value }) => Promise.resolve(this.#early.set(transaction, value).get(transaction)!),
       },

@@ -27,6 +27,7 @@ import { chooseScope } from "../temporal/choose-scope.ts";
 import { listenSettings } from "./listen-settings.ts";
 import type { RoleContext } from "./role-context.ts";
 import { workerToken } from "./server-link.ts";
+import { withBatches } from "../../activities/fleet/run-batch.ts";
 
 export interface StartedServer {
   readonly api: string;
@@ -113,14 +114,14 @@ function controlWorker({ base, config }: RoleContext, { graph, temporal, scope }
   return Worker.create({
     ...base,
     taskQueue: scoped(scope, TaskQueue.control),
-    activities: {
+    activities: withBatches({
       ...createGraphActivities(graph),
       ...createLockActivities({
         store: graph.store,
         isClosed: async (id) => (await temporal.state(id))?.kind !== "running",
         reapEveryMs: config.locks.reapEvery * 1000,
       }),
-    },
+    }),
     // Each wait for locks takes a slot; a decision must never queue behind them.
     maxConcurrentActivityTaskExecutions: 2000,
     shutdownGraceTime: "1s",

@@ -17,6 +17,8 @@ export function workflowWorker({ base }: RoleContext, scope: string): Promise<Wo
       "*": [],
       applyTransaction: ["NondeterminismError"],
       recoverTransaction: ["NondeterminismError"],
+      rollOut: ["NondeterminismError"],
+      readDevices: ["NondeterminismError"],
     },
   });
 }

@@ -12,9 +12,15 @@ import {
 import type { DeviceActivities, GraphActivities } from "../../contract/activities.ts";
 import { TaskQueue } from "../../contract/task-queue.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
-import { graph } from "../activity-proxies.ts";
+import { graph, routeTo } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";
 import { type PlanRun, nameOf, showPlan } from "./plan-run.ts";
+import type { NamedDevice } from "../../contract/workflows/fleet.ts";
+
+const POLLING: ActivityOptions = {
+  retry: { initialInterval: "1 second", maximumInterval: "15 seconds" },
+  cancellationType: ActivityCancellationType.TRY_CANCEL,
+};
 
 /** The end of a wait that starts now; undefined if none was asked for. */
 export function deviceDeadline({ waitForDevicesMs, window }: PlanRun): number | undefined {
@@ -24,52 +30,54 @@ export function deviceDeadline({ waitForDevicesMs, window }: PlanRun): number | 
 }
 
 /** Asks once. */
-export function isReady(run: PlanRun, device: TransactionDevice): Promise<boolean> {
-  return probe(run, device, { maximumAttempts: 1 });
+export function isReady(device: NamedDevice): Promise<boolean> {
+  return probe(device, { retry: { maximumAttempts: 1 } });
+}
+
+export async function awaitDevice(run: PlanRun, device: TransactionDevice, deadline: number): Promise<void> {
+  run.awaited.set(device.device, deadline);
+  showPlan(run);
+  await pollDevice({ ...device, name: nameOf(run, device.device) }, deadline, () => run.cancelRequested);
+  run.awaited.delete(device.device);
+  showPlan(run);
 }
 
 /**
  * Returns when the device is ready, at the deadline, on a cancel, or on an error that waiting cannot fix, such as a
  * rejected login. Preflight then reports whatever is still wrong.
  */
-export async function awaitDevice(run: PlanRun, device: TransactionDevice, deadline: number): Promise<void> {
-  if (run.cancelRequested || deadline <= workflowNow()) return;
-  run.awaited.set(device.device, deadline);
-  showPlan(run);
+export async function pollDevice(device: NamedDevice, deadline: number, isCancelled: () => boolean): Promise<void> {
+  if (isCancelled() || deadline <= workflowNow()) return;
   const scope = new CancellationScope();
-  const polling = scope
-    .run(() => probe(run, device, { initialInterval: "1 second", maximumInterval: "15 seconds" }))
-    .finally(() => run.awaited.delete(device.device));
-  await condition(() => run.cancelRequested || !run.awaited.has(device.device), deadline - workflowNow());
+  let hasEnded = false;
+  const polling = scope.run(() => probe(device, POLLING)).finally(() => (hasEnded = true));
+  await condition(() => isCancelled() || hasEnded, deadline - workflowNow());
   scope.cancel();
   await polling;
-  showPlan(run);
 }
 
-async function probe(
-  run: PlanRun,
-  { device, section, operations }: TransactionDevice,
-  retry: NonNullable<ActivityOptions["retry"]>,
-): Promise<boolean> {
-  const options = (taskQueue: string, summary: string): ActivityOptions => ({
-    taskQueue,
+async function probe({ device, name, section, operations }: NamedDevice, attempts: ActivityOptions): Promise<boolean> {
+  const options = (route: ActivityOptions, summary: string): ActivityOptions => ({
+    ...route,
+    ...attempts,
     summary,
     activityId: summary,
-    retry,
     // The device's own time-outs end an attempt.
     startToCloseTimeout: "1 hour",
     heartbeatTimeout: "30 seconds",
-    cancellationType: ActivityCancellationType.TRY_CANCEL,
   });
-  const name = nameOf(run, device);
   try {
     if (operations > 0)
-      await proxyActivities<GraphActivities>(options(TaskQueue.control, `pause check of ${name}`)).requireUnpaused({
+      await proxyActivities<GraphActivities>(
+        options({ taskQueue: TaskQueue.control }, `pause check of ${name}`),
+      ).requireUnpaused({
         device,
         section,
       });
     const reference = await graph.deviceReference({ device });
-    await proxyActivities<DeviceActivities>(options(TaskQueue.devices, `login to ${name}`)).observeDevice({
+    await proxyActivities<DeviceActivities>(
+      options(routeTo(TaskQueue.devices, reference), `login to ${name}`),
+    ).observeDevice({
       device: reference,
     });
     return true;

@@ -48,7 +48,8 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
   if (input.mode === "record") {
     const request = {
       request: `record/${input.submissionId}`,
-      keys: [...compiled.devices.map((device) => `device/${device}`), ...keys],
+      devices: compiled.devices,
+      keys,
       workflowId: workflowInfo().workflowId,
       transaction: undefined,
     };

@@ -3,18 +3,17 @@ import { ApplicationFailure } from "@temporalio/workflow";
 import type { StoredPlan } from "../../contract/activities/plan.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
-import { graph, readFrom } from "../activity-proxies.ts";
-import { cutText } from "../../contract/cut-outcomes.ts";
-import { failureWords } from "../failure-words.ts";
-import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
-import { recordSilent } from "../record-reach.ts";
+import { graph } from "../activity-proxies.ts";
 import type { PlanRun } from "./plan-run.ts";
+import { type List, headOf, isStored } from "../../contract/list.ts";
+import { type UnreadDevice, groupPlanned } from "../../contract/planned-devices.ts";
+import { readEach } from "../read/read-devices.ts";
 
 export interface MadePlan {
   readonly stored: StoredPlan;
-  readonly devices: readonly TransactionDevice[];
+  readonly devices: List<TransactionDevice>;
   /** Devices without a section, because they could not be read. Only a per-device plan has any. */
-  readonly unreachable: readonly { readonly device: string; readonly message: string }[];
+  readonly unreachable: List<UnreadDevice>;
   readonly body: string | undefined;
   readonly keys: readonly string[];
 }
@@ -26,57 +25,32 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
   const direction = source.kind === "drift" ? source.direction : "change";
   const paths = source.kind === "drift" ? source.paths : [];
   const proposal = source.kind === "change" ? source.proposal : undefined;
-  const unreachable: { readonly device: string; readonly name: string; readonly message: string }[] = [];
-  const planned = await inWindows([...new Set(source.devices)], DEVICE_WINDOW, async (device) => {
-    const target = await graph.planTarget({ device, proposal, options });
-    run.names.set(device, target.device.name);
-    try {
-      const section = await readFrom(`plan ${target.device.name}`, target.device).planDevice({
-        target,
-        direction,
-        options,
-        paths,
-      });
-      return { device, section };
-    } catch (error) {
-      const refused = failureWords(error);
-      // A wrong path is nobody's silence: the request is refused as a whole.
-      const words = refused.type === FailureType.refused ? refused : await recordSilent(device, error);
-      if (options.policy === "all-or-nothing" || words.type === FailureType.refused)
-        throw ApplicationFailure.nonRetryable(`${target.device.name}: ${words.message}`, words.type, words.details);
-      unreachable.push({ device, name: target.device.name, message: cutText(words.message, 200) });
-      return undefined;
-    }
-  });
-  const sections = planned.filter((each) => each !== undefined);
-  const [silent] = unreachable;
+  const planned = await readEach(
+    { kind: "plan", plan: input.plan, direction, proposal, options, paths },
+    source.devices,
+  );
+  for (const { device, name } of headOf(planned)) run.names.set(device, name);
+  const { sections, unreachable, accepted, emptyPath } = isStored(planned)
+    ? await graph.groupPlanned({ planned, paths })
+    : groupPlanned(planned, paths);
+  const [silent] = headOf(unreachable);
   if (sections.length === 0 && silent !== undefined)
     throw ApplicationFailure.nonRetryable(
       `no device of the plan can be read; ${silent.name}: ${silent.message}`,
       FailureType.unreachable,
     );
 
-  // On one device of several it may well be missing.
-  const empty = paths.find((path) => sections.every(({ section }) => section.emptyPaths?.includes(path)));
-  if (empty !== undefined && input.follows === undefined)
+  if (emptyPath !== undefined && input.follows === undefined)
     throw ApplicationFailure.nonRetryable(
-      `nothing stands at ${empty}, neither in desired state nor on a device of the plan; look at: tenure show DEVICE`,
+      `nothing stands at ${emptyPath}, neither in desired state nor on a device of the plan; look at: tenure show DEVICE`,
       FailureType.refused,
     );
 
   let body = source.kind === "change" ? source.body : undefined;
   if (source.kind === "drift" && source.direction === "accept") {
-    const taken = sections.flatMap(({ device, section: { section, observation, accepted } }) =>
-      accepted === undefined ? [] : [{ device, section, observation, accepted }],
-    );
-    const accepted = await graph.compileAccept({ plan: input.plan, devices: taken });
-    body = accepted.empty ? undefined : accepted.body;
+    const compiled = await graph.compileAccept({ plan: input.plan, devices: accepted });
+    body = compiled.empty ? undefined : compiled.body;
   }
-  const devices = sections.map(({ device, section }) => ({
-    device,
-    section: section.section,
-    operations: section.operations,
-  }));
   const stored = await graph.storePlan({
     plan: input.plan,
     actor: input.actor,
@@ -85,12 +59,12 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
     proposal,
     body,
     paths,
-    sections: devices,
+    sections,
     unreachable,
     submission: source.kind === "change" ? source.submission : undefined,
     follows: input.follows,
   });
   run.stored = stored;
   run.approvals = stored.approvals;
-  return { stored, body, keys: source.kind === "change" ? source.keys : [], devices, unreachable };
+  return { stored, body, keys: source.kind === "change" ? source.keys : [], devices: sections, unreachable };
 }

@@ -4,14 +4,24 @@ import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
 import { type PlanAndApplyInput, type PlanResult, type PlanRetry, workflowId } from "../../contract/workflows.ts";
 import { exportGoal, makeHostPlan } from "./export-goal.ts";
 import { failureWords } from "../failure-words.ts";
-import { makePlan } from "./make-plan.ts";
+import { type MadePlan, makePlan } from "./make-plan.ts";
 import { cancelPlan, setHandlers, withdrawSignal } from "./plan-messages.ts";
-import { type PlanRun, enter, enterRecorded, isCancelRequested, newPlanRun, resultOf } from "./plan-run.ts";
+import {
+  type PlanRun,
+  enter,
+  enterRecorded,
+  isCancelRequested,
+  newPlanRun,
+  resultOf,
+  withoutNames,
+} from "./plan-run.ts";
 import { applyEach, applyTogether } from "./run-transactions.ts";
 import { answering, uncancellable } from "../uncancellable.ts";
 import { keywordList } from "../keyword-list.ts";
 import { graph } from "../activity-proxies.ts";
 import { awaitStart } from "./await-start.ts";
+import { isStored } from "../../contract/list.ts";
+import { applyRollout } from "./run-rollout.ts";
 
 export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult> {
   const run = newPlanRun(withFittingPolicy(input));
@@ -41,7 +51,7 @@ function withFittingPolicy(input: PlanAndApplyInput): PlanAndApplyInput {
 }
 
 async function planThenApply(run: PlanRun): Promise<void> {
-  const { source, options } = run.input;
+  const { source } = run.input;
   const made = source.kind === "host" ? await makeHostPlan(run, source) : await makePlan(run);
   if (run.input.follows?.kind === "refresh") await withdrawReplaced(run.input, run.input.follows.plan);
   if (made.stored.nothingToDo) {
@@ -56,8 +66,15 @@ async function planThenApply(run: PlanRun): Promise<void> {
   }
   if (isCancelRequested(run)) await enter(run, PlanState.cancelled);
   else if (source.kind === "host") await exportGoal(run, source);
-  else if (options.policy === "all-or-nothing") await applyTogether(run, made);
-  else await applyEach(run, made);
+  else await apply(run, made);
+}
+
+function apply(run: PlanRun, made: MadePlan): Promise<void> {
+  const { policy, rollout } = run.input.options;
+  const { devices, unreachable } = made;
+  if (policy === "all-or-nothing") return applyTogether(run, made);
+  if (rollout !== undefined || isStored(devices) || isStored(unreachable)) return applyRollout(run, made);
+  return applyEach(run, { ...made, devices, unreachable });
 }
 
 /** Only once the new plan exists. The signal fails if the earlier plan has ended, which is the usual case. */
@@ -69,7 +86,7 @@ async function withdrawReplaced({ plan, actor }: PlanAndApplyInput, earlier: str
 
 /** A refused retry leaves the plan as it is. */
 async function applyAgain(run: PlanRun, { id, actor }: PlanRetry): Promise<void> {
-  const { plan, source, options } = run.input;
+  const { plan, source } = run.input;
   const reopened = await graph
     .reopenPlan({ plan, retry: id, actor, devices: source.devices })
     .catch((error: unknown) => {
@@ -79,9 +96,7 @@ async function applyAgain(run: PlanRun, { id, actor }: PlanRetry): Promise<void>
     });
   const { stored, sections, body, keys, revision, window, others } = reopened;
   Object.assign(run, { stored, revision, window, others } satisfies Partial<PlanRun>);
-  for (const { device, name } of sections) run.names.set(device, name);
-  const devices = sections.map(({ device, section, operations }) => ({ device, section, operations }));
-  const apply = options.policy === "all-or-nothing" ? applyTogether : applyEach;
+  const devices = isStored(sections) ? sections : withoutNames(run, sections);
   await apply(run, { stored, devices, body, keys, unreachable: [] }).catch((error: unknown) => fail(run, error));
 }
 

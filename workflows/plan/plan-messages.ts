@@ -229,6 +229,7 @@ export async function cancelPlan(run: PlanRun, reason: string): Promise<MessageA
   const others = run.state !== PlanState.applying || run.unstarted > 0;
   // From here on no further transaction starts.
   run.cancelRequested = true;
+  if (run.rollout !== undefined) await run.rollout.signal(Message.cancel).catch(() => undefined);
   const decisions = await Promise.all(
     running.map(async (transaction) => {
       const decision = await locks.decide({ transaction, value: "abort", deadline: undefined });

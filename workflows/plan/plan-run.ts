@@ -3,12 +3,17 @@ import { setCurrentDetails, upsertSearchAttributes, type ChildWorkflowHandle } f
 import type { ReopenedPlan, StoredPlan } from "../../contract/activities/plan.ts";
 import type { DecisionArgs, PlanProgress } from "../../contract/messages.ts";
 import { type DeviceOutcome, type PlanDirection, PlanState } from "../../contract/plan-state.ts";
-import { type PlanAndApplyInput, type PlanResult, workflowId } from "../../contract/workflows.ts";
+import { type PlanAndApplyInput, type PlanResult, workflowId, attemptId } from "../../contract/workflows.ts";
 import { graph } from "../activity-proxies.ts";
 import type { applyTransaction } from "../transaction/apply-transaction.ts";
 import { ANY_TIME, type ApprovalWindow, heldText, utcText, windowText } from "../../plan/approval/approval-window.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { cutText } from "../../contract/cut-outcomes.ts";
+import { headOf } from "../../contract/list.ts";
+import type { PlanAttempt } from "../../contract/activities/fleet.ts";
+import type { NamedDevice } from "../../contract/workflows/fleet.ts";
+import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
+import type { rollOut } from "../rollout/roll-out.ts";
 
 export interface PlanRun {
   readonly input: PlanAndApplyInput;
@@ -31,6 +36,8 @@ export interface PlanRun {
   others: ReopenedPlan["others"];
   /** Transactions that run now; the handle is there once the child has started. */
   readonly running: Map<string, ChildWorkflowHandle<typeof applyTransaction> | undefined>;
+  /** The running child that holds all transactions of a rollout. */
+  rollout: ChildWorkflowHandle<typeof rollOut> | undefined;
   /** Transactions that have not been started, while the plan is applied. */
   unstarted: number;
   outcomes: readonly DeviceOutcome[];
@@ -53,6 +60,7 @@ export function newPlanRun(input: PlanAndApplyInput): PlanRun {
     names: new Map(),
     others: { changed: 0, failed: 0 },
     running: new Map(),
+    rollout: undefined,
     unstarted: 0,
     outcomes: [],
     reason: undefined,
@@ -116,7 +124,8 @@ export function progressOf(run: PlanRun): PlanProgress {
     digest: run.stored?.digest,
     waitingFor: waitingFor(run),
     transactions: [...run.running.keys()],
-    devices: run.input.source.devices.map((device) => {
+    rollout: run.rollout && workflowId.rollOut(attemptId(run.input)),
+    devices: headOf(run.input.source.devices).map((device) => {
       const outcome = outcomes.get(device);
       return { device, phase: outcome === undefined ? "waiting" : "done", outcome };
     }),
@@ -130,6 +139,7 @@ function waitingFor(run: PlanRun): string | undefined {
     case PlanState.held:
       return heldText(run.window);
     case PlanState.applying: {
+      if (run.rollout !== undefined) return `child workflow ${workflowId.rollOut(attemptId(run.input))}`;
       const [deadline] = run.awaited.values();
       if (deadline !== undefined) {
         const names = namesText([...run.awaited.keys()].map((device) => nameOf(run, device)));
@@ -145,6 +155,16 @@ function waitingFor(run: PlanRun): string | undefined {
 
 export function nameOf(run: PlanRun, device: string): string {
   return run.names.get(device) ?? device;
+}
+
+/** Keeps the names for messages. */
+export function withoutNames(run: PlanRun, devices: readonly NamedDevice[]): readonly TransactionDevice[] {
+  for (const { device, name } of devices) run.names.set(device, name);
+  return devices.map(({ device, section, operations }) => ({ device, section, operations }));
+}
+
+export function attemptOf({ input: { plan, retry, source } }: PlanRun): PlanAttempt {
+  return { plan, retry: retry && { id: retry.id, devices: source.devices } };
 }
 
 const SHOWN_DEVICES = 30;
@@ -182,7 +202,7 @@ function deviceLines(run: PlanRun): readonly string[] {
     ...[...failed, ...applied].slice(0, SHOWN_DEVICES).map(({ device, kind, message }) => {
       return `- ${plain(nameOf(run, device))}: **${kind}** ${plain(message ?? "")}`;
     }),
-    ...(hidden > 0 ? [`- and ${hidden} more (${applied.length} applied, ${failed.length} failed in all)`] : []),
+    ...(hidden > 0 ? [`- for the others: tenure plan show ${run.input.plan}`] : []),
   ];
 }
 

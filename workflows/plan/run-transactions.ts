@@ -2,7 +2,7 @@
 import { ParentClosePolicy, patched, startChild, workflowInfo } from "@temporalio/workflow";
 import { Message } from "../../contract/messages.ts";
 import { PlanState } from "../../contract/plan-state.ts";
-import { workflowId } from "../../contract/workflows.ts";
+import { workflowId, attemptId } from "../../contract/workflows.ts";
 import type {
   ApplyTransactionInput,
   ApplyTransactionResult,
@@ -11,25 +11,41 @@ import type {
 import { graph } from "../activity-proxies.ts";
 import { applyTransaction } from "../transaction/apply-transaction.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";
-import { cutOutcomes, cutText } from "../../contract/cut-outcomes.ts";
+import { cutOutcomes, cutText, notApplied } from "../../contract/cut-outcomes.ts";
 import { failureWords } from "../failure-words.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import type { MadePlan } from "./make-plan.ts";
-import { type PlanRun, directionOf, enter, isCancelRequested, nameOf, showPlan } from "./plan-run.ts";
+import {
+  type PlanRun,
+  directionOf,
+  enter,
+  isCancelRequested,
+  nameOf,
+  showPlan,
+  attemptOf,
+  withoutNames,
+} from "./plan-run.ts";
 import { withLocks } from "../with-locks.ts";
 import { awaitDevice, deviceDeadline, isReady } from "./await-devices.ts";
 import { expiryText, isExpired } from "./await-start.ts";
 import { namesText } from "../../plan/text/value-text.ts";
+import { type List, isStored } from "../../contract/list.ts";
+import { type UnreadDevice, unreadMessage } from "../../contract/planned-devices.ts";
+
+interface SmallPlan extends MadePlan {
+  readonly devices: readonly TransactionDevice[];
+  readonly unreachable: readonly UnreadDevice[];
+}
 
 export async function applyTogether(run: PlanRun, made: MadePlan): Promise<void> {
   run.unstarted = 1;
   await enter(run, PlanState.applying);
+  const devices = isStored(made.devices) ? withoutNames(run, await graph.attemptDevices(attemptOf(run))) : made.devices;
   const deadline = deviceDeadline(run);
-  if (deadline !== undefined)
-    await inWindows(made.devices, DEVICE_WINDOW, (device) => awaitDevice(run, device, deadline));
+  if (deadline !== undefined) await inWindows(devices, DEVICE_WINDOW, (device) => awaitDevice(run, device, deadline));
   const result = await runTransaction(
     run,
-    transactionInput(run, made, { transaction: attemptId(run), devices: made.devices, body: made.body }),
+    transactionInput(run, made, { transaction: attemptId(run.input), devices, body: made.body }),
   );
   run.outcomes = result.outcomes;
   run.revision ??= result.revision;
@@ -39,31 +55,29 @@ export async function applyTogether(run: PlanRun, made: MadePlan): Promise<void>
 }
 
 /** Desired state takes the change at approval; each device then follows on its own. */
-export async function applyEach(run: PlanRun, made: MadePlan): Promise<void> {
+export async function applyEach(run: PlanRun, made: SmallPlan): Promise<void> {
   run.unstarted = made.devices.length;
   await enter(run, PlanState.applying);
-  const ended = await commitUnderLocks(run, made);
+  const ended = await commitUnderLocks(
+    run,
+    made,
+    made.devices.map(({ device }) => device),
+  );
   if (ended !== undefined) {
     await enter(run, ended);
     return;
   }
   const results = await runEach(run, made);
-  const unplanned = made.unreachable.map(({ device, message }) => ({
-    device,
-    kind: "not-applied" as const,
-    message: `it could not be read when the plan was made: ${message}`,
-    observation: undefined,
-    differences: [],
-  }));
+  const unplanned = made.unreachable.map((each) => notApplied(each.device, unreadMessage(each)));
   run.outcomes = cutOutcomes([...results.flatMap((result) => result.outcomes), ...unplanned]);
   run.reason = results.find((result) => result.reason !== undefined)?.reason ?? run.reason;
   await enter(run, together(run, [...results.map((result) => result.kind), ...unplanned.map(() => PlanState.aborted)]));
 }
 
 /** Devices that have to be waited for go last, so that they hold up no other. */
-async function runEach(run: PlanRun, made: MadePlan): Promise<readonly ApplyTransactionResult[]> {
+async function runEach(run: PlanRun, made: SmallPlan): Promise<readonly ApplyTransactionResult[]> {
   const applyTo = async (device: TransactionDevice): Promise<ApplyTransactionResult> => {
-    const transaction = `${attemptId(run)}/${device.device}`;
+    const transaction = `${attemptId(run.input)}/${device.device}`;
     const result = await runTransaction(
       run,
       transactionInput(run, made, { transaction, devices: [device], body: undefined }),
@@ -75,7 +89,9 @@ async function runEach(run: PlanRun, made: MadePlan): Promise<readonly ApplyTran
   const deadline = deviceDeadline(run);
   if (deadline === undefined) return inWindows(made.devices, DEVICE_WINDOW, applyTo);
   const prompt = await inWindows(made.devices, DEVICE_WINDOW, async (device) =>
-    isCancelRequested(run) || (await isReady(run, device)) ? applyTo(device) : undefined,
+    isCancelRequested(run) || (await isReady({ ...device, name: nameOf(run, device.device) }))
+      ? applyTo(device)
+      : undefined,
   );
   const absent = made.devices.filter((_, index) => prompt[index] === undefined);
   const late = await inWindows(absent, DEVICE_WINDOW, async (device) => {
@@ -85,13 +101,11 @@ async function runEach(run: PlanRun, made: MadePlan): Promise<readonly ApplyTran
   return [...prompt.filter((result) => result !== undefined), ...late];
 }
 
-/** A decision is never reversed, so each attempt has transactions of its own. */
-function attemptId({ input: { plan, retry } }: PlanRun): string {
-  return retry === undefined ? plan : `${plan}/${retry.id}`;
-}
-
 /** One word for all devices. Where desired state or a device already took the change, a plan that is not applied is partial. */
-function together(run: PlanRun, kinds: readonly ApplyTransactionResult["kind"][]): ApplyTransactionResult["kind"] {
+export function together(
+  run: PlanRun,
+  kinds: readonly ApplyTransactionResult["kind"][],
+): ApplyTransactionResult["kind"] {
   const [only = PlanState.applied, ...others] = new Set(kinds);
   if (others.length > 0) return PlanState.partial;
   if (only === PlanState.applied) return run.others.failed === 0 ? only : PlanState.partial;
@@ -106,7 +120,7 @@ interface TransactionPart {
   readonly body: string | undefined;
 }
 
-function transactionInput({ input }: PlanRun, made: MadePlan, part: TransactionPart): ApplyTransactionInput {
+export function transactionInput({ input }: PlanRun, made: MadePlan, part: TransactionPart): ApplyTransactionInput {
   return {
     ...part,
     plan: input.plan,
@@ -172,16 +186,18 @@ function withoutAnswer(input: ApplyTransactionInput, { kind, outcome, reason }: 
 }
 
 /** Commits the revision of a per-device plan. Defined: the plan ends here, in that state. */
-async function commitUnderLocks(
+export async function commitUnderLocks(
   run: PlanRun,
   made: MadePlan,
+  devices: List<string>,
 ): Promise<typeof PlanState.stale | typeof PlanState.cancelled | typeof PlanState.expired | undefined> {
   const { plan, actor } = run.input;
   const { body } = made;
   if (body === undefined) return undefined;
   const request = {
     request: `${plan}/revision`,
-    keys: [...made.devices.map((each) => `device/${each.device}`), ...made.keys],
+    devices,
+    keys: made.keys,
     workflowId: workflowInfo().workflowId,
     transaction: undefined,
   };

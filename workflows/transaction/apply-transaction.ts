@@ -11,9 +11,8 @@ import {
   workflowInfo,
 } from "@temporalio/workflow";
 import type { Abort, LockGrant } from "../../contract/activities/transaction.ts";
-import { cutOutcomes } from "../../contract/cut-outcomes.ts";
+import { cutOutcomes, notApplied } from "../../contract/cut-outcomes.ts";
 import { Message } from "../../contract/messages.ts";
-import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult } from "../../contract/workflows/transaction.ts";
 import { compareText } from "../../model/compare-text.ts";
@@ -24,22 +23,25 @@ import { uncancellable } from "../uncancellable.ts";
 import { acquireLocks } from "../with-locks.ts";
 import { carryOut } from "./carry-out.ts";
 import { writeAll } from "./forward-steps.ts";
-import { type TransactionState, enterStep, isAborting, newRun, newState } from "./transaction-state.ts";
+import { type TransactionState, enterStep, isAborting, newRun, newState, CANCELLED } from "./transaction-state.ts";
 
 export async function applyTransaction(input: ApplyTransactionInput): Promise<ApplyTransactionResult> {
   const state = newState(input);
   const cancel = (): void => {
-    state.abort = { kind: "cancelled", reason: "cancelled" };
+    state.abort = CANCELLED;
   };
   setHandler(defineSignal(Message.cancel), cancel);
   upsertSearchAttributes({
     TenurePlan: [input.plan],
     TenureDevice: keywordList(input.devices.map(({ device }) => device)),
   });
-  return uncancellable(() => run(state, input), cancel);
+  return uncancellable(() => runTransaction(state, input), cancel);
 }
 
-async function run(state: TransactionState, input: ApplyTransactionInput): Promise<ApplyTransactionResult> {
+export async function runTransaction(
+  state: TransactionState,
+  input: ApplyTransactionInput,
+): Promise<ApplyTransactionResult> {
   const { transaction, plan, timing } = input;
   const control = transactionControl(timing);
   const begun = await control.beginTransaction({
@@ -102,14 +104,6 @@ async function checkBase(
 }
 
 function refused({ devices }: ApplyTransactionInput, { kind, reason }: Abort): ApplyTransactionResult {
-  const outcomes = devices.map(
-    ({ device }): DeviceOutcome => ({
-      device,
-      kind: "not-applied",
-      message: reason,
-      observation: undefined,
-      differences: [],
-    }),
-  );
+  const outcomes = devices.map(({ device }) => notApplied(device, reason));
   return { kind, reason, revision: undefined, outcomes: cutOutcomes(outcomes) };
 }

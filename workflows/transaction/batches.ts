@@ -1,18 +1,25 @@
 /** Batches keep the history of a large transaction short, and a window bounds its concurrent sessions. */
-import { condition } from "@temporalio/workflow";
+import { condition, patched } from "@temporalio/workflow";
 import type { DeviceWrites } from "../../contract/activities/transaction.ts";
 import { writeTo } from "../activity-proxies.ts";
 import { DEVICE_WINDOW } from "../in-windows.ts";
 import type { DeviceRun, TransactionState } from "./transaction-state.ts";
+import { MAX_INLINE, chunksOf } from "../../contract/list.ts";
+import { BATCH_SIZE } from "../fleet/batching.ts";
 
-/** Up to this many devices, each is a batch of its own, so that Temporal's UI names it. */
-const BATCHES = 20;
-const MAX_BATCH = 25;
+/** After this time, a batch that is confirming or undoing no longer counts against the window. */
+const SLOW_BATCH_MS = 10_000;
 
-export function batchesOf<T>(items: readonly T[]): readonly (readonly T[])[] {
-  const size = Math.min(MAX_BATCH, Math.max(1, Math.ceil(items.length / BATCHES)));
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, index) =>
-    items.slice(index * size, (index + 1) * size),
+/** A batch goes to the workers of one site. */
+export function batchesOf(runs: readonly DeviceRun[]): readonly (readonly DeviceRun[])[] {
+  if (runs.length <= MAX_INLINE) return runs.map((run) => [run]);
+  const count = Math.min(BATCH_SIZE, Math.ceil(runs.length / (patched("full-batches") ? 2 : MAX_INLINE)));
+  const sites = [...new Set(runs.map(({ site }) => site))];
+  return sites.flatMap((site) =>
+    chunksOf(
+      runs.filter((run) => run.site === site),
+      { count },
+    ),
   );
 }
 
@@ -24,11 +31,19 @@ export async function inWindow<T>(
 ): Promise<T> {
   const hasRoom = (): boolean => state.active + batch.length <= DEVICE_WINDOW;
   while (!hasRoom()) await condition(hasRoom);
-  state.active += batch.length;
+  let held = batch.length;
+  const leave = (): void => {
+    state.active -= held;
+    held = 0;
+  };
+  state.active += held;
+  // Two devices that do not answer must not keep the others from being confirmed before their timers fire.
+  if (state.decided !== undefined && state.runs.length > DEVICE_WINDOW && patched("full-batches"))
+    condition(() => held === 0, SLOW_BATCH_MS).then(leave, leave);
   try {
     return await work();
   } finally {
-    state.active -= batch.length;
+    leave();
   }
 }
 

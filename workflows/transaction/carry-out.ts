@@ -15,6 +15,7 @@ import {
   noteOutcomes,
   noteTrouble,
 } from "./transaction-state.ts";
+import { isHistoryFull } from "../fleet/history-limit.ts";
 
 /** After this many failed attempts a device is quarantined and its lock freed. The attempts go on. */
 const ATTEMPTS_UNDER_LOCK = 3;
@@ -146,7 +147,7 @@ function digest(
     noteTrouble(state, open.run, result.message);
     const isRejected = result.kind === "login-rejected";
     const timerEndsAt = result.timerLeftMs === undefined ? open.timerEndsAt : now + result.timerLeftMs;
-    const goesOn = timerEndsAt > now || (!isRejected && now < giveUpAt);
+    const goesOn = !isHistoryFull() && (timerEndsAt > now || (!isRejected && now < giveUpAt));
     const quarantined = open.quarantined || isRejected || !goesOn || open.run.failures >= ATTEMPTS_UNDER_LOCK;
     if (quarantined && !open.quarantined) released.push(open.run);
     if (goesOn) again.push({ ...open, timerEndsAt, quarantined, dueAt: isRejected ? timerEndsAt : now + pauseMs });

@@ -16,6 +16,7 @@ import {
   isAborting,
   noteTrouble,
 } from "./transaction-state.ts";
+import { isHistoryFull } from "../fleet/history-limit.ts";
 
 interface Step {
   readonly verb: string;
@@ -168,7 +169,7 @@ async function attemptBatch(
   batch: readonly DeviceRun[],
 ): Promise<readonly StepResult[]> {
   if (isAborting(state)) return [];
-  if (workflowNow() >= deadline)
+  if (workflowNow() >= deadline || isHistoryFull())
     return batch.map(({ trouble = "raise transaction.confirmWindow" }) => ({
       kind: "failed",
       message: `${step.verb} did not finish in time: ${trouble}`,

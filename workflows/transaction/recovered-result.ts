@@ -3,6 +3,9 @@ import type { ApplyTransactionInput, ApplyTransactionResult } from "../../contra
 import { transactionControl } from "../activity-proxies.ts";
 
 /** The result of a child transaction that was terminated or failed, once recovery has concluded it. */
-export function recoveredResult(input: ApplyTransactionInput): Promise<ApplyTransactionResult> {
-  return transactionControl(input.timing).awaitRecovery({ input, parent: workflowInfo().workflowId });
+export function recoveredResult(
+  input: ApplyTransactionInput,
+  parent = workflowInfo().workflowId,
+): Promise<ApplyTransactionResult> {
+  return transactionControl(input.timing).awaitRecovery({ input, parent });
 }

@@ -31,6 +31,8 @@ export type TransactionStep =
 
 export interface TransactionState {
   readonly input: Pick<RecoverTransactionInput, "transaction" | "plan" | "timing">;
+  /** It shares a rollout's workflow, which shows the progress and takes the messages. */
+  readonly isHosted: boolean;
   runs: readonly DeviceRun[];
   step: string;
   /** The first reason to abort. Once it is set, no further step is started. */
@@ -45,10 +47,12 @@ export interface TransactionState {
 const SHOWN_DEVICES = 30;
 const TROUBLE_CHARACTERS = 600;
 
-/** Also installs the handlers that read and wake it. */
-export function newState(input: TransactionState["input"]): TransactionState {
-  const state: TransactionState = {
+export const CANCELLED: Abort = { kind: "cancelled", reason: "cancelled" };
+
+export function hostedState(input: TransactionState["input"]): TransactionState {
+  return {
     input,
+    isHosted: true,
     runs: [],
     step: "starting",
     abort: undefined,
@@ -56,6 +60,11 @@ export function newState(input: TransactionState["input"]): TransactionState {
     active: 0,
     wakeUps: 0,
   };
+}
+
+/** For a transaction with a workflow of its own. Also installs the handlers that read and wake it. */
+export function newState(input: TransactionState["input"]): TransactionState {
+  const state = { ...hostedState(input), isHosted: false };
   setHandler(defineQuery<TransactionProgress>(Message.progress), () => progressOf(state));
   setHandler(defineSignal(RESOLVE_SIGNAL), () => {
     state.wakeUps += 1;
@@ -74,7 +83,7 @@ export function isAborting(state: TransactionState): boolean {
 
 export function enterStep(state: TransactionState, step: TransactionStep | ApplyTransactionResult["kind"]): void {
   state.step = step;
-  upsertSearchAttributes({ TenurePhase: [step] });
+  if (!state.isHosted) upsertSearchAttributes({ TenurePhase: [step] });
   show(state);
 }
 
@@ -112,7 +121,8 @@ function progressOf({ input, decided, runs }: TransactionState): TransactionProg
 }
 
 /** For someone who has only Temporal's UI. Devices in trouble come first, finished ones last. */
-function show({ input, step, decided, abort, runs }: TransactionState): void {
+function show({ input, step, decided, abort, runs, isHosted }: TransactionState): void {
+  if (isHosted) return;
   const rank = ({ trouble, phase }: DeviceRun): number => (trouble === undefined ? Number(phase === "done") : -1);
   const lines = [...runs]
     .sort((a, b) => rank(a) - rank(b))
@@ -138,6 +148,6 @@ function deviceLine({ name, commitClass, phase, outcome, failures, trouble }: De
 }
 
 /** The UI renders Markdown; a device's text must stay text. */
-function literal(text: string): string {
+export function literal(text: string): string {
   return `\`${text.replace(/[`\s]+/gu, " ")}\``;
 }

@@ -1,0 +1,87 @@
+/** Inputs and results of the child workflows that work through a fleet, a page of devices in each run. */
+import type { Rollout, RolloutCounts } from "../../plan/rollout/rollout.ts";
+import type { List } from "../list.ts";
+import type { PlanProgress } from "../messages.ts";
+import type { DevicePlanDirection } from "../plan-state.ts";
+import type { PlannedDevice } from "../planned-devices.ts";
+import type { PlanOptions } from "../workflows.ts";
+import type { CheckDriftInput, DriftOutcome, ImportDevicesInput, ImportOutcome } from "./observation.ts";
+import type { ApplyTransactionInput, ApplyTransactionResult, TransactionDevice } from "./transaction.ts";
+
+export interface PlanJob {
+  readonly kind: "plan";
+  readonly plan: string;
+  readonly direction: DevicePlanDirection;
+  readonly proposal: string | undefined;
+  readonly options: PlanOptions;
+  readonly paths: readonly string[];
+}
+export type ImportJob = Omit<ImportDevicesInput, "devices"> & { readonly kind: "import" };
+export type DriftJob = Omit<CheckDriftInput, "devices"> & { readonly kind: "drift" };
+export type ReadJob = PlanJob | ImportJob | DriftJob;
+
+export interface ReadResults {
+  readonly plan: PlannedDevice;
+  readonly import: ImportOutcome;
+  readonly drift: DriftOutcome;
+}
+export type ReadResult = ReadResults[keyof ReadResults];
+
+export interface ReadDevicesInput {
+  readonly job: ReadJob;
+  readonly devices: List<string>;
+  /** Of the earlier runs, in the order of the devices. */
+  readonly results: List<ReadResult>;
+}
+
+export interface NamedDevice extends TransactionDevice {
+  readonly name: string;
+}
+
+export interface RolloutDevice extends NamedDevice {
+  /** Index into the batches of the plan. */
+  readonly batch: number;
+  /** It was paused or unreachable at its turn, and was moved to the end. */
+  readonly deferred?: true;
+}
+
+export interface RolloutSchedule extends Pick<Rollout, "canary" | "waitSeconds"> {
+  readonly queue: List<RolloutDevice>;
+  readonly devices: number;
+  readonly batches: number;
+  /** Absent: no limit. */
+  readonly maxFailures?: number | undefined;
+}
+
+export interface RolloutPosition {
+  /** Index of the next device in the queue. */
+  next: number;
+  /** The batch in progress, and when it started, in epoch milliseconds. */
+  batch: { readonly index: number; readonly since: number } | undefined;
+  applied: number;
+  failed: number;
+  /** The distinct results of the transactions so far. */
+  kinds: readonly ApplyTransactionResult["kind"][];
+  firstFailure: string | undefined;
+}
+
+export interface RolloutInput {
+  /** Common to all devices. A device's transaction id is `transaction`, a slash and the device's id. */
+  readonly common: ApplyTransactionInput;
+  readonly schedule: RolloutSchedule;
+  /** End of the approval, in epoch milliseconds. */
+  readonly until: number | undefined;
+  readonly waitForDevicesMs: number | undefined;
+  /** Absent in the first run. */
+  readonly position?: RolloutPosition;
+}
+
+export interface RolloutResult extends Readonly<Pick<RolloutPosition, "kinds" | "firstFailure">> {
+  /** Why the remaining devices were not started. */
+  readonly stop: { readonly kind: "aborted" | "cancelled" | "expired"; readonly reason: string } | undefined;
+}
+
+/** `devices` holds only those in progress. */
+export interface RolloutProgress extends Pick<PlanProgress, "devices" | "waitingFor"> {
+  readonly counts: RolloutCounts;
+}

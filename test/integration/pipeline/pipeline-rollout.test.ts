@@ -1,0 +1,108 @@
+/** Rollouts through the command line, on enough devices for stored lists and merged activities. The tests run in order. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import type { PlanDetail, PlanProgressView } from "../../../contract/api.ts";
+import type { Simulator } from "../../../simulator/simulator.ts";
+import { rejects } from "../../faults/cell.ts";
+import { eventually } from "../../support/eventually.ts";
+import { type Site, interfaceXml, mtuOn, mtuService, startSite } from "../../support/pipeline-site.ts";
+import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
+
+const NAMES = Array.from({ length: 23 }, (_, index) => `r${index + 1}`);
+
+let site: Site;
+let devices: readonly Simulator[];
+beforeAll(async () => {
+  site = await startSite();
+  devices = await site.imported(NAMES);
+});
+afterAll(() => site.stop());
+
+const device = (name: string): Simulator => devices[NAMES.indexOf(name)]!;
+const having = (mtu: number): string[] => NAMES.filter((name) => mtuOn(device(name)) === String(mtu));
+
+function tenure(line: string): Promise<CliOutcome> {
+  return runInProcess(line.split(" "), { TENURE_HOME: site.folder, USER: "operator1" });
+}
+
+async function planBy(line: string): Promise<PlanDetail> {
+  const { out, err } = await tenure(`${line} --json`);
+  expect(out, err).toContain('"digest"');
+  return JSON.parse(out) as PlanDetail;
+}
+
+async function put(mtu: number): Promise<string> {
+  const file = join(site.folder, "uplinks.yaml");
+  await writeFile(file, mtuService({ name: "uplinks", definition: "uplink", mtu, targets: NAMES }));
+  return `service put ${file}`;
+}
+
+test("a canary and the failure limit stop a rollout, and retries finish it", async () => {
+  const plan = await planBy(`${await put(2000)} --canary r23 --batch-size 25% --max-failures 1`);
+  const { out } = await tenure(`plan show ${plan.plan}`);
+  expect(out).toContain("Stops after a failed canary or more than 1 failed device.");
+  expect(out).toMatch(/Batch 1 \(canary\): r23\s+Batch 2: r1\.\.r5\s+Batch 3: r6\.\.r10/u);
+  for (const name of ["r23", "r2", "r7"]) device(name).setFaults([rejects("edit-config")]);
+
+  const first = await site.apply(plan);
+  expect(first).toMatchObject({ state: "partial", reason: expect.stringContaining("canary r23 failed") });
+  expect(first.outcomes.filter(({ message }) => message?.startsWith("not started"))).toHaveLength(22);
+  expect(having(2000)).toEqual([]);
+  expect((await tenure(`plan retry ${plan.plan} r1`)).err).toContain("canary r23 must be applied before");
+
+  device("r23").setFaults([]);
+  expect((await planBy(`plan retry ${plan.plan}`)).reason).toContain("more than 1 device failed");
+  expect(having(2000)).toEqual(["r1", "r3", "r4", "r5", "r6", "r8", "r9", "r10", "r23"]);
+
+  for (const each of devices) each.setFaults([]);
+  expect((await planBy(`plan retry ${plan.plan}`)).state).toBe("applied");
+  expect(having(2000)).toEqual(NAMES);
+  expect((await site.drift()).map(({ kind }) => kind)).toEqual(NAMES.map(() => "in-sync"));
+});
+
+test("a cancel ends the wait between batches, and a refresh changes the rollout of the rest", async () => {
+  const plan = await planBy(`${await put(3000)} --canary r2 --batch-wait 1h`);
+  await site.approve(plan);
+  const progress = await eventually("the wait", async () =>
+    [await site.api.get<PlanProgressView>(`/plans/${plan.plan}/progress`)].find(({ waitingFor }) =>
+      waitingFor?.startsWith("the next batch"),
+    ),
+  );
+  expect(progress).toMatchObject({ devices: [], counts: { devices: 23, applied: 1, failed: 0, batch: 1, batches: 2 } });
+  await tenure(`plan cancel ${plan.plan}`);
+  expect((await site.waitForPlan(plan.plan)).state).toBe("partial");
+  expect(having(3000)).toEqual(["r2"]);
+
+  const rest = await planBy(`plan refresh ${plan.plan} --batch-size 20`);
+  expect(await site.api.get(`/documents/${rest.digest}`)).toMatchObject({
+    rollout: { canary: false, waitSeconds: 3600, batches: [expect.any(Array), ["r22", "r23"]] },
+  });
+});
+
+test.each([
+  ["--canary r2", "canary r2 has no changes in this plan"],
+  ["--canary r99", "there is no device r99"],
+  ["--canary 1 --canary r1", "either one number, or names"],
+  ["--batch-size 0", "a whole number from 1"],
+  ["--max-failures 101%", "up to 100%"],
+  ["--batch-wait 5m", "needs --canary or --batch-size"],
+  ["--canary 1 --policy all-or-nothing", "--policy per-device"],
+  ["--canary 1 --direction accept", "has no rollout"],
+])("refuses %s", async (options, message) => {
+  const { code, err } = await tenure(`plan create --device r1 --device r2 ${options}`);
+  expect(err).toContain(message);
+  expect(code).not.toBe(0);
+});
+
+test("all-or-nothing plans take stored lists too", async () => {
+  const plan = await planBy(await put(4000));
+  device("r9").setFaults([rejects("edit-config", { occurrence: 1 })]);
+  expect((await site.apply(plan)).state).toBe("aborted");
+  expect((await planBy(`plan retry ${plan.plan}`)).state).toBe("applied");
+  expect(having(4000)).toEqual(NAMES);
+
+  for (const each of devices) each.edit(interfaceXml("eth1", "<mtu>1234</mtu>"));
+  expect((await site.apply(await planBy("plan create --direction accept"))).state).toBe("applied");
+  expect(await site.goal("r23")).toContain("1234");
+});

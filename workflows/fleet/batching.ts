@@ -1,0 +1,128 @@
+/**
+ * Merges concurrent calls of an activity into one Temporal activity. Workflow code is written for one device; run for
+ * many devices at once, it costs a few activities for each batch instead of for each device.
+ */
+import {
+  type ActivityInput,
+  type ActivityOptions,
+  ApplicationFailure,
+  CancellationScope,
+  type WorkflowOutboundCallsInterceptor,
+  condition,
+  defineSignal,
+  proxyActivities,
+  setHandler,
+  sleep,
+} from "@temporalio/workflow";
+import { BATCH_RESULTS_SIGNAL, type BatchActivities, type CallResult } from "../../contract/activities/batch.ts";
+import { chunksOf } from "../../contract/list.ts";
+import { backoffMs } from "../backoff.ts";
+import { isUnserved } from "../failure-words.ts";
+
+export const BATCH_SIZE = 25;
+
+/** `alone`: there was no other call to merge it with. */
+type Answer = { readonly value: unknown } | { readonly error: unknown } | "alone";
+
+/** Module state belongs to one workflow run. */
+const state = {
+  enabled: false,
+  queued: [] as ActivityInput[],
+  /** By the sequence number of the call. */
+  waiting: new Map<number, (answer: Answer) => void>(),
+};
+
+export function enableBatching(): void {
+  state.enabled = true;
+  setHandler(defineSignal<[unknown]>(BATCH_RESULTS_SIGNAL), (results) => {
+    if (Array.isArray(results)) deliver(results.filter(isCallResult));
+  });
+}
+
+export function isBatching(): boolean {
+  return state.enabled;
+}
+
+export const batchingInterceptor: WorkflowOutboundCallsInterceptor = {
+  scheduleActivity(input, next) {
+    // One call of a batch cannot be cancelled.
+    const isMerged = state.enabled && input.activityType !== "runBatch" && input.options.cancellationType === undefined;
+    return isMerged ? callInBatch(input, next) : next(input);
+  },
+};
+
+/** The batch is the first attempt. Any further ones are an ordinary activity, under Temporal's retry policy. */
+async function callInBatch(input: ActivityInput, next: (input: ActivityInput) => Promise<unknown>): Promise<unknown> {
+  const answer = await new Promise<Answer>((resolve) => {
+    state.waiting.set(input.seq, resolve);
+    if (state.queued.push(input) === 1) void CancellationScope.nonCancellable(flush);
+  });
+  if (answer === "alone") return next(input);
+  if ("value" in answer) return answer.value;
+  const { options } = input;
+  const maximumAttempts = (options.retry?.maximumAttempts ?? Infinity) - 1;
+  if (maximumAttempts === 0 || isFinal(answer.error, options)) throw answer.error;
+  await sleep(backoffMs(0));
+  return next({ ...input, options: { ...options, retry: { ...options.retry, maximumAttempts } } });
+}
+
+function isFinal(error: unknown, { retry }: ActivityOptions): boolean {
+  if (!(error instanceof ApplicationFailure)) return isUnserved(error);
+  return error.nonRetryable === true || (retry?.nonRetryableErrorTypes ?? []).includes(error.type ?? "");
+}
+
+async function flush(): Promise<void> {
+  await untilIdle();
+  const groups = new Map<string, ActivityInput[]>();
+  for (const call of state.queued.splice(0)) {
+    const key = JSON.stringify([call.activityType, call.options.taskQueue, call.options.startToCloseTimeout]);
+    groups.set(key, [...(groups.get(key) ?? []), call]);
+  }
+  await Promise.all([...groups.values()].flatMap((group) => chunksOf(group, { count: BATCH_SIZE })).map(send));
+}
+
+/** The SDK tests a condition at once, and then whenever no other workflow code can run. */
+function untilIdle(): Promise<void> {
+  let tests = 0;
+  return condition(() => (tests += 1) > 1);
+}
+
+async function send(batch: readonly ActivityInput[]): Promise<void> {
+  const [first, ...more] = batch;
+  if (first === undefined) return;
+  if (more.length === 0) {
+    answer(first.seq, "alone");
+    return;
+  }
+  const { activityType: activity, options, seq } = first;
+  const summary = `${options.summary ?? activity} and ${String(more.length)} more`;
+  const activities = proxyActivities<BatchActivities>({
+    ...options,
+    summary,
+    activityId: `${summary} (${String(seq)})`,
+    retry: { maximumAttempts: 1 },
+  });
+  try {
+    deliver(await activities.runBatch({ activity, calls: batch.map(({ seq: id, args }) => ({ id, args })) }));
+  } catch (error) {
+    for (const call of batch) answer(call.seq, { error });
+  }
+}
+
+function deliver(results: readonly CallResult[]): void {
+  for (const result of results)
+    answer(
+      result.id,
+      "failure" in result ? { error: ApplicationFailure.create(result.failure) } : { value: result.value },
+    );
+}
+
+function answer(id: number, given: Answer): void {
+  state.waiting.get(id)?.(given);
+  state.waiting.delete(id);
+}
+
+/** A signal handler must not throw. */
+function isCallResult(value: unknown): value is CallResult {
+  return typeof value === "object" && value !== null && (!("failure" in value) || Boolean(value.failure));
+}

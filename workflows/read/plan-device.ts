@@ -1,0 +1,28 @@
+import { ApplicationFailure } from "@temporalio/workflow";
+import { cutText } from "../../contract/cut-outcomes.ts";
+import { FailureType } from "../../contract/failure.ts";
+import type { PlannedDevice } from "../../contract/planned-devices.ts";
+import type { PlanJob } from "../../contract/workflows/fleet.ts";
+import { graph, readFrom } from "../activity-proxies.ts";
+import { failureWords } from "../failure-words.ts";
+import { recordSilent } from "../record-reach.ts";
+
+/** Throws if the request is refused, or if the plan is all-or-nothing and the device cannot be read. */
+export async function planDevice(
+  { proposal, direction, options, paths }: PlanJob,
+  device: string,
+): Promise<PlannedDevice> {
+  const target = await graph.planTarget({ device, proposal, options });
+  const { name } = target.device;
+  try {
+    const section = await readFrom(`plan ${name}`, target.device).planDevice({ target, direction, options, paths });
+    return { ...section, device, name };
+  } catch (error) {
+    const failure = failureWords(error);
+    // An invalid path says nothing about the device's reachability.
+    const words = failure.type === FailureType.refused ? failure : await recordSilent(device, error);
+    if (options.policy === "all-or-nothing" || words.type === FailureType.refused)
+      throw ApplicationFailure.nonRetryable(`${name}: ${words.message}`, words.type, words.details);
+    return { device, name, message: cutText(words.message, 200) };
+  }
+}

@@ -1,0 +1,72 @@
+/**
+ * Applies a per-device plan batch by batch. Each device has its own transaction, locks and decision; the transactions
+ * run inside this workflow, so that their activities merge.
+ */
+import { allHandlersFinished, condition, continueAsNew, upsertSearchAttributes } from "@temporalio/workflow";
+import { MAX_INLINE } from "../../contract/list.ts";
+import type { RolloutDevice, RolloutInput, RolloutResult } from "../../contract/workflows/fleet.ts";
+import { graph } from "../activity-proxies.ts";
+import { workflowNow } from "../clock.ts";
+import { enableBatching } from "../fleet/batching.ts";
+import { appendAll, readPage, workOnPage } from "../fleet/pages.ts";
+import { keywordList } from "../keyword-list.ts";
+import { uncancellable } from "../uncancellable.ts";
+import { applyToDevice } from "./apply-to-device.ts";
+import { type RolloutState, cancelRollout, isStopped, newRolloutState, showRollout } from "./rollout-state.ts";
+
+export function rollOut(input: RolloutInput): Promise<RolloutResult> {
+  const state = newRolloutState(input);
+  return uncancellable(
+    () => run(state),
+    () => void cancelRollout(state),
+  );
+}
+
+async function run(state: RolloutState): Promise<RolloutResult> {
+  const { input, position } = state;
+  const {
+    schedule,
+    common: { plan },
+  } = input;
+  const page = await readPage(schedule.queue, position.next);
+  upsertSearchAttributes({
+    TenurePlan: [plan],
+    TenureDevice: keywordList(page.map(({ device }) => device)),
+    TenurePhase: ["applying"],
+  });
+  if (position.next > 0) await graph.forgetFinished({ plan });
+  if (schedule.devices > MAX_INLINE) enableBatching();
+  await applyPage(state, page);
+  const queue = await appendAll(schedule.queue, state.deferred);
+  await condition(allHandlersFinished);
+  if (page.length > 0 && position.next < queue.length && !isStopped(state))
+    return continueAsNew<typeof rollOut>({ ...input, schedule: { ...schedule, queue }, position });
+  const isComplete = position.applied + position.failed === schedule.devices;
+  return { kinds: position.kinds, firstFailure: position.firstFailure, stop: isComplete ? undefined : state.stop };
+}
+
+async function applyPage(state: RolloutState, page: readonly RolloutDevice[]): Promise<void> {
+  for (const index of new Set(page.map(({ batch }) => batch))) {
+    if (state.position.batch?.index !== index) await startBatch(state, index);
+    const devices = page.filter(({ batch }) => batch === index);
+    const done = await workOnPage(
+      devices,
+      (device) => applyToDevice(state, device),
+      () => isStopped(state),
+    );
+    state.position.next += done.length;
+    if (done.length < devices.length) return;
+  }
+}
+
+async function startBatch(state: RolloutState, index: number): Promise<void> {
+  const { schedule, until = Infinity } = state.input;
+  if (state.position.batch !== undefined && schedule.waitSeconds > 0 && !isStopped(state)) {
+    state.resumesAt = workflowNow() + schedule.waitSeconds * 1000;
+    showRollout(state);
+    await condition(() => state.stop !== undefined, Math.min(state.resumesAt, until) - workflowNow());
+    state.resumesAt = undefined;
+  }
+  if (!isStopped(state)) state.position.batch = { index, since: workflowNow() };
+  showRollout(state);
+}

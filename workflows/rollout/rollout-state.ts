@@ -1,0 +1,138 @@
+/** The state of a rollout, the rule that stops it, and its messages. */
+import { defineQuery, defineSignal, setCurrentDetails, setHandler } from "@temporalio/workflow";
+import { cutText } from "../../contract/cut-outcomes.ts";
+import { Message } from "../../contract/messages.ts";
+import type {
+  RolloutDevice,
+  RolloutInput,
+  RolloutPosition,
+  RolloutProgress,
+  RolloutResult,
+} from "../../contract/workflows/fleet.ts";
+import { type ApplyTransactionResult, RESOLVE_SIGNAL } from "../../contract/workflows/transaction.ts";
+import { utcText } from "../../plan/approval/approval-window.ts";
+import { countsText } from "../../plan/rollout/rollout-text.ts";
+import { counted, namesText } from "../../plan/text/value-text.ts";
+import { locks } from "../activity-proxies.ts";
+import { workflowNow } from "../clock.ts";
+import { CANCELLED, type TransactionState, literal } from "../transaction/transaction-state.ts";
+import { answering } from "../uncancellable.ts";
+import type { RolloutCounts } from "../../plan/rollout/rollout.ts";
+
+export interface RolloutState {
+  readonly input: RolloutInput;
+  readonly position: RolloutPosition;
+  readonly running: Set<TransactionState>;
+  /** Names of the paused or unreachable devices that are being waited for. */
+  readonly awaited: Set<string>;
+  /** Devices to append to the queue. */
+  readonly deferred: RolloutDevice[];
+  /** The end of the wait between two batches, in epoch milliseconds. */
+  resumesAt: number | undefined;
+  stop: RolloutResult["stop"];
+}
+
+/** Also installs the handlers. */
+export function newRolloutState(input: RolloutInput): RolloutState {
+  const state: RolloutState = {
+    input,
+    position: input.position ?? {
+      next: 0,
+      batch: undefined,
+      applied: 0,
+      failed: 0,
+      kinds: [],
+      firstFailure: undefined,
+    },
+    running: new Set(),
+    awaited: new Set(),
+    deferred: [],
+    resumesAt: undefined,
+    stop: undefined,
+  };
+  setHandler(defineQuery<RolloutProgress>(Message.progress), () => progressOf(state));
+  setHandler(defineSignal(Message.cancel), () => cancelRollout(state));
+  setHandler(defineSignal(RESOLVE_SIGNAL), () => {
+    for (const transaction of state.running) transaction.wakeUps += 1;
+  });
+  return state;
+}
+
+/** Starts no further device and aborts the undecided transactions. The decision closes their fences at once. */
+export async function cancelRollout(state: RolloutState): Promise<void> {
+  state.stop = { kind: "cancelled", reason: "the plan was cancelled" };
+  const abort = (each: TransactionState): Promise<unknown> => {
+    each.abort ??= CANCELLED;
+    return locks.decide({ transaction: each.input.transaction, value: "abort", deadline: undefined });
+  };
+  await answering(() =>
+    Promise.allSettled([...state.running].filter(({ decided }) => decided === undefined).map(abort)),
+  );
+}
+
+export function isStopped(state: RolloutState): boolean {
+  const { until = Infinity } = state.input;
+  if (workflowNow() >= until) state.stop ??= { kind: "expired", reason: `the approval expired at ${utcText(until)}` };
+  return state.stop !== undefined;
+}
+
+export function countResult(
+  state: RolloutState,
+  device: RolloutDevice,
+  { kind, reason = kind }: Pick<ApplyTransactionResult, "kind" | "reason">,
+): void {
+  const { position } = state;
+  if (!position.kinds.includes(kind)) position.kinds = [...position.kinds, kind];
+  position[kind === "applied" ? "applied" : "failed"] += 1;
+  if (kind !== "applied") {
+    position.firstFailure ??= cutText(reason, 600);
+    const limit = exceededLimit(state, device);
+    if (limit !== undefined && !isStopped(state))
+      state.stop = { kind: "aborted", reason: `the rollout stopped because ${limit}` };
+  }
+  showRollout(state);
+}
+
+function exceededLimit(
+  { input, position }: RolloutState,
+  { name, batch, operations }: RolloutDevice,
+): string | undefined {
+  const { canary, maxFailures = Infinity } = input.schedule;
+  if (operations === 0) return undefined;
+  if (canary && batch === 0) return `canary ${name} failed`;
+  if (position.failed <= maxFailures) return undefined;
+  return `${maxFailures === 0 ? name : `more than ${counted(maxFailures, "device")}`} failed`;
+}
+
+function countsOf({ input: { schedule }, position: { applied, failed, batch } }: RolloutState): RolloutCounts {
+  return { devices: schedule.devices, applied, failed, batch: (batch?.index ?? 0) + 1, batches: schedule.batches };
+}
+
+function waitingFor({ resumesAt, awaited }: RolloutState): string | undefined {
+  if (resumesAt !== undefined) return `the next batch at ${utcText(resumesAt)}`;
+  return awaited.size === 0 ? undefined : `${namesText([...awaited])} to be reachable and not paused`;
+}
+
+function progressOf(state: RolloutState): RolloutProgress {
+  const runs = [...state.running].flatMap((transaction) => transaction.runs);
+  return {
+    counts: countsOf(state),
+    waitingFor: waitingFor(state),
+    devices: runs.map(({ device, phase, trouble }) => ({ device, phase, trouble, outcome: undefined })),
+  };
+}
+
+/** For Temporal's UI, which also lists the pending activities by step and device. */
+export function showRollout(state: RolloutState): void {
+  const facts = {
+    "Waits for": waitingFor(state),
+    Stopped: state.stop?.reason,
+    "First failure": state.position.firstFailure,
+  };
+  setCurrentDetails(
+    [
+      `**Rollout of plan ${state.input.common.plan}**: ${countsText(countsOf(state))}`,
+      ...Object.entries(facts).flatMap(([label, text]) => (text === undefined ? [] : [`${label}: ${literal(text)}`])),
+    ].join("\n\n"),
+  );
+}
