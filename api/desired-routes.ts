@@ -10,8 +10,7 @@ import type { ItemVersion, RevisionView } from "../graph/reads.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { renderGoal } from "../goal/device-goal.ts";
 import { compareText } from "../model/compare-text.ts";
-import { parseCanonicalPath } from "../model/values/canonical-value.ts";
-import { formatInstancePath, isAtOrBelow } from "../model/path.ts";
+import { formatInstancePath, isInSubtree } from "../model/path.ts";
 import type { Result } from "../model/diagnostic.ts";
 import type { DataTree } from "../model/tree.ts";
 import { revealNode } from "../plan/render/reveal.ts";
@@ -25,6 +24,7 @@ import { route } from "./http/route.ts";
 import { revisionOf, revisionQuery } from "./revision-query.ts";
 import { deviceNames } from "./views.ts";
 import { configXml } from "./xml-text.ts";
+import { parseDevicePath } from "../services/edits/device-path.ts";
 
 const showSchema = revisionQuery.extend({
   path: z.string().optional(),
@@ -49,7 +49,7 @@ export function addDesiredRoutes(app: FastifyInstance, context: ApiContext): voi
     handle: async ({ params, query, reply }) => {
       const desired = await desiredOf(context, params.device, query);
       const whole = await treeOf(context, desired);
-      const tree = query.path === undefined ? whole : partOf(whole, query.path);
+      const tree = query.path === undefined ? whole : partOf(whole, desired, query.path);
       return reply
         .type(query.as === "xml" ? "application/xml; charset=utf-8" : "application/json; charset=utf-8")
         .send(render(tree, query.as));
@@ -145,10 +145,11 @@ async function versionsOf(
   device: string,
   path: string,
 ): Promise<{ readonly text: string; readonly versions: readonly ItemVersion[] }> {
+  const desired = await store.desiredDevice(device);
   const texts = new Set<string>();
   let refused: Result<never> | undefined;
   for (const { moduleSet } of await store.moduleSets(device)) {
-    const parsed = parseCanonicalPath(await schemas.get(moduleSet), path);
+    const parsed = parseDevicePath(await schemas.get(moduleSet), desired, path);
     if (parsed.kind === "ok") texts.add(formatInstancePath(parsed.value.path));
     else refused ??= parsed;
   }
@@ -195,8 +196,8 @@ async function treeOf({ schemas }: ApiContext, desired: DesiredDevice): Promise<
   );
 }
 
-function partOf(tree: DataTree, path: string): DataTree {
-  const resolved = read(parseCanonicalPath(tree.schema, path));
+function partOf(tree: DataTree, desired: DesiredDevice, path: string): DataTree {
+  const resolved = read(parseDevicePath(tree.schema, desired, path));
   const part = pruneTree(tree, resolved.path);
   if (part !== undefined) return part;
   throw notFound("not-set", `desired state has nothing at ${path}`);
@@ -205,7 +206,7 @@ function partOf(tree: DataTree, path: string): DataTree {
 /** The path in the form in which items carry it. */
 async function canonicalPath({ schemas }: ApiContext, desired: DesiredDevice, path: string): Promise<string> {
   const schema = await schemas.get(desired.moduleSet);
-  return formatInstancePath(read(parseCanonicalPath(schema, path)).path);
+  return formatInstancePath(read(parseDevicePath(schema, desired, path)).path);
 }
 
 function read<T>(result: Result<T>): T {
@@ -253,7 +254,7 @@ export function blameLines(desired: DesiredDevice, path: string): readonly Blame
   }
   const absent = [...linksAt.keys()].filter((each) => !desired.items.has(each));
   return [...desired.items.keys(), ...absent]
-    .filter((each) => isAtOrBelow(each, path))
+    .filter((each) => isInSubtree(each, path))
     .sort(compareText)
     .map((each) => {
       const { item, setBy, since, retained = false } = desired.items.get(each) ?? {};
@@ -264,6 +265,7 @@ export function blameLines(desired: DesiredDevice, path: string): readonly Blame
         setBy,
         since,
         retained,
+        ...(links.some((link) => link.absent) ? { absent: true } : {}),
         owners: links.filter((link) => link.relation === "owns").map((link) => link.service),
         dependants: links
           .filter((link) => link.relation === "depends")

@@ -1,11 +1,10 @@
 import { isUtf8 } from "node:buffer";
-import { readFile, readdir, stat } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { readFile } from "node:fs/promises";
+import { relative } from "node:path";
 import type { YangSource } from "../model/yang/compile-yang.ts";
 import { usageError } from "./cli-error.ts";
 import { readTextFile, unreadable } from "./text-file.ts";
-
-type Mode = "strict" | "tolerant";
+import { type Mode, listFiles } from "./list-files.ts";
 
 export interface YangFile {
   /** Below the folder, without `.yang`. */
@@ -21,7 +20,7 @@ export interface YangFile {
  * without any module. `strict` also throws for a broken link and, as `not-utf8`, for another encoding.
  */
 export async function readYangFolder(folder: string, mode: Mode = "tolerant"): Promise<readonly YangFile[]> {
-  const paths = await yangFilesOf(folder, mode);
+  const paths = await listFiles(folder, /\.yang$/u, mode);
   if (paths.length === 0) throw usageError(`${folder} holds no .yang file`);
   const files: YangFile[] = [];
   // A few at a time: a vendor's set has a thousand files, and a process may not open so many at once.
@@ -52,27 +51,4 @@ async function readAnyEncoding(path: string): Promise<string> {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder("utf-16be").decode(bytes);
   return bytes.toString(isUtf8(bytes) ? "utf8" : "latin1").replace(/^(\uFEFF|\xEF\xBB\xBF)/, "");
-}
-
-async function yangFilesOf(folder: string, mode: Mode): Promise<readonly string[]> {
-  const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
-    throw unreadable(folder, error);
-  });
-  const found: string[] = [];
-  for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    if (entry.name.startsWith(".")) continue;
-    const path = join(folder, entry.name);
-    if (entry.isDirectory()) found.push(...(await yangFilesOf(path, mode)));
-    else if (entry.name.endsWith(".yang") && (entry.isFile() || (await isLinkToFile(path, mode)))) found.push(path);
-  }
-  return found;
-}
-
-async function isLinkToFile(path: string, mode: Mode): Promise<boolean> {
-  try {
-    return (await stat(path)).isFile();
-  } catch (error) {
-    if (mode === "tolerant") return false;
-    throw unreadable(path, error);
-  }
 }

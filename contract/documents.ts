@@ -5,6 +5,8 @@ import type { Item } from "../model/item.ts";
 import type { ScopeReport } from "../plan/device/scope-report.ts";
 import type { Explanation } from "../services/ownership/explanation.ts";
 import type { DeviceWish } from "../services/ownership/propose.ts";
+import type { SealedValue } from "../model/value.ts";
+import type { SubmittedFiles } from "../services/documents/origins.ts";
 
 /** One read of a device's configuration. Only a complete one becomes a document. */
 export interface ObservationDocument {
@@ -29,10 +31,20 @@ export interface ScopeDocument {
 }
 
 /** Files of one submission, as the client sent them. */
-export interface SubmissionDocument {
+export interface SubmissionDocument extends SubmittedFiles {
   readonly format: "tenure-submission/1";
-  readonly files: readonly { readonly name: string; readonly text: string }[];
 }
+
+/** The request is encrypted, because a value or file may contain secrets. */
+export interface EditDocument {
+  readonly format: "tenure-edit/1";
+  readonly devices: readonly string[];
+  /** The JSON text of an `Edit`. */
+  readonly edit: SealedValue;
+}
+
+/** The location to which the ciphertext of an edit is bound. */
+export const EDIT_PLACE = { device: "", path: "/" } as const;
 
 /** What a person reads of a proposal before any plan: what changes, goes and stays, and why. */
 export interface ProposalDocument {

@@ -32,6 +32,8 @@ import { literalWarnings, secretKeepers } from "./service-secrets.ts";
 import { storedDefinition } from "./stored-definition.ts";
 import { RefusedError } from "../to-application-failure.ts";
 import { resolveTargets } from "../../services/documents/targets.ts";
+import { prunedInstances, withOrigins } from "../../services/documents/origins.ts";
+import { removeDefinition } from "../../services/ownership/remove-definition.ts";
 
 export interface CompileContext {
   readonly store: GraphStore;
@@ -64,10 +66,11 @@ export async function compilePut(context: CompileContext, submission: Submission
   const prepared = collect(prepareInstances(known), errors) ?? [];
   refuseOn(unique(errors));
   refuseNotImported(devices);
+  const pruned = prunedInstances(submission, instances, await store.services());
   const state = await stateFor(
     store,
     [...devices.values()].map(({ record }) => record.id),
-    instances.map((instance) => instance.name),
+    [...instances, ...pruned].map(({ name }) => name),
   );
   const schemas = await schemasFor(context, state);
   const budget = new CompileBudget();
@@ -98,7 +101,9 @@ export async function compilePut(context: CompileContext, submission: Submission
   const options = { linksElsewhere: await linksElsewhere(store, state, changes) };
   return {
     state,
-    proposal: must(propose(state, schemas, changes, writes, options)),
+    proposal: must(
+      propose(state, schemas, [...withOrigins(submission, changes, state.services), ...pruned], writes, options),
+    ),
     warnings: literalWarnings(state, changes),
   };
 }
@@ -108,6 +113,11 @@ export async function compileRemove(context: CompileContext, service: string): P
   const changes: readonly Change[] = [{ kind: "remove", name: service }];
   const proposal = must(propose(state, await schemasFor(context, state), changes, []));
   return { state, proposal };
+}
+
+export async function compileRemoveDefinition({ store }: CompileContext, name: string): Promise<CompiledSubmission> {
+  const state = await store.desiredState({ devices: [], services: "all" });
+  return { state, proposal: must(removeDefinition(state, name)) };
 }
 
 async function definitionsOf(
@@ -237,7 +247,7 @@ function unique(errors: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...new Map(errors.map((each) => [JSON.stringify(each), each])).values()];
 }
 
-function must<T>(result: Result<T>): T {
+export function must<T>(result: Result<T>): T {
   if (result.kind === "ok") return result.value;
   refuseOn(result.diagnostics);
   throw new RefusedError("refused", result.diagnostics);

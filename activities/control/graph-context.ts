@@ -59,18 +59,18 @@ export class GraphContext implements CompileContext {
   readonly schemaOf = (moduleSet: string): Promise<Schema> => this.#schemas.get(moduleSet);
 
   readonly isSecret = (device: DeviceRecord, node: DataSchemaNode): boolean =>
-    isSecretLeaf(this.#profileOf(device), node);
+    isSecretLeaf(this.profileOf(device), node);
 
-  #profileOf({ provider, profile, chosenProfile }: DeviceRecord): DeviceProfile {
+  profileOf({ provider, profile, chosenProfile }: DeviceRecord): DeviceProfile {
     return profileOf(this.#registry.get(provider), this.#profiles[provider] ?? [], chosenProfile ?? profile);
   }
 
   /** What is peculiar to its kind. */
-  readonly quirksOf = (device: DeviceRecord): DeviceQuirks => this.#profileOf(device).quirks;
+  readonly quirksOf = (device: DeviceRecord): DeviceQuirks => this.profileOf(device).quirks;
 
   /** What a device worker needs to reach the device and to understand it. */
   async referenceOf(record: DeviceRecord): Promise<DeviceReference> {
-    const profile = this.#profileOf(record);
+    const profile = this.profileOf(record);
     const knowledge = knowledgeDocument(profile, await readMemory(this.store, record.id));
     return {
       id: record.id,

@@ -4,10 +4,8 @@ import type { ChecksDocument, OwnersDocument, ProposalDocument, WishDocument } f
 import type { DevicePlanDirection } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import { parseGoal, renderGoal } from "../../goal/device-goal.ts";
-import type { InstancePath } from "../../model/path.ts";
-import type { Schema } from "../../model/schema.ts";
+import { type InstancePath, isInSubtree } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
-import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import { type PlanSection, planSection, sectionDocument } from "../../plan/documents/plan-document.ts";
 import { isUndecided } from "../../plan/finding.ts";
 import type { ManagementAccess } from "../../plan/management-path.ts";
@@ -22,6 +20,7 @@ import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../validation
 import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
 import { sectionChecks } from "./health/section-checks.ts";
 import { attributions, causeOfAll, secretLiterals, servicesOf } from "../proposal-causes.ts";
+import { parseShortPath } from "../../codec/path/short-path.ts";
 
 export interface SectionRequest {
   /** The section of a drift check is only displayed, so nothing in it is refused. */
@@ -54,7 +53,7 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
   }
   const undecided = plan.findings.filter(isUndecided).length;
   const emptyPaths = request.paths.filter(
-    (path) => instancesAt(pathOf(observed.tree.schema, path), [input.goalBefore, observed.tree]).length === 0,
+    (path) => instancesAt(pathOf(input.goalBefore, path), [input.goalBefore, observed.tree]).length === 0,
   );
   const taken: WishDocument | undefined = plan.accepted && {
     format: "tenure-wish/1",
@@ -81,7 +80,7 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   return {
     direction,
     includeDrift: options.includeDrift === "include",
-    paths: request.paths.map((path) => pathOf(schema, path)),
+    paths: request.paths.map((path) => pathOf(goalBefore, path)),
     allowDeleteUnmanaged: options.allowDeleteUnmanaged ?? [],
     protocol: target.device.provider,
     profile,
@@ -159,8 +158,10 @@ async function optional<T extends { readonly format: string }>(
   return digest === undefined ? undefined : readFormat<T>((each) => documents.get(each), digest, format);
 }
 
-function pathOf(schema: Schema, text: string): InstancePath {
-  const parsed = parseCanonicalPath(schema, text);
+function pathOf({ schema, roots }: DataTree, text: string): InstancePath {
+  const parsed = parseShortPath(schema, text, {
+    hasData: (root) => [...roots.keys()].some((key) => isInSubtree(`/${key}`, root)),
+  });
   if (parsed.kind === "ok") return parsed.value.path;
   throw new RefusedError(parsed.diagnostics.map((each) => each.message).join("; "), parsed.diagnostics);
 }

@@ -13,7 +13,6 @@
  *
  * Selections of several nodes (wildcards, whole lists, subtrees) are not instance paths and are refused by name.
  */
-import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import { formatInstancePath, type InstancePath } from "../../model/path.ts";
 import { type PathResult, pathOk } from "../../model/paths/path-diagnostic.ts";
 import type { ResolvedPath } from "../../model/paths/resolve-path.ts";
@@ -21,7 +20,7 @@ import type { Schema } from "../../model/schema.ts";
 import { formatGnmiPath, parseGnmiPath } from "./gnmi-path-text.ts";
 import { readGnmiPath, writeGnmiPath } from "./gnmi-path.ts";
 import { formatInstanceIdentifier, parseAnyInstanceIdentifier } from "./instance-identifier.ts";
-import { keyReader } from "./key-text.ts";
+import { parseShortPath } from "./short-path.ts";
 import { pathSteps, pathOfSteps } from "./path-steps.ts";
 import { schemaPrefixes } from "./prefix-table.ts";
 import { formatRestconfPath, parseRestconfPath } from "./restconf-path.ts";
@@ -38,7 +37,7 @@ export type PathForm = (typeof PATH_FORMS)[number];
 export function parsePath(schema: Schema, form: PathForm, text: string): PathResult<ResolvedPath> {
   switch (form) {
     case "instance":
-      return parseInstancePath(schema, text, { read: keyReader(schema, { kind: "modules" }) });
+      return parseShortPath(schema, text);
     case "xpath":
       return parseAnyInstanceIdentifier(schema, text);
     case "restconf":

@@ -15,6 +15,7 @@ import {
 } from "yaml";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { tooMuchAt } from "./nesting.ts";
+import { syntaxMistake } from "./syntax-mistake.ts";
 
 export type PositionedValue =
   | { readonly kind: "map"; readonly position: SourcePosition; readonly entries: readonly PositionedEntry[] }
@@ -98,6 +99,11 @@ export function readYaml(
       );
       continue;
     }
+    const mistake = syntaxMistake(text, document);
+    if (mistake !== undefined) {
+      errors.push(problem("yaml-syntax", mistake.message, position(mistake.offset), mistake.expected));
+      continue;
+    }
     for (const error of [...document.errors, ...document.warnings]) {
       const code = error.code === "DUPLICATE_KEY" ? "yaml-duplicate-key" : "yaml-syntax";
       errors.push(problem(code, firstLine(error.message), position(error.pos[0])));
@@ -113,6 +119,16 @@ export function readYaml(
   return errors.length > 0
     ? failure(errors)
     : (ok(values) as Result<readonly PositionedValue[], Diagnostic<YamlDiagnosticCode>>);
+}
+
+export function readYamlDocument(source: string, text: string): Result<PositionedValue> {
+  const read = readYaml(source, text);
+  if (read.kind === "error") return read;
+  const [document, second] = read.value;
+  if (document !== undefined && second === undefined) return ok(document);
+  return failure([
+    problem("yaml-syntax", "expected one YAML document", second?.position ?? { source, line: 1, column: 1 }),
+  ]);
 }
 
 function problem(

@@ -64,7 +64,7 @@ export function planDevice(input: PlanningInput): DevicePlan {
     violations: validation.violations,
     scopeErrors: [
       ...unmanagedWrites(input, planning.scope),
-      ...unmanagedDeletes(endangered, input.allowDeleteUnmanaged),
+      ...unmanagedDeletes(endangered, input.allowDeleteUnmanaged, expected.schema),
     ],
   };
 }

@@ -2,13 +2,15 @@
 import { itemsOf } from "../../codec/items.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { itemsEqual } from "../../model/item.ts";
-import { isAtOrBelow } from "../../model/path.ts";
+import { isAtOrBelow, formatInstancePath, parentPathText } from "../../model/path.ts";
 import type { UnmanagedNode } from "../../model/unmanaged.ts";
 import type { DesiredScope } from "../device/desired-scope.ts";
 import { excludedModules } from "../device/managed-scope.ts";
 import { shellWord } from "../device/scope-text.ts";
 import type { Finding } from "../finding.ts";
 import type { PlanningInput } from "./planning-input.ts";
+import { parseShortPath } from "../../codec/path/short-path.ts";
+import type { Schema } from "../../model/schema.ts";
 
 export type ScopeDiagnosticCode = "unmanaged" | "unmanaged-write" | "unmanaged-delete" | "filter-rejected";
 
@@ -39,8 +41,10 @@ export function unmanagedWrites(
 /** Errors for the endangered nodes that the user did not name. */
 export function unmanagedDeletes(
   endangered: ReadonlyMap<UnmanagedNode, string>,
-  allowed: readonly string[],
+  given: readonly string[],
+  schema: Schema,
 ): readonly Diagnostic<ScopeDiagnosticCode>[] {
+  const allowed = given.flatMap((text) => [text, expandedPath(schema, text)]);
   return [...endangered]
     .filter(([{ path }]) => !allowed.some((name) => name.length > 1 && isAtOrBelow(path, name)))
     .map(([{ path }, cause]) => ({
@@ -50,6 +54,15 @@ export function unmanagedDeletes(
       places: [],
       remedy: `--allow-delete-unmanaged ${shellWord(path)}`,
     }));
+}
+
+/** The last name may be a node that the schema lacks. */
+function expandedPath(schema: Schema, text: string): string {
+  const whole = parseShortPath(schema, text);
+  if (whole.kind === "ok") return formatInstancePath(whole.value.path);
+  const above = parentPathText(text);
+  const parent = parseShortPath(schema, above);
+  return parent.kind === "ok" ? formatInstancePath(parent.value.path) + text.slice(above.length) : text;
 }
 
 export function readFindings({ observed, profile }: Pick<PlanningInput, "observed" | "profile">): readonly Finding[] {

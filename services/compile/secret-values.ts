@@ -25,7 +25,12 @@ export async function sealYields(yields: readonly Yield[], target: SecretTarget)
   const errors: Diagnostic[] = [];
   for (const each of yields) {
     const { schema } = each;
-    if (!("type" in schema) || (each.value ?? each.secretRef) === undefined || !target.isSecret(schema)) {
+    if (
+      !("type" in schema) ||
+      (each.value ?? each.secretRef) === undefined ||
+      each.value?.kind === "sealed" ||
+      !target.isSecret(schema)
+    ) {
       sealed.push(each);
       continue;
     }

@@ -1,6 +1,6 @@
 /** Finds the requirements of other services that a change breaks by deleting, creating or moving nodes. */
 import { listPathText, subtreeRoots } from "../../model/path.ts";
-import type { ServiceLink } from "../desired-state.ts";
+import { type ServiceLink, MANUAL_EDIT } from "../desired-state.ts";
 import { unmetRequirement } from "../status.ts";
 import { DeviceDraft } from "./device-draft.ts";
 import type { Explanation } from "./explanation.ts";
@@ -39,7 +39,8 @@ function writers(draft: DeviceDraft, explained: readonly Explanation[]): (link: 
   const deleted = new Map<string, string>();
   const written = new Map<string, string>();
   for (const each of explained) {
-    if (each.kind === "removed") deleted.set(each.path, each.service);
+    if (each.kind === "removed" || (each.kind === "case-ended" && each.service === MANUAL_EDIT))
+      deleted.set(each.path, each.service);
     if (each.kind === "set" || each.kind === "created" || each.kind === "placed")
       for (const root of subtreeRoots(each.path)) written.set(root, each.service);
   }

@@ -124,7 +124,32 @@ export function propose(
     ),
   );
   if (missing.length > 0) return failure(missing);
+  return ok(
+    proposalOf(state, {
+      drafts,
+      changes,
+      definitions,
+      explanations,
+      asserted,
+      cleared: (id) => absentPaths(yieldsOn(id, changes)),
+      writers: (device, path) => writers.get(`${device} ${path}`),
+    }),
+  );
+}
 
+interface Drafted {
+  readonly drafts: ReadonlyMap<DeviceId, DeviceDraft>;
+  readonly changes: readonly Change[];
+  readonly definitions: readonly DefinitionWrite[];
+  readonly explanations: readonly Explanation[];
+  /** Paths that the change states, whether or not their values change. */
+  readonly asserted: ReadonlyMap<DeviceId, readonly string[]>;
+  readonly cleared: (device: DeviceId) => readonly string[];
+  readonly writers: (device: DeviceId, path: string) => string | undefined;
+}
+
+export function proposalOf(state: DesiredState, drafted: Drafted): Proposal {
+  const { drafts, changes, definitions, explanations, asserted, cleared, writers } = drafted;
   const touched = new Map<DeviceId, readonly string[]>();
   for (const [id, draft] of drafts) {
     const paths = [...(asserted.get(id) ?? []), ...writtenPaths(draft)];
@@ -139,11 +164,9 @@ export function propose(
     const paths = [...(touched.get(id) ?? []), ...judgedPaths(names, draft)];
     if (paths.length > 0) judged.set(id, judgedBy(draft, draft.writes(), paths));
   }
-  return ok({
+  return {
     explanations,
-    wishes: [...touched.keys()]
-      .sort()
-      .map((id) => wishOf(draftOf(drafts, id), asserted.get(id) ?? [], absentPaths(yieldsOn(id, changes)))),
+    wishes: [...touched.keys()].sort().map((id) => wishOf(draftOf(drafts, id), asserted.get(id) ?? [], cleared(id))),
     devices: [...touched.keys()].sort(),
     body: {
       format: "tenure-revision/1",
@@ -157,7 +180,7 @@ export function propose(
         definitions: [...new Set([...definitions.map((each) => each.name), ...definitionNames(changes)])].sort(),
       }),
     },
-  });
+  };
 }
 
 function dependenciesOf(change: Change): readonly SubmittedDependencies[] {
@@ -192,7 +215,7 @@ function yieldsOn(device: DeviceId, changes: readonly Change[]): readonly Yield[
   return changes.flatMap((change) => (change.kind === "put" ? (change.yields.get(device) ?? []) : []));
 }
 
-export function absentPaths(yields: readonly Yield[]): readonly string[] {
+function absentPaths(yields: readonly Yield[]): readonly string[] {
   return yields.filter(({ absent, relation }) => absent === true && relation === "owns").map(({ text }) => text);
 }
 
@@ -277,15 +300,12 @@ function statuses(
   state: DesiredState,
   drafts: ReadonlyMap<DeviceId, DeviceDraft>,
   changes: readonly Change[],
-  writers: ReadonlyMap<string, string>,
+  writers: Drafted["writers"],
 ): readonly StatusWrite[] {
   const removed = new Set(changes.filter((change) => change.kind === "remove").map((change) => change.name));
   const submitted = new Set(changes.map((change) => change.name));
   const affected = new Set([...submitted, ...servicesNear(drafts)]);
-  const cause = {
-    kind: "submission" as const,
-    writers: (device: DeviceId, path: string) => writers.get(`${device} ${path}`),
-  };
+  const cause = { kind: "submission", writers } as const;
   const writes: StatusWrite[] = [];
   for (const service of [...affected].sort()) {
     if (removed.has(service)) continue;

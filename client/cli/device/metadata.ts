@@ -1,6 +1,6 @@
 /** The options that set and remove labels and variables. */
 import type { Option } from "commander";
-import { type PositionedValue, jsonData, readYaml } from "../../../codec/yaml/read-yaml.ts";
+import { type PositionedValue, jsonData, readYamlDocument } from "../../../codec/yaml/read-yaml.ts";
 import type { MetadataChange, Variable, Variables } from "../../../model/device-metadata.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
@@ -57,10 +57,8 @@ async function readVariables(path: string): Promise<Variables> {
 }
 
 function oneDocument(source: string, text: string): PositionedValue {
-  const read = readYaml(source, text);
+  const read = readYamlDocument(source, text);
   if (read.kind === "error")
     throw new CliError({ code: "usage", message: `invalid YAML in ${source}`, diagnostics: read.diagnostics });
-  const [document, second] = read.value;
-  if (document === undefined || second !== undefined) throw usageError(`${source} must hold one YAML document`);
-  return document;
+  return read.value;
 }

@@ -30,12 +30,13 @@ import { ExitCode } from "../exit-code.ts";
 import { PROTOCOL_NAMES, wholeListLines } from "../request-text.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addVerb, argument, choice, repeated } from "../verb.ts";
-import { type FileReading, TOLERANT_READ, fitting, formatOfFile, readDataOrGoal } from "./data-file.ts";
+import { TOLERANT_READ, fitting, formatOfFile } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { secretConcealer } from "./marked-secrets.ts";
 import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
+import { type FileReading, readDataOrGoal } from "../../../plan/device/read-data-file.ts";
 
 interface CompareOptions extends SchemaOptions, ProfileOptions {
   readonly defaults: ServerDefaultsMode;
@@ -158,7 +159,7 @@ function compareFiles(
     observed,
     clear,
     shown: { ...shown, findings },
-    scopeErrors: unmanagedDeletes(endangered, options.allowDeleteUnmanaged ?? []),
+    scopeErrors: unmanagedDeletes(endangered, options.allowDeleteUnmanaged ?? [], observed.schema),
   };
 }
 

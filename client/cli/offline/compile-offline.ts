@@ -25,11 +25,10 @@ import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { findDefinition } from "../../../services/documents/find-definition.ts";
 import { type Proposal, type ProposeOptions, type PutInstance, propose } from "../../../services/ownership/propose.ts";
 import { CliError } from "../../cli-error.ts";
-import { readTextFile } from "../../text-file.ts";
 import { explanationText } from "../proposal-text.ts";
 import type { Session } from "../session.ts";
 import { table } from "../table.ts";
-import { fitting, formatOfFile, readData } from "./data-file.ts";
+import { fitting, formatOfFile } from "./data-file.ts";
 import { findingLine, plural, reportWarnings } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
@@ -38,6 +37,8 @@ import { offlineSecrets, secretConcealer } from "./marked-secrets.ts";
 import type { SchemaOptions } from "./schema-options.ts";
 import { type MetadataOptions, metadataOf } from "../device/metadata.ts";
 import type { DeviceMetadata } from "../../../model/device-metadata.ts";
+import { readData } from "../../../plan/device/read-data-file.ts";
+import { readServiceFiles } from "../changes/service-files.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
 
@@ -53,6 +54,7 @@ export interface CompiledItem {
   readonly relation: "owns" | "depends";
   readonly path: string;
   readonly value?: string;
+  readonly absent?: true;
   readonly scope: LinkScope;
   readonly onRemove: "delete" | "keep";
   /** `file:line:column` of what says it. */
@@ -91,8 +93,9 @@ export async function compileOffline(
   names: readonly string[],
   options: ServiceCompileOptions,
 ): Promise<OfflineCompilation> {
-  const files = await Promise.all(names.map(readTextFile));
-  const submission = accepted(readSubmission(files));
+  const documents = readSubmission((await readServiceFiles(names)).files);
+  if (documents.kind === "ok") reportWarnings(session, documents.warnings);
+  const submission = accepted(documents);
   const policy = options.policy === undefined ? undefined : await readPolicyFile(options.policy);
   const schema = await loadSchema(session, options);
   const profile = await chosenProfile(options);
@@ -235,6 +238,7 @@ function deviceOf(
     service: each.service,
     relation: each.relation,
     path: each.text,
+    ...(each.absent && { absent: true }),
     ...(each.value === undefined ? {} : { value: displayValue(each.value) }),
     scope: scopes.get(`${each.service} ${each.relation} ${each.text}`) ?? each.scope ?? "node",
     onRemove: each.onRemove,
@@ -263,7 +267,7 @@ function textOf({ devices, services }: CompiledServices, refusedBy: string | und
   );
   for (const { device, items, explanations, findings } of devices) {
     const rows = items.map((each) => [
-      each.relation,
+      each.absent === true ? "absent" : each.relation,
       each.value === undefined ? each.path : `${each.path} = ${shown(each.value)}`,
       each.scope,
       each.onRemove,

@@ -11,12 +11,13 @@ import type { DataTree } from "../../../model/tree.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addVerb, argument, choice } from "../verb.ts";
-import { DATA_FORMATS, type DataFormat, TOLERANT_READ, fitting, formatOfFile, readData } from "./data-file.ts";
+import { DATA_FORMATS, type DataFormat, TOLERANT_READ, fitting, formatOfFile } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { countSecrets } from "./marked-secrets.ts";
 import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
+import { readData } from "../../../plan/device/read-data-file.ts";
 
 interface ConvertOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;

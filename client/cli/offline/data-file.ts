@@ -1,14 +1,6 @@
-/** Data from a file, whatever of the usual shapes it has. */
-import { dataFromJson, dataFromJsonText } from "../../../codec/json/data-from-json.ts";
-import { memberOf } from "../../../codec/json/json-value.ts";
-import { parseJson } from "../../../codec/json/parse-json.ts";
-import { dataFromXmlText } from "../../../codec/xml/data-from-xml-text.ts";
-import type { ReadDataOptions } from "../../../codec/data-reading.ts";
-import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
-import type { Schema } from "../../../model/schema.ts";
-import type { ReadScope, ReadTree } from "../../../codec/data-scope.ts";
-import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import { deviceReadOptions } from "../../../plan/device/managed-scope.ts";
+/** The format and the errors of a data file on the command line. */
+import type { ReadTree } from "../../../codec/data-scope.ts";
+import type { Result } from "../../../model/diagnostic.ts";
 import { withProfileHints } from "./device-profile.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import type { TextFile } from "../../text-file.ts";
@@ -26,22 +18,6 @@ export function formatOfFile({ name, text }: TextFile): DataFormat {
   throw usageError(`${name} is neither XML nor JSON: it begins with ${JSON.stringify(first ?? "")}`);
 }
 
-/**
- * Reads a file as `readData` does, and JSON also in the form of goal files and observations: fingerprints in the place of secrets, opaque
- * content.
- */
-export function readDataOrGoal(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
-  if (options.format !== "json" || RESTCONF_DATA.test(file.text) || GNMIC_OUTPUT.test(file.text))
-    return readData(schema, file, options);
-  const goal = dataFromJsonText(schema, file.text, { ...readingOf(file, options), dialect: "tenure" });
-  const unread = ({ unmanaged = [] }: ReadTree): number => unmanaged.length;
-  if (goal.kind === "ok" && unread(goal.value) === 0) return goal;
-  const plain = readData(schema, file, options);
-  if (goal.kind === "ok") return plain.kind === "ok" && unread(plain.value) < unread(goal.value) ? plain : goal;
-  // What is wrong with the file and not with the form that it does not have.
-  return plain.kind === "error" && goal.diagnostics.length < plain.diagnostics.length ? goal : plain;
-}
-
 export const TOLERANT_READ =
   "for a device's output, use a profile with unknownNodes: warn and invalidValues: warn, such as --profile netconf-generic";
 
@@ -56,99 +32,4 @@ export async function fitting(result: Result<ReadTree>, { name }: TextFile, reme
     diagnostics: read.diagnostics,
     ...(remedy === undefined ? {} : { remedy }),
   });
-}
-
-/**
- * Reads a file. A leaf without a tag that makes it a default is one that was set, unless `defaultsMode` says otherwise.
- * - XML: one top-level node, or several one after another as `yanglint` writes them, or what NETCONF and RESTCONF put
- *   around data.
- * - JSON: RFC 7951, or the datastore resource of RESTCONF (`ietf-restconf:data`).
- * An empty configuration is `<data/>` or `<config/>` of NETCONF, or `{}`, never an empty file.
- * Errors: those of the readers, each with its place in the file.
- */
-export function readData(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
-  const { text } = file;
-  const reading = readingOf(file, options);
-  if (options.format === "json") {
-    if (GNMIC_OUTPUT.test(text)) return refuseGnmicOutput(file);
-    return RESTCONF_DATA.test(text) ? readRestconfJson(schema, text, reading) : dataFromJsonText(schema, text, reading);
-  }
-  const document = dataFromXmlText(schema, text, reading);
-  // A file without any element is no empty configuration but a reading that went wrong.
-  if (!/<[^?!]/.test(text)) return document;
-  if (document.kind === "ok" || document.diagnostics[0]?.code !== "xml-syntax") return document;
-  // More than one element at the top is no XML document, but a usual data file: tried before it is refused.
-  const several = dataFromXmlText(schema, WRAP_START + withoutDeclaration(text) + WRAP_END, reading);
-  if (several.kind === "ok") return several;
-  return several.diagnostics[0]?.code === "xml-syntax" ? document : unshifted(several.diagnostics);
-}
-
-const RESTCONF_DATA = /^\s*\{\s*"ietf-restconf:data"/;
-
-/** A notification, alone or in an array. RFC 7951 data never starts with an unqualified name. */
-const GNMIC_OUTPUT = /^\s*(?:\[\s*)?\{\s*"(?:source|timestamp|time|prefix|updates)"(?=\s*:)(?:[^]*?"(?:Path|values)")/;
-
-function refuseGnmicOutput({ name }: TextFile): Result<never> {
-  const diagnostic: Diagnostic = {
-    code: "wrong-json-type",
-    severity: "error",
-    message: "this is gnmic output (gNMI notifications), not configuration data",
-    places: [{ kind: "source", position: { source: name, line: 1, column: 1 } }],
-    expected: 'RFC 7951 data from the root: {"MODULE:NODE": ...}',
-    remedy: "get the path / in JSON_IETF encoding and extract its value: jq '.[0].updates[0].values[]'",
-  };
-  return { kind: "error", diagnostics: [diagnostic] };
-}
-
-export type FileReading = Pick<ReadDataOptions, "nodes"> &
-  Partial<Pick<ReadDataOptions, "defaultsMode">> & {
-    readonly format: DataFormat;
-    readonly profile?: DeviceProfile | undefined;
-    /** A profile makes the read tolerant, except of a `desired` file. An `observed` one may always have deactivated nodes. */
-    readonly role?: "desired" | "observed";
-  };
-type Reading = ReadDataOptions & { readonly source: string };
-
-const DEACTIVATED_ONLY: ReadScope = {
-  tolerated: new Set(["deactivated"]),
-  exclusionOf: () => undefined,
-  isSecret: () => false,
-};
-
-function readingOf(
-  { name }: TextFile,
-  { nodes, defaultsMode = "report-all-tagged", profile, role }: FileReading,
-): Reading {
-  const strict: Reading = { unknown: "error", nodes, defaultsMode, source: name };
-  if (profile === undefined) return role === "observed" ? { ...strict, scope: DEACTIVATED_ONLY } : strict;
-  return role === "desired"
-    ? { ...strict, encoding: profile }
-    : { ...deviceReadOptions(profile, defaultsMode), ...strict };
-}
-
-function readRestconfJson(schema: Schema, text: string, reading: Reading): Result<ReadTree> {
-  const json = parseJson(text, reading);
-  if (json.kind === "error") return json;
-  const data = json.value.kind === "object" ? memberOf(json.value, "ietf-restconf:data") : undefined;
-  return dataFromJson(schema, data ?? json.value, reading);
-}
-
-const WRAP_START = '<nc:data xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0">';
-const WRAP_END = "</nc:data>";
-
-/** A declaration may stand at the very beginning only; blanks in its place keep every column. */
-function withoutDeclaration(text: string): string {
-  return text.replace(/^<\?xml[ \t\r\n][^>]*\?>/, (declaration) => declaration.replace(/[^\r\n]/g, " "));
-}
-
-function unshifted(diagnostics: readonly Diagnostic[]): Result<never> {
-  const moved = diagnostics.map((each) => ({
-    ...each,
-    places: each.places.map((place) =>
-      place.kind === "source" && place.position.line === 1
-        ? { ...place, position: { ...place.position, column: Math.max(1, place.position.column - WRAP_START.length) } }
-        : place,
-    ),
-  }));
-  return { kind: "error", diagnostics: moved };
 }

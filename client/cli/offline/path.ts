@@ -41,7 +41,7 @@ export function addPath(program: Command, cli: CliRun): void {
       moduleOption(),
       featuresOption(),
       capabilitiesOption(),
-      choice("--from <form>", "how the path is written", PATH_FORMS).makeOptionMandatory(),
+      choice("--from <form>", "how the path is written; instance includes short paths", PATH_FORMS).default("instance"),
       choice("--to <form>", "how to write it", PATH_FORMS).makeOptionMandatory(),
     ],
     run: async ({ session, args, options }) => {

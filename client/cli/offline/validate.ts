@@ -13,7 +13,7 @@ import {
 import { validateTree } from "../../../model/validation/validate-tree.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addVerb, argument, choice, option } from "../verb.ts";
-import { DATA_FORMATS, type DataFormat, formatOfFile, readData } from "./data-file.ts";
+import { DATA_FORMATS, type DataFormat, formatOfFile } from "./data-file.ts";
 import { findingLine, plural } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
 import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
@@ -26,6 +26,7 @@ import {
   withProfileHints,
 } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
+import { readData } from "../../../plan/device/read-data-file.ts";
 
 interface ValidateOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;

@@ -1,0 +1,59 @@
+/** Compiles a stored `set`, `delete` or `load` request for each of its devices. */
+import { setImmediate } from "node:timers/promises";
+import { EDIT_PLACE, type EditDocument } from "../../../contract/documents.ts";
+import { type Result, mapOk } from "../../../model/diagnostic.ts";
+import { byDevice } from "../../../services/compile/device-results.ts";
+import { type SecretKeeper, sealYields } from "../../../services/compile/secret-values.ts";
+import { type CompiledEdit, compileEdit } from "../../../services/edits/compile-edit.ts";
+import type { Edit } from "../../../services/edits/edit.ts";
+import type { EditTarget } from "../../../services/edits/file-yields.ts";
+import { proposeEdit } from "../../../services/edits/propose-edit.ts";
+import { readFormat } from "../../documents.ts";
+import { type CompiledSubmission, must, schemasFor, stateFor } from "../compile-submission.ts";
+import { desiredNow } from "../desired-now.ts";
+import type { GraphContext } from "../graph-context.ts";
+import { secretKeepers } from "../service-secrets.ts";
+
+export async function compileStoredEdit(
+  context: GraphContext,
+  digest: string,
+  actor: string,
+): Promise<CompiledSubmission> {
+  const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
+  const edit = await decrypted(context, document);
+  const state = await stateFor(await desiredNow(context.store), document.devices, []);
+  const keeperOf = secretKeepers(context.store, context.openSecrets);
+  const results = [];
+  for (const id of document.devices) {
+    await setImmediate();
+    const record = await context.device(id);
+    const desired = state.devices.get(id) ?? (await context.imported(record));
+    const target: EditTarget = {
+      device: record.name,
+      desired,
+      schema: await context.schemaOf(desired.moduleSet),
+      profile: context.profileOf(record),
+      isSecret: (node) => context.isSecret(record, node),
+      acceptsLiteral: () => true,
+    };
+    results.push({ id, device: record.name, result: await compileSealed(edit, target, keeperOf(id)) });
+  }
+  return {
+    state,
+    proposal: must(proposeEdit(state, await schemasFor(context, state), must(byDevice(results)), actor)),
+  };
+}
+
+async function decrypted({ store, openSecrets }: GraphContext, { edit }: EditDocument): Promise<Edit> {
+  if (openSecrets === undefined) throw new RangeError("the server has no secret key");
+  return JSON.parse((await openSecrets()).unseal(edit, EDIT_PLACE, await store.sealedDocuments.get(edit))) as Edit;
+}
+
+async function compileSealed(edit: Edit, target: EditTarget, secrets: SecretKeeper): Promise<Result<CompiledEdit>> {
+  const compiled = compileEdit(edit, target);
+  if (compiled.kind === "error") return compiled;
+  return mapOk(await sealYields(compiled.value.yields, { ...target, secrets }), (yields) => ({
+    ...compiled.value,
+    yields,
+  }));
+}

@@ -1,0 +1,50 @@
+/** Reads the files and directories that `service put` and `service compile` are given. */
+import { realpath, stat } from "node:fs/promises";
+import { dirname, relative } from "node:path";
+import type { SubmittedFiles } from "../../../services/documents/origins.ts";
+import { usageError } from "../../cli-error.ts";
+import { listFiles } from "../../list-files.ts";
+import { readTextFile } from "../../text-file.ts";
+
+export interface DirectoryOptions {
+  readonly prune?: true;
+  readonly origin?: string;
+}
+
+type SubmittedFile = SubmittedFiles["files"][number];
+
+export async function readServiceFiles(
+  paths: readonly string[],
+  { prune, origin }: DirectoryOptions = {},
+): Promise<SubmittedFiles> {
+  const files: SubmittedFile[] = [];
+  const directories: string[] = [];
+  for (const path of paths) {
+    const kind = await stat(path).catch(() => undefined);
+    if (kind?.isDirectory() === true) {
+      const root = origin ?? (await realpath(path));
+      directories.push(root);
+      files.push(...(await readDirectory(path, root)));
+    } else
+      files.push({
+        ...(await readTextFile(path)),
+        directory: kind?.isFile() === true ? await realpath(dirname(path)) : undefined,
+      });
+  }
+  if (directories.length === 0 && (prune ?? origin) !== undefined)
+    throw usageError("--prune and --origin need a directory");
+  if (files.length === 0 && prune !== true)
+    throw usageError(`no .yaml, .yml or .json documents in ${paths.join(", ")}`);
+  return directories.length === 0 ? { files } : { files, directories, prune };
+}
+
+/** A file that holds only comments counts as deleted. */
+async function readDirectory(directory: string, root: string): Promise<readonly SubmittedFile[]> {
+  const files: SubmittedFile[] = [];
+  for (const path of await listFiles(directory, /\.(?:ya?ml|json)$/iu, "strict")) {
+    const file = await readTextFile(path);
+    if (/^[ \t]*(?!---\s*$)[^\s#]/mu.test(file.text))
+      files.push({ ...file, directory: [root, relative(directory, dirname(path))].filter(Boolean).join("/") });
+  }
+  return files;
+}

@@ -1,0 +1,42 @@
+/** Tracks the directory that each instance was put from, so that `--prune` finds those that are gone. */
+import { isAtOrBelow } from "../../model/path.ts";
+import type { ServiceState } from "../desired-state.ts";
+import type { PutInstance, RemoveInstance } from "../ownership/propose.ts";
+
+export interface SubmittedFiles {
+  readonly files: readonly { readonly name: string; readonly text: string; readonly directory?: string | undefined }[];
+  /** The directories that were submitted whole. */
+  readonly directories?: readonly string[] | undefined;
+  readonly prune?: boolean | undefined;
+}
+
+function isSubmitted({ directories = [] }: SubmittedFiles, directory: string | undefined): boolean {
+  return directory !== undefined && directories.some((root) => isAtOrBelow(directory, root));
+}
+
+export function prunedInstances(
+  submission: SubmittedFiles,
+  submitted: readonly { readonly name: string }[],
+  services: readonly ServiceState[],
+): readonly RemoveInstance[] {
+  if (submission.prune !== true) return [];
+  const names = new Set(submitted.map(({ name }) => name));
+  return services
+    .filter(({ name, details }) => !names.has(name) && isSubmitted(submission, details?.origin))
+    .map(({ name }) => ({ kind: "remove", name }));
+}
+
+/** An instance gets an origin when its directory is put. After that the origin follows its file. */
+export function withOrigins(
+  submission: SubmittedFiles,
+  changes: readonly PutInstance[],
+  services: ReadonlyMap<string, ServiceState>,
+): readonly PutInstance[] {
+  const directories = new Map(submission.files.map(({ name, directory }) => [name, directory]));
+  return changes.map((change) => {
+    const directory = directories.get(change.position.source);
+    const recorded = services.get(change.name)?.details?.origin;
+    const origin = recorded !== undefined || isSubmitted(submission, directory) ? (directory ?? recorded) : undefined;
+    return origin === undefined ? change : { ...change, details: { ...change.details, origin } };
+  });
+}

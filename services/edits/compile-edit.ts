@@ -1,0 +1,107 @@
+/** Types an edit against the schema of one device. */
+import { type PositionedValue, readYamlDocument } from "../../codec/yaml/read-yaml.ts";
+import {
+  type Diagnostic,
+  type Result,
+  type SourcePosition,
+  allOk,
+  failure,
+  mapOk,
+  ok,
+} from "../../model/diagnostic.ts";
+import { formatInstancePath, isInSubtree } from "../../model/path.ts";
+import { type DataSchemaNode, isParentSchema } from "../../model/schema.ts";
+import { scalarAt } from "../compile/data-template.ts";
+import { withPlacement } from "../compile/entry-keys.ts";
+import { type NodePlace, type YieldContext, absentYield, nodeYields } from "../compile/node-yields.ts";
+import type { Yield } from "../compile/yield.ts";
+import { MANUAL_EDIT } from "../desired-state.ts";
+import { parseDevicePath } from "./device-path.ts";
+import type { Edit, LoadEdit, SetEdit } from "./edit.ts";
+import { type EditTarget, fileYields } from "./file-yields.ts";
+
+export interface CompiledEdit {
+  readonly yields: readonly Yield[];
+  /** Subtrees in which everything but the yields is deleted. */
+  readonly clear: readonly string[];
+}
+
+export type EditDiagnosticCode = "edit-path" | "not-set";
+
+export function compileEdit(edit: Edit, target: EditTarget): Result<CompiledEdit> {
+  const writer = startOf(edit.kind === "load" ? edit.file.name : "PATH");
+  const context = {
+    target,
+    base: { service: MANUAL_EDIT, relation: "owns", scope: undefined, onRemove: "delete", writer },
+  } as const;
+  if (edit.kind === "load") return compileLoad(edit, context);
+  const parsed = parseDevicePath(target.schema, target.desired, edit.path);
+  if (parsed.kind === "error") return parsed;
+  const { path, schema } = parsed.value;
+  if (schema === undefined)
+    return failure([
+      editProblem("edit-path", `cannot ${edit.kind} the whole configuration`, "tenure load DEVICE FILE --replace /"),
+    ]);
+  const place = { path, schema, position: writer };
+  if (edit.kind === "set") return mapOk(setYields(edit, place, context), (yields) => ({ yields, clear: [] }));
+  return mapOk(absentYield(place, context), () => ({ yields: [], clear: [formatInstancePath(path)] }));
+}
+
+function setYields(edit: SetEdit, place: NodePlace, context: YieldContext): Result<readonly Yield[]> {
+  const data = valueOf(edit, place.schema);
+  const yields = data.kind === "ok" ? nodeYields(place, data.value, context) : data;
+  if (yields.kind === "error" || edit.insert === undefined) return yields;
+  const { where, anchor } = edit.insert;
+  const keys = argumentData(`--${where}`, anchor, place.schema.kind === "list" && anchor?.startsWith("{") === true);
+  if (keys.kind === "error") return keys;
+  return withPlacement(
+    yields.value,
+    place.schema,
+    { where, anchor: keys.value, position: place.position },
+    context.target,
+  );
+}
+
+function valueOf({ value, secretRef }: SetEdit, schema: DataSchemaNode): Result<PositionedValue | undefined> {
+  if (secretRef !== undefined) return argumentData("--secret-ref", JSON.stringify({ secretRef }), true);
+  return argumentData(
+    "VALUE",
+    value,
+    isParentSchema(schema) || (schema.kind === "leaf-list" && /^\[.*\]$/su.test(value ?? "")),
+  );
+}
+
+function argumentData(name: string, text: string | undefined, isYaml: boolean): Result<PositionedValue | undefined> {
+  if (text === undefined) return ok(undefined);
+  return isYaml ? readYamlDocument(name, text) : ok(scalarAt(text, startOf(name)));
+}
+
+function compileLoad(
+  { file, replace = [] }: LoadEdit,
+  { base, target }: YieldContext & { readonly target: EditTarget },
+): Result<CompiledEdit> {
+  const yields = fileYields(file, base, target);
+  if (yields.kind === "error") return yields;
+  const subtrees = replace.map((text): Result<string> => {
+    const parsed = parseDevicePath(target.schema, target.desired, text);
+    if (parsed.kind === "error") return parsed;
+    const root = formatInstancePath(parsed.value.path);
+    if (yields.value.some((each) => isInSubtree(each.text, root))) return ok(root);
+    return failure([
+      editProblem(
+        "not-set",
+        `${file.name} has nothing at ${root}`,
+        "correct --replace, or delete the subtree with tenure delete",
+      ),
+    ]);
+  });
+  return mapOk(allOk(subtrees), (clear) => ({ yields: yields.value, clear }));
+}
+
+function startOf(source: string): SourcePosition {
+  return { source, line: 1, column: 1 };
+}
+
+export function editProblem(code: EditDiagnosticCode, message: string, remedy: string): Diagnostic {
+  return { code, severity: "error", message, places: [], remedy };
+}

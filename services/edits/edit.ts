@@ -1,0 +1,21 @@
+/** The request of `tenure set`, `delete` or `load`. Paths may be short. */
+import type { RuleInsert } from "../documents/rule-fields.ts";
+
+export type Edit = SetEdit | { readonly kind: "delete"; readonly path: string } | LoadEdit;
+
+export interface SetEdit {
+  readonly kind: "set";
+  readonly path: string;
+  /** A leaf takes the string as it is. Other nodes take YAML or JSON. */
+  readonly value?: string | undefined;
+  readonly secretRef?: string | undefined;
+  readonly insert?: { readonly where: RuleInsert["where"]; readonly anchor?: string | undefined } | undefined;
+}
+
+export interface LoadEdit {
+  readonly kind: "load";
+  /** XML, JSON or YAML, from the top of the configuration. */
+  readonly file: { readonly name: string; readonly text: string };
+  /** Subtrees in which everything that the file lacks is deleted. */
+  readonly replace?: readonly string[] | undefined;
+}

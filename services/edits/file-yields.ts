@@ -1,0 +1,92 @@
+/** Reads the configuration file of `tenure load`. */
+import { itemsOf } from "../../codec/items.ts";
+import { readYamlDocument } from "../../codec/yaml/read-yaml.ts";
+import { type Result, allOk, failure, ok } from "../../model/diagnostic.ts";
+import { type Item, isConfigured } from "../../model/item.ts";
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
+import { displayValue } from "../../model/value.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { readDataOrGoal } from "../../plan/device/read-data-file.ts";
+import { type YieldBase, bareYield, inListedOrder, memberYields } from "../compile/node-yields.ts";
+import { ruleProblem } from "../compile/rule-problem.ts";
+import type { CompileTarget, Yield } from "../compile/yield.ts";
+import type { DesiredDevice } from "../desired-state.ts";
+import { itemValue } from "../ownership/assert-yields.ts";
+import type { LoadEdit } from "./edit.ts";
+
+export interface EditTarget extends CompileTarget {
+  readonly desired: DesiredDevice;
+  readonly profile: DeviceProfile;
+}
+
+type Yields = Result<readonly Yield[]>;
+
+const FINGERPRINT = /^secret [^\s:]+:[0-9a-f]{12}$/u;
+
+export function fileYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
+  const isYaml = /\.ya?ml$/iu.test(file.name) || !/^\s*[<{[]/u.test(file.text);
+  const yields = isYaml ? yamlYields(file, base, target) : treeYields(file, base, target);
+  return yields.kind === "ok" ? allOk(yields.value.map((each) => withStoredSecret(each, target))) : yields;
+}
+
+function yamlYields({ name, text }: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
+  const data = readYamlDocument(name, text);
+  if (data.kind === "error") return data;
+  if (data.value.kind === "map")
+    return memberYields({ path: [], schema: undefined }, data.value.entries, { base, target });
+  return failure([
+    ruleProblem(
+      "rule-value",
+      "not a YANG-modelled configuration",
+      base.writer,
+      "XML, JSON or a YAML map of top-level nodes; CLI syntax is not supported",
+    ),
+  ]);
+}
+
+function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
+  const profile = { ...target.profile, unknownNodes: "error", invalidValues: "error" } as const;
+  const tree = readDataOrGoal(target.schema, file, {
+    format: /^\s*</u.test(file.text) ? "xml" : "json",
+    nodes: "config",
+    profile,
+  });
+  if (tree.kind === "error") return tree;
+  const { unmanaged = [] } = tree.value;
+  if (unmanaged.length > 0)
+    return failure(
+      unmanaged.map(({ path, message }) =>
+        ruleProblem("rule-not-writable", `${path} is unmanaged: ${message}`, base.writer, "a file without this node"),
+      ),
+    );
+  return ok(
+    itemsOf(tree.value)
+      .filter(isConfigured)
+      .map((item) => itemYield(item, base, target)),
+  );
+}
+
+function itemYield(item: Item, base: YieldBase, target: EditTarget): Yield {
+  const parsed = parseInstancePath(target.schema, item.path);
+  if (parsed.kind === "error" || parsed.value.schema === undefined)
+    throw new RangeError("an item of a tree is in its schema");
+  const made = bareYield({ path: parsed.value.path, schema: parsed.value.schema }, base);
+  return inListedOrder(item.kind === "anydata" ? { ...made, opaque: item } : { ...made, value: itemValue(item) });
+}
+
+/** `tenure show` prints fingerprints for secrets. Loading its output keeps the secrets, and never sends a fingerprint. */
+function withStoredSecret(made: Yield, { desired }: EditTarget): Result<Yield> {
+  const shown = made.value === undefined ? "" : displayValue(made.value);
+  if (!FINGERPRINT.test(shown)) return ok(made);
+  const item = desired.items.get(made.text)?.item;
+  const value = item && itemValue(item);
+  if (value !== undefined && displayValue(value) === shown) return ok({ ...made, value });
+  return failure([
+    ruleProblem(
+      "rule-value",
+      `${made.text} is a redacted secret that the device does not have there`,
+      made.writer,
+      "the secret itself",
+    ),
+  ]);
+}
