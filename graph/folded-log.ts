@@ -29,6 +29,8 @@ export interface FoldedLogOptions<Table, Event> {
   readonly apply: (table: Table, event: Event) => Table;
   /** After this many bytes of events the file restarts with the table. Default: 4 MiB. */
   readonly compactBytes?: number | undefined;
+  /** Writes nothing before the first event. */
+  readonly lazy?: boolean;
 }
 
 const COMPACT_BYTES = 4 * 1024 * 1024;
@@ -40,16 +42,18 @@ export async function openFoldedLog<Table, Event extends object>(
   type Decide = (table: Table) => Event | undefined;
   const { path, files, apply, compactBytes = COMPACT_BYTES } = options;
   const folder = dirname(path);
-  await files.makeFolder(folder);
   let table: Table = await readTable(options);
   /** Undefined while the file has to be restarted. */
-  let file: { readonly lines: AppendLog; readonly start: number } | undefined = await restart();
+  let file: { readonly lines: AppendLog; readonly start: number } | undefined = options.lazy
+    ? undefined
+    : await restart();
   let batch: { readonly deciders: Decide[]; readonly tables: Promise<readonly Table[]> } | undefined;
   let isClosed = false;
   const mutex = createMutex();
 
   async function restart(): Promise<{ readonly lines: AppendLog; readonly start: number }> {
     const first = encodeLine({ kind: "table", table });
+    await files.makeFolder(folder);
     await replaceFile(files, path, join(folder, `tmp-${randomUUID()}`), first);
     await files.syncFolder(folder);
     return { lines: await openAppendLog({ path, size: first.byteLength, files }), start: first.byteLength };
@@ -97,26 +101,36 @@ export async function openFoldedLog<Table, Event extends object>(
   };
 }
 
-function encodeLine(line: object): Uint8Array {
+export function encodeLine(line: object): Uint8Array {
   const text = canonicalJson(line);
   return Buffer.from(`${digestOf(text)} ${text}\n`, "utf8");
 }
 
 async function readTable<Table, Event extends object>(options: FoldedLogOptions<Table, Event>): Promise<Table> {
-  const { path, name, files, apply } = options;
+  const { path, files, apply } = options;
   let table = options.empty;
   if ((await files.size(path)) === undefined) return table;
+  for (const decoded of decodeLines(await files.read(path), options)) {
+    const line = decoded as Event | { readonly table: Table };
+    table = "table" in line ? line.table : apply(table, line);
+  }
+  return table;
+}
+
+/** Error: `journal-broken` for a damaged line. */
+export function* decodeLines(
+  bytes: Uint8Array,
+  { path, name }: { readonly path: string; readonly name: string },
+): Generator {
   let record = 0;
   // A tail without a newline was never acknowledged.
-  for (const { text } of completeLines(await files.read(path))) {
+  for (const { text } of completeLines(bytes)) {
     record += 1;
     const json = text.slice(65);
     if (digestOf(json) !== text.slice(0, 64)) {
       const message = `line ${record} of the ${name} does not have its digest`;
       throw new StoreError("journal-broken", message, { record, segment: path });
     }
-    const line = JSON.parse(json) as Event | { readonly table: Table };
-    table = "table" in line ? line.table : apply(table, line);
+    yield JSON.parse(json);
   }
-  return table;
 }

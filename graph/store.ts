@@ -6,6 +6,8 @@
  */
 import { join } from "node:path";
 import { type DataPaths, dataPaths } from "../runtime/paths.ts";
+import { type UserDirectory, openUserDirectory } from "./access/user-directory.ts";
+import { AuditLog } from "./audit/audit-log.ts";
 import { type BackupReport, writeBackup } from "./backup/write-backup.ts";
 import { type CheckFinding, type CheckOptions, checkStore } from "./check.ts";
 import { type DocumentStore, openDocumentStore } from "./documents/document-store.ts";
@@ -49,6 +51,8 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly sealedDocuments: SealedDocuments;
   readonly locks: Locks;
   readonly transactions: TransactionJournal;
+  readonly users: UserDirectory;
+  readonly audit: AuditLog;
   /** Tells a second opener where the API of this owner answers. */
   announce(api: string): Promise<void>;
   /** Invariants that do not hold; none when all is well. */
@@ -127,6 +131,11 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     });
     closers.push(() => graph.close());
     const reads = createReads(graph, documents);
+    const users = await openUserDirectory(paths.access, files);
+    closers.push(() => users.close());
+    const deviceName = async (id: string): Promise<string> => (await reads.device(id))?.name ?? id;
+    const audit = new AuditLog({ folder: paths.access, files, clock, journal, deviceName });
+    closers.push(() => audit.close());
     const reserveBytes = options.reserveBytes ?? DEFAULT_RESERVE_BYTES;
     const { writes, exclusive, writing, rebuild, record } = createWrites({
       dataFolder: paths.folder,
@@ -170,6 +179,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       },
       locks,
       transactions,
+      users,
+      audit,
       announce: (api) => owner.announce(api),
       check: () => upkeep.run(() => checkStore(checking)),
       prune: (request) =>
@@ -179,6 +190,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
               paths.folder,
               reserveBytes + ((await files.size(join(paths.graph, "graph.lbug"))) ?? 0),
             );
+            await audit.catchUp();
             return pruneHistory(pruning, request);
           }),
         ),
@@ -193,6 +205,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
               files,
               clock,
               exclusive,
+              accessFolder: paths.access,
               currentRevision: () => reads.currentRevision(),
             },
             folder,

@@ -14,6 +14,8 @@ export interface DataPaths {
   readonly sealedDocuments: string;
   readonly graph: string;
   readonly locks: string;
+  /** Users, the audit log and the key that signs requests to Temporal. */
+  readonly access: string;
   readonly secretKeys: string;
   readonly configFile: string;
   /** Device profiles that a person wrote. */
@@ -48,6 +50,7 @@ export function dataPaths(folder: string): DataPaths {
     sealedDocuments: join(folder, "secrets"),
     graph: join(folder, "graph"),
     locks: join(folder, "locks"),
+    access: join(folder, "access"),
     secretKeys: join(folder, "secret-keys"),
     configFile: join(folder, "config.yaml"),
     profiles: join(folder, "profiles"),

@@ -21,6 +21,8 @@ export interface BackupManifest {
   readonly segments: readonly ListedFile[];
   readonly documents: FileList;
   readonly secrets: FileList;
+  /** The user directory and the audit log; absent if there are none. */
+  readonly access?: readonly ListedFile[];
 }
 
 export interface ListedFile {
@@ -44,6 +46,7 @@ export function backupPaths(folder: string) {
     documents: join(folder, "documents"),
     documentList: join(folder, "documents.txt"),
     secrets: join(folder, "secrets"),
+    access: join(folder, "access"),
     secretList: join(folder, "secrets.txt"),
   };
 }

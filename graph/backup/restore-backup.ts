@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { type DataPaths, dataPaths } from "../../runtime/paths.ts";
 import { digestOf } from "../canonical-json.ts";
@@ -8,6 +9,7 @@ import { acquireOwnerLock } from "../owner-lock.ts";
 import { StoreError } from "../store-error.ts";
 import { type BackupManifest, backupBroken, backupPaths, fileWriter } from "./backup-files.ts";
 import { type ProvenBackup, verifyBackup } from "./verify-backup.ts";
+import { readAccessFile } from "./access-files.ts";
 
 export interface RestoreOptions {
   /** Folder of the backup. */
@@ -67,6 +69,9 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
     if (digestOf(bytes) !== sha256) throw backupBroken(`ciphertext ${name} of the backup was changed`, { file: name });
     await writer.write(join(paths.sealedDocuments, name), bytes);
   }
+  await setAside(paths.access, files);
+  for (const file of backup.manifest.access ?? [])
+    await writer.write(join(paths.access, file.name), await readAccessFile(source.access, file, files));
   const incoming = `${paths.journal}.incoming`;
   await files.remove(incoming);
   await files.makeFolder(incoming);
@@ -81,4 +86,9 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
   await files.remove(paths.graph);
   await files.rename(incoming, paths.journal);
   await files.syncFolder(paths.folder);
+}
+
+/** An audit log that outlived its journal does not match the restored one, but is still evidence. */
+async function setAside(folder: string, files: FileOperations): Promise<void> {
+  if ((await files.list(folder)).length > 0) await files.rename(folder, `${folder}.before-restore-${randomUUID()}`);
 }

@@ -12,6 +12,7 @@ import {
   readIfThere,
   readList,
 } from "./backup-files.ts";
+import { readAccessFile } from "./access-files.ts";
 
 const SECRET = /^[0-9a-zA-Z_-]{1,128}\/[0-9a-zA-Z_-]{1,128}$/;
 
@@ -34,6 +35,7 @@ export async function verifyBackup(folder: string, files: FileOperations): Promi
   const paths = backupPaths(root);
   const manifest = await readManifest(paths.manifest, files);
   await proveJournal(manifest, paths.journal, files);
+  for (const file of manifest.access ?? []) await readAccessFile(paths.access, file, files);
 
   const documents = await provenList(paths.documentList, manifest.documents, files);
   for (const [sha256, name] of documents) {

@@ -18,11 +18,13 @@ import {
   listText,
   manifestText,
 } from "./backup-files.ts";
+import { copyAccessFiles } from "./access-files.ts";
 
 export interface BackupContext {
   readonly journal: Journal;
   readonly documents: DocumentStore;
   readonly sealedDocuments: SealedDocuments;
+  readonly accessFolder: string;
   readonly files: FileOperations;
   readonly clock: () => Date;
   readonly currentRevision: () => Promise<number>;
@@ -48,6 +50,9 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
     throw new StoreError("not-empty", `${root} is not empty: a backup goes into a folder of its own`, { folder: root });
   }
   await files.makeFolder(root);
+  const writer = fileWriter(root, files);
+  // First, so that the audit log is not ahead of the journal.
+  const access = await copyAccessFiles({ from: context.accessFolder, to: paths.access }, files, writer);
   // A record is appended after the documents that it names, so these documents and younger ones are enough for it.
   const at = await context.exclusive(async () => ({
     time: clock().toISOString(),
@@ -55,7 +60,6 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
     spans: await journal.segments(),
     revision: await context.currentRevision(),
   }));
-  const writer = fileWriter(root, files);
 
   const segments: ListedFile[] = [];
   for (const { name, path, bytes } of at.spans) {
@@ -91,6 +95,7 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
     segments,
     documents: documentList,
     secrets: secretList,
+    ...(access.length === 0 ? {} : { access }),
   };
   // All names are on the disk before the one that says that all is there.
   await writer.finish();

@@ -1,0 +1,67 @@
+/** Users and the hashes of their tokens. A log of its own, so that authentication never waits for the graph database. */
+import { join } from "node:path";
+import type { Role } from "../../contract/api/identity.ts";
+import type { AuthSettings } from "../../runtime/auth-settings.ts";
+import type { FileOperations } from "../files.ts";
+import { type FoldedLog, openFoldedLog } from "../folded-log.ts";
+
+export interface UserRecord {
+  readonly name: string;
+  readonly roles: readonly Role[];
+  /** Issuer and subject, for a user who signs in through OIDC. */
+  readonly account?: string | undefined;
+}
+
+export interface TokenRecord {
+  readonly id: string;
+  readonly user: string;
+  readonly label: string;
+  readonly sha256: string;
+  /** Epoch milliseconds. */
+  readonly created: number;
+  readonly expires: number;
+  readonly revoked: boolean;
+}
+
+export interface UserTable {
+  readonly users: readonly UserRecord[];
+  readonly tokens: readonly TokenRecord[];
+}
+
+export type UserEvent =
+  | { readonly kind: "put-user"; readonly user: UserRecord }
+  | { readonly kind: "remove-user"; readonly name: string }
+  | { readonly kind: "add-token"; readonly token: TokenRecord }
+  | { readonly kind: "revoke-token"; readonly id: string };
+
+export type UserDirectory = FoldedLog<UserTable, UserEvent>;
+
+const KEEP_EXPIRED_MS = 30 * 86_400_000;
+
+export function openUserDirectory(folder: string, files: FileOperations): Promise<UserDirectory> {
+  const empty = { users: [], tokens: [] };
+  return openFoldedLog({ path: join(folder, "users.jsonl"), name: "user directory", files, empty, apply, lazy: true });
+}
+
+/** Once this holds, names come from authentication alone. */
+export function hasUsers({ table }: UserDirectory, { oidc }: AuthSettings): boolean {
+  return oidc !== undefined || table.users.length > 0;
+}
+
+function apply({ users, tokens }: UserTable, event: UserEvent): UserTable {
+  const without = (name: string): readonly UserRecord[] => users.filter((user) => user.name !== name);
+  const revoking = (matches: (token: TokenRecord) => boolean): readonly TokenRecord[] =>
+    tokens.map((token) => (matches(token) ? { ...token, revoked: true } : token));
+  switch (event.kind) {
+    case "put-user":
+      return { users: [...without(event.user.name), event.user], tokens };
+    case "remove-user":
+      return { users: without(event.name), tokens: revoking(({ user }) => user === event.name) };
+    case "add-token": {
+      const kept = tokens.filter(({ expires }) => expires > event.token.created - KEEP_EXPIRED_MS);
+      return { users, tokens: [...kept, event.token] };
+    }
+    case "revoke-token":
+      return { users, tokens: revoking(({ id }) => id === event.id) };
+  }
+}

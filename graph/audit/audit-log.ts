@@ -1,0 +1,107 @@
+/**
+ * The audit log holds API requests and a copy of the journal's decisions, and is never pruned. It catches up with the
+ * journal before each use, so a crash loses no decision and a journal write never waits for it.
+ */
+import type { AuditEntry, AuditEvent } from "../../contract/api/identity.ts";
+import type { FileOperations } from "../files.ts";
+import type { Journal } from "../journal/journal.ts";
+import { createMutex } from "../mutex.ts";
+import { AuditSegments } from "./audit-segments.ts";
+import { DRIFT, IN_SYNC, journalEvent, syncResult } from "./journal-events.ts";
+
+interface AuditSources {
+  readonly folder: string;
+  readonly files: FileOperations;
+  readonly clock: () => Date;
+  readonly journal: Journal;
+  readonly deviceName: (id: string) => Promise<string>;
+}
+
+export class AuditLog {
+  readonly #sources: AuditSources;
+  readonly #segments: AuditSegments;
+  readonly #mutex = createMutex();
+  /** Ids of the devices whose latest entry reports drift. */
+  readonly #drifted = new Set<string>();
+  /** The last journal record that was considered. */
+  #position = 0;
+  #isLoaded = false;
+
+  constructor(sources: AuditSources) {
+    this.#sources = sources;
+    this.#segments = new AuditSegments(sources.folder, sources.files);
+  }
+
+  /** Returns the id of the newest entry. */
+  async catchUp(): Promise<number> {
+    await this.#write([]);
+    return this.#segments.lastId;
+  }
+
+  /** Durable when it returns. */
+  record(event: AuditEvent): Promise<void> {
+    return this.#write([event]);
+  }
+
+  /** Some of the entries that follow `id`, oldest first; none at the end of the log. */
+  async after(id: number): Promise<readonly AuditEntry[]> {
+    await this.catchUp();
+    return (await this.#segments.around(id + 1)).filter((entry) => entry.id > id);
+  }
+
+  /** The entries that precede `id`, newest first. */
+  async *before(id = Infinity): AsyncGenerator<AuditEntry> {
+    for (let last = Math.min(id - 1, await this.catchUp()); last > 0; ) {
+      const entries = (await this.#segments.around(last)).filter((entry) => entry.id <= last);
+      yield* entries.reverse();
+      last -= entries.length;
+    }
+  }
+
+  close(): Promise<void> {
+    return this.#mutex.run(() => this.#segments.close());
+  }
+
+  #write(events: readonly AuditEvent[]): Promise<void> {
+    return this.#mutex.run(async () => {
+      if (!this.#isLoaded) await this.#segments.load(this.#track);
+      this.#isLoaded = true;
+      const end = this.#sources.journal.last.n;
+      const time = this.#sources.clock().toISOString();
+      const copied = end > this.#position ? await this.#newJournalEntries() : [];
+      await this.#segments.append([...copied, ...events.map((event) => ({ time, ...event }))], this.#track);
+      this.#position = Math.max(this.#position, end);
+    });
+  }
+
+  readonly #track = ({ record, device, action }: AuditEntry): void => {
+    this.#position = record ?? this.#position;
+    if (device === undefined) return;
+    if (action === DRIFT) this.#drifted.add(device);
+    else this.#drifted.delete(device);
+  };
+
+  async #newJournalEntries(): Promise<readonly Omit<AuditEntry, "id">[]> {
+    const { journal, deviceName } = this.#sources;
+    const entries: Omit<AuditEntry, "id">[] = [];
+    const changed = new Map<string, boolean>();
+    for await (const record of journal.read(this.#position + 1)) {
+      const origin = { time: record.time, record: record.n };
+      const event = journalEvent(record);
+      if (event !== undefined) entries.push({ ...origin, ...event });
+      const sync = syncResult(record);
+      if (sync === undefined) continue;
+      const { device, hasDrift } = sync;
+      if (hasDrift === (changed.get(device) ?? this.#drifted.has(device))) continue;
+      changed.set(device, hasDrift);
+      entries.push({
+        ...origin,
+        action: hasDrift ? DRIFT : IN_SYNC,
+        result: "ok",
+        device,
+        subject: await deviceName(device),
+      });
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,68 @@
+/** The audit events that journal records stand for. */
+import type { AuditEvent } from "../../contract/api/identity.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import type { PlanEntry } from "../journal/plan-record.ts";
+import type { JournalEntry } from "../journal/record.ts";
+
+export const DRIFT = "device.drift";
+export const IN_SYNC = "device.in-sync";
+
+const FAILED_STATES: ReadonlySet<PlanState> = new Set([
+  PlanState.partial,
+  PlanState.aborted,
+  PlanState.stale,
+  PlanState.expired,
+  PlanState.failed,
+]);
+
+export function journalEvent({ kind, body }: JournalEntry): AuditEvent | undefined {
+  const result = "ok";
+  switch (kind) {
+    case "plan":
+      return planEvent(body);
+    case "approval": {
+      const { approver: actor, plan: subject, digest, comment: detail } = body;
+      return { action: "plan.approve", result, actor, subject, digest, detail };
+    }
+    case "refusal": {
+      const { what, actor, plan: subject, code, message: detail } = body;
+      return { action: `plan.${what}`, result: "refused", actor, subject, code, detail };
+    }
+    case "revision": {
+      const { cause, actor, revision } = body;
+      const subject = "plan" in cause ? cause.plan : undefined;
+      const detail = `revision ${revision}${subject === undefined ? ", without approval" : ""}`;
+      return { action: `revision.${cause.kind}`, result, actor, subject, detail };
+    }
+    case "device":
+      return {
+        action: "device.recorded",
+        result,
+        actor: body.actor,
+        subject: body.device.name,
+        detail: body.device.state,
+      };
+    case "prune":
+      return { action: "history.pruned", result, actor: body.actor, detail: `before ${body.before}` };
+    default:
+      return undefined;
+  }
+}
+
+function planEvent(entry: PlanEntry): AuditEvent {
+  const result = FAILED_STATES.has(entry.state) ? "failed" : "ok";
+  const action = `plan.${entry.state}`;
+  if (entry.event === "state")
+    return { action, result, actor: entry.actor, subject: entry.plan, detail: entry.reason ?? entry.comment };
+  const { author: actor, plan: subject, digest } = entry.plan;
+  return { action: entry.state === PlanState.applied ? "plan.empty" : action, result, actor, subject, digest };
+}
+
+/** Defined if the record is the result of comparing a device with its desired configuration. */
+export function syncResult({
+  kind,
+  body,
+}: JournalEntry): { readonly device: string; readonly hasDrift: boolean } | undefined {
+  if (kind !== "condition" || body.type !== "InSync" || body.subject.kind !== "device") return undefined;
+  return body.status === "unknown" ? undefined : { device: body.subject.id, hasDrift: body.status === "false" };
+}
