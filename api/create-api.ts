@@ -3,7 +3,6 @@
  * workers. Reads are answered from the graph; changes start workflows and decisions become updates of them, so that
  * nothing depends on this process living on. It never writes desired state itself.
  */
-import { createHash, timingSafeEqual } from "node:crypto";
 import Fastify, { type FastifyInstance } from "fastify";
 import type { Logger } from "pino";
 import type { ApiErrorBody } from "../contract/api.ts";
@@ -29,14 +28,23 @@ import { addServiceRoutes } from "./service-routes.ts";
 import { addStatusRoutes } from "./status-routes.ts";
 import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
 import { addRecoveryRoutes } from "./recovery-routes.ts";
+import type { AuthSettings } from "../runtime/auth-settings.ts";
+import { auditRequests } from "./audit/audit-requests.ts";
+import { addAuditRoutes } from "./audit/audit-routes.ts";
+import { addOpenApi } from "./http/openapi.ts";
+import { addIdentity } from "./identity/add-identity.ts";
+import type { WebhookQueue } from "./webhooks/webhook-queue.ts";
+import { addWebhookRoutes } from "./webhooks/webhook-routes.ts";
 
 export interface ApiOptions extends DeploymentOptions {
   readonly store: GraphStore;
   readonly temporal: TemporalPort;
-  /** Every request carries it: `Authorization: Bearer TOKEN`. */
+  /** The local token, which clients read from the data directory. */
   readonly token: string;
   /** Accepted on the routes for workers only. */
   readonly workerToken?: string | undefined;
+  readonly auth?: AuthSettings;
+  readonly webhooks?: readonly WebhookQueue[];
   readonly logger: Logger;
   readonly version: string;
   /** Default `DEFAULT_TIMING`. */
@@ -72,24 +80,16 @@ export function createApi(options: ApiOptions): FastifyInstance {
     routerOptions: { maxParamLength: 512 },
     forceCloseConnections: "idle",
   });
-  app.addHook("onRoute", ({ url, config }) => {
-    if (config?.declaration === undefined) throw new TypeError(`${url} has no role: declare it with route()`);
-  });
   app.addHook("preClose", (done) => {
     closing.abort();
     done();
   });
-  app.addHook("onRequest", async (request, reply) => {
-    const role = request.routeOptions.config.declaration?.role;
-    const tokens = [options.token, role === "worker" ? options.workerToken : undefined];
-    if (role === "public" || tokens.some((token) => token && isAuthorized(request.headers.authorization, token)))
-      return;
-    const body: ApiErrorBody = { code: "unauthorized", message: "the request carries no valid token" };
-    await reply.code(401).send(body);
-  });
   // A connection that is answered while the server closes would otherwise be kept alive, and the server with it.
   app.addHook("onSend", (_request, reply, _payload, done) => {
     if (closing.signal.aborted) reply.header("connection", "close");
+    reply.header("x-content-type-options", "nosniff");
+    if (!reply.hasHeader("cache-control")) reply.header("cache-control", "no-store");
+    if (reply.statusCode === 401) reply.header("www-authenticate", "Bearer");
     done();
   });
   app.addHook("onResponse", (request, reply, done) => {
@@ -122,6 +122,11 @@ export function createApi(options: ApiOptions): FastifyInstance {
     };
     return reply.code(answer?.status ?? 500).send(body);
   });
+  addOpenApi(app, version);
+  addIdentity(app, store.users, options);
+  auditRequests(app, store.audit, logger);
+  addAuditRoutes(app, store.audit);
+  addWebhookRoutes(app, options.webhooks ?? [], closing.signal);
   addDeploymentRoutes(app, context, options);
   addStatusRoutes(app, context);
   addDeviceRoutes(app, context);
@@ -138,10 +143,4 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addHostRoutes(app, context);
   addInternalRoutes(app, context);
   return app;
-}
-
-/** Digests first: comparing them takes the same time wherever the token is wrong, and whatever its length. */
-function isAuthorized(header: string | undefined, token: string): boolean {
-  const digest = (text: string) => createHash("sha256").update(text).digest();
-  return timingSafeEqual(digest(header ?? ""), digest(`Bearer ${token}`));
 }

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { ACTOR_HEADER, MAX_WAIT_SECONDS } from "../contract/api.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { badRequest } from "./api-error.ts";
+import { callerOf } from "./identity/caller.ts";
 
 /** A body, a query or a part of the path as its schema has it. Error 400 with one diagnostic for each field that is wrong. */
 export function readInput<T>(schema: z.ZodType<T>, value: unknown, what: "body" | "query" | "path"): T {
@@ -28,8 +29,10 @@ function fieldOf({ path }: Pick<z.core.$ZodIssue, "path">): string | undefined {
 
 const CONTROL = /\p{Cc}/u;
 
-/** Who acts. Error 400 without a usable name: nothing is ever done by nobody. */
+/** The authenticated name or, while there are no users, the one that the request states. Error 400 if that is unusable. */
 export function actorOf(request: FastifyRequest): string {
+  const { name } = callerOf(request);
+  if (name !== undefined) return name;
   const header = request.headers[ACTOR_HEADER];
   let actor: string;
   try {

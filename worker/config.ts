@@ -11,13 +11,9 @@ import { type ApprovalPolicy, onePersonPolicy } from "../plan/approval/approval-
 import { dataPaths } from "../runtime/paths.ts";
 import type { TransactionTiming } from "../contract/workflows/transaction.ts";
 import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
-import { DURATION_FORM, parseDuration } from "../model/duration.ts";
-
-/** Seconds, like the other times in this file, or a text with units. Yields milliseconds. */
-const duration = z
-  .union([z.string(), z.number()])
-  .transform((value) => parseDuration(typeof value === "number" ? `${String(value)}s` : value))
-  .pipe(z.number({ error: `expected ${DURATION_FORM}` }));
+import { webhooksSchema } from "../api/webhooks/settings.ts";
+import { authSchema } from "../runtime/auth-settings.ts";
+import { durationSetting } from "../runtime/setting-schemas.ts";
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
 const fileSchema = z.strictObject({
@@ -38,14 +34,16 @@ const fileSchema = z.strictObject({
       plaintext: z.boolean().optional(),
     })
     .prefault({}),
+  auth: authSchema,
+  webhooks: webhooksSchema,
   approval: z
     .strictObject({
-      /** Whether who made a plan may approve it. Default: `may-approve`. */
+      /** Whether who made a plan may approve it. Default: only while there are no users. */
       author: z.enum(["may-approve", "may-not-approve"]).optional(),
       /** An approval policy file, in the data folder where the path is relative. Without one, one person approves. */
       policy: z.string().min(1).optional(),
       /** How long an approval stays valid. Default: no limit. */
-      expiresAfter: duration.optional(),
+      expiresAfter: durationSetting.optional(),
     })
     .refine(({ author, policy }) => author === undefined || policy === undefined, {
       error: "the policy file says it; leave this out",

@@ -14,6 +14,7 @@ import { obtainProgram } from "../runtime/temporal/install/obtain-program.ts";
 import { TEMPORAL_CLI } from "../runtime/temporal/install/programs.ts";
 import { devServerFile, temporalSettings } from "../runtime/temporal/settings.ts";
 import { withClient } from "../runtime/temporal/with-client.ts";
+import { welcomeLines } from "./welcome.ts";
 
 const dataFolder = defaultDataFolder();
 const MAX_RESTARTS_A_MINUTE = 5;
@@ -73,7 +74,7 @@ const state = { wasReady: false };
 let worker: ChildProcess | undefined;
 
 /** Keeps one worker running; resolves with the exit code when it ended for good. */
-async function superviseWorker(engine: Engine): Promise<number> {
+async function superviseWorker(engine: Engine, config: TenureConfig): Promise<number> {
   const starts: number[] = [];
   for (;;) {
     const now = performance.now();
@@ -89,7 +90,9 @@ async function superviseWorker(engine: Engine): Promise<number> {
     child.on("message", (message) => {
       state.wasReady = true;
       const api = typeof message === "object" && "api" in message ? String(message.api) : "";
-      say(`tenure: ready; API ${api}, data folder ${dataFolder}`);
+      void welcomeLines(dataFolder, config).then((lines) => {
+        for (const line of [...lines, `ready; API ${api}, data folder ${dataFolder}`]) say(`tenure: ${line}`);
+      });
     });
     const code = await new Promise<number | null>((resolve) => child.once("exit", resolve));
     if (isStopping()) return 0;
@@ -133,15 +136,12 @@ try {
   const config = await readConfig(dataFolder);
   const engine = await startEngine(config);
   say(`tenure: Temporal at ${engine.address}${engine.ui === undefined ? "" : `, its web UI at ${engine.ui}`}`);
-  if (config.approval.policy === undefined && config.approval.author !== "may-not-approve") {
-    say("tenure: approval policy author-may-approve, since there are no users yet (config.yaml: approval.author)");
-  }
   void engine.server?.exited.then(() => {
     if (isStopping()) return;
     say("tenure: the Temporal server ended; stopping. Everything under way goes on at the next `tenure up`");
     stop();
   });
-  const code = await superviseWorker(engine);
+  const code = await superviseWorker(engine, config);
   stopping.abort();
   await engine.server?.stop();
   process.exit(code);

@@ -1,0 +1,33 @@
+/** Personal tokens. They hold 256 random bits, so a plain SHA-256 protects them at rest. */
+import { randomBytes } from "node:crypto";
+import type { IssuedToken, TokenView } from "../../contract/api/identity.ts";
+import type { TokenRecord, UserDirectory } from "../../graph/access/user-directory.ts";
+import { digestOf } from "../../graph/canonical-json.ts";
+import { newApiToken } from "../../runtime/api-access.ts";
+import { conflict } from "../api-error.ts";
+import { changeUsers, findUser } from "./users.ts";
+
+const MAX_ACTIVE_TOKENS = 100;
+
+export function tokenView({ id, user, label, created, expires, revoked }: TokenRecord): TokenView {
+  const state = revoked ? "revoked" : expires <= Date.now() ? "expired" : "active";
+  return { id, user, label, created: new Date(created).toISOString(), expires: new Date(expires).toISOString(), state };
+}
+
+export async function issueToken(
+  users: UserDirectory,
+  { user, label, lifetimeMs }: { readonly user: string; readonly label: string; readonly lifetimeMs: number },
+): Promise<IssuedToken> {
+  const token = `tenure_${newApiToken()}`;
+  const id = `t-${randomBytes(6).toString("hex")}`;
+  const created = Date.now();
+  const record = { id, user, label, sha256: digestOf(token), created, expires: created + lifetimeMs, revoked: false };
+  await changeUsers(users, (table) => {
+    findUser(table, user);
+    const active = table.tokens.filter((each) => each.user === user && tokenView(each).state === "active");
+    if (active.length >= MAX_ACTIVE_TOKENS)
+      throw conflict("too-many-tokens", `${user} has ${active.length} active tokens`, "tenure token revoke ID");
+    return { kind: "add-token", token: record };
+  });
+  return { ...tokenView(record), token };
+}
