@@ -1,7 +1,7 @@
-/** Talks to the process that owns the graph: where it listens and its token stand in the data folder. */
+/** The client of the HTTP API. */
 import { ACTOR_HEADER, type ApiErrorBody } from "../contract/api.ts";
-import { readApiAccess } from "../runtime/api-access.ts";
 import { CliError } from "./cli-error.ts";
+import { type ServerChoice, serverAccess, unreachable } from "./remote/server-access.ts";
 
 export type Query = Readonly<Record<string, string | number | undefined>>;
 
@@ -13,23 +13,21 @@ export interface ApiClient {
   delete<T>(path: string): Promise<T>;
 }
 
-export interface ApiClientOptions {
-  readonly dataFolder: string;
+export interface ApiClientOptions extends ServerChoice {
   readonly actor: string;
 }
 
 /** Longer than the API waits for anything itself. */
 const TIMEOUT_MS = 90_000;
 
-export function createApiClient({ dataFolder, actor }: ApiClientOptions): ApiClient {
+export function createApiClient({ actor, ...server }: ApiClientOptions): ApiClient {
   async function call(
     method: string,
     path: string,
     more: { readonly query?: Query | undefined; readonly body?: object | undefined },
   ): Promise<Response> {
     // Asked at each call: after a restart the owner has another port and token.
-    const access = await readApiAccess(dataFolder);
-    if (access === undefined) throw notRunning(`no Tenure has run on data folder ${dataFolder} yet`);
+    const access = await serverAccess(server);
     const url = new URL(`/v1${path}`, access.address);
     for (const [name, value] of Object.entries(more.query ?? {})) {
       if (value !== undefined) url.searchParams.set(name, String(value));
@@ -39,31 +37,37 @@ export function createApiClient({ dataFolder, actor }: ApiClientOptions): ApiCli
       response = await fetch(url, {
         method,
         headers: {
-          authorization: `Bearer ${access.token}`,
+          ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
           [ACTOR_HEADER]: encodeURIComponent(actor),
           ...(more.body === undefined ? {} : { "content-type": "application/json" }),
         },
         ...(more.body === undefined ? {} : { body: JSON.stringify(more.body) }),
+        redirect: "manual",
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
     } catch (error) {
-      throw notRunning(`nobody answers at ${access.address} (data folder ${dataFolder})`, error);
+      throw unreachable(server, access.address, error);
     }
     if (!response.ok) throw new CliError(await errorBody(response));
     return response;
   }
 
   return {
-    get: async <T>(path: string, query?: Query) => (await (await call("GET", path, { query })).json()) as T,
+    get: (path, query) => jsonOf(call("GET", path, { query })),
     getText: async (path, query) => (await call("GET", path, { query })).text(),
-    post: async <T>(path: string, body?: object) => (await (await call("POST", path, { body })).json()) as T,
-    delete: async <T>(path: string) => (await (await call("DELETE", path, {})).json()) as T,
+    post: (path, body) => jsonOf(call("POST", path, { body })),
+    delete: (path) => jsonOf(call("DELETE", path, {})),
   };
 }
 
-function notRunning(message: string, cause?: unknown): CliError {
-  const remedy = "start `tenure up`, or set TENURE_HOME to the data folder of the one that runs";
-  return new CliError({ code: "not-running", message, remedy }, cause);
+async function jsonOf<T>(answer: Promise<Response>): Promise<T> {
+  const response = await answer;
+  try {
+    return (await response.json()) as T;
+  } catch (error) {
+    const message = `${new URL(response.url).origin} sent an incomplete response, or is not a Tenure server`;
+    throw new CliError({ code: "bad-answer", message }, error);
+  }
 }
 
 async function errorBody(response: Response): Promise<ApiErrorBody> {

@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import type { Command } from "commander";
 import type { BackupView, PruneView, StartedRun } from "../../contract/api.ts";
 import { CliError } from "../cli-error.ts";
+import { refuseRemote, remoteOrigin } from "../remote/server-access.ts";
 import { ExitCode } from "./exit-code.ts";
 import { jsonFlag, runOnJournal, runProgram } from "./programs.ts";
 import { type CliRun, addVerb, argument, option, time } from "./verb.ts";
@@ -74,13 +75,14 @@ export function addBackup(program: Command, cli: CliRun): void {
       "Copy journal, documents and sealed secrets into an empty folder, while writes go on. The keys of secrets are not in it.",
     examples: ["tenure backup /backups/2030-01-31"],
     run: async ({ session, args, options }) => {
-      const folder = resolve(argument(args, 0));
+      const isRemote = remoteOrigin(session.terminal.environment) !== undefined;
+      const folder = isRemote ? argument(args, 0) : resolve(argument(args, 0));
       let run: string;
       try {
         ({ run } = await session.api.post<StartedRun>("/backups", { folder }));
       } catch (error) {
         // Nobody owns the folder, so a program may for as long as the copy takes.
-        if (!(error instanceof CliError) || error.body.code !== "not-running") throw error;
+        if (isRemote || !(error instanceof CliError) || error.body.code !== "not-running") throw error;
         return runOnJournal(session, "write-backup", [folder, ...jsonFlag(options)]);
       }
       const view = await waitForRun<BackupView>(session, run, "copying");
@@ -94,7 +96,10 @@ export function addBackup(program: Command, cli: CliRun): void {
     summary:
       "Prove a backup and put it into a data folder that has no journal, then build the graph. Only while nobody owns the data folder.",
     examples: ["TENURE_HOME=/srv/tenure tenure restore /backups/2030-01-31"],
-    run: ({ args, options }) => runProgram("restore-backup", [resolve(argument(args, 0)), ...jsonFlag(options)]),
+    run: ({ session, args, options }) => {
+      refuseRemote(session.terminal.environment);
+      return runProgram("restore-backup", [resolve(argument(args, 0)), ...jsonFlag(options)]);
+    },
   });
 }
 

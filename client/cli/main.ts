@@ -57,6 +57,22 @@ const GROUPS: readonly VerbGroup[] = [
     load: async () => (await import("./read.ts")).addRead,
   },
   {
+    words: {
+      console: "Print a sign-in link for the web console",
+      login: "Save a personal token",
+      logout: "Delete the saved token",
+      whoami: "Show your name and roles",
+    },
+    load: async () => (await import("./identity/login.ts")).addLogin,
+  },
+  { words: { user: "Add, list and remove users" }, load: async () => (await import("./identity/user.ts")).addUser },
+  {
+    words: { token: "Create, list and revoke personal tokens" },
+    load: async () => (await import("./identity/token.ts")).addToken,
+  },
+  { words: { audit: "List decisions and refusals" }, load: async () => (await import("./identity/audit.ts")).addAudit },
+  { words: { webhook: "List and test webhooks" }, load: async () => (await import("./webhook.ts")).addWebhook },
+  {
     words: { backup: "copy everything into a folder", restore: "put a backup into a new data folder" },
     load: async () => (await import("./history-verbs.ts")).addBackup,
   },

@@ -7,6 +7,7 @@ import { SITE_NAME, SITE_NAME_FORM } from "../../contract/task-queue.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { CliError, usageError } from "../cli-error.ts";
+import { refuseRemote } from "../remote/server-access.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
 import { type CliRun, addVerb, choice, repeated } from "./verb.ts";
@@ -65,7 +66,12 @@ export function jsonFlag(options: { readonly json?: true }): readonly string[] {
 }
 
 /** A data folder that is not there, most likely a wrong `TENURE_HOME`, is said so and not made. */
-export async function runOnJournal({ dataFolder }: Session, name: string, args: readonly string[]): Promise<ExitCode> {
+export async function runOnJournal(
+  { dataFolder, terminal }: Session,
+  name: string,
+  args: readonly string[],
+): Promise<ExitCode> {
+  refuseRemote(terminal.environment);
   if (!existsSync(dataPaths(dataFolder).journal)) {
     throw new CliError({
       code: "not-found",

@@ -1,5 +1,5 @@
-import { userInfo } from "node:os";
 import { formatDiagnostic } from "../../model/diagnostic.ts";
+import { localActor } from "../../runtime/local-actor.ts";
 import { defaultDataFolder } from "../../runtime/paths.ts";
 import { type ApiClient, createApiClient } from "../api-client.ts";
 import { CliError } from "../cli-error.ts";
@@ -23,11 +23,10 @@ export interface Session {
 
 export function createSession(terminal: Terminal, form: OutputForm): Session {
   const dataFolder = defaultDataFolder(terminal.environment);
-  const named = terminal.environment["TENURE_ACTOR"]?.trim() ?? "";
-  const actor = named === "" ? systemUser() : named;
+  const actor = localActor(terminal.environment);
   const progress = createProgress(terminal, form);
   return {
-    api: createApiClient({ dataFolder, actor }),
+    api: createApiClient({ dataFolder, actor, environment: terminal.environment }),
     actor,
     dataFolder,
     form,
@@ -42,15 +41,6 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
       if (form === "text") terminal.err(withNewline(text));
     },
   };
-}
-
-/** A user id without an entry in the system's list (usual in containers) has no name. */
-function systemUser(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    return `uid ${String(process.getuid?.() ?? "unknown")}`;
-  }
 }
 
 /** Says on standard error why the verb ended, one JSON object under `--json`, and gives the exit code for it. */

@@ -57,6 +57,7 @@ async function runDemo(
   // If one fails to start, the others must be tracked before the demo cleans up.
   await Promise.allSettled([server, ...simulators]);
   const [tenure, devices] = [await server, await Promise.all(simulators)];
+  narrator.say(`Open the web console: ${tenure.console}`);
   narrator.say(`Follow each step in Temporal's UI: ${tenure.ui}`);
   narrator.say("Each command runs with --json; the demo checks that output and summarises it.");
   const stage = createStage({ narrator, devices, signal });

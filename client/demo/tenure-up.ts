@@ -7,6 +7,8 @@ import { launcher, readOutput, runTenure } from "./run-tenure.ts";
 export interface RunningTenure {
   /** Of Temporal's web UI. */
   readonly ui: string;
+  /** A one-time sign-in link. */
+  readonly console: string;
   readonly dataFolder: string;
   stop(): Promise<void>;
 }
@@ -41,6 +43,7 @@ export async function startTenure({ logFile, signal }: StartTenureOptions): Prom
     const { health } = await firstStatus(up, signal);
     return {
       ui: health.temporal.ui,
+      console: (await runTenure(["console"], signal)).stdout.trim(),
       dataFolder: health.dataFolder,
       stop: async () => {
         await up.stop({ graceMs: STOP_GRACE_MS });

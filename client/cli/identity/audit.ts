@@ -1,0 +1,67 @@
+import type { Command } from "commander";
+import type { AuditEntry } from "../../../contract/api/identity.ts";
+import { visibleText } from "../../../plan/text/value-text.ts";
+import type { ApiClient, Query } from "../../api-client.ts";
+import { usageError } from "../../cli-error.ts";
+import { ExitCode } from "../exit-code.ts";
+import { table } from "../table.ts";
+import { type CliRun, addVerb, choice, option } from "../verb.ts";
+import { timeText } from "../words.ts";
+
+interface AuditOptions
+  extends Partial<Record<"actor" | "subject" | "plan" | "action" | "result" | "since" | "until", string>> {
+  readonly limit: string;
+  readonly all?: true;
+}
+
+const PAGE = 1000;
+
+export function addAudit(program: Command, cli: CliRun): void {
+  addVerb<AuditOptions>(program, cli, {
+    usage: "audit",
+    summary: "List decisions, refusals and changes to users, devices and desired state, oldest first.",
+    examples: [
+      "tenure audit --since 24h",
+      "tenure audit --plan p-7k2m4xqa",
+      "tenure audit --result refused --all --json",
+    ],
+    options: [
+      option("--actor <name>", "only entries by this user"),
+      option("--plan <id>", "only entries about this plan").conflicts("subject"),
+      option("--subject <name>", "only entries about this device, service or user"),
+      option("--action <prefix>", "only these actions, e.g. plan.approve or token"),
+      choice("--result <result>", "only entries with this result", ["ok", "refused", "failed"]),
+      option("--since <time>", "from this time, or this long ago, e.g. 2030-01-31T12:00Z or 7d"),
+      option("--until <time>", "up to this time"),
+      option("--limit <n>", "the newest N entries").default("100"),
+      option("--all", "no limit").conflicts("limit"),
+    ],
+    run: async ({ session, options }) => {
+      if (!/^[1-9]\d*$/u.test(options.limit)) throw usageError("--limit takes a positive whole number");
+      const limit = options.all ? Infinity : Number(options.limit);
+      const { actor, plan, subject = plan, action, result, since, until } = options;
+      const found = await newestEntries(session.api, { actor, subject, action, result, since, until }, limit + 1);
+      const entries = found.slice(0, limit).reverse();
+      session.result(entries, () =>
+        table(["time", "actor", "action", "subject", "result", "detail"], entries.map(row), "No entries."),
+      );
+      if (found.length > limit) session.remark("Older entries are not shown; use --all or --limit.");
+      return ExitCode.ok;
+    },
+  });
+}
+
+async function newestEntries(api: ApiClient, filter: Query, count: number): Promise<readonly AuditEntry[]> {
+  const entries: AuditEntry[] = [];
+  while (entries.length < count) {
+    const limit = Math.min(PAGE, count - entries.length);
+    const page = await api.get<readonly AuditEntry[]>("/audit", { ...filter, limit, before: entries.at(-1)?.id });
+    entries.push(...page);
+    if (page.length < limit) break;
+  }
+  return entries;
+}
+
+function row({ time, actor = "-", action, subject = "-", result, detail = "" }: AuditEntry): readonly string[] {
+  return [timeText(time), actor, action, subject, result, detail].map(visibleText);
+}

@@ -1,0 +1,90 @@
+import { createInterface } from "node:readline";
+import type { Command } from "commander";
+import type { SessionView, SignInLink } from "../../../contract/api/identity.ts";
+import { createApiClient } from "../../api-client.ts";
+import { CliError, usageError } from "../../cli-error.ts";
+import { type ServerChoice, environmentToken, savedToken, serverAccess } from "../../remote/server-access.ts";
+import { ExitCode } from "../exit-code.ts";
+import type { Session } from "../session.ts";
+import { type CliRun, addVerb } from "../verb.ts";
+
+export function addLogin(program: Command, cli: CliRun): void {
+  addVerb(program, cli, {
+    usage: "console",
+    summary: "Print a sign-in link for the web console. It works once, within 15 minutes.",
+    examples: ["tenure console"],
+    run: async ({ session }) => {
+      const link = await session.api.post<SignInLink>("/session/codes");
+      session.result(link, () => link.url);
+      return ExitCode.ok;
+    },
+  });
+
+  addVerb(program, cli, {
+    usage: "login",
+    summary: "Check a personal token and save it for this server. The token comes from TENURE_TOKEN or standard input.",
+    examples: ["tenure login", "TENURE_URL=https://tenure.example.net tenure login < token.txt"],
+    run: async ({ session }) => {
+      const token = environmentToken(serverOf(session)) ?? (await askForToken(session));
+      const view = await sessionWith(session, token);
+      await savedToken(serverOf(session)).write(token);
+      return showUser(session, view);
+    },
+  });
+
+  addVerb(program, cli, {
+    usage: "logout",
+    summary: "Delete the saved token for this server. It stays valid until it expires or is revoked.",
+    examples: ["tenure logout"],
+    run: async ({ session }) => {
+      await savedToken(serverOf(session)).remove();
+      session.result({}, () => "Signed out.");
+      return ExitCode.ok;
+    },
+  });
+
+  addVerb(program, cli, {
+    usage: "whoami",
+    summary: "Show your name and roles.",
+    examples: ["tenure whoami"],
+    run: async ({ session }) => showUser(session, await session.api.get<SessionView>("/session")),
+  });
+}
+
+function serverOf({ dataFolder, terminal }: Session): ServerChoice {
+  return { dataFolder, environment: terminal.environment };
+}
+
+function sessionWith(session: Session, token: string): Promise<SessionView> {
+  return createApiClient({ ...serverOf(session), actor: session.actor, token }).get<SessionView>("/session");
+}
+
+function showUser(session: Session, { user, mode }: SessionView): ExitCode {
+  if (user === undefined)
+    throw new CliError({ code: "unauthorized", message: "you are not signed in", remedy: "tenure login" });
+  const name = mode === "local" ? session.actor : user.name;
+  const roles = mode === "local" ? "all roles, since no users are configured" : user.roles.join(", ") || "no role";
+  session.result({ ...user, name, mode }, () => `${name}: ${roles}`);
+  return ExitCode.ok;
+}
+
+async function askForToken(session: Session): Promise<string> {
+  const terminal = process.stdin.isTTY;
+  if (terminal) await prompt(session);
+  // Without an output stream, nothing is echoed.
+  const lines = createInterface({ input: process.stdin, terminal });
+  try {
+    for await (const line of lines) if (line.trim() !== "") return line.trim();
+  } finally {
+    lines.close();
+  }
+  throw usageError("no token was given");
+}
+
+async function prompt(session: Session): Promise<void> {
+  const { methods } = await sessionWith(session, "");
+  if (!methods.includes("token")) throw usageError("this server has no users; add one with tenure user add");
+  const { address } = await serverAccess(serverOf(session));
+  if (methods.includes("oidc")) session.remark(`To get a token, open ${address}/v1/oidc/login?for=cli`);
+  session.remark("Paste your token and press Enter (it is not shown):");
+}

@@ -1,0 +1,50 @@
+import type { Command } from "commander";
+import type { IssuedToken, TokenView } from "../../../contract/api/identity.ts";
+import { ExitCode } from "../exit-code.ts";
+import { table } from "../table.ts";
+import { type CliRun, addVerb, argument, option } from "../verb.ts";
+import { timeText } from "../words.ts";
+
+export function addToken(program: Command, cli: CliRun): void {
+  const token = program.command("token").description("Create, list and revoke personal tokens");
+
+  addVerb<Partial<Record<"user" | "label" | "expires", string>>>(token, cli, {
+    usage: "create",
+    summary: "Create a personal token and print it. It cannot be shown again.",
+    examples: ["tenure token create --label laptop", "tenure token create --user pipeline --expires 30d"],
+    options: [
+      option("--user <name>", "for another user (admins only)"),
+      option("--label <text>", "a note on where the token is used"),
+      option("--expires <duration>", "its lifetime, up to 365d (default: 90d)"),
+    ],
+    run: async ({ session, options: { user, label, expires } }) => {
+      const issued = await session.api.post<IssuedToken>("/tokens", { user, label, expires });
+      session.remark(`Created token ${issued.id} for ${issued.user}. It expires ${timeText(issued.expires)}.`);
+      session.result(issued, () => issued.token);
+      return ExitCode.ok;
+    },
+  });
+
+  addVerb(token, cli, {
+    usage: "list",
+    summary: "List your tokens. An admin sees all tokens.",
+    examples: ["tenure token list"],
+    run: async ({ session }) => {
+      const tokens = await session.api.get<readonly TokenView[]>("/tokens");
+      const rows = tokens.map(({ id, user, state, expires, label }) => [id, user, state, timeText(expires), label]);
+      session.result(tokens, () => table(["id", "user", "state", "expires", "label"], rows, "No tokens."));
+      return ExitCode.ok;
+    },
+  });
+
+  addVerb(token, cli, {
+    usage: "revoke <id>",
+    summary: "Revoke a token and end the console sessions that were started with it.",
+    examples: ["tenure token revoke t-3f9c0a71d2e4"],
+    run: async ({ session, args }) => {
+      const revoked = await session.api.delete<TokenView>(`/tokens/${encodeURIComponent(argument(args, 0))}`);
+      session.result(revoked, () => `Revoked token ${revoked.id} of ${revoked.user}.`);
+      return ExitCode.ok;
+    },
+  });
+}

@@ -1,0 +1,79 @@
+import type { Command, Option } from "commander";
+import { ROLES, type UserView } from "../../../contract/api/identity.ts";
+import { usageError } from "../../cli-error.ts";
+import { ExitCode } from "../exit-code.ts";
+import { table } from "../table.ts";
+import { type CliRun, addVerb, argument, repeated } from "../verb.ts";
+
+interface RoleOptions {
+  readonly role: readonly string[];
+}
+
+export function addUser(program: Command, cli: CliRun): void {
+  const user = program.command("user").description("Add, list and remove users");
+
+  addVerb<RoleOptions>(user, cli, {
+    usage: "add <name>",
+    summary: "Add a user. From the first user on, submitting and approving need a personal token.",
+    examples: ["tenure user add admin1 --role admin", "tenure user add engineer1 --role operator --role approver"],
+    options: [roleOption()],
+    run: async ({ session, args, options }) => {
+      const added = await session.api.post<UserView>("/users", { name: argument(args, 0), roles: rolesOf(options) });
+      session.result(added, () => `Added user ${added.name}: ${added.roles.join(", ")}`);
+      session.remark(`Next: tenure token create --user ${added.name}`);
+      return ExitCode.ok;
+    },
+  });
+
+  addVerb<RoleOptions>(user, cli, {
+    usage: "set <name>",
+    summary: "Replace the roles of a user. The change applies to existing tokens and sessions.",
+    examples: ["tenure user set engineer1 --role viewer"],
+    options: [roleOption()],
+    run: async ({ session, args, options }) => {
+      const changed = await session.api.post<UserView>(`${userPath(args)}/roles`, { roles: rolesOf(options) });
+      session.result(changed, () => `${changed.name}: ${changed.roles.join(", ")}`);
+      return ExitCode.ok;
+    },
+  });
+
+  addVerb(user, cli, {
+    usage: "list",
+    summary: "List users and their roles.",
+    examples: ["tenure user list"],
+    run: async ({ session }) => {
+      const users = await session.api.get<readonly UserView[]>("/users");
+      const rows = users.map(({ name, roles, source }) => [name, roles.join(", "), source]);
+      session.result(users, () => table(["name", "roles", "source"], rows, "No users."));
+      return ExitCode.ok;
+    },
+  });
+
+  addVerb(user, cli, {
+    usage: "remove <name>",
+    summary: "Remove a user, revoke their tokens and end their sessions.",
+    examples: ["tenure user remove engineer1"],
+    run: async ({ session, args }) => {
+      const removed = await session.api.delete<UserView>(userPath(args));
+      session.result(removed, () => `Removed user ${removed.name}.`);
+      if (removed.source === "oidc")
+        session.remark("They can sign in again while the identity provider gives them a role.");
+      return ExitCode.ok;
+    },
+  });
+}
+
+function userPath(args: readonly string[]): string {
+  return `/users/${encodeURIComponent(argument(args, 0))}`;
+}
+
+function roleOption(): Option {
+  return repeated("--role <role>", `${ROLES.join(", ")}; repeatable`).makeOptionMandatory();
+}
+
+function rolesOf({ role }: RoleOptions): readonly string[] {
+  const roles = role.flatMap((each) => each.split(",")).map((each) => each.trim());
+  const unknown = roles.find((each) => !ROLES.some((known) => known === each));
+  if (unknown !== undefined) throw usageError(`unknown role "${unknown}"; the roles are ${ROLES.join(", ")}`);
+  return roles;
+}

@@ -1,0 +1,78 @@
+/** Finds the server and the token for a command: by `TENURE_URL`, or in the data directory. */
+import { readApiAccess } from "../../runtime/api-access.ts";
+import { errorCode } from "../../runtime/durable-folder.ts";
+import { secretVariable, variable } from "../../runtime/environment.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
+import { isPrivateTransport } from "../../runtime/private-transport.ts";
+import { CliError, usageError } from "../cli-error.ts";
+import { SavedToken } from "./saved-token.ts";
+
+export interface ServerChoice {
+  readonly dataFolder: string;
+  readonly environment?: NodeJS.ProcessEnv;
+  /** Replaces the token that would be found; empty for none. */
+  readonly token?: string;
+}
+
+export interface ServerAccess {
+  readonly address: string;
+  readonly token: string;
+}
+
+/** The origin of `TENURE_URL`, if it is set. */
+export function remoteOrigin(environment: NodeJS.ProcessEnv): string | undefined {
+  const text = variable("TENURE_URL", environment);
+  if (text === undefined) return undefined;
+  const url = /^https?:\/\//iu.test(text) && URL.canParse(text) ? new URL(text) : undefined;
+  if (url === undefined || url.username + url.password !== "" || !/^\/((v1|console)\/?)?$/u.test(url.pathname))
+    throw usageError("TENURE_URL must have the form https://HOST:PORT");
+  if (!isPrivateTransport(url) && variable("TENURE_API_PLAINTEXT", environment) !== "true")
+    throw usageError("TENURE_URL would send your token unencrypted; use https, or set TENURE_API_PLAINTEXT=true");
+  return url.origin;
+}
+
+export function savedToken({ dataFolder, environment = {} }: ServerChoice): SavedToken {
+  return new SavedToken(remoteOrigin(environment) ?? dataFolder, environment);
+}
+
+/** The data directory's token is never sent to `TENURE_URL`. */
+export async function serverAccess(choice: ServerChoice): Promise<ServerAccess> {
+  const origin = remoteOrigin(choice.environment ?? {});
+  const found = origin === undefined ? await readApiAccess(choice.dataFolder) : { address: origin, token: "" };
+  if (found === undefined) throw notRunning(`no Tenure has run on data folder ${choice.dataFolder} yet`);
+  const token = (choice.token ?? environmentToken(choice) ?? (await savedToken(choice).read()) ?? found.token).trim();
+  if (/[^!-~]/u.test(token)) throw usageError("invalid token: it contains spaces or special characters");
+  return { address: found.address, token };
+}
+
+export function environmentToken({ environment = {} }: ServerChoice): string | undefined {
+  try {
+    return secretVariable("TENURE_TOKEN", environment);
+  } catch (error) {
+    throw usageError(errorMessage(error));
+  }
+}
+
+/** The error for a request that got no response. */
+export function unreachable({ dataFolder, environment = {} }: ServerChoice, address: string, error: unknown): CliError {
+  if (remoteOrigin(environment) === undefined)
+    return notRunning(`nobody answers at ${address} (data folder ${dataFolder})`, error);
+  const cause = error instanceof Error ? (error.cause ?? error) : error;
+  const code = String(errorCode(cause));
+  const remedy = /SELF_SIGNED|UNABLE_TO/u.test(code)
+    ? "set NODE_EXTRA_CA_CERTS to the certificate of your CA"
+    : "check TENURE_URL, and that the server is running";
+  const reason = code.startsWith("ERR_SSL") ? "the TLS handshake failed" : errorMessage(cause) || code;
+  return new CliError({ code: "not-running", message: `cannot reach ${address}: ${reason}`, remedy }, error);
+}
+
+/** For commands that open the data directory themselves. */
+export function refuseRemote(environment: NodeJS.ProcessEnv): void {
+  if (variable("TENURE_URL", environment) !== undefined)
+    throw usageError("this command needs the data directory: run it on the server, without TENURE_URL");
+}
+
+function notRunning(message: string, cause?: unknown): CliError {
+  const remedy = "start `tenure up`, or set TENURE_HOME to the data folder of the one that runs";
+  return new CliError({ code: "not-running", message, remedy }, cause);
+}
