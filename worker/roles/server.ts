@@ -7,6 +7,7 @@ import { type GraphActivityOptions, GraphContext } from "../../activities/contro
 import { createLockActivities } from "../../activities/control/lock-activities.ts";
 import { profilesDocument } from "../../activities/device-knowledge.ts";
 import { serveApi } from "../../api/serve-api.ts";
+import { startWebhooks } from "../../api/webhooks/start-webhooks.ts";
 import { TaskQueue } from "../../contract/task-queue.ts";
 import { scoped } from "../../contract/temporal-scope.ts";
 import type { FileOperations } from "../../graph/files.ts";
@@ -49,6 +50,12 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   const timing = timingOf(config);
   const control = new GraphContext(graph);
   closers.push(await superviseRecovery({ context: control, temporal, logger, timing }));
+  const webhooks = await startWebhooks(config.webhooks, {
+    store: graph.store,
+    logger,
+    publicUrl: config.auth.publicUrl,
+  });
+  closers.push(webhooks.close);
   const served = await serveApi({
     store: graph.store,
     temporal,
@@ -61,6 +68,8 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     monitor,
     scope,
     providers: config.providers,
+    auth: config.auth,
+    webhooks: webhooks.queues,
     workerToken: workerToken(),
   });
   closers.push(() => served.close());
