@@ -35,6 +35,7 @@ import { addOpenApi } from "./http/openapi.ts";
 import { addIdentity } from "./identity/add-identity.ts";
 import type { WebhookQueue } from "./webhooks/webhook-queue.ts";
 import { addWebhookRoutes } from "./webhooks/webhook-routes.ts";
+import { addEditRoutes } from "./changes/edit-routes.ts";
 
 export interface ApiOptions extends DeploymentOptions {
   readonly store: GraphStore;
@@ -132,6 +133,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addDeviceRoutes(app, context);
   addRunRoutes(app, context);
   addServiceRoutes(app, context);
+  addEditRoutes(app, context);
   addRollbackRoutes(app, context);
   addPlanRoutes(app, context);
   addRecoveryRoutes(app, context);

@@ -26,11 +26,16 @@ import { revisionQuery, revisionOf } from "./revision-query.ts";
 import { changeOptionsShape, startChange } from "./start-change.ts";
 import { conditionLine, deviceNames, serviceView } from "./views.ts";
 import { lockWait } from "./lock-waits.ts";
+import type { Diagnostic } from "../model/diagnostic.ts";
 
-const putSchema = z.strictObject({
-  files: z.array(z.strictObject({ name: z.string().min(1), text: z.string() })).min(1),
-  ...changeOptionsShape,
-});
+const putSchema = z
+  .strictObject({
+    files: z.array(z.strictObject({ name: z.string().min(1), text: z.string(), directory: z.string().optional() })),
+    directories: z.array(z.string().min(1)).optional(),
+    prune: z.boolean().optional(),
+    ...changeOptionsShape,
+  })
+  .refine(({ files, prune }) => files.length > 0 || prune === true, { path: ["files"], error: "at least one file" });
 const removeSchema = z.strictObject(changeOptionsShape);
 
 export function addServiceRoutes(app: FastifyInstance, context: ApiContext): void {
@@ -64,15 +69,18 @@ export function addServiceRoutes(app: FastifyInstance, context: ApiContext): voi
       return {
         ...serviceView(service, names, when),
         conditions: conditions.map(conditionLine),
+        origin: service.details?.origin,
         parameters: JSON.parse(service.parameters) as unknown,
         links: links
-          .map(({ device, path, relation, value, scope, onRemove }) => ({
+          .map(({ device, path, relation, value, scope, onRemove, absent, insert }) => ({
             device: names.get(device) ?? device,
             path,
             relation,
             value,
             scope,
             onRemove,
+            absent,
+            insert,
           }))
           .sort((a, b) => compareText(a.device, b.device) || compareText(a.path, b.path)),
       };
@@ -84,11 +92,12 @@ export function addServiceRoutes(app: FastifyInstance, context: ApiContext): voi
     summary: "Submit service definitions and instances",
     body: putSchema,
     status: 202,
-    handle: async ({ actor, body: { files, ...change } }): Promise<StartedSubmission> => {
-      refuseUnreadable(files);
-      const document: SubmissionDocument = { format: "tenure-submission/1", files };
+    handle: async ({ actor, body: { files, directories, prune, ...change } }): Promise<StartedSubmission> => {
+      const warnings = refuseUnreadable(files);
+      const document: SubmissionDocument = { format: "tenure-submission/1", files, directories, prune };
       const digest = await store.documents.put(canonicalJson(document));
-      return startChange(context, { kind: "put", document: digest }, { change, actor });
+      const started = await startChange(context, { kind: "put", document: digest }, { change, actor });
+      return warnings.length === 0 ? started : { ...started, warnings };
     },
   });
 
@@ -139,6 +148,14 @@ export function addServiceRoutes(app: FastifyInstance, context: ApiContext): voi
         );
       return { ...found, content: JSON.parse(await store.documents.getText(found.document)) as unknown };
     },
+  });
+
+  route(app, "POST /v1/definitions/:definition/removal", {
+    role: "operator",
+    summary: "Remove a service definition that no instance uses",
+    status: 202,
+    handle: ({ params: { definition }, actor }): Promise<StartedSubmission> =>
+      startChange(context, { kind: "remove-definition", definition }, { change: { mode: "record" }, actor }),
   });
 
   route(app, "GET /v1/submissions/:submission", {
@@ -194,7 +211,7 @@ function unknownService(name: string): ApiError {
 }
 
 /** What can be said of the text alone is said at once, with file:line:column, before anything is stored or started. */
-function refuseUnreadable(files: SubmissionDocument["files"]): void {
+function refuseUnreadable(files: SubmissionDocument["files"]): readonly Diagnostic[] {
   const read = readSubmission(files);
   if (read.kind === "error") {
     throw new ApiError(400, {
@@ -203,6 +220,7 @@ function refuseUnreadable(files: SubmissionDocument["files"]): void {
       diagnostics: read.diagnostics,
     });
   }
+  return read.warnings;
 }
 
 /** The plan as soon as the journal has it; until then, how the workflow that makes it stands. */

@@ -13,6 +13,7 @@ import type { DevicePhase } from "./messages.ts";
 import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "./plan-state.ts";
 import type { DeviceView } from "./api/devices.ts";
 import type { RolloutCounts, RolloutRequest } from "../plan/rollout/rollout.ts";
+import type { SubmittedFiles } from "../services/documents/origins.ts";
 
 /** Header that names the acting person, percent-encoded, until there are users. */
 export const ACTOR_HEADER = "x-tenure-actor";
@@ -35,6 +36,7 @@ export interface StartedRun {
 }
 /** A put, a removal, a rollback or a drift plan on its way to a plan. */
 export interface StartedSubmission extends StartedRun {
+  readonly warnings?: readonly Diagnostic[];
   readonly submission: string;
   readonly plan: string;
 }
@@ -92,9 +94,7 @@ export interface ChangeOptions extends PlanPermissions {
   readonly policy?: TransactionPolicy | undefined;
   readonly includeDrift?: "include" | "leave" | undefined;
 }
-export interface PutServicesRequest extends ChangeOptions {
-  readonly files: readonly { readonly name: string; readonly text: string }[];
-}
+export interface PutServicesRequest extends ChangeOptions, SubmittedFiles {}
 export type RemoveServiceRequest = ChangeOptions;
 /** Devices by name or id; none: all. */
 export interface RollbackRequest extends ChangeOptions, DevicesRequest {
@@ -262,10 +262,15 @@ export interface ServiceView {
   readonly paused: "paused" | "active" | undefined;
 }
 export interface ServiceDetail extends ServiceView {
+  /** The directory that it was put from. */
+  readonly origin?: string | undefined;
   readonly parameters: unknown;
   /** What was found of it lately; none where an earlier revision was asked for. */
   readonly conditions: readonly ConditionLine[];
-  readonly links: readonly (Pick<ServiceLink, "path" | "relation" | "value" | "scope" | "onRemove"> & {
+  readonly links: readonly (Pick<
+    ServiceLink,
+    "path" | "relation" | "value" | "scope" | "onRemove" | "absent" | "insert"
+  > & {
     readonly device: string;
   })[];
 }
@@ -310,6 +315,8 @@ export interface BlameLine {
   readonly setBy: Setter | undefined;
   readonly since: number | undefined;
   readonly retained: boolean;
+  /** A service requires that the node does not exist. */
+  readonly absent?: true;
   readonly owners: readonly string[];
   readonly dependants: readonly { readonly service: string; readonly value: Value | undefined }[];
 }

@@ -50,6 +50,9 @@ export function attemptId({
 export type Submission =
   | { readonly kind: "put" /** Digest of a SubmissionDocument. */; readonly document: string }
   | { readonly kind: "remove"; readonly service: string }
+  | { readonly kind: "remove-definition"; readonly definition: string }
+  /** Digest of an EditDocument. */
+  | { readonly kind: "edit"; readonly document: string }
   /** Configuration, links, instances and definitions of revision `to`; of these devices (ids), or of all. */
   | { readonly kind: "rollback"; readonly to: number; readonly devices: readonly string[] | "all" }
   /** The inverse of an applied plan, on top of the current desired state. */

@@ -8,7 +8,13 @@ import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { DesiredDevice, DesiredState, RevisionBody } from "../../services/desired-state.ts";
 import { statusesEqual } from "../../services/status.ts";
-import { type CompiledSubmission, compilePut, compileRemove, schemasFor } from "./compile-submission.ts";
+import {
+  type CompiledSubmission,
+  compilePut,
+  compileRemove,
+  schemasFor,
+  compileRemoveDefinition,
+} from "./compile-submission.ts";
 import { compileRollback } from "./compile-rollback.ts";
 import { canonicalText, readFormat } from "../documents.ts";
 import { ownersOf } from "../owners.ts";
@@ -28,13 +34,14 @@ import { compileRevert } from "./compile-revert.ts";
 import { linkedServices, targetChecks } from "./health/target-checks.ts";
 import { redacted } from "./taken-from-devices.ts";
 import { storeList } from "../../graph/documents/stored-list.ts";
+import { compileStoredEdit } from "./changes/compile-edit.ts";
 
 export function createProposalActivities(
   context: GraphContext,
 ): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
-    async compileProposal({ submission }) {
-      const compiled = await compile(context, submission);
+    async compileProposal({ submission, actor }) {
+      const compiled = await compile(context, submission, actor);
       const policy = context.validationPolicy;
       const judged = await judgeProposal(
         {
@@ -121,7 +128,7 @@ function refuseOtherModules({ name, moduleSet }: DeviceRecord, desired: DesiredD
   );
 }
 
-async function compile(context: GraphContext, submission: Submission): Promise<CompiledSubmission> {
+async function compile(context: GraphContext, submission: Submission, actor: string): Promise<CompiledSubmission> {
   switch (submission.kind) {
     case "put": {
       const document = await readFormat<SubmissionDocument>(context.read, submission.document, "tenure-submission/1");
@@ -129,12 +136,25 @@ async function compile(context: GraphContext, submission: Submission): Promise<C
     }
     case "remove":
       return compileRemove(context, submission.service);
+    case "remove-definition":
+      return compileRemoveDefinition(context, submission.definition);
+    case "edit":
+      return compileStoredEdit(context, submission.document, actor);
     case "rollback":
       return compileRollback(context, submission);
     case "revert":
       return compileRevert(context, submission.plan);
   }
 }
+
+const PROPOSAL_KINDS = {
+  put: "put",
+  edit: "edit",
+  remove: "remove",
+  "remove-definition": "remove",
+  rollback: "rollback",
+  revert: "rollback",
+} as const;
 
 async function storeProposal(
   context: GraphContext,
@@ -158,7 +178,7 @@ async function storeProposal(
   const findings = [...(compiled.warnings ?? []), ...(validated?.findings ?? [])];
   const document: ProposalDocument = {
     format: "tenure-proposal/1",
-    kind: submission.kind === "revert" ? "rollback" : submission.kind,
+    kind: PROPOSAL_KINDS[submission.kind],
     ...(submission.kind === "rollback" ? { to: submission.to } : {}),
     services: services.map(({ name, kind }) => ({ name, effect: kind === "put" ? "put" : "removed" })),
     definitions: [

@@ -1,11 +1,23 @@
 import type { Command } from "commander";
-import type { DefinitionDetail, DefinitionView } from "../../contract/api.ts";
+import type { DefinitionDetail, DefinitionView, StartedSubmission } from "../../contract/api.ts";
 import { ExitCode } from "./exit-code.ts";
 import { table } from "./table.ts";
 import { type AtRevisionOptions, type CliRun, addVerb, argument, atRevision } from "./verb.ts";
+import { followChange } from "./change.ts";
 
 export function addDefinition(program: Command, cli: CliRun): void {
-  const definition = program.command("definition").description("list and show service definitions");
+  const definition = program.command("definition").description("list, show and remove service definitions");
+  addVerb(definition, cli, {
+    usage: "remove <name>",
+    summary: "Remove a definition that no instance uses. No device changes; a rollback restores it.",
+    examples: ["tenure definition remove mtu"],
+    run: async ({ session, args }) => {
+      const started = await session.api.post<StartedSubmission>(
+        `/definitions/${encodeURIComponent(argument(args, 0))}/removal`,
+      );
+      return followChange(session, started, { wait: true });
+    },
+  });
   addVerb<AtRevisionOptions>(definition, cli, {
     usage: "list",
     summary: "All service definitions.",

@@ -34,11 +34,19 @@ const GROUPS: readonly VerbGroup[] = [
     load: async () => (await import("./observe.ts")).addObserve,
   },
   {
+    words: {
+      set: "set a leaf, entry or subtree",
+      delete: "delete a node",
+      load: "merge or replace configuration from a file",
+    },
+    load: async () => (await import("./changes/edit.ts")).addEdit,
+  },
+  {
     words: { service: "put, remove, compile and show network services" },
     load: async () => (await import("./service.ts")).addService,
   },
   {
-    words: { definition: "list and show service definitions" },
+    words: { definition: "list, show and remove service definitions" },
     load: async () => (await import("./definition.ts")).addDefinition,
   },
   { words: { plan: "create, read, decide and watch plans" }, load: async () => (await import("./plan.ts")).addPlan },

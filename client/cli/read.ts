@@ -91,7 +91,7 @@ export function addRead(program: Command, cli: CliRun): void {
       );
       const rows = lines.map((each) => [
         each.path,
-        itemText(each.item),
+        `${itemText(each.item)}${each.absent === true ? " (must be absent)" : ""}`,
         `${setByText(each.setBy)}${each.retained ? ", retained" : ""}`,
         each.since === undefined ? "" : String(each.since),
         each.owners.join(" "),

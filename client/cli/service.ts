@@ -1,33 +1,43 @@
 import type { Command } from "commander";
 import type { PutServicesRequest, ServiceDetail, ServiceView, StartedSubmission } from "../../contract/api.ts";
-import type { Inconsistency } from "../../services/desired-state.ts";
-import { readTextFile } from "../text-file.ts";
+import { type Inconsistency, MANUAL_EDIT } from "../../services/desired-state.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./change.ts";
 import { ExitCode } from "./exit-code.ts";
 import { addServiceCompile } from "./offline/service-compile.ts";
 import { table } from "./table.ts";
-import { type AtRevisionOptions, type CliRun, addVerb, argument, atRevision } from "./verb.ts";
+import { type AtRevisionOptions, type CliRun, addVerb, argument, atRevision, option } from "./verb.ts";
 import { CONDITION_HEADS, conditionRow, valueText } from "./words.ts";
+import { type DirectoryOptions, readServiceFiles } from "./changes/service-files.ts";
+import { reportWarnings } from "./offline/findings.ts";
+import { requirementText } from "../../services/ownership/list-order.ts";
+import { visibleText } from "../../plan/text/value-text.ts";
 
 export function addService(program: Command, cli: CliRun): void {
   const service = program.command("service").description("put, remove, pause, compile and show network services");
 
-  addVerb<ChangeFlags>(service, cli, {
+  addVerb<ChangeFlags & DirectoryOptions>(service, cli, {
     usage: "put <files...>",
     summary:
       "Compile definitions and instances and plan the change. Prints plan id and digest; nothing is applied before it is approved.",
     examples: [
       "tenure service put mtu.yaml",
+      "tenure service put network/ --prune",
       "tenure service put definition.yaml instance.yaml --preview",
       "tenure service put mtu.yaml --policy per-device --json",
     ],
-    options: changeFlags(),
+    options: [
+      option("--prune", "also remove instances that came from these directories and are gone"),
+      option("--origin <name>", "identify the directory by this name instead of its absolute path"),
+      ...changeFlags(),
+    ],
     run: async ({ session, args, options }) => {
       const request: PutServicesRequest = {
         ...changeOptions(options),
-        files: await Promise.all(args.map(readTextFile)),
+        ...(await readServiceFiles(args, options)),
       };
-      return followChange(session, await session.api.post<StartedSubmission>("/services", request), options);
+      const started = await session.api.post<StartedSubmission>("/services", request);
+      reportWarnings(session, started.warnings ?? []);
+      return followChange(session, started, options);
     },
   });
 
@@ -116,6 +126,7 @@ function serviceText(detail: ServiceDetail): string {
   const head = [
     `service ${detail.name}, definition ${definitionText(detail)}, put in revision ${detail.revision}`,
     `targets ${detail.targets.join(", ")}`,
+    ...(detail.origin === undefined ? [] : [`origin ${visibleText(detail.origin)}`]),
     `parameters ${JSON.stringify(detail.parameters)}`,
     `status ${statusText(detail)}`,
     ...(detail.status.kind === "inconsistent"
@@ -124,12 +135,22 @@ function serviceText(detail: ServiceDetail): string {
   ];
   const conditions =
     detail.conditions.length === 0 ? "" : `\n${table(CONDITION_HEADS, detail.conditions.map(conditionRow), "")}`;
-  const rows = detail.links.map((link) => [link.device, link.relation, link.path, valueText(link.value), link.scope]);
+  const rows = detail.links.map((link) => [
+    link.device,
+    link.relation,
+    link.path,
+    requirementText(link) ?? valueText(link.value),
+    link.scope,
+  ]);
   return `${head.join("\n")}\n\n${table(["device", "relation", "path", "required", "scope"], rows, "no items")}${conditions}`;
 }
 
-function inconsistencyText({ reason, device, path, required, found, by, revision }: Inconsistency): string {
-  const who = by === undefined ? "" : ` by service ${by}`;
+function inconsistencyText(inconsistency: Inconsistency): string {
+  const { reason, device, path, required, found, by, revision } = inconsistency;
+  const who = by === undefined ? "" : ` by ${by === MANUAL_EDIT ? "a" : "service"} ${by}`;
+  const requirement = requirementText(inconsistency);
+  if (requirement !== undefined)
+    return `${reason}${who} in revision ${String(revision)}: ${device} ${path} must be ${requirement}`;
   const now = found === undefined ? "nothing" : valueText(found);
   return `${reason}${who} in revision ${revision}: ${device} ${path} requires ${valueText(required)}, is ${now}`;
 }

@@ -1,0 +1,77 @@
+/** `set`, `delete` and `load`. */
+import type { Command } from "commander";
+import type { StartedSubmission } from "../../../contract/api.ts";
+import type { Edit, SetEdit } from "../../../services/edits/edit.ts";
+import { readTextFile } from "../../text-file.ts";
+import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../change.ts";
+import type { ExitCode } from "../exit-code.ts";
+import { type CliRun, type VerbCall, addVerb, argument, option, repeated } from "../verb.ts";
+
+interface SetFlags extends ChangeFlags {
+  readonly secretRef?: string;
+  readonly first?: true;
+  readonly last?: true;
+  readonly before?: string;
+  readonly after?: string;
+}
+
+export function addEdit(program: Command, cli: CliRun): void {
+  addVerb<SetFlags>(program, cli, {
+    usage: "set <device> <path> [value]",
+    summary: "Plan setting a leaf, entry or subtree. DEVICE is a name or a selector.",
+    examples: [
+      "tenure set r1 '/interfaces/interface[name=eth1]/description' 'desk 12'",
+      "tenure set role=leaf '/system/syslog/server[host=192.0.2.9]' '{port: 1514, severity: info}'",
+      "tenure set r1 /system/dns-server 192.0.2.53 --first",
+    ],
+    options: [
+      option("--secret-ref <ref>", "read the value on the server: env:NAME, file:/PATH or command:/PATH"),
+      option("--first", "place the entry first in its user-ordered list").conflicts(["last", "before", "after"]),
+      option("--last", "place it last").conflicts(["before", "after"]),
+      option("--before <key>", "place it before this entry; several keys as {KEY: VALUE, ..}").conflicts("after"),
+      option("--after <key>", "place it after this entry"),
+      ...changeFlags(),
+    ],
+    run: (call) => {
+      const { args, options } = call;
+      return submit(call, {
+        kind: "set",
+        path: argument(args, 1),
+        value: args[2],
+        secretRef: options.secretRef,
+        insert: insertOf(options),
+      });
+    },
+  });
+
+  addVerb<ChangeFlags>(program, cli, {
+    usage: "delete <device> <path>",
+    summary: "Plan deleting a node and everything below it. DEVICE is a name or a selector.",
+    examples: ["tenure delete r1 '/vlans/vlan[id=20]'", "tenure delete site=ams '/system/dns-server[.=198.51.100.53]'"],
+    options: changeFlags(),
+    run: (call) => submit(call, { kind: "delete", path: argument(call.args, 1) }),
+  });
+
+  addVerb<ChangeFlags & { readonly replace?: readonly string[] }>(program, cli, {
+    usage: "load <device> <file>",
+    summary: "Plan merging an XML, JSON or YAML file into the configuration. DEVICE is a name or a selector.",
+    examples: ["tenure load r1 ports.xml", "tenure load role=leaf vlans.yaml --replace /vlans"],
+    options: [
+      repeated("--replace <path>", "below this path, also delete what the file lacks; repeatable"),
+      ...changeFlags(),
+    ],
+    run: async (call) =>
+      submit(call, { kind: "load", file: await readTextFile(argument(call.args, 1)), replace: call.options.replace }),
+  });
+}
+
+function insertOf({ first, last, before, after }: SetFlags): SetEdit["insert"] {
+  if (before !== undefined) return { where: "before", anchor: before };
+  if (after !== undefined) return { where: "after", anchor: after };
+  return first === true ? { where: "first" } : last && { where: "last" };
+}
+
+async function submit({ session, args, options }: VerbCall<ChangeFlags>, edit: Edit): Promise<ExitCode> {
+  const request = { ...changeOptions(options), devices: [argument(args, 0)], edit };
+  return followChange(session, await session.api.post<StartedSubmission>("/edits", request), options);
+}

@@ -1,0 +1,115 @@
+/** Edits, selectors and directories through the command line. */
+import { mkdir, readFile, readdir, rm, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { PlanSummary } from "../../../contract/api.ts";
+import { type Site, mtuOn, startSite } from "../../support/pipeline-site.ts";
+import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
+
+let site: Site;
+beforeAll(async () => {
+  site = await startSite();
+});
+afterAll(() => site.stop());
+
+const MTU = "/interfaces/interface[name=eth0]/mtu";
+
+function tenure(...argv: readonly string[]): Promise<CliOutcome> {
+  return runInProcess(argv, { TENURE_HOME: site.folder, TENURE_ACTOR: "operator1" });
+}
+
+async function json<T = unknown>(...argv: readonly string[]): Promise<T> {
+  const { code, out, err } = await tenure(...argv, "--json");
+  expect({ code, err }).toEqual({ code: 0, err: "" });
+  return JSON.parse(out) as T;
+}
+
+async function applied(...argv: readonly string[]): Promise<string> {
+  const plan = await json<PlanSummary>(...argv);
+  expect(await site.apply(plan)).toMatchObject({ state: "applied" });
+  return plan.plan;
+}
+
+async function file(name: string, text: string): Promise<string> {
+  const path = join(site.folder, "input", name);
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(path, text);
+  return path;
+}
+
+describe.concurrent("everyday changes", () => {
+  test("case 161: set and delete are ordinary plans that leave no service", async () => {
+    const [device] = await site.imported(["desk"]);
+    const overtaken = await json<PlanSummary>("set", "desk", MTU, "9000");
+    await json("set", "desk", MTU, "2000", "--record");
+    await applied("plan", "refresh", overtaken.plan);
+    expect(mtuOn(device)).toBe("9000");
+    expect(await json("blame", "desk", MTU)).toMatchObject([
+      { setBy: { kind: "edit", actor: "operator1" }, owners: [] },
+    ]);
+    expect((await site.show("desk")).services).toEqual([]);
+    const deletion = await applied("delete", "desk", MTU);
+    expect(mtuOn(device)).toBeUndefined();
+    await applied("plan", "revert", deletion);
+    expect(mtuOn(device)).toBe("9000");
+  });
+
+  test("load replaces a subtree in the file's order and stores no secret in clear text", async () => {
+    const initialConfigXml =
+      '<system xmlns="urn:tenure:demo:system"><contact>noc</contact><dns-server>a</dns-server><dns-server>b</dns-server></system>';
+    await site.imported(["loaded"], { initialConfigXml });
+    const config = await file(
+      "system.yaml",
+      "system: {dns-server: [c, a], management: {shared-secret: never-on-disk}}",
+    );
+    await applied("load", "loaded", config, "--replace", "/system/dns-server");
+    await rm(config);
+    const shown = await tenure("show", "loaded", "/system", "--as", "json");
+    expect(JSON.parse(shown.out)).toMatchObject({
+      "tenure-demo-system:system": { contact: "noc", "dns-server": ["c", "a"] },
+    });
+    expect(await json("drift", "loaded")).toMatchObject({ outcomes: [{ kind: "in-sync" }] });
+    expect(
+      await json("load", "loaded", await file("shown.json", shown.out), "--replace", "/", "--preview"),
+    ).toMatchObject({ content: { explanations: [] } });
+    const documents = join(site.folder, "documents");
+    for (const name of await readdir(documents, { recursive: true }))
+      if (/[0-9a-f]{60}$/.test(name))
+        expect(await readFile(join(documents, name), "utf8")).not.toContain("never-on-disk");
+  });
+
+  test("a directory targets devices by label, and --prune removes only its own instances", async () => {
+    const [first] = await site.imported(["leaf1"]);
+    const second = await site.start("leaf2");
+    await site.add({
+      name: "leaf2",
+      address: `127.0.0.1:${String(second.port)}`,
+      labels: { role: "leaf" },
+      variables: { mtu: 4000 },
+    });
+    await site.importOf("role=leaf");
+    await json("device", "set", "leaf1", "--label", "role=leaf", "--var", "mtu=3000");
+    const directory = dirname(
+      await file(
+        "net/mtu.yaml",
+        `{kind: definition, name: mtu, version: 1, rules: [{path: "${MTU}", value: "\${vars.mtu + 1}"}]}`,
+      ),
+    );
+    const leaves = await file(
+      "net/dc/leaves.yml",
+      "{kind: service, name: leaves, definition: mtu, targets: {selector: {role: leaf}}}",
+    );
+    await applied("service", "put", directory);
+    expect([mtuOn(first), mtuOn(second)]).toEqual(["3001", "4001"]);
+    const other = await file("net2/other.yaml", "{kind: service, name: other, definition: mtu, targets: [leaf2]}");
+    await json("service", "put", dirname(other), "--record");
+    await rm(leaves);
+    await applied("service", "put", directory, "--prune");
+    expect([mtuOn(first), mtuOn(second)]).toEqual([undefined, "4001"]);
+    expect((await tenure("definition", "remove", "mtu")).err).toContain("is used by other");
+    await json("service", "remove", "other", "--record");
+    await json("definition", "remove", "mtu");
+    expect(await json("definition", "list")).toEqual([]);
+    expect(await json("check")).toEqual({ findings: [] });
+  });
+});

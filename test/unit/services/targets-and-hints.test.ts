@@ -1,0 +1,81 @@
+import { describe, expect, test } from "vitest";
+import { formatDiagnostic } from "../../../model/diagnostic.ts";
+import { readSubmission } from "../../../services/documents/documents.ts";
+import { resolveTargets } from "../../../services/documents/targets.ts";
+import { OwnershipStory } from "../../support/ownership-story.ts";
+import { valueOf } from "../../support/results.ts";
+
+describe("selectors in targets", () => {
+  const devices = [
+    { name: "l1", labels: { role: "leaf", site: "ams" } },
+    { name: "l2", labels: { role: "leaf", site: "fra" } },
+    { name: "s1" },
+  ];
+  const position = { source: "t.yaml", line: 4, column: 11 };
+  const resolve = (...names: readonly string[]) =>
+    resolveTargets({ targets: names.map((name) => ({ name, position })) }, devices);
+
+  test.each([
+    [["role=leaf, site!=ams"], "l2"],
+    [["site in (ams, fra),l*"], "l1 l2"],
+    [["site notin (ams)"], "l2 s1"],
+    [["role!=*"], "s1"],
+    [["l2", "role=leaf"], "l2 l1"],
+  ])("%j selects %s", (targets, names) => {
+    expect(
+      valueOf(resolve(...targets))
+        .targets.map(({ name }) => name)
+        .join(" "),
+    ).toBe(names);
+  });
+
+  test.each([
+    ["role=laef", "selector-empty"],
+    ["constructor=*", "selector-empty"],
+    ["role=leaf,", "selector-syntax"],
+    ["role=leaf site=ams", "selector-syntax"],
+  ])("%s is one error with its location", (selector, code) => {
+    expect(resolve(selector)).toMatchObject({ diagnostics: [{ code, places: [{ position }] }] });
+  });
+});
+
+describe("case 156: common mistakes get a remedy", () => {
+  const text = `kind: definition
+name: d
+version: 1
+parameters: {properties: {up: {type: boolean}, host: {type: string}}}
+rules:
+  - {path: /system/hostname, value: x}
+---
+kind: service
+name: s
+definition: d
+targets: [r1]
+parameters: {up: true, host: h}
+`;
+
+  test.each([
+    ["value: x", "value: ${params.host}", "in quotes"],
+    ["value: x", "value: {{ host }}", "${..}"],
+    ["/system/hostname", "/vlans/vlan[id=1]/name", "path in quotes"],
+    ["{path: /system/hostname, value: x}", "path: /system/hostname\n    value: ${params.up ? 1 : 2}", "in quotes"],
+    ["value: x", "value: '${\"v\" + 1}'", "string(..)"],
+    ["value: x", "value: '${device.vars.x}'", "vars.NAME"],
+    ["value: x", "state: absent", "absent: true"],
+    ["value: x", "value: null", "absent: true"],
+    ["up: true", "up: yes", "true or false"],
+    ["host: h", "host: 100", "quotes"],
+    ["kind: ", "kind:\u00a0", "U+00A0"],
+    ["version", "\u200bversion", "U+200B"],
+  ])("%s written as %s", (right, wrong, remedy) => {
+    const result = new OwnershipStory().proposeText("t.yaml", text.replace(right, wrong));
+    expect(result.kind === "error" && result.diagnostics.map(formatDiagnostic)).toEqual([
+      expect.stringContaining(remedy),
+    ]);
+  });
+
+  test("quoted Jinja is accepted with a warning", () => {
+    const files = [{ name: "t.yaml", text: text.replace("value: x", 'value: "{{ params.host }}"') }];
+    expect(readSubmission(files)).toMatchObject({ warnings: [{ code: "template-jinja" }] });
+  });
+});
