@@ -6,7 +6,7 @@ import type { DesiredState, DeviceWrites, RevisionBody } from "../services/desir
  */
 export function checkBody(
   body: RevisionBody,
-  devices: ReadonlySet<string>,
+  devices: Pick<ReadonlySet<string>, "has">,
   state: Pick<DesiredState, "services">,
 ): readonly string[] {
   const reasons: string[] = [];

@@ -1,6 +1,6 @@
 import type { DeviceRecord } from "./journal/device-record.ts";
 
-type Address = Pick<DeviceRecord, "host" | "port" | "ssh" | "providerOptions">;
+export type DeviceAddress = Pick<DeviceRecord, "host" | "port" | "ssh" | "providerOptions">;
 
 /**
  * Which other device has the address already? Two names for one device would lock it out against itself: each waits for what the other
@@ -8,16 +8,16 @@ type Address = Pick<DeviceRecord, "host" | "port" | "ssh" | "providerOptions">;
  */
 export function deviceAt(
   devices: readonly DeviceRecord[],
-  address: Address,
+  address: DeviceAddress,
   own: string | undefined,
 ): DeviceRecord | undefined {
   return devices.find(
-    (other) => other.id !== own && other.state !== "removed" && identityOf(other) === identityOf(address),
+    (other) => other.id !== own && other.state !== "removed" && addressIdentity(other) === addressIdentity(address),
   );
 }
 
 /** One private address can exist behind several jump hosts, and one gateway can serve several targets. */
-function identityOf({ host, port, ssh, providerOptions }: Address): string {
+export function addressIdentity({ host, port, ssh, providerOptions }: DeviceAddress): string {
   const jump = ssh?.jumpHosts?.at(-1);
   return JSON.stringify([host.toLowerCase(), port, jump?.host.toLowerCase(), providerOptions?.["target"]]);
 }

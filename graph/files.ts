@@ -2,7 +2,9 @@
  * The few file operations that durability rests on, behind one small interface: what is written, when it is forced to
  * the disk, and in which order can so be watched, and each of them made to fail, by a test.
  */
-import { type FileHandle, open, readFile, readdir, rename, rm, stat } from "node:fs/promises";
+import { closeSync, existsSync, fsync, ftruncate, openSync, readFileSync, statSync, write, writeSync } from "node:fs";
+import { open, readFile, readdir, rename, rm } from "node:fs/promises";
+import { promisify } from "node:util";
 import { errorCode, makeDurableFolder, syncFolder } from "../runtime/durable-folder.ts";
 
 export interface OpenFile {
@@ -34,28 +36,22 @@ export interface FileOperations {
   syncFolder(folder: string): Promise<void>;
 }
 
+/** Larger reads and writes go to the thread pool. */
+const INLINE_BYTES = 256 * 1024;
+
+/** For system calls that the page cache answers: a trip through the thread pool costs more than they do. */
+export function inline<T>(call: () => T): Promise<T> {
+  return new Promise((resolve) => {
+    resolve(call());
+  });
+}
+
 /** The operating system's files. Folders are private to the user (0700), files too (0600). */
 export const realFiles: FileOperations = {
-  async openForWriting(path) {
-    return openFile(await openExistingOrNew(path));
-  },
-  read: (path) => readFile(path),
-  async size(path) {
-    try {
-      return (await stat(path)).size;
-    } catch (error) {
-      if (isMissing(error)) return undefined;
-      throw error;
-    }
-  },
-  async modified(path) {
-    try {
-      return (await stat(path)).mtimeMs;
-    } catch (error) {
-      if (isMissing(error)) return undefined;
-      throw error;
-    }
-  },
+  openForWriting: (path) => inline(() => openFile(openSync(path, existsSync(path) ? "r+" : "wx+", 0o600))),
+  read: async (path) => (statSync(path).size <= INLINE_BYTES ? readFileSync(path) : await readFile(path)),
+  size: (path) => inline(() => statSync(path, { throwIfNoEntry: false })?.size),
+  modified: (path) => inline(() => statSync(path, { throwIfNoEntry: false })?.mtimeMs),
   async touch(path) {
     const handle = await open(path, "r+");
     try {
@@ -80,23 +76,24 @@ export const realFiles: FileOperations = {
   syncFolder,
 };
 
-async function openExistingOrNew(path: string): Promise<FileHandle> {
-  try {
-    return await open(path, "r+");
-  } catch (error) {
-    if (!isMissing(error)) throw error;
-    return open(path, "wx+", 0o600);
-  }
-}
+const pooled = { write: promisify(write), sync: promisify(fsync), truncate: promisify(ftruncate) };
 
-function openFile(handle: FileHandle): OpenFile {
+function openFile(opened: number): OpenFile {
+  // The number of a closed descriptor may already belong to another file.
+  let descriptor = opened;
   return {
-    async write(bytes, position) {
-      return (await handle.write(bytes, 0, bytes.byteLength, position)).bytesWritten;
-    },
-    sync: () => handle.sync(),
-    truncate: (length) => handle.truncate(length),
-    close: () => handle.close(),
+    write: async (bytes, position) =>
+      bytes.byteLength <= INLINE_BYTES
+        ? writeSync(descriptor, bytes, 0, bytes.byteLength, position)
+        : (await pooled.write(descriptor, bytes, 0, bytes.byteLength, position)).bytesWritten,
+    sync: () => pooled.sync(descriptor),
+    truncate: (length) => pooled.truncate(descriptor, length),
+    close: () =>
+      inline(() => {
+        if (descriptor !== opened) return;
+        descriptor = -1;
+        closeSync(opened);
+      }),
   };
 }
 
@@ -127,7 +124,7 @@ export async function replaceFile(
   try {
     const file = await files.openForWriting(temporary);
     try {
-      await file.truncate(0);
+      if ((await files.size(temporary)) !== 0) await file.truncate(0);
       await writeWhole(file, bytes, 0);
       await file.sync();
     } finally {

@@ -36,7 +36,7 @@ export function createReads(source: GraphSource, documents: DocumentStore): Stor
   return {
     ...timeline.reads,
     ...conditions,
-    ...createDesiredReads(reader, timeline, conditions),
+    ...createDesiredReads(reader, timeline),
     ...createItemReads(reader, timeline),
     ...createPlanReads(reader),
     async answerTo(kind, key) {

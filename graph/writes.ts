@@ -19,6 +19,8 @@ import type { StoreReads } from "./reads.ts";
 import type { GraphDatabase } from "./start/graph-database.ts";
 import { META } from "./statements/reads.ts";
 import { StoreError } from "./store-error.ts";
+import { conditionId } from "./apply/forms.ts";
+import { GroupCommit, type Prepare } from "./journal/group-commit.ts";
 
 /** What has changed since a body was computed, in words; none: the basis still holds. */
 export type CheckBasis = (state: DesiredState, basis: RevisionBasis) => readonly string[];
@@ -33,6 +35,8 @@ export interface CommitRequest {
   readonly key: string;
   readonly actor: string;
   readonly cause: RevisionCause;
+  /** The body's statuses build on those of this revision: it is stale if one of these services changed since. */
+  readonly statusesAt?: number | undefined;
 }
 
 /**
@@ -144,23 +148,41 @@ export function createWrites(options: WritesOptions): Writes {
     await rebuild("it could not follow the journal");
   }
 
+  const exclusive: Mutex["run"] = (work) => {
+    group.close();
+    return mutex.run(work);
+  };
+
   const writing: Mutex["run"] = (work) =>
-    mutex.run(async () => {
+    exclusive(async () => {
       await catchUp();
       return work();
     });
 
+  const group = new GroupCommit(writing, async (entries) => {
+    await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
+    await apply(await journal.appendAll(entries));
+  });
+
+  async function grouped(row: string, prepare: Prepare): Promise<Written> {
+    return (await group.write(row, prepare)) ? NEW : REPEAT;
+  }
+
   async function journalAndApply(entry: JournalEntry): Promise<JournalRecord> {
     await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
     const record = await journal.append(entry);
+    await apply([record]);
+    return record;
+  }
+
+  async function apply(records: readonly JournalRecord[]): Promise<void> {
     const started = performance.now();
     try {
-      await graph.apply(record);
+      await graph.apply(...records);
     } catch (error) {
       fallBehind(error, started);
       throw error;
     }
-    return record;
   }
 
   /** One write: a repeat is answered, else `prepare` checks and says what to record. */
@@ -184,7 +206,8 @@ export function createWrites(options: WritesOptions): Writes {
   }
 
   async function refuseBadBody(body: RevisionBody): Promise<void> {
-    const deviceIds = new Set((await reads.devices()).map((device) => device.id));
+    const { devices } = await graph.catalog();
+    const deviceIds = { has: (id: string) => (devices.withId(id)?.state ?? "removed") !== "removed" };
     const state = await reads.desiredState({ devices: [], services: servicesOf(body) });
     const reasons = checkBody(body, deviceIds, state);
     if (reasons.length > 0)
@@ -206,10 +229,24 @@ export function createWrites(options: WritesOptions): Writes {
     }
   }
 
+  async function refuseStaleStatuses({ statuses }: RevisionBody, revision: number): Promise<void> {
+    for (const { service: name } of statuses) {
+      if ((await reads.newestRevision({ kind: "service", name })) <= revision) continue;
+      const reason = `service ${name} changed after revision ${revision}`;
+      throw new StoreError("stale-basis", reason, { reasons: [reason] });
+    }
+  }
+
+  /** The devices with the same name or address. */
+  async function rivalsOf(device: DeviceRecord): Promise<readonly DeviceRecord[]> {
+    const { devices } = await graph.catalog();
+    return [devices.withName(device.name) ?? [], devices.at(device)].flat();
+  }
+
   const writes: StoreWrites = {
     putDevice: ({ device, actor, key }) =>
       once({ kind: "device", key }, async () => {
-        const others = await reads.devices();
+        const others = await rivalsOf(device);
         refuseTakenName(others, device);
         refuseTakenAddress(others, device);
         return { kind: "device", body: { device, actor, key } };
@@ -220,7 +257,7 @@ export function createWrites(options: WritesOptions): Writes {
         const present = await reads.device(id);
         if (present?.id !== id) throw new StoreError("unknown-device", `there is no device ${id}`, { device: id });
         const device: DeviceRecord = withFormerNames({ ...present, ...set, id }, present);
-        const others = await reads.devices();
+        const others = await rivalsOf(device);
         refuseTakenName(others, device);
         // Where two have one address from earlier versions, everything else of them can be set.
         if (device.host !== present.host || device.port !== present.port || present.state === "removed")
@@ -228,7 +265,7 @@ export function createWrites(options: WritesOptions): Writes {
         return { kind: "device", body: { device, actor, key } };
       }),
 
-    commitRevision: async ({ body, key, actor, cause }) => {
+    commitRevision: async ({ body, key, actor, cause, statusesAt }) => {
       // Stored while earlier writes still run; the place in the queue is that of the call.
       const stored = canonicalJsonInTurns(body).then(async (text) => {
         await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
@@ -240,6 +277,7 @@ export function createWrites(options: WritesOptions): Writes {
         if (answered !== undefined) return { revision: Number(answered), alreadyThere: true };
         await refuseBadBody(body);
         await refuseStaleBasis(body.basis);
+        if (statusesAt !== undefined) await refuseStaleStatuses(body, statusesAt);
         const digest = await stored;
         const revision = (await reads.currentRevision()) + 1;
         const devices = body.devices.map((writes) => writes.device).sort();
@@ -288,24 +326,27 @@ export function createWrites(options: WritesOptions): Writes {
     recordRefusal: (refusal) =>
       once({ kind: "refusal", key: refusal.key }, () => Promise.resolve({ kind: "refusal", body: refusal })),
 
-    decide: ({ transaction, value, deadline }) =>
-      writing(async () => {
+    async decide({ transaction, value, deadline }) {
+      let decided = value;
+      await grouped(`decision ${transaction}`, async () => {
         const stands = await reads.decision(transaction);
-        if (stands !== undefined) return stands.value;
         const late = value === "confirm" && deadline !== undefined && clock().getTime() > deadline;
-        const decided: DecisionValue = late ? "abort" : value;
-        await journalAndApply({ kind: "decision", body: { transaction, value: decided, asked: value, deadline } });
-        return decided;
-      }),
+        decided = stands?.value ?? (late ? "abort" : value);
+        if (stands !== undefined) return undefined;
+        return { kind: "decision", body: { transaction, value: decided, asked: value, deadline } };
+      });
+      return decided;
+    },
 
     recordOutcome: (outcome) =>
-      once({ kind: "outcome", key: outcome.key }, async () => {
+      grouped(`outcome ${outcome.key}`, async () => {
+        if ((await reads.answerTo("outcome", outcome.key)) !== undefined) return undefined;
         await planOrRefuse(outcome.plan);
         return { kind: "outcome", body: outcome };
       }),
 
     recordCondition: (asked) =>
-      once(undefined, async () => {
+      grouped(`condition ${conditionId(asked.subject, asked.type)}`, async () => {
         const condition = withoutFalseSync(asked, options.isUnresolved);
         const present = await reads.condition(condition.subject, condition.type);
         if (present !== undefined) {
@@ -315,7 +356,7 @@ export function createWrites(options: WritesOptions): Writes {
         return { kind: "condition", body: condition };
       }),
   };
-  return { writes, exclusive: (work) => mutex.run(work), writing, rebuild, record: journalAndApply };
+  return { writes, exclusive, writing, rebuild, record: journalAndApply };
 }
 
 /** What the plan is after one more approval. Throws `wrong-approver` where that brings it no closer to what it needs. */

@@ -2,8 +2,10 @@
  * Folders whose names are on the disk when they are asked for: without that, all that is written in one may be gone
  * after a power cut, however well it was forced itself. For the journal and its neighbours, and for the keys of secrets.
  */
-import { mkdir, open, stat } from "node:fs/promises";
+import { closeSync, fsync, openSync } from "node:fs";
+import { mkdir, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
+import { promisify } from "node:util";
 
 /**
  * Makes a folder private to the user (0700) and those missing above it. Each name is forced to the disk, the folder's own
@@ -17,11 +19,11 @@ export async function makeDurableFolder(folder: string): Promise<void> {
 
 /** Forces the names in a folder to the disk. */
 export async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, "r");
+  const descriptor = openSync(folder, "r");
   try {
-    await handle.sync();
+    await promisify(fsync)(descriptor);
   } finally {
-    await handle.close();
+    closeSync(descriptor);
   }
 }
 

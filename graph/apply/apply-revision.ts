@@ -173,7 +173,7 @@ function ensureItem(rows: ItemRows, device: string, path: string, overflow: Over
 type LinkEdge = Extract<EdgeName, "owns" | "dependsOn"> & SpanEdge;
 type LinkRows = Readonly<Record<LinkEdge, { readonly ended: EdgeEnd[]; readonly started: EdgeRow<LinkEdge>[] }>>;
 
-function edgeOf(relation: ServiceLink["relation"]): LinkEdge {
+export function edgeOf(relation: ServiceLink["relation"]): LinkEdge {
   return relation === "owns" ? "owns" : "dependsOn";
 }
 

@@ -1,21 +1,23 @@
 import type { Run } from "../ladybug.ts";
 import { batches } from "../ladybug.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
-import { CONDITION, DEFINITIONS_AT, DEVICE, ITEMS, KNOWN_SERVICES, SERVICE_AT, VERSIONS } from "../statements/reads.ts";
+import { DEFINITIONS_AT, ITEMS, KNOWN_SERVICES, SERVICE_AT, VERSIONS } from "../statements/reads.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import { loadText } from "../stored-text.ts";
 import { type ItemForm, type ServiceForm, itemOfVersion, versionId } from "./forms.ts";
 import type { Prior, PriorItem, PriorKeys, PriorService } from "./prior.ts";
+import type { Catalog } from "../catalog/catalog.ts";
 
 /** Reads from the graph what a record's write set depends on; cost follows the number of keys. */
-export async function readPriorFromGraph(run: Run, documents: DocumentStore, keys: PriorKeys): Promise<Prior> {
-  const devices = new Set<string>();
-  for (const id of keys.devices) if ((await run(DEVICE, { id })).length > 0) devices.add(id);
-  const conditions = new Set<string>();
-  for (const id of keys.conditions) if ((await run(CONDITION, { id })).length > 0) conditions.add(id);
+export async function readPriorFromGraph(
+  run: Run,
+  catalog: Catalog,
+  documents: DocumentStore,
+  keys: PriorKeys,
+): Promise<Prior> {
   return {
-    devices,
-    conditions,
+    devices: new Set(keys.devices.filter((id) => catalog.devices.withId(id) !== undefined)),
+    conditions: new Set(keys.conditions.filter((id) => catalog.condition(id) !== undefined)),
     items: await readItems(run, documents, keys.items),
     services: await readServices(run, documents, keys.services),
     definitions: await readDefinitions(run, keys.definitions),

@@ -5,6 +5,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { dirname, join } from "node:path";
+import { LRUCache } from "lru-cache";
 import { type Digest, digestOf } from "../canonical-json.ts";
 import { type FileOperations, isMissing, replaceFile } from "../files.ts";
 import { StoreError } from "../store-error.ts";
@@ -27,6 +28,7 @@ export interface DocumentStore {
 }
 
 const DIGEST = /^[0-9a-f]{64}$/;
+const REMEMBERED_DIGESTS = 50_000;
 const START = /^[0-9a-f]{2}$/;
 
 /** Documents below `folder`, spread over 256 folders by the first two digits. */
@@ -35,6 +37,9 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
   await files.makeFolder(temporaryFolder);
   for (const left of await files.list(temporaryFolder)) await files.remove(join(temporaryFolder, left));
   const retained = retainedFiles(files);
+  /** Documents and folders whose names this process has forced to the disk. */
+  const durable = new LRUCache<Digest, true>({ max: REMEMBERED_DIGESTS });
+  const durableFolders = new Set<string>();
 
   function pathOf(digest: Digest): string {
     if (!DIGEST.test(digest)) throw new StoreError("unknown-document", `${digest} is not a document digest`);
@@ -66,6 +71,23 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
     }
   }
 
+  /** Returns the folders that still have to be synced. */
+  async function write(digest: Digest, bytes: Uint8Array): Promise<readonly string[]> {
+    const path = pathOf(digest);
+    const parent = dirname(path);
+    if ((await files.size(path)) !== undefined && (await isSound(digest))) {
+      await retained.freshen(path);
+      // Whoever put it may have died before the folder was synced.
+      return durable.get(digest) === undefined ? [parent] : [];
+    }
+    durable.delete(digest);
+    const isNewFolder = !durableFolders.has(parent) || (await files.size(parent)) === undefined;
+    if (isNewFolder) await files.makeFolder(parent);
+    durableFolders.add(parent);
+    await replaceFile(files, path, join(temporaryFolder, randomUUID()), bytes);
+    return isNewFolder ? [parent, folder] : [parent];
+  }
+
   async function putAll(contents: readonly (string | Uint8Array)[]): Promise<readonly Digest[]> {
     const digests: Digest[] = [];
     const folders = new Set<string>();
@@ -73,22 +95,10 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
       const bytes = typeof content === "string" ? Buffer.from(content, "utf8") : content;
       const digest = digestOf(bytes);
       digests.push(digest);
-      const path = pathOf(digest);
-      // Also where the file stands already: whoever put it may have died before the folder was synced.
-      folders.add(dirname(path));
-      await retained.put(path, async () => {
-        if (await isSound(digest)) {
-          await retained.freshen(path);
-          return;
-        }
-        if ((await files.size(dirname(path))) === undefined) {
-          await files.makeFolder(dirname(path));
-          folders.add(folder);
-        }
-        await replaceFile(files, path, join(temporaryFolder, randomUUID()), bytes);
-      });
+      for (const each of await retained.put(pathOf(digest), () => write(digest, bytes))) folders.add(each);
     }
     for (const touched of folders) await files.syncFolder(touched);
+    for (const digest of digests) durable.set(digest, true);
     return digests;
   }
 

@@ -1,5 +1,5 @@
 /**
- * The journal is the durable truth; the graph is built from it. Records are appended one at a time, each on the disk
+ * The journal is the durable truth; the graph is built from it. Records are appended in order, each on the disk
  * before it is acknowledged, each bound to its predecessor by digest, so that a reader can prove that nothing was lost,
  * changed or slipped in. What was never acknowledged - a line without its newline - is cut off at the next start. Old
  * records can be dropped, whole segments at a time, once a snapshot stands for them and a prune record says so.
@@ -48,6 +48,8 @@ export interface Journal {
   readonly base: JournalBase | undefined;
   /** Durable when it returns. Calls must not overlap. After a failure nothing was added, or the journal has stopped. */
   append(entry: JournalEntry): Promise<JournalRecord>;
+  /** The same for several entries with one fsync. A crash may keep the first ones. A snapshot must come first. */
+  appendAll(entries: readonly JournalEntry[]): Promise<readonly JournalRecord[]>;
   /**
    * Records from number `from` on (from the oldest one that was not dropped), up to the newest at the time of the call,
    * proved while they are read.
@@ -117,6 +119,29 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
     return log.size + bytes > segmentBytes || dayOf(record.time) !== dayOf(last.time) || record.kind === "snapshot";
   }
 
+  async function appendAll(entries: readonly JournalEntry[]): Promise<readonly JournalRecord[]> {
+    const now = clock();
+    const records: JournalRecord[] = [];
+    const lines = entries.map((entry) => {
+      const { record, line } = sealRecord(entry, records.at(-1) ?? last, now);
+      records.push(record);
+      return line;
+    });
+    const bytes = Buffer.concat(lines);
+    if (records[0] !== undefined && needsNewSegment(records[0], bytes.byteLength)) await rollOver();
+    await log.append(bytes);
+    records.forEach(noteAppended);
+    return records;
+  }
+
+  function noteAppended(record: JournalRecord): void {
+    last = { n: record.n, digest: record.digest, time: record.time };
+    if (record.kind === "snapshot") snapshot = record;
+    if (record.kind !== "prune") return;
+    if (snapshot?.n !== record.body.snapshot) throw new StoreError("stopped", "a prune record without its snapshot");
+    base = { prune: record, snapshot };
+  }
+
   async function* read(from: number): AsyncGenerator<JournalRecord> {
     const until = last.n;
     const later = segments.findIndex(({ segment }) => segment.first > from);
@@ -142,18 +167,11 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
       return base;
     },
     async append(entry) {
-      const { record, line } = sealRecord(entry, last, clock());
-      if (needsNewSegment(record, line.byteLength)) await rollOver();
-      await log.append(line);
-      last = { n: record.n, digest: record.digest, time: record.time };
-      if (record.kind === "snapshot") snapshot = record;
-      if (record.kind === "prune") {
-        if (snapshot?.n !== record.body.snapshot)
-          throw new StoreError("stopped", "a prune record without its snapshot");
-        base = { prune: record, snapshot };
-      }
+      const [record] = await appendAll([entry]);
+      if (record === undefined) throw new RangeError("an entry gave no record");
       return record;
     },
+    appendAll,
     read,
     async digestOf(n) {
       if (n === last.n) return last.digest;

@@ -1,7 +1,8 @@
-import { conditionId, subjectKey } from "../apply/forms.ts";
+import { conditionId } from "../apply/forms.ts";
 import type { ConditionEntry, Subject } from "../journal/record.ts";
 import * as statements from "../statements/reads.ts";
 import type { Reader, Recorded } from "./reader.ts";
+import type { StoredCondition } from "../catalog/catalog.ts";
 
 /**
  * Whether a condition speaks of its subject as it is now. `{ revision }`: it was found on that revision, the subject
@@ -29,50 +30,26 @@ export function saysPaused(condition: ConditionEntry): boolean {
   return condition.type === PAUSED && condition.status === "true";
 }
 
-type StoredCondition = ConditionEntry & Recorded;
-
-export function createConditionReads({ rows, forms, firstForm }: Reader): ConditionReads {
-  async function newestRevisions(): Promise<ReadonlyMap<string, number>> {
-    const written = (await rows(statements.DEVICE_REVISIONS)).map(
-      (row) => [String(row["id"]), Number(row["revision"])] as const,
-    );
-    return new Map(written.filter(([, revision]) => revision > 0));
-  }
-
+export function createConditionReads({ rows, catalog }: Reader): ConditionReads {
   async function newestRevision(subject: Subject): Promise<number> {
+    if (subject.kind === "device") return (await catalog()).devices.revisions.get(subject.id) ?? 0;
     // Hosts have goal files and no items, so no revision writes them.
-    if (subject.kind === "host") return 0;
-    const [row] =
-      subject.kind === "device"
-        ? await rows(statements.DEVICE_REVISION, { id: subject.id })
-        : await rows(statements.SERVICE_REVISION, { service: subject.name });
+    if (subject.kind !== "service") return 0;
+    const [row] = await rows(statements.SERVICE_REVISION, { service: subject.name });
     return Number(row?.["revision"] ?? 0);
   }
 
+  async function view(stored: StoredCondition): Promise<ConditionView> {
+    return withDescribes(stored, stored.revision === undefined ? 0 : await newestRevision(stored.subject));
+  }
+
   return {
-    newestRevisions,
+    newestRevisions: async () => new Map((await catalog()).devices.revisions),
     newestRevision,
-    async conditions(subject) {
-      if (subject !== undefined) {
-        const stored = await forms<StoredCondition>(statements.CONDITIONS_OF, { subject: subjectKey(subject) });
-        const newest = await newestRevision(subject);
-        return stored.map((condition) => withDescribes(condition, newest));
-      }
-      const stored = await forms<StoredCondition>(statements.CONDITIONS);
-      const devices = await newestRevisions();
-      const services = new Map<string, number>();
-      for (const { subject: each } of stored) {
-        if (each.kind === "service" && !services.has(each.name)) services.set(each.name, await newestRevision(each));
-      }
-      return stored.map((condition) => {
-        const { subject: each } = condition;
-        const newest = each.kind === "device" ? devices.get(each.id) : services.get(each.name);
-        return withDescribes(condition, newest ?? 0);
-      });
-    },
+    conditions: async (subject) => Promise.all((await catalog()).conditions(subject).map(view)),
     async condition(subject, type) {
-      const stored = await firstForm<StoredCondition>(statements.CONDITION, { id: conditionId(subject, type) });
-      return stored === undefined ? undefined : withDescribes(stored, await newestRevision(subject));
+      const stored = (await catalog()).condition(conditionId(subject, type));
+      return stored && view(stored);
     },
   };
 }

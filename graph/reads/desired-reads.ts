@@ -1,24 +1,18 @@
-import { compareText } from "../../model/compare-text.ts";
 import type {
   DefinitionState,
   DesiredDevice,
-  DesiredItem,
   DesiredState,
   ServiceLink,
   ServiceState,
 } from "../../services/desired-state.ts";
-import {
-  type DefinitionForm,
-  type ItemForm,
-  type ServiceForm,
-  type WholeDeviceForm,
-  subjectKey,
-} from "../apply/forms.ts";
+import { type DefinitionForm, type ServiceForm, conditionId } from "../apply/forms.ts";
+import { type VersionForm, byServiceAndPath, deviceState } from "../catalog/device-state.ts";
+import type { DeviceAddress } from "../device-at.ts";
 import type { DeviceRecord } from "../journal/device-record.ts";
 import * as statements from "../statements/reads.ts";
 import { StoreError } from "../store-error.ts";
-import { type ConditionReads, PAUSED, saysPaused } from "./condition-reads.ts";
-import { type DeviceAtRevision, type DeviceState, createDeviceCache } from "./device-cache.ts";
+import { PAUSED, saysPaused } from "./condition-reads.ts";
+import type { DeviceAtRevision, DeviceState } from "./device-cache.ts";
 import type { Reader } from "./reader.ts";
 import type { AtRevision, Timeline } from "./revision-reads.ts";
 
@@ -30,6 +24,8 @@ export interface DesiredReads {
   everyDevice(): Promise<readonly DeviceRecord[]>;
   /** By id (removed ones too), else by the name it has now. */
   device(idOrName: string): Promise<DeviceRecord | undefined>;
+  /** Managed and paused devices at this address. */
+  devicesAt(address: DeviceAddress): Promise<readonly DeviceRecord[]>;
   /** Undefined before the first import (at that revision): such a device has no goal. Error: `unknown-device`. */
   desiredDevice(device: string, at?: AtRevision): Promise<DesiredDevice | undefined>;
   /** The named part, or all, of one revision. Devices without an import and services that do not exist are left out. */
@@ -45,83 +41,77 @@ export interface DesiredReads {
 }
 
 export function createDesiredReads(
-  { rows, builds, parse, parseAll, forms, firstForm }: Reader,
+  { rows, catalog, parse, forms, firstForm }: Reader,
   { lookAt }: Timeline,
-  conditions: ConditionReads,
 ): DesiredReads {
-  const everyDevice = () => forms<DeviceRecord>(statements.DEVICES);
-  async function devices(): Promise<readonly DeviceRecord[]> {
-    return (await everyDevice()).filter((record) => record.state !== "removed");
-  }
-
-  const cache = createDeviceCache();
+  const devices = async (): Promise<readonly DeviceRecord[]> => (await catalog()).devices.list("present");
 
   async function deviceAt(id: string, revision: number): Promise<DesiredDevice | undefined> {
-    const [row] = await rows(statements.DEVICE, { id });
-    if (row === undefined) throw new StoreError("unknown-device", `there is no device ${id}`, { device: id });
-    const { name } = await parse<DeviceRecord>(row["form"]);
-    // What is wanted of a device is the same from the revision that wrote it last until it is written again.
-    const written = Number(row["revision"]);
-    const state = await cache.get({ device: id, revision: Math.min(written, revision), build: builds() }, stateAt);
-    return state === undefined ? undefined : { device: id, name, ...state };
+    const { devices: index, desired } = await catalog();
+    const record = index.withId(id);
+    if (record === undefined) throw new StoreError("unknown-device", `there is no device ${id}`, { device: id });
+    // A device is the same from the revision that wrote it last until it is written again.
+    const written = index.revisions.get(id);
+    if (written === undefined) return undefined;
+    const state = await desired.get({ device: id, revision: Math.min(written, revision) }, stateAt);
+    return (
+      state && { device: id, name: record.name, moduleSet: state.moduleSet, items: state.items, links: state.links }
+    );
   }
 
-  async function stateAt({ device: id, revision }: DeviceAtRevision): Promise<DeviceState | undefined> {
-    let moduleSet: string | undefined;
-    const items = new Map<string, DesiredItem>();
-    const found = await parseAll<ItemForm | WholeDeviceForm>(
-      await rows(statements.VERSIONS_AT, { device: id, revision }),
-    );
-    for (const form of found) {
-      if ("moduleSet" in form) moduleSet = form.moduleSet;
-      else items.set(form.item.path, form);
-    }
-    if (moduleSet === undefined) return undefined;
+  async function stateAt({ device, revision }: DeviceAtRevision): Promise<DeviceState | undefined> {
     const links = [
-      ...(await forms<ServiceLink>(statements.OWNS_INTO_DEVICE, { device: id, revision })),
-      ...(await forms<ServiceLink>(statements.DEPENDS_INTO_DEVICE, { device: id, revision })),
+      ...(await forms<ServiceLink>(statements.OWNS_INTO_DEVICE, { device, revision })),
+      ...(await forms<ServiceLink>(statements.DEPENDS_INTO_DEVICE, { device, revision })),
     ];
-    return {
-      moduleSet,
-      items: sortedByPath(items),
-      links: links.sort(byServiceAndPath),
-    };
+    const versions = await forms<VersionForm>(statements.VERSIONS_AT, { device, revision });
+    return deviceState({ versions, links }, (await catalog()).items);
   }
 
-  /** The scan of all conditions is cheaper than a lookup for each of many services. */
-  async function servicesAt(revision: number): Promise<readonly ServiceState[]> {
-    const found = await rows(statements.SERVICES_AT, { revision });
-    const paused = new Set((await conditions.conditions()).filter(saysPaused).map((one) => subjectKey(one.subject)));
-    return Promise.all(
-      found.map(async (row) => {
-        const name = String(row["service"]);
-        return {
-          name,
-          ...(await parse<ServiceForm>(row["form"])),
-          paused: paused.has(subjectKey({ kind: "service", name })),
-        };
-      }),
-    );
+  /** Most revisions change no service, so their answers are shared. An instance lists all its targets. */
+  async function cachedAt<T>(
+    table: "ServiceVersion" | "Definition",
+    key: string,
+    revision: number,
+    read: () => Promise<T>,
+  ): Promise<T> {
+    const known = await catalog();
+    return known.cached(table, `${Math.min(revision, known.servicesRevision)} ${key}`, read);
   }
 
-  async function serviceAt(name: string, revision: number): Promise<ServiceState | undefined> {
-    const form = await firstForm<ServiceForm>(statements.SERVICE_AT, { service: name, revision });
-    if (form === undefined) return undefined;
-    const paused = await conditions.condition({ kind: "service", name }, PAUSED);
+  async function withPaused(name: string, form: ServiceForm): Promise<ServiceState> {
+    const paused = (await catalog()).condition(conditionId({ kind: "service", name }, PAUSED));
     return { name, ...form, paused: paused !== undefined && saysPaused(paused) };
   }
 
+  async function servicesAt(revision: number): Promise<readonly ServiceState[]> {
+    const found = await cachedAt("ServiceVersion", "all", revision, async () =>
+      Promise.all(
+        (await rows(statements.SERVICES_AT, { revision })).map(
+          async (row) => [String(row["service"]), await parse<ServiceForm>(row["form"])] as const,
+        ),
+      ),
+    );
+    return Promise.all(found.map(([name, form]) => withPaused(name, form)));
+  }
+
+  async function serviceAt(name: string, revision: number): Promise<ServiceState | undefined> {
+    const form = await cachedAt("ServiceVersion", `service ${name}`, revision, () =>
+      firstForm<ServiceForm>(statements.SERVICE_AT, { service: name, revision }),
+    );
+    return form && withPaused(name, form);
+  }
+
   const definitionsAt = (revision: number): Promise<readonly DefinitionState[]> =>
-    forms<DefinitionForm>(statements.DEFINITIONS_AT, { revision });
+    cachedAt("Definition", "all", revision, () => forms<DefinitionForm>(statements.DEFINITIONS_AT, { revision }));
 
   return {
     devices,
-    everyDevice,
+    everyDevice: async () => (await catalog()).devices.list("all"),
+    devicesAt: async (address) => (await catalog()).devices.at(address),
     async device(idOrName) {
-      return (
-        (await firstForm<DeviceRecord>(statements.DEVICE, { id: idOrName })) ??
-        (await firstForm<DeviceRecord>(statements.DEVICE_BY_NAME, { name: idOrName }))
-      );
+      const { devices: index } = await catalog();
+      return index.withId(idOrName) ?? index.withName(idOrName);
     },
     desiredDevice: (id, at) => lookAt(at, (revision) => deviceAt(id, revision)),
     desiredState: (part, at) =>
@@ -131,7 +121,9 @@ export function createDesiredReads(
           part.services === "all"
             ? await servicesAt(revision)
             : await Promise.all(part.services.map((name) => serviceAt(name, revision)));
-        const found = await Promise.all(ids.map((id) => deviceAt(id, revision)));
+        // One at a time: a fleet's reads would queue in front of every other reader.
+        const found: (DesiredDevice | undefined)[] = [];
+        for (const id of ids) found.push(await deviceAt(id, revision));
         return {
           revision,
           devices: new Map(found.flatMap((one) => (one === undefined ? [] : [[one.device, one] as const]))),
@@ -150,17 +142,4 @@ export function createDesiredReads(
       }),
     definitions: (at) => lookAt(at, definitionsAt),
   };
-}
-
-function byServiceAndPath(a: ServiceLink, b: ServiceLink): number {
-  return (
-    compareText(a.service, b.service) ||
-    compareText(a.device, b.device) ||
-    compareText(a.path, b.path) ||
-    compareText(a.relation, b.relation)
-  );
-}
-
-function sortedByPath(items: ReadonlyMap<string, DesiredItem>): ReadonlyMap<string, DesiredItem> {
-  return new Map([...items].sort(([a], [b]) => compareText(a, b)));
 }

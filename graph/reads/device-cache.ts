@@ -1,13 +1,15 @@
+import { LRUCache } from "lru-cache";
 import type { DesiredDevice } from "../../services/desired-state.ts";
 
 export interface DeviceAtRevision {
-  /** Which database file, counted: a damaged one may have told something else. */
-  readonly build: number;
   readonly device: string;
   readonly revision: number;
 }
-/** What is wanted of a device; its name is not part of any revision. */
-export type DeviceState = Omit<DesiredDevice, "device" | "name">;
+/** The desired configuration of a device; its name is not part of any revision. */
+export interface DeviceState extends Omit<DesiredDevice, "device" | "name"> {
+  /** How many items share their memory with those of other devices. */
+  readonly sharedItems?: number;
+}
 
 export interface DeviceCache {
   /** Undefined is not kept: a device without an import costs nothing to read. */
@@ -15,47 +17,39 @@ export interface DeviceCache {
     key: DeviceAtRevision,
     read: (key: DeviceAtRevision) => Promise<DeviceState | undefined>,
   ): Promise<DeviceState | undefined>;
+  set(key: DeviceAtRevision, state: DeviceState): void;
+  /** Removes the entry and returns it. */
+  take(key: DeviceAtRevision): DeviceState | undefined;
 }
 
-/** Some 500 bytes an item. */
-const MAX_ITEMS = 200_000;
+/** About 500 bytes each. */
+const MAX_ITEMS = 500_000;
+const SAVED_BY_SHARING = 3 / 4;
 
 /**
- * Devices as they were read, the least lately asked for going first. A device at a revision never changes, so what
- * one file told is never wrong; one submission reads its devices several times (targets, rules, plan, basis), and what the rules
- * derive from a device (sorted paths, links by path) hangs on the same objects.
+ * A device at a revision never changes. One submission reads its devices several times, and what is derived from a
+ * device (sorted paths, links by path, its goal) is cached on the same objects. A device above the limit is kept alone.
  */
 export function createDeviceCache(maxItems = MAX_ITEMS): DeviceCache {
-  const states = new Map<string, DeviceState>();
-  let items = 0;
-
-  function drop(key: string, state: DeviceState): void {
-    states.delete(key);
-    items -= sizeOf(state);
-  }
-
+  const states = new LRUCache<string, DeviceState>({
+    maxSize: maxItems,
+    sizeCalculation: ({ items, links, sharedItems = 0 }) =>
+      Math.min(maxItems, 1 + items.size + links.length - Math.floor(sharedItems * SAVED_BY_SHARING)),
+  });
+  const textOf = ({ revision, device }: DeviceAtRevision): string => `${revision} ${device}`;
   return {
     async get(key, read) {
-      const text = `${key.build} ${key.revision} ${key.device}`;
-      const known = states.get(text);
-      if (known !== undefined) {
-        states.delete(text);
-        states.set(text, known);
-        return known;
-      }
-      const state = await read(key);
-      if (state === undefined || states.has(text)) return state;
-      states.set(text, state);
-      items += sizeOf(state);
-      for (const [oldest, dropped] of states) {
-        if (items <= maxItems || oldest === text) break;
-        drop(oldest, dropped);
-      }
+      const state = states.get(textOf(key)) ?? (await read(key));
+      if (!states.has(textOf(key))) states.set(textOf(key), state);
+      return state;
+    },
+    set(key, state) {
+      states.set(textOf(key), state);
+    },
+    take(key) {
+      const state = states.get(textOf(key));
+      states.delete(textOf(key));
       return state;
     },
   };
-}
-
-function sizeOf(state: DeviceState): number {
-  return 1 + state.items.size + state.links.length;
 }

@@ -39,7 +39,7 @@ export interface PlanReads {
   decision(transaction: string): Promise<DecisionView | undefined>;
 }
 
-export function createPlanReads({ rows, parse, forms, firstForm }: Reader): PlanReads {
+export function createPlanReads({ rows, parse, forms, firstForm, catalog }: Reader): PlanReads {
   async function view(row: ResultRow): Promise<PlanView> {
     return {
       plan: await parse<PlanRecord>(row["form"]),
@@ -52,12 +52,13 @@ export function createPlanReads({ rows, parse, forms, firstForm }: Reader): Plan
   return {
     plans: async () => Promise.all((await rows(statements.PLANS)).map(view)),
     async plan(id) {
-      const [row] = await rows(statements.PLAN, { id });
+      const [row] = await (await catalog()).cached("Plan", id, () => rows(statements.PLAN, { id }));
       return row === undefined ? undefined : view(row);
     },
     async approvals(plan) {
+      const found = await (await catalog()).cached("Approval", plan, () => rows(statements.APPROVALS, { plan }));
       return Promise.all(
-        (await rows(statements.APPROVALS, { plan })).map(
+        found.map(
           async (row): Promise<ApprovalView> =>
             row["kind"] === "approval"
               ? { kind: "approval", ...(await parse<ApprovalEntry & Recorded>(row["form"])) }

@@ -58,16 +58,15 @@ export function refusePruned(what: string, { revision, time }: PrunedAt): never 
   );
 }
 
-export function createTimeline({ rows, parse }: Reader): Timeline {
+export function createTimeline({ rows, parse, catalog }: Reader): Timeline {
   async function prunedAt(): Promise<PrunedAt | undefined> {
-    const [row] = await rows(statements.META);
+    const [row] = await (await catalog()).cached("Meta", "graph", () => rows(statements.META));
     const revision = Number(row?.["pruned"] ?? 0);
     return revision === 0 ? undefined : { revision, time: String(row?.["pruned_time"]) };
   }
 
   async function currentRevision(): Promise<number> {
-    const [row] = await rows(statements.CURRENT_REVISION);
-    return Number(row?.["revision"] ?? 0);
+    return (await catalog()).revision;
   }
 
   async function view(row: ResultRow): Promise<RevisionView> {

@@ -18,6 +18,10 @@ import { StoreError } from "../store-error.ts";
 import { type GraphMeta, type Probe, probeDatabase } from "./probe.ts";
 import { rebuildGraph } from "./rebuild.ts";
 import { writeSetOf } from "./replay.ts";
+import { mergeChanges } from "../apply/merge-changes.ts";
+import type { ReadPrior } from "../apply/prior.ts";
+import { Catalog } from "../catalog/catalog.ts";
+import { createRowReader } from "../reads/row-reader.ts";
 
 /** What starting or failing made necessary. */
 export type GraphEvent =
@@ -36,10 +40,13 @@ export type GraphEvent =
 export interface GraphDatabase {
   /** Reads of one call see one state; waits while the graph is being rebuilt. */
   readonly read: Run;
-  /** How many files were read from so far: what was read from an earlier one says nothing of this one. */
-  readonly builds: () => number;
-  /** Brings one journalled record into the graph. Calls must not overlap. Throws only `stopped`. */
-  apply(record: JournalRecord): Promise<void>;
+  /** Of the file that is being read. */
+  readonly catalog: () => Promise<Catalog>;
+  /**
+   * Brings journalled records into the graph in one transaction; several must be fit for `mergeChanges`. Calls must not
+   * overlap. Throws only `stopped`.
+   */
+  apply(...records: readonly JournalRecord[]): Promise<void>;
   rebuild(why: string): Promise<void>;
   close(): Promise<void>;
 }
@@ -78,7 +85,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   let database: Promise<Ladybug>;
   /** The newest record when the file was built last: a catching up that had to rebuild is at its end. */
   let rebuiltTo = 0;
-  let builds = 0;
+  const catalogs = new WeakMap<Ladybug, Promise<Catalog>>();
   const base = journal.base?.prune.body.last ?? 0;
   if (
     meta === undefined ||
@@ -110,7 +117,6 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
     const old = await database.catch(() => undefined);
     const next = rebuildAndOpen(why, async () => {
       database = next;
-      builds += 1;
       await old?.close().catch(() => undefined);
     });
     if (old?.spoilt === true) database = next;
@@ -131,14 +137,26 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
     }
   }
 
-  async function apply(record: JournalRecord): Promise<void> {
+  function catalogOf(open: Ladybug): Promise<Catalog> {
+    const known = catalogs.get(open);
+    if (known !== undefined) return known;
+    const loading = Catalog.load(createRowReader(open.read, documents));
+    catalogs.set(open, loading);
+    loading.catch(() => catalogs.delete(open));
+    return loading;
+  }
+
+  async function apply(...records: readonly JournalRecord[]): Promise<void> {
     const open = await database;
     try {
-      const { changes } = await writeSetOf(record, documents, (keys) => readPriorFromGraph(open.read, documents, keys));
-      await open.transaction((run) => runChanges(run, changes));
+      const catalog = await catalogOf(open);
+      const readPrior: ReadPrior = (keys) => readPriorFromGraph(open.read, catalog, documents, keys);
+      const writeSets = await Promise.all(records.map((record) => writeSetOf(record, documents, readPrior)));
+      const changes = mergeChanges(writeSets.map((each) => each.changes));
+      await catalog.commit(changes, () => open.transaction((run) => runChanges(run, changes)));
       await foldLog(open);
     } catch (error) {
-      await rebuild(`record ${record.n} could not be applied: ${messageOf(error)}`);
+      await rebuild(`record ${records.map(({ n }) => n).join(", ")} could not be applied: ${messageOf(error)}`);
     }
   }
 
@@ -153,7 +171,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
 
   return {
     read: async (statement, parameters) => (await opened()).read(statement, parameters),
-    builds: () => builds,
+    catalog: async () => catalogOf(await opened()),
     apply,
     rebuild,
     async close() {

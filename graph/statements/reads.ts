@@ -17,14 +17,9 @@ export const META =
 /** What the first delivery under an idempotency key was told. */
 export const KEY = "MATCH (n:Key {id: $id}) RETURN n.record AS record, n.answer AS answer";
 
-/* ---- devices: thousands, scanned by name ---- */
-export const DEVICES = "MATCH (n:Device) RETURN n.id AS id, n.form AS form ORDER BY n.name, n.id";
-export const DEVICE = "MATCH (n:Device {id: $id}) RETURN n.id AS id, n.form AS form, n.revision AS revision";
-export const DEVICE_BY_NAME =
-  "MATCH (n:Device) WHERE n.name = $name AND n.state <> 'removed' RETURN n.id AS id, n.form AS form";
-/** Newest revision that wrote a device (0: none did), against which its conditions are read. */
-export const DEVICE_REVISION = "MATCH (n:Device {id: $id}) RETURN n.revision AS revision";
-export const DEVICE_REVISIONS = "MATCH (n:Device) RETURN n.id AS id, n.revision AS revision";
+/* ---- devices: thousands, scanned once for the catalog ---- */
+export const DEVICES =
+  "MATCH (n:Device) RETURN n.id AS id, n.form AS form, n.revision AS revision ORDER BY n.name, n.id";
 
 /* ---- items ---- */
 /** A device at a revision: over HAS_VERSION it costs the device's own versions; walking PREVIOUS would take seconds. */
@@ -91,9 +86,6 @@ export const APPROVALS =
 export const OUTCOMES = "MATCH (n:Outcome) WHERE n.plan = $plan RETURN n.id AS record, n.form AS form ORDER BY n.id";
 export const DECISION = "MATCH (n:Decision {id: $id}) RETURN n.form AS form";
 export const CONDITIONS = "MATCH (n:Condition) RETURN n.subject AS subject, n.form AS form ORDER BY n.id";
-export const CONDITIONS_OF =
-  "MATCH (n:Condition) WHERE n.subject = $subject RETURN n.subject AS subject, n.form AS form ORDER BY n.id";
-export const CONDITION = "MATCH (n:Condition {id: $id}) RETURN n.subject AS subject, n.form AS form";
 
 /* ---- evidence ---- */
 export const EVIDENCE_ON_DEVICE =

@@ -98,10 +98,10 @@ describe("a prune", () => {
       if (statement === META) return [{ pruned: isPruned ? 4 : 0, pruned_time: "2020-01-03T00:00:00.000Z" }];
       if (statement === CURRENT_REVISION) return [{ revision: 8 }];
       const rows = await database.read(statement, parameters);
-      isPruned = true;
+      isPruned ||= parameters !== undefined;
       return rows;
     };
-    const reads = createReads({ read, builds: () => 0 }, aged.store.documents);
+    const reads = createReads({ read }, aged.store.documents);
     for (const ask of [
       () => reads.desiredState({ devices: "all", services: "all" }, { revision: 3 }),
       () => reads.services({ revision: 3 }),

@@ -112,7 +112,7 @@ describe("devices that were read", () => {
     const cache = createDeviceCache(25);
     const read: string[] = [];
     const ask = (device: string, revision: number) =>
-      cache.get({ build: 0, device, revision }, (key) => {
+      cache.get({ device, revision }, (key) => {
         read.push(`${key.device}@${key.revision}`);
         return Promise.resolve(state(9));
       });
@@ -130,7 +130,7 @@ describe("devices that were read", () => {
     const cache = createDeviceCache(5);
     let reads = 0;
     const ask = (answer: DeviceState | undefined) =>
-      cache.get({ build: 0, device: "a", revision: 1 }, () => {
+      cache.get({ device: "a", revision: 1 }, () => {
         reads += 1;
         return Promise.resolve(answer);
       });
