@@ -205,7 +205,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
               files,
               clock,
               exclusive,
-              accessFolder: paths.access,
+              source: paths,
               currentRevision: () => reads.currentRevision(),
             },
             folder,

@@ -16,6 +16,8 @@ await runReported(async () => {
     const { findings } = await store.verify();
     const revision = await store.currentRevision();
     const lines = [`${dataFolder} holds records ${records.first} to ${records.last}, up to revision ${revision}`];
+    if (manifest.settings !== undefined)
+      lines.push(`settings are restored, except files that existed; check the addresses in ${store.paths.configFile}`);
     if (secretKeys.length > 0) {
       lines.push(`its secrets need the key ${secretKeys.join(", ")}: put it into ${store.paths.secretKeys}`);
     }

@@ -23,6 +23,8 @@ export interface BackupManifest {
   readonly secrets: FileList;
   /** The user directory and the audit log; absent if there are none. */
   readonly access?: readonly ListedFile[];
+  /** By path in the data directory; absent if there are none. */
+  readonly settings?: readonly ListedFile[];
 }
 
 export interface ListedFile {
@@ -46,6 +48,7 @@ export function backupPaths(folder: string) {
     documents: join(folder, "documents"),
     documentList: join(folder, "documents.txt"),
     secrets: join(folder, "secrets"),
+    settings: join(folder, "settings"),
     access: join(folder, "access"),
     secretList: join(folder, "secrets.txt"),
   };

@@ -10,6 +10,7 @@ import { StoreError } from "../store-error.ts";
 import { type BackupManifest, backupBroken, backupPaths, fileWriter } from "./backup-files.ts";
 import { type ProvenBackup, verifyBackup } from "./verify-backup.ts";
 import { readAccessFile } from "./access-files.ts";
+import { readSettingsFile } from "./settings-files.ts";
 
 export interface RestoreOptions {
   /** Folder of the backup. */
@@ -68,6 +69,10 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
     const bytes = await files.read(join(source.secrets, name));
     if (digestOf(bytes) !== sha256) throw backupBroken(`ciphertext ${name} of the backup was changed`, { file: name });
     await writer.write(join(paths.sealedDocuments, name), bytes);
+  }
+  for (const file of backup.manifest.settings ?? []) {
+    const target = join(paths.folder, file.name);
+    if ((await files.size(target)) === undefined) await writer.write(target, await readSettingsFile(source.settings, file, files));
   }
   await setAside(paths.access, files);
   for (const file of backup.manifest.access ?? [])

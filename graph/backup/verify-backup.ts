@@ -13,6 +13,7 @@ import {
   readList,
 } from "./backup-files.ts";
 import { readAccessFile } from "./access-files.ts";
+import { readSettingsFile } from "./settings-files.ts";
 
 const SECRET = /^[0-9a-zA-Z_-]{1,128}\/[0-9a-zA-Z_-]{1,128}$/;
 
@@ -35,6 +36,7 @@ export async function verifyBackup(folder: string, files: FileOperations): Promi
   const paths = backupPaths(root);
   const manifest = await readManifest(paths.manifest, files);
   await proveJournal(manifest, paths.journal, files);
+  for (const file of manifest.settings ?? []) await readSettingsFile(paths.settings, file, files);
   for (const file of manifest.access ?? []) await readAccessFile(paths.access, file, files);
 
   const documents = await provenList(paths.documentList, manifest.documents, files);

@@ -1,4 +1,5 @@
 import { join, resolve } from "node:path";
+import type { DataPaths } from "../../runtime/paths.ts";
 import { encryptingKeyId } from "../../runtime/secrets.ts";
 import { digestOf } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
@@ -19,12 +20,13 @@ import {
   manifestText,
 } from "./backup-files.ts";
 import { copyAccessFiles } from "./access-files.ts";
+import { copySettings } from "./settings-files.ts";
 
 export interface BackupContext {
   readonly journal: Journal;
   readonly documents: DocumentStore;
   readonly sealedDocuments: SealedDocuments;
-  readonly accessFolder: string;
+  readonly source: DataPaths;
   readonly files: FileOperations;
   readonly clock: () => Date;
   readonly currentRevision: () => Promise<number>;
@@ -52,7 +54,8 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
   await files.makeFolder(root);
   const writer = fileWriter(root, files);
   // First, so that the audit log is not ahead of the journal.
-  const access = await copyAccessFiles({ from: context.accessFolder, to: paths.access }, files, writer);
+  const access = await copyAccessFiles({ from: context.source.access, to: paths.access }, files, writer);
+  const settings = await copySettings({ from: context.source, to: paths.settings }, files, writer);
   // A record is appended after the documents that it names, so these documents and younger ones are enough for it.
   const at = await context.exclusive(async () => ({
     time: clock().toISOString(),
@@ -96,6 +99,7 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
     documents: documentList,
     secrets: secretList,
     ...(access.length === 0 ? {} : { access }),
+...(settings.length === 0 ? {} : { settings }),
   };
   // All names are on the disk before the one that says that all is there.
   await writer.finish();
