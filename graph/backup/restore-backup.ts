@@ -72,7 +72,8 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
   }
   for (const file of backup.manifest.settings ?? []) {
     const target = join(paths.folder, file.name);
-    if ((await files.size(target)) === undefined) await writer.write(target, await readSettingsFile(source.settings, file, files));
+    if ((await files.size(target)) === undefined)
+      await writer.write(target, await readSettingsFile(source.settings, file, files));
   }
   await setAside(paths.access, files);
   for (const file of backup.manifest.access ?? [])

@@ -8,7 +8,10 @@ import type { FileOperations } from "../files.ts";
 import { type FileWriter, type ListedFile, backupBroken, readIfThere } from "./backup-files.ts";
 
 /** Tolerant, so that a mistake in `config.yaml` does not prevent a backup. */
-const policySetting = z.object({ policy: z.string().min(1) }).transform(({ policy }) => [policy]).catch([]);
+const policySetting = z
+  .object({ policy: z.string().min(1) })
+  .transform(({ policy }) => [policy])
+  .catch([]);
 const referencedFiles = z
   .object({ approval: policySetting, validation: policySetting, profiles: z.array(z.string().min(1)).catch([]) })
   .transform((sections) => Object.values(sections).flat())
@@ -30,18 +33,27 @@ export async function copySettings(
 }
 
 /** Error: `backup-broken`. */
-export async function readSettingsFile(folder: string, { name, sha256 }: ListedFile, files: FileOperations): Promise<Uint8Array> {
+export async function readSettingsFile(
+  folder: string,
+  { name, sha256 }: ListedFile,
+  files: FileOperations,
+): Promise<Uint8Array> {
   const content = isInside(name) ? await readIfThere(files, join(folder, name)) : undefined;
   if (content !== undefined && digestOf(content) === sha256) return content;
   throw backupBroken(`settings/${name} of the backup is missing or was changed`, { file: name });
 }
 
-async function settingsNames({ folder, configFile, profiles }: DataPaths, files: FileOperations): Promise<ReadonlySet<string>> {
+async function settingsNames(
+  { folder, configFile, profiles }: DataPaths,
+  files: FileOperations,
+): Promise<ReadonlySet<string>> {
   const config = parseDocument(new TextDecoder().decode(await readIfThere(files, configFile)));
   const paths = [
     configFile,
     ...referencedFiles.parse(config.toJS()).map((path) => resolve(folder, path)),
-    ...(await files.list(profiles)).filter((name) => /\.(ya?ml|json)$/iu.test(name)).map((name) => join(profiles, name)),
+    ...(await files.list(profiles))
+      .filter((name) => /\.(ya?ml|json)$/iu.test(name))
+      .map((name) => join(profiles, name)),
   ];
   return new Set(paths.map((path) => relative(folder, path)).filter(isInside));
 }

@@ -99,7 +99,7 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
     documents: documentList,
     secrets: secretList,
     ...(access.length === 0 ? {} : { access }),
-...(settings.length === 0 ? {} : { settings }),
+    ...(settings.length === 0 ? {} : { settings }),
   };
   // All names are on the disk before the one that says that all is there.
   await writer.finish();

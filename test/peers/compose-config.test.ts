@@ -20,7 +20,9 @@ const compose = peerPath("compose", "env", "bin", "docker-compose");
 
 describePeer("docker-compose config", existsSync(compose) ? undefined : "run scripts/install-peers compose", () => {
   const folder = mkdtempSync(join(tmpdir(), "tenure-compose-"));
-  afterAll(() => { rmSync(folder, { recursive: true }); });
+  afterAll(() => {
+    rmSync(folder, { recursive: true });
+  });
   const args = ["--file", composeFile, "--project-directory", folder, "--profile", "lab", "config", "--format", "json"];
   const config = (): string => execFileSync(compose, args, { env: { HOME: folder }, encoding: "utf8", stdio: "pipe" });
 

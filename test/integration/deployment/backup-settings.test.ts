@@ -7,7 +7,8 @@ import { openStore } from "../../../graph/store.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 
 const SETTINGS = {
-  "config.yaml": "approval: {policy: policies/two.yaml}\nprofiles: [../outside.yaml]\napi: {tls: {cert: a, key: api.key}}",
+  "config.yaml":
+    "approval: {policy: policies/two.yaml}\nprofiles: [../outside.yaml]\napi: {tls: {cert: a, key: api.key}}",
   "policies/two.yaml": "policy",
   "profiles/edge.yml": "profile",
 };
@@ -26,7 +27,8 @@ async function backupOf(files: Readonly<Record<string, string>>): Promise<string
   return (await store.backup(testFolder()).finally(() => store.close())).folder;
 }
 
-const restore = (from: string, dataFolder: string) => restoreBackup({ from, dataFolder, files: realFiles, clock: () => new Date() });
+const restore = (from: string, dataFolder: string) =>
+  restoreBackup({ from, dataFolder, files: realFiles, clock: () => new Date() });
 
 test("a restore brings back settings and policies, keeps existing files, and carries no key", async () => {
   const backup = await backupOf({ ...SETTINGS, "api.key": "key", "../outside.yaml": "profile" });

@@ -82,10 +82,15 @@ async function start(name: string, command: readonly string[], variables: Record
   });
 }
 
-async function tenure<Result>(line: string): Promise<Result> {
-  const { code, output } = await runIsolated(["tenure", ...line.split(" "), "--json"], service("server").environment);
+/** Without a token, the command runs as by `docker compose exec server`. */
+async function tenure<Result>(line: string, token?: string): Promise<Result> {
+  const variables =
+    token === undefined
+      ? service("server").environment
+      : { HOME: folder, TENURE_URL: `http://127.0.0.1:${api}`, TENURE_TOKEN: token };
+  const { code, output } = await runIsolated(["tenure", ...line.split(" "), "--json"], variables);
   if (code !== 0) throw new Error(output);
-  return JSON.parse(output.slice(output.indexOf("{"))) as Result;
+  return JSON.parse(output.slice(output.indexOf("{"), output.lastIndexOf("}") + 1)) as Result;
 }
 
 async function metricsOf(name: string): Promise<string> {
@@ -107,7 +112,10 @@ test("case 148: a server uses Temporal through mutual TLS and an API key, and se
   await start("neighbour", ["tenure", "up"], { ...secured, ...files, TENURE_API_PORT: neighbourApi });
   const dispatcher = new Agent({ connect: { ca: tls.ca } });
   const get = (path: string) => fetch(`https://127.0.0.1:${neighbourApi}${path}`, { dispatcher });
-  expect(await (await get("/readyz")).json()).toEqual({ status: "ok", checks: { temporal: "ok", store: "ok", workers: "ok" } });
+  expect(await (await get("/readyz")).json()).toEqual({
+    status: "ok",
+    checks: { temporal: "ok", store: "ok", workers: "ok" },
+  });
   expect([(await get("/healthz")).status, (await get("/metrics")).status]).toEqual([200, 401]);
   await dispatcher.destroy();
 });
@@ -127,7 +135,9 @@ test("one transaction spans two sites, whose workers keep no data", async () => 
   await tenure(`device add r2 --address 127.0.0.1:${r2} ${login}`);
   await tenure("import r2");
   const { plan, digest } = await tenure<{ plan: string; digest: string }>("service put examples/services/jumbo.yaml");
-  expect(await tenure(`plan approve ${plan} --digest ${digest}`)).toMatchObject({ state: "applied" });
+  await tenure("user add approver1 --role approver");
+  const { token } = await tenure<{ token: string }>("token create --user approver1");
+  expect(await tenure(`plan approve ${plan} --digest ${digest}`, token)).toMatchObject({ state: "applied" });
 
   expect(await metricsOf("lab-worker")).toContain('wait_seconds_count{queue="tenure-device-writes@lab"}');
   expect(await metricsOf("device-worker")).toContain('wait_seconds_count{queue="tenure-device-writes"}');

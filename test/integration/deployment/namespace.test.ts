@@ -29,7 +29,10 @@ test("missing and mistyped search attributes are named, with the command to run"
     "--namespace default --name TenureService --type KeywordList --name TenurePhase --type Keyword",
   );
   expect((await unusableAttributes(temporal.client)).map(([name]) => name)).toEqual(["TenureService", "TenurePhase"]);
-  await temporal.connection.operatorService.addSearchAttributes({ namespace: "default", searchAttributes: { TenurePhase: 3 } });
+  await temporal.connection.operatorService.addSearchAttributes({
+    namespace: "default",
+    searchAttributes: { TenurePhase: 3 },
+  });
   await expect.poll(() => checkNamespace(temporal.client).catch(String)).toContain("must have type Keyword");
 });
 

@@ -19,7 +19,9 @@ beforeEach(() => {
   reported = [];
   mkdirSync(join(folder, "bin"));
   for (const tool of ["mkdir", "tar", "gzip"]) symlinkSync(findOnPath(tool, process.env)!, join(folder, "bin", tool));
-  return () => { rmSync(folder, { recursive: true }); };
+  return () => {
+    rmSync(folder, { recursive: true });
+  };
 });
 
 function script(name: string, body = ""): string {

@@ -8,7 +8,9 @@ import { generateTlsIdentity } from "../../../simulator/protocols/certificates.t
 import { listenSettings } from "../../../worker/roles/listen-settings.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "tenure-settings-"));
-afterAll(() => { rmSync(folder, { recursive: true }); });
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
 
 function file(name: string, text: string): string {
   const path = join(folder, name);
@@ -24,7 +26,11 @@ describe("Temporal settings", () => {
 
   test("variables override a named profile, which overrides config.yaml; empty variables are unset", () => {
     const env = { HOME: folder, TEMPORAL_PROFILE: "prod", TEMPORAL_NAMESPACE: "" };
-    expect(temporalSettings(folder, config, env)).toMatchObject({ address: "prod:1", namespace: "network", security: { apiKey: "k", tls: true } });
+    expect(temporalSettings(folder, config, env)).toMatchObject({
+      address: "prod:1",
+      namespace: "network",
+      security: { apiKey: "k", tls: true },
+    });
     expect(temporalSettings(folder, config, { ...env, TEMPORAL_ADDRESS: "env:1" })?.address).toBe("env:1");
   });
 
@@ -58,7 +64,10 @@ describe("API listener settings", () => {
 
   test("another address than loopback needs TLS or an explicit exception", async () => {
     await expect(listenSettings(folder, open, {})).rejects.toThrow("needs TLS");
-    expect(await listenSettings(folder, { ...open, tls: { ...tls, cert: "api.pem" } }, {})).toEqual({ ...open, tls: { cert, key } });
+    expect(await listenSettings(folder, { ...open, tls: { ...tls, cert: "api.pem" } }, {})).toEqual({
+      ...open,
+      tls: { cert, key },
+    });
     expect(await listenSettings(folder, open, { TENURE_API_PLAINTEXT: "true" })).toEqual(open);
   });
 

@@ -20,7 +20,11 @@ export function createEnv(folder: string): Record<string, string> {
 }
 
 /** A service with its variables filled in. `local` maps the container's addresses and paths to this machine's. */
-export function readService(name: string, secrets: Record<string, string>, local: Record<string, string> = {}): ComposeService {
+export function readService(
+  name: string,
+  secrets: Record<string, string>,
+  local: Record<string, string> = {},
+): ComposeService {
   const file = parse(readFileSync(composeFile, "utf8"), { merge: true }) as { services: Record<string, object> };
   const places = new RegExp(Object.keys(local).join("|"), "gu");
   const text = JSON.stringify(file.services[name])

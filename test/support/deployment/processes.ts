@@ -11,7 +11,10 @@ export function startIsolated(command: readonly string[], variables: Variables):
   return startTiedProcess("env", ["-i", ...assignments, ...command]);
 }
 
-export async function runIsolated(command: readonly string[], variables: Variables): Promise<{ code?: number; output: string }> {
+export async function runIsolated(
+  command: readonly string[],
+  variables: Variables,
+): Promise<{ code?: number; output: string }> {
   const child = await startIsolated(command, variables);
   return { ...(await child.exited), output: child.lastOutput() };
 }

@@ -29,8 +29,12 @@ export async function startSecureFrontend(
       stream.respond(response, { endStream, waitForTrailers: !endStream });
       call.pipe(stream);
     });
-    stream.on("wantTrailers", () => { stream.sendTrailers(trailers); });
-    stream.on("close", () => { call.close(constants.NGHTTP2_CANCEL); });
+    stream.on("wantTrailers", () => {
+      stream.sendTrailers(trailers);
+    });
+    stream.on("close", () => {
+      call.close(constants.NGHTTP2_CANCEL);
+    });
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   return {
