@@ -9,6 +9,8 @@ import { keyReader } from "./key-text.ts";
 export interface ShortPathOptions {
   /** Whether the device has data below a top-level node. Decides between models that both have the path. */
   readonly hasData?: (root: string) => boolean;
+  /** `pattern` lets every list omit keys. */
+  readonly whole?: "take" | "pattern";
   /** Default: canonical. */
   readonly keys?: "as-written";
 }
@@ -17,7 +19,7 @@ export interface ShortPathOptions {
 export function parseShortPath(
   schema: Schema,
   given: string,
-  { hasData, keys }: ShortPathOptions = {},
+  { hasData, keys, whole = "take" }: ShortPathOptions = {},
 ): PathResult<ResolvedPath> {
   const text = given.replace(/^(?=[A-Za-z_])/u, "/").replace(/(?<=[^/])\/$/u, "");
   const spelled = scanPath(text, "short");
@@ -25,7 +27,7 @@ export function parseShortPath(
   const options: ResolveOptions = {
     moduleOf: (name) => name,
     unqualified: "only-candidate",
-    whole: "take",
+    whole,
     ...(keys === "as-written" ? {} : { read: keyReader(schema, { kind: "modules-or-alone" }) }),
   };
   const results = qualified(schema, undefined, spelled.value.segments).map((segments) =>

@@ -7,6 +7,7 @@ import type { KnownNames } from "./cel.ts";
 import type { DefinitionDocument, Rule } from "../documents/documents.ts";
 import { type Template, readTemplate } from "./expression.ts";
 import { parameterNames, parameterSchema } from "../documents/parameters.ts";
+import { compileCheckRules } from "../health/compile-checks.ts";
 import { type DataTemplate, readDataTemplate } from "./data-template.ts";
 import { type Rounds, compileRounds } from "./rounds.ts";
 import { ruleProblem } from "./rule-problem.ts";
@@ -36,6 +37,8 @@ function compileRules(definition: DefinitionDocument): Result<readonly CompiledR
   const errors: Diagnostic[] = schema.kind === "error" ? [...schema.diagnostics] : [];
   const parameters = parameterNames(definition);
   const rules = definition.rules.map((rule) => compileRule(rule, parameters, errors));
+  const checks = compileCheckRules(definition);
+  if (checks.kind === "error") errors.push(...checks.diagnostics);
   return errors.length > 0 ? failure(errors) : ok(rules.flatMap((rule) => rule ?? []));
 }
 

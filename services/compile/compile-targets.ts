@@ -4,6 +4,7 @@ import { type CompileTarget, type Yield, compileInstance } from "./compile-insta
 import type { DeviceId } from "../desired-state.ts";
 import type { DefinitionDocument, InstanceDocument } from "../documents/documents.ts";
 import { checkParameters } from "../documents/parameters.ts";
+import { withChecks } from "../health/compile-checks.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { type SecretKeeper, sealYields } from "./secret-values.ts";
 
@@ -57,14 +58,17 @@ export async function compileInstances(
       errors.push(...yields.diagnostics);
       continue;
     }
-    changes.push({
+    const change: PutInstance = {
       kind: "put",
       name: instance.name,
       definition: { name: definition.name, version: definition.version, document },
       parameters: canonicalText(instance.parametersJson),
       yields: yields.value,
       position: instance.position,
-    });
+    };
+    const checked = withChecks(change, { definition, parameters }, targets);
+    if (checked.kind === "ok") changes.push(checked.value);
+    else errors.push(...checked.diagnostics);
   }
   return errors.length > 0 ? failure(errors) : ok(changes);
 }

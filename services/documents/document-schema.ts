@@ -3,6 +3,7 @@
  * (`docs/schemas/service-definition.schema.json`, `service-instance.schema.json`).
  */
 import { z } from "zod";
+import { checkRuleShape } from "../health/check-rule.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { targetsSchema } from "./targets.ts";
 
@@ -77,6 +78,7 @@ export const definitionSchema = z
         "JSON Schema (2020-12) of the parameters. With `properties` and without a word on others, there are no others.",
       ),
     rules: z.array(rule).min(1).max(SERVICE_LIMITS.rules).describe("What an instance yields on each of its targets."),
+    checks: z.array(rule.pick({ for: true, when: true }).extend(checkRuleShape)).max(SERVICE_LIMITS.rules).optional().describe("Health checks that must pass on each target before a change is confirmed."),
   })
   .describe("A service definition: rules that yield the items an instance owns and depends on.");
 

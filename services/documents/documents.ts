@@ -5,6 +5,7 @@
 import type { z } from "zod";
 import { fieldProblems, valueAt } from "../../codec/yaml/document-fields.ts";
 import {
+  type PositionedEntry,
   type PositionedValue,
   jsonData,
   plainData,
@@ -45,6 +46,11 @@ export interface RuleLoop {
   readonly position: SourcePosition;
 }
 
+export interface CheckRule extends Pick<Rule, "for" | "when" | "position"> {
+  /** All others, with their templates. */
+  readonly fields: readonly PositionedEntry[];
+}
+
 export interface DefinitionDocument {
   readonly kind: "definition";
   readonly name: string;
@@ -53,6 +59,7 @@ export interface DefinitionDocument {
   readonly parameters: Readonly<Record<string, unknown>>;
   readonly parametersPosition: SourcePosition;
   readonly rules: readonly Rule[];
+  readonly checks?: readonly CheckRule[] | undefined;
   readonly position: SourcePosition;
   /** The whole document as JSON data, for storage. */
   readonly json: unknown;
@@ -314,6 +321,11 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
     parametersPosition: positionAt(value, ["parameters"]),
     position: value.position,
     json,
+    checks: data.checks?.map((check, index) => {
+      const written = valueAt(value, ["checks", index]);
+      const fields = written?.kind === "map" ? written.entries.filter(({ key }) => key !== "for" && key !== "when") : [];
+      return { fields, ...roundsOf(check, value, ["checks", index]) };
+    }),
     rules: data.rules.map((rule, index) => {
       const at = (field: string): SourcePosition => positionAt(value, ["rules", index, field]);
       return {
@@ -323,17 +335,25 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
         absent: rule.absent === true,
         insert: ruleInsert(valueAt(value, ["rules", index, "insert"])),
         relation: rule.relation,
-        for:
-          typeof rule.for === "string"
-            ? [loopOf(rule.for, at("for"))]
-            : (rule.for ?? []).map((loop, nth) => loopOf(loop, positionAt(value, ["rules", index, "for", nth]))),
-        when: rule.when === undefined ? undefined : { expression: rule.when, position: at("when") },
+        ...roundsOf(rule, value, ["rules", index]),
         scope: rule.scope,
         onRemove: rule.onRemove,
-        position: positionAt(value, ["rules", index]),
       };
     }),
   });
+}
+
+function roundsOf(
+  rule: { readonly for?: string | readonly string[] | undefined; readonly when?: string | undefined },
+  document: PositionedValue,
+  path: readonly (string | number)[],
+): Pick<Rule, "for" | "when" | "position"> {
+  const at = (...field: readonly (string | number)[]): SourcePosition => positionAt(document, [...path, ...field]);
+  return {
+    for: typeof rule.for === "string" ? [loopOf(rule.for, at("for"))] : (rule.for ?? []).map((loop, nth) => loopOf(loop, at("for", nth))),
+    when: rule.when === undefined ? undefined : { expression: rule.when, position: at("when") },
+    position: at(),
+  };
 }
 
 function loopOf(text: string, position: SourcePosition): RuleLoop {

@@ -25,7 +25,6 @@ export function assignChecks(
     );
   const stated = (serviceChecks === "skip" ? [] : services).flatMap((service) =>
     (service.details?.checks?.find((each) => each.device === device.id)?.checks ?? [])
-      .filter(applies)
       .flatMap((spec) =>
         spec.check === "resources" ? resourceChecks(spec, service, device.id) : [{ ...spec, service: service.name }],
       ),
