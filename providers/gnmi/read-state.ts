@@ -10,9 +10,6 @@ import { ConfigCollector } from "./decode/config-collector.ts";
 import { type GnmiSession, pathStyle, readEncoding, requestPath } from "./gnmi-session.ts";
 import { subscribeOnce } from "./subscriptions.ts";
 
-/** How servers without wildcards in Get answer one. */
-const WILDCARD_REFUSALS: ReadonlySet<string | undefined> = new Set(["NOT_FOUND", "INVALID_ARGUMENT", "UNIMPLEMENTED"]);
-
 export async function readState(session: GnmiSession, schema: Schema, path: PathPattern): Promise<ReadTree> {
   const steps = patternSteps(schema, path);
   const collector = new ConfigCollector(schema, session.profile, session.client.address, "all");
@@ -30,15 +27,17 @@ async function get(
   steps: readonly PatternStep[],
 ): Promise<readonly Notification[]> {
   const request = { path: [wirePath(session, schema, steps)], type: "ALL", encoding: readEncoding(session) } as const;
-  try {
-    return await session.client.get(request, replyTimeouts(session.profile).readMs);
-  } catch (error) {
-    const status = grpcStatusOf(error);
-    const wildcard = steps.findIndex(isWildcard);
-    if (wildcard > 0 && WILDCARD_REFUSALS.has(status)) return get(session, schema, steps.slice(0, wildcard));
-    if (status === "NOT_FOUND") return [];
-    throw error;
-  }
+  const wildcard = steps.findIndex(isWildcard);
+  const emptyStatuses = wildcard > 0 ? ["NOT_FOUND", "INVALID_ARGUMENT", "UNIMPLEMENTED"] : ["NOT_FOUND"];
+  const notifications = await session.client
+    .get(request, replyTimeouts(session.profile).readMs)
+    .catch((error: unknown) => {
+      if (emptyStatuses.includes(grpcStatusOf(error) ?? "")) return [];
+      throw error;
+    });
+  // A server without wildcards refuses one or, as ygot does by default, finds no entry named `*`.
+  const isEmpty = notifications.every(({ update = [] }) => update.length === 0);
+  return isEmpty && wildcard > 0 ? get(session, schema, steps.slice(0, wildcard)) : notifications;
 }
 
 function wirePath({ options }: GnmiSession, schema: Schema, steps: readonly PatternStep[]): Path {

@@ -78,7 +78,11 @@ export const definitionSchema = z
         "JSON Schema (2020-12) of the parameters. With `properties` and without a word on others, there are no others.",
       ),
     rules: z.array(rule).min(1).max(SERVICE_LIMITS.rules).describe("What an instance yields on each of its targets."),
-    checks: z.array(rule.pick({ for: true, when: true }).extend(checkRuleShape)).max(SERVICE_LIMITS.rules).optional().describe("Health checks that must pass on each target before a change is confirmed."),
+    checks: z
+      .array(rule.pick({ for: true, when: true }).extend(checkRuleShape))
+      .max(SERVICE_LIMITS.rules)
+      .optional()
+      .describe("Health checks that must pass on each target before a change is confirmed."),
   })
   .describe("A service definition: rules that yield the items an instance owns and depends on.");
 

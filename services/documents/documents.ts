@@ -323,7 +323,8 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
     json,
     checks: data.checks?.map((check, index) => {
       const written = valueAt(value, ["checks", index]);
-      const fields = written?.kind === "map" ? written.entries.filter(({ key }) => key !== "for" && key !== "when") : [];
+      const fields =
+        written?.kind === "map" ? written.entries.filter(({ key }) => key !== "for" && key !== "when") : [];
       return { fields, ...roundsOf(check, value, ["checks", index]) };
     }),
     rules: data.rules.map((rule, index) => {
@@ -350,7 +351,10 @@ function roundsOf(
 ): Pick<Rule, "for" | "when" | "position"> {
   const at = (...field: readonly (string | number)[]): SourcePosition => positionAt(document, [...path, ...field]);
   return {
-    for: typeof rule.for === "string" ? [loopOf(rule.for, at("for"))] : (rule.for ?? []).map((loop, nth) => loopOf(loop, at("for", nth))),
+    for:
+      typeof rule.for === "string"
+        ? [loopOf(rule.for, at("for"))]
+        : (rule.for ?? []).map((loop, nth) => loopOf(loop, at("for", nth))),
     when: rule.when === undefined ? undefined : { expression: rule.when, position: at("when") },
     position: at(),
   };

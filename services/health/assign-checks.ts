@@ -24,10 +24,9 @@ export function assignChecks(
       spec.check === "resources" ? services.flatMap((each) => resourceChecks(spec, each, device.id)) : [spec],
     );
   const stated = (serviceChecks === "skip" ? [] : services).flatMap((service) =>
-    (service.details?.checks?.find((each) => each.device === device.id)?.checks ?? [])
-      .flatMap((spec) =>
-        spec.check === "resources" ? resourceChecks(spec, service, device.id) : [{ ...spec, service: service.name }],
-      ),
+    (service.details?.checks?.find((each) => each.device === device.id)?.checks ?? []).flatMap((spec) =>
+      spec.check === "resources" ? resourceChecks(spec, service, device.id) : [{ ...spec, service: service.name }],
+    ),
   );
   return [...requested, ...stated];
 }

@@ -10,7 +10,10 @@ export const checkRuleShape = {
   address: template.describe("bgp-peer: its address."),
   vrf: template.describe("bgp-peer: its VRF."),
   state: template.describe("interface, bgp-peer: up (default) or down."),
-  except: z.union([z.string(), z.array(z.string())]).optional().describe("interfaces, bgp: those that may go down."),
+  except: z
+    .union([z.string(), z.array(z.string())])
+    .optional()
+    .describe("interfaces, bgp: those that may go down."),
   path: template.describe("path: operational data; `${..}` in quoted key values only."),
   condition: template.describe("path: CEL over `value` and `before`; `${..}` is inserted as a literal."),
   delay: template.describe("Wait before the first read."),

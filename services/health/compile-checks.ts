@@ -25,7 +25,9 @@ const compiled = new WeakMap<DefinitionDocument, Result<readonly CompiledCheck[]
 
 /** Finds the errors that do not depend on an instance or device. */
 export function compileCheckRules(definition: DefinitionDocument): Result<readonly CompiledCheck[]> {
-  const result = compiled.get(definition) ?? allOk((definition.checks ?? []).map((rule) => compileRule(rule, parameterNames(definition))));
+  const result =
+    compiled.get(definition) ??
+    allOk((definition.checks ?? []).map((rule) => compileRule(rule, parameterNames(definition))));
   compiled.set(definition, result);
   return result;
 }
@@ -40,13 +42,18 @@ export function withChecks(
   const checks: { readonly device: string; readonly checks: readonly CheckSpec[] }[] = [];
   for (const target of [...targets].sort((a, b) => compareText(a.id, b.id))) {
     const specs = instanceChecks(definition, parameters, target);
-    if (specs.kind === "error") return failure(specs.diagnostics.map((each) => ({ ...each, message: `on ${target.device}: ${each.message}` })));
+    if (specs.kind === "error")
+      return failure(specs.diagnostics.map((each) => ({ ...each, message: `on ${target.device}: ${each.message}` })));
     checks.push({ device: target.id, checks: specs.value });
   }
   return ok({ ...change, details: { ...change.details, checks } });
 }
 
-export function instanceChecks(definition: DefinitionDocument, parameters: unknown, target: CompileTarget): Result<readonly CheckSpec[]> {
+export function instanceChecks(
+  definition: DefinitionDocument,
+  parameters: unknown,
+  target: CompileTarget,
+): Result<readonly CheckSpec[]> {
   const rules = compileCheckRules(definition);
   if (rules.kind === "error") return rules;
   const budget = target.budget ?? new CompileBudget();
@@ -89,5 +96,7 @@ function validated(data: PositionedValue, target: CompileTarget): Result<CheckSp
   if (spec.kind === "error" || spec.value.check !== "path") return spec;
   const path = parseStatePath(spec.value.path, { ...target, roots: [] });
   if (path.kind === "ok") return spec;
-  return failure(path.diagnostics.map((each) => ({ ...each, places: [{ kind: "source", position: positionAt(data, ["path"]) }] })));
+  return failure(
+    path.diagnostics.map((each) => ({ ...each, places: [{ kind: "source", position: positionAt(data, ["path"]) }] })),
+  );
 }

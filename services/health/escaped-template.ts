@@ -13,16 +13,25 @@ const SYNTAX = {
   },
 };
 
-export function readEscapedTemplate(field: keyof typeof SYNTAX, text: string, position: SourcePosition, names: KnownNames): Result<DataTemplate> {
+export function readEscapedTemplate(
+  field: keyof typeof SYNTAX,
+  text: string,
+  position: SourcePosition,
+  names: KnownNames,
+): Result<DataTemplate> {
   const template = readTemplate(text, position, names);
   if (template.kind === "error") return template;
   const refused = (message: string): Result<never> => failure([checkProblem("check-field", message, position)]);
   const { strings, rule } = SYNTAX[field];
   const parts = template.value.parts.map((part, index, all) => {
-    const before = all.slice(0, index).filter((each) => typeof each === "string").join("");
+    const before = all
+      .slice(0, index)
+      .filter((each) => typeof each === "string")
+      .join("");
     return { part, openQuote: [...before.matchAll(strings)].at(-1)?.[1] };
   });
-  if (parts.some(({ part, openQuote }) => typeof part !== "string" && (openQuote === undefined) === (field === "path"))) return refused(rule);
+  if (parts.some(({ part, openQuote }) => typeof part !== "string" && (openQuote === undefined) === (field === "path")))
+    return refused(rule);
   return ok((scope, budget) => {
     const texts = parts.map(({ part, openQuote }): Result<string> => {
       if (typeof part === "string") return ok(part);

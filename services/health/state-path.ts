@@ -35,7 +35,8 @@ function whyUncheckable(schema: Schema, path: PathPattern, isSecret: SecretTest)
   const last = nodes.at(-1);
   if (last === undefined) return "name a node below the root";
   if (last.kind === "leaf" && last.isKey) return `${last.name} is a list key; name the entry instead`;
-  if (path.some((segment) => segment.kind === "entry" && segment.keys.some(({ value }) => value === "*"))) return "omit a key to match all its values";
+  if (path.some((segment) => segment.kind === "entry" && segment.keys.some(({ value }) => value === "*")))
+    return "omit a key to match all its values";
   if (path.some((segment) => "position" in segment)) return "entries cannot be selected by position";
   return nodes.some((node) => isHidden(node, isSecret)) ? "secrets and anydata cannot be checked" : undefined;
 }

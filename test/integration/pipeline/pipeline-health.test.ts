@@ -1,0 +1,176 @@
+/** Health checks through the real server, on pairs of simulated routers that peer with each other. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import type { PlanDetail, PlanSummary, StartedSubmission } from "../../../contract/api.ts";
+import { SimulatedNetwork } from "../../../simulator/operational/network.ts";
+import type { Simulator } from "../../../simulator/simulator.ts";
+import { DEVICE_KINDS, type DeviceKind, TWO_PHASE } from "../../faults/device-kinds.ts";
+import { eventually } from "../../support/eventually.ts";
+import { BGP, PORT, ROUTER_MODULES, portXml, routerXml } from "../../support/health/routers.ts";
+import { type Site, failureOf, startSite, writesTo } from "../../support/pipeline-site.ts";
+import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
+
+let site: Site;
+beforeAll(async () => {
+  site = await startSite({ transaction: { confirmWindow: 600 } });
+});
+afterAll(() => site.stop());
+
+const AT_ONCE = { delay: "0s", settle: "0s" } as const;
+const BGP_STAYS_UP = { checks: [{ check: "bgp", ...AT_ONCE }] } as const;
+const DESCRIPTION = { path: `${PORT}/config/description`, value: "uplink" };
+const WRONG_AS = { path: `${BGP}/global/config/as`, value: 64999, when: "device.endsWith('1')" };
+const tenure = (...args: readonly string[]): Promise<CliOutcome> => runInProcess(args, { TENURE_HOME: site.folder });
+
+/** NAME1 peers with NAME2, NAME3 with NAME4, and so on. */
+async function routers(
+  name: string,
+  kinds: readonly DeviceKind[] = [TWO_PHASE, TWO_PHASE],
+): Promise<readonly Simulator[]> {
+  const network = new SimulatedNetwork();
+  const devices = await Promise.all(
+    kinds.map(async (kind, index) => {
+      const initialConfigXml = routerXml(index + 1, (index ^ 1) + 1);
+      const device = await site.start(`${name}${String(index + 1)}`, {
+        ...kind.simulator,
+        modules: ROUTER_MODULES,
+        initialConfigXml,
+        network,
+      });
+      const settings = { hostKey: undefined, ...kind.settings(device), name: device.name, modules: ROUTER_MODULES };
+      expect(await site.add(settings)).toMatchObject({ kind: "completed" });
+      return device;
+    }),
+  );
+  await site.importOf(`${name}*`);
+  return devices;
+}
+
+function service(name: string, rules: readonly object[], checks?: readonly object[]): string {
+  const documents = [
+    { kind: "definition", name, version: "1", rules, checks },
+    { kind: "service", name, definition: name, targets: [`${name}*`] },
+  ];
+  return documents.map((each) => JSON.stringify(each)).join("\n---\n");
+}
+
+const running = (devices: readonly Simulator[]): readonly string[] => devices.map((each) => each.configXml("running"));
+const outcomes = (plan: PlanDetail): readonly string[] => plan.outcomes.map(({ kind }) => kind).sort();
+
+it("rolls a change that drops a BGP session back on every device, of every protocol and commit class", async () => {
+  const devices = await routers("all", DEVICE_KINDS);
+  const before = running(devices);
+  const file = join(site.folder, "all.yaml");
+  await writeFile(file, service("all", [DESCRIPTION, WRONG_AS]));
+  const put = await tenure(
+    "service",
+    "put",
+    file,
+    "--check",
+    "interfaces,bgp",
+    "--check-delay",
+    "1s",
+    "--settle",
+    "0s",
+    "--json",
+  );
+  expect(put.err).toBe("");
+  const plan = JSON.parse(put.out) as PlanSummary;
+  expect((await tenure("plan", "show", plan.plan)).out).toContain(
+    "Health check: BGP sessions stay up (delay 1s, settle 0s)",
+  );
+
+  const ended = await site.apply(plan);
+  expect(ended.state).toBe("aborted");
+  expect(outcomes(ended)).toEqual(
+    DEVICE_KINDS.map(({ commitClass }) => (commitClass === "two-phase" ? "rolled-back" : "compensated")).sort(),
+  );
+  expect((await tenure("plan", "show", plan.plan)).out).toContain(
+    "health check failed: BGP session 192.0.2.2 was established and is active",
+  );
+  expect(running(devices)).toEqual(before);
+  expect((await site.apply(await site.put(service("all", [DESCRIPTION]), BGP_STAYS_UP))).state).toBe("applied");
+});
+
+it("rolls back only the failing device of a per-device plan", async () => {
+  const [first, second] = await routers("each");
+  const shut = { path: `${PORT}/config/enabled`, value: false, when: "device == 'each1'" };
+  const checks = [{ check: "interface", name: "eth0", ...AT_ONCE }] as const;
+  const ended = await site.apply(
+    await site.put(service("each", [DESCRIPTION, shut]), { policy: "per-device", checks }),
+  );
+  expect([ended.state, ...outcomes(ended)]).toEqual(["partial", "applied", "rolled-back"]);
+  expect(first?.configXml("running")).not.toContain("uplink");
+  expect(second?.configXml("running")).toContain("uplink");
+});
+
+it("lets a session that the plan disables go down, and covers the checks with the digest", async () => {
+  await routers("shut");
+  const text = service("shut", [
+    {
+      path: `${BGP}/neighbors/neighbor[neighbor-address='192.0.2.\${device == "shut1" ? 2 : 1}']/config/enabled`,
+      value: false,
+    },
+  ]);
+  const plan = await site.put(text, BGP_STAYS_UP);
+  expect(plan.digest).not.toBe((await site.put(text)).digest);
+  const refreshed = await site.planOf(await site.api.post<StartedSubmission>(`/plans/${plan.plan}/refresh`, {}));
+  expect((await site.section(refreshed, "shut1")).checks).toMatchObject([{ except: ["192.0.2.2"] }]);
+  expect((await site.apply(refreshed)).state).toBe("applied");
+});
+
+it("keeps the commit pending until a service's check settles, also in a later drift plan", async () => {
+  const [device, peer] = await routers("late");
+  peer?.edit(portXml("<config><enabled>false</enabled></config>"));
+  const check = {
+    check: "path",
+    path: `${BGP}/neighbors/neighbor/state/session-state`,
+    condition: "value == 'ESTABLISHED'",
+    settle: "5m",
+  };
+  await site.submit(service("late", [DESCRIPTION], [check]), { mode: "record" });
+  const request = { direction: "enforce", devices: ["late1"] } as const;
+  expect(
+    (await site.section(await site.createPlan({ ...request, serviceChecks: "skip" }), "late1")).checks,
+  ).toBeUndefined();
+  const plan = await site.createPlan(request);
+  device?.clearRpcs();
+  await site.approve(plan);
+  await eventually("a second round", () => device?.rpcs().filter(({ operation }) => operation === "get")[2]);
+  expect(device?.state().pending).toBeDefined();
+  peer?.edit(portXml("<config><enabled>true</enabled></config>"));
+  expect((await site.waitForPlan(plan.plan)).state).toBe("applied");
+});
+
+it.each([
+  { name: "before", occurrence: 1, outcome: "not-applied" },
+  { name: "after", occurrence: 2, outcome: "rolled-back" },
+])("aborts if the state cannot be read $name the change", async ({ name, occurrence, outcome }) => {
+  const [device] = await routers(name, [TWO_PHASE]);
+  const plan = await site.put(service(name, [DESCRIPTION]), BGP_STAYS_UP);
+  device?.setFaults([
+    {
+      id: "denied",
+      operation: "get",
+      occurrence,
+      action: { kind: "fail", tag: "access-denied", message: "no state for you" },
+    },
+  ]);
+  const ended = await site.apply(plan);
+  expect([ended.state, ...outcomes(ended)]).toEqual(["aborted", outcome]);
+  expect(ended.outcomes[0]?.message).toMatch(/health check unreadable.*no state for you/u);
+});
+
+it("refuses checks that cannot run, and writes nothing", async () => {
+  const devices = await routers("bad", [TWO_PHASE]);
+  const text = service("bad", [DESCRIPTION]);
+  const unknown = await site.submit(text, { checks: [{ check: "path", path: `${PORT}/stat`, condition: "true" }] });
+  expect(failureOf(unknown).diagnostics).toMatchObject([{ code: "check-path" }]);
+  expect(failureOf(await site.submit(text, { checks: [{ check: "bgp", devices: ["bad9"] }] })).message).toContain(
+    "health check for bad9",
+  );
+  expect((await site.refusal(site.startPut(text, { ...BGP_STAYS_UP, mode: "record" }))).message).toContain("--record");
+  expect((await site.apply(await site.put(text, { checks: [{ check: "bgp", settle: "1h" }] }))).state).toBe("aborted");
+  expect(devices.flatMap(writesTo)).toEqual([]);
+});
