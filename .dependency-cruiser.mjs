@@ -39,6 +39,23 @@ export default {
     ),
     row("goal", folders(["model", "codec"]), "goal/ is canonical documents over model and codec."),
     row("resources", folders(["model"]), "resources/ is vendor-neutral kinds over model."),
+    {
+      name: "families-through-registry",
+      comment: "Only resources/families.ts names a model family. Ask it for the family of a device.",
+      severity: "error",
+      from: { path: ours, pathNot: ["^resources/families(/|\\.ts$)", "^test/"] },
+      to: { path: "^resources/families/" },
+    },
+    {
+      name: "families-stand-alone",
+      comment: "A model family uses no other, except the OpenConfig state model. Move common code to resources/.",
+      severity: "error",
+      from: { path: "^resources/families/([^/]+)/" },
+      to: {
+        path: "^resources/families/",
+        pathNot: ["^resources/families/$1/", "^resources/families/openconfig/status\\.ts$"],
+      },
+    },
     row(
       "services",
       folders(["model", "codec", "plan", "resources"]),

@@ -3,6 +3,7 @@ import { type FailureDetails, FailureType } from "../contract/failure.ts";
 import { type StoreErrorCode, isStoreError } from "../graph/store-error.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { TemporalUnavailableError } from "../runtime/temporal-port.ts";
+import { terminalConditions } from "../services/resources/conditions.ts";
 
 /** An answer with an error status: what the caller did or asked for cannot be. */
 export class ApiError extends Error {
@@ -100,6 +101,7 @@ export function failureBody(failure: {
     code,
     message,
     ...(details.diagnostics.length === 0 ? {} : { diagnostics: details.diagnostics }),
+    ...terminalConditions(details.diagnostics),
     ...(details.omitted === 0 ? {} : { omitted: details.omitted }),
     ...(remedy === undefined ? {} : { remedy }),
   };

@@ -66,9 +66,10 @@ export function addServiceRoutes(app: FastifyInstance, context: ApiContext): voi
       const links = await store.linksOf(name, { revision });
       const when = await whenOf(store, revision);
       const conditions = when === "now" ? await store.conditions({ kind: "service", name }) : [];
+      const view = serviceView(service, names, when);
       return {
-        ...serviceView(service, names, when),
-        conditions: conditions.map(conditionLine),
+        ...view,
+        conditions: [...conditions.map(conditionLine), ...(when === "now" ? await waitingLines(store, view) : [])],
         origin: service.details?.origin,
         parameters: JSON.parse(service.parameters) as unknown,
         links: links
@@ -176,6 +177,21 @@ export function addServiceRoutes(app: FastifyInstance, context: ApiContext): voi
       return { ...view, retrying, waitsFor: await lockWait(store, workflowId.changeService(submission)) };
     },
   });
+}
+
+async function waitingLines(
+  store: GraphStore,
+  { waiting = [], revision }: ServiceView,
+): Promise<ServiceDetail["conditions"]> {
+  if (waiting.length === 0) return [];
+  const time = (await store.revision(revision))?.time ?? "";
+  return waiting.map((each) => ({
+    ...each,
+    message: `${each.source}, ${each.path}: on ${each.device}: ${each.message}`,
+    revision,
+    describes: "current",
+    time,
+  }));
 }
 
 /** Conditions and pauses are of now: an earlier revision is shown without them. */

@@ -31,8 +31,10 @@ export const changeOptionsShape = {
   ...permissionsShape,
 };
 
+export type ChangeContext = Pick<ApiContext, "store" | "temporal" | "timing" | "transactionLimit">;
+
 export async function startChange(
-  { store, temporal, timing, transactionLimit }: ApiContext,
+  { store, temporal, timing, transactionLimit }: ChangeContext,
   submission: Submission,
   { change, actor, follows }: { readonly change: ChangeOptions; readonly actor: string; readonly follows?: PlanLink },
 ): Promise<StartedSubmission> {

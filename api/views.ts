@@ -10,6 +10,7 @@ import type { GraphStore } from "../graph/store.ts";
 import type { ServiceState, ServiceStatus } from "../services/desired-state.ts";
 import { planWindow } from "../graph/plans/stored-plan.ts";
 import { heldText } from "../plan/approval/approval-window.ts";
+import { waitingConditions } from "../services/resources/conditions.ts";
 
 export const IN_SYNC = "InSync";
 
@@ -36,6 +37,7 @@ function deviceView(device: DeviceRecord, sync: SyncState): DeviceView {
     name: device.name,
     labels: device.labels,
     variables: device.variables,
+    providerConfigRef: device.providerConfigRef,
     provider: device.provider,
     address: `${host}:${device.port}`,
     credentials: device.credentials,
@@ -155,8 +157,26 @@ export function serviceView(
     definition: { name: service.definition.name, version: service.definition.version },
     targets: service.targets.map((id) => names.get(id) ?? id).sort(),
     status: statusView(service.status, names),
+    ...resourceViews(service, names),
     revision: service.revision,
     paused: when === "then" ? undefined : service.paused ? "paused" : "active",
+  };
+}
+
+function resourceViews(
+  service: ServiceState,
+  names: ReadonlyMap<string, string>,
+): Pick<ServiceView, "families" | "waiting"> {
+  const devices = service.details?.resources;
+  if (devices === undefined) return {};
+  return {
+    families: Object.fromEntries(
+      devices.map(({ device, family, familyVersion }) => [
+        names.get(device) ?? device,
+        { name: family, version: familyVersion },
+      ]),
+    ),
+    waiting: waitingConditions(service).map((each) => ({ ...each, device: names.get(each.device) ?? each.device })),
   };
 }
 

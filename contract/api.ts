@@ -2,6 +2,7 @@
  * What the HTTP API of the graph's owner takes and answers (paths below `/v1`). The command line and the console are
  * written against these shapes alone. Members that are `undefined` are absent on the wire.
  */
+import type { ResourceCondition } from "../services/resources/conditions.ts";
 import type { CheckOptions } from "../services/health/assign-checks.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
@@ -22,6 +23,8 @@ export const MAX_WAIT_SECONDS = 25;
 
 /** Every answer with an error status. Programs match on `code`, never on `message`. */
 export interface ApiErrorBody {
+  /** The terminal errors of resources; each is also among the diagnostics. */
+  readonly conditions?: readonly ResourceCondition[];
   readonly code: string;
   readonly message: string;
   readonly diagnostics?: readonly Diagnostic[] | undefined;
@@ -257,6 +260,10 @@ export interface ServiceView {
   readonly targets: readonly string[];
   /** Its devices by name. */
   readonly status: ServiceStatus;
+  /** Only with resources: by device, the model family that mapped them. */
+  readonly families?: Readonly<Record<string, { readonly name: string; readonly version: number }>>;
+  /** Only with resources: their failed preconditions. */
+  readonly waiting?: readonly (ResourceCondition & { readonly device: string })[];
   readonly revision: number;
   /** Of now, and so of no earlier revision: undefined where one was asked for. */
   readonly paused: "paused" | "active" | undefined;

@@ -33,6 +33,8 @@ export interface ScopeDocument {
 /** Files of one submission, as the client sent them. */
 export interface SubmissionDocument extends SubmittedFiles {
   readonly format: "tenure-submission/1";
+  /** Stored instances to compile again where they wait for a precondition. */
+  readonly retry?: readonly string[] | undefined;
 }
 
 /** The request is encrypted, because a value or file may contain secrets. */

@@ -8,6 +8,8 @@ export interface Variables {
 export interface DeviceMetadata {
   readonly labels?: Labels | undefined;
   readonly variables?: Variables | undefined;
+  /** Name of the vendor document for all resources of the device. In a change, the empty string removes it. */
+  readonly providerConfigRef?: string | undefined;
 }
 
 export interface MetadataChange extends DeviceMetadata {
@@ -24,6 +26,8 @@ export function changedMetadata(present: DeviceMetadata, change: MetadataChange)
   return {
     labels: merged(present.labels, change.labels, change.removeLabels),
     variables: merged(present.variables, change.variables, change.removeVariables),
+    providerConfigRef:
+      change.providerConfigRef === "" ? undefined : (change.providerConfigRef ?? present.providerConfigRef),
   };
 }
 

@@ -16,6 +16,7 @@ import type { SecretBox } from "../../runtime/secrets.ts";
 import { CompileBudget } from "../../services/compile/compile-budget.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
 import {
+  type CompileOptions,
   type InstanceTarget,
   type KnownDefinition,
   compileInstances,
@@ -34,12 +35,16 @@ import { RefusedError } from "../to-application-failure.ts";
 import { resolveTargets } from "../../services/documents/targets.ts";
 import { prunedInstances, withOrigins } from "../../services/documents/origins.ts";
 import { removeDefinition } from "../../services/ownership/remove-definition.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { providerConfigs } from "./resources/provider-configs.ts";
+import { retryWaiting, waitingWarnings } from "./resources/retry-waiting.ts";
 
 export interface CompileContext {
   readonly store: GraphStore;
   readonly schemaOf: (moduleSet: string) => Promise<Schema>;
   readonly isSecret: (device: DeviceRecord, node: DataSchemaNode) => boolean;
   readonly quirksOf?: (device: DeviceRecord) => DeviceQuirks;
+  readonly profileOf?: (device: DeviceRecord) => DeviceProfile;
   readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
 }
 
@@ -70,13 +75,51 @@ export async function compilePut(context: CompileContext, submission: Submission
   const state = await stateFor(
     store,
     [...devices.values()].map(({ record }) => record.id),
-    [...instances, ...pruned].map(({ name }) => name),
+    [...instances, ...pruned].map(({ name }) => name).concat(submission.retry ?? []),
   );
   const schemas = await schemasFor(context, state);
+  const options: CompileOptions = {
+    targetOf: targetFinder(context, records, state, schemas),
+    canonicalText: (json) => canonicalText(json as object),
+    breathe: () => setImmediate(),
+    providerConfigs: await providerConfigs(store, definitions),
+  };
+  const puts = withOrigins(
+    submission,
+    must(await compileInstances(prepared, { ...options, alongside: pruned })),
+    state.services,
+  );
+  const retried = await retryWaiting({
+    ...options,
+    store,
+    state,
+    devices: new Set(
+      submission.retry === undefined ? [...devices.values()].map(({ record }) => record.id) : state.devices.keys(),
+    ),
+    only: submission.retry,
+    alongside: [...puts, ...pruned],
+  });
+  const changes = [...puts, ...retried];
+  const writes = await definitionWrites(store, definitions);
+  const elsewhere = { linksElsewhere: await linksElsewhere(store, state, changes) };
+  return {
+    state,
+    proposal: must(propose(state, schemas, [...changes, ...pruned], writes, elsewhere)),
+    warnings: [...literalWarnings(state, changes), ...waitingWarnings(state, changes)],
+  };
+}
+
+function targetFinder(
+  context: CompileContext,
+  records: readonly DeviceRecord[],
+  state: DesiredState,
+  schemas: ReadonlyMap<DeviceId, Schema>,
+): (name: string) => InstanceTarget | undefined {
+  const byName = new Map(records.map((record) => [record.name, record]));
   const budget = new CompileBudget();
   const keeperOf = secretKeepers(context.store, context.openSecrets);
-  const targetOf = (name: string): InstanceTarget | undefined => {
-    const record = devices.get(name)?.record;
+  return (name) => {
+    const record = byName.get(name);
     const schema = record === undefined ? undefined : schemas.get(record.id);
     if (record === undefined || schema === undefined) return undefined;
     return {
@@ -88,23 +131,9 @@ export async function compilePut(context: CompileContext, submission: Submission
       isSecret: (node) => context.isSecret(record, node),
       acceptsLiteral: (node) => acceptsLiteral(context.quirksOf?.(record).secrets ?? [], node),
       secrets: keeperOf(record.id),
+      readRules: context.profileOf?.(record),
+      desired: state.devices.get(record.id),
     };
-  };
-  const changes = must(
-    await compileInstances(prepared, {
-      targetOf,
-      canonicalText: (json) => canonicalText(json as object),
-      breathe: () => setImmediate(),
-    }),
-  );
-  const writes = await definitionWrites(store, definitions);
-  const options = { linksElsewhere: await linksElsewhere(store, state, changes) };
-  return {
-    state,
-    proposal: must(
-      propose(state, schemas, [...withOrigins(submission, changes, state.services), ...pruned], writes, options),
-    ),
-    warnings: literalWarnings(state, changes),
   };
 }
 
@@ -135,7 +164,10 @@ async function definitionsOf(
       case undefined:
         break;
       case "given":
-        known.set(instance, { definition: found.definition, document: documentDigest(found.definition) });
+        known.set(instance, {
+          definition: found.definition,
+          document: await digestOfGiven(store, found.definition, instance),
+        });
         break;
       case "stored": {
         const { document } = found;
@@ -259,6 +291,12 @@ function refuseOn(errors: readonly Diagnostic[]): void {
   throw new RefusedError(head, errors);
 }
 
-function documentDigest(definition: DefinitionDocument): string {
-  return digestOf(canonicalText(definition.json as object));
+/** A resource's own definition is not among the definition writes, so it is stored here. */
+async function digestOfGiven(
+  store: DesiredNow,
+  definition: DefinitionDocument,
+  instance: InstanceDocument,
+): Promise<string> {
+  const text = canonicalText(definition.json as object);
+  return instance.ownDefinition === undefined ? digestOf(text) : store.documents.put(text);
 }

@@ -10,7 +10,8 @@ const MAX_LAID_OUT = 1_000_000;
  */
 export function storedDefinition(text: string, name: string): DefinitionDocument {
   const read = readServiceDocuments(`definition ${name}`, laidOut(text));
-  const documents = read.kind === "ok" ? read.value : [];
+  const documents =
+    read.kind === "ok" ? read.value.map((each) => (each.kind === "service" ? (each.ownDefinition ?? each) : each)) : [];
   const found = documents.find((each) => each.kind === "definition" && each.name === name);
   if (found?.kind !== "definition") {
     const why = read.kind === "error" ? read.diagnostics : [];

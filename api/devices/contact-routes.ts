@@ -38,13 +38,13 @@ export function addContactRoutes(app: FastifyInstance, context: ApiContext): voi
     status: 202,
     options: upload,
     handle: async ({ body, actor }): Promise<StartedDevice> => {
-      const { name, labels, variables, ...settings } = body;
+      const { name, labels, variables, providerConfigRef, ...settings } = body;
       refuseIdAsName(name);
       if (await isRecorded(store, name))
         throw conflict("name-taken", `there is a device ${name} already`, `change it with: tenure device set ${name}`);
       const contact = await newDeviceRequest(context, name, settings);
       await refuseTakenAddress(store, contact);
-      return startContact(context, actor, { ...contact, metadata: { labels, variables } });
+      return startContact(context, actor, { ...contact, metadata: { labels, variables, providerConfigRef } });
     },
   });
 

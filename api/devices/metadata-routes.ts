@@ -41,6 +41,10 @@ function boundedMap<T>(
 }
 
 export const metadataShape = {
+  providerConfigRef: z
+    .string()
+    .regex(/^(?:[a-z][a-z0-9-]{0,62})?$/u, "the name of a providerConfig document")
+    .optional(),
   labels: boundedMap(
     LABEL_KEY,
     z.string().regex(LABEL_VALUE, "at most 128 characters, without , = ! ( ) * and outer spaces"),

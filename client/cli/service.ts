@@ -118,8 +118,12 @@ function definitionText({ definition }: ServiceView): string {
   return `${definition.name} ${definition.version}`;
 }
 
-function statusText({ status, paused }: ServiceView): string {
-  return paused === "paused" ? `${status.kind}, paused` : status.kind;
+function statusText({ status, paused, waiting = [] }: ServiceView): string {
+  const states = [
+    ...(status.kind === "inconsistent" || waiting.length === 0 ? [status.kind] : []),
+    ...(waiting.length > 0 ? ["waiting"] : []),
+  ];
+  return [...states, ...(paused === "paused" ? ["paused"] : [])].join(", ");
 }
 
 function serviceText(detail: ServiceDetail): string {

@@ -30,7 +30,7 @@ export function fieldProblems(document: PositionedValue, error: z.ZodError): rea
 }
 
 /** Where the name of a field stands; where there is none, as `positionAt`. */
-function keyPositionAt(document: PositionedValue, path: FieldPath): SourcePosition {
+export function keyPositionAt(document: PositionedValue, path: FieldPath): SourcePosition {
   const parent = valueAt(document, path.slice(0, -1));
   const entry = parent?.kind === "map" ? parent.entries.find(({ key }) => key === String(path.at(-1))) : undefined;
   return entry?.position ?? positionAt(document, path);

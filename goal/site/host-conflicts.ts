@@ -1,5 +1,5 @@
 /** What does not go together on one host, though each file is right by itself. */
-import { shared } from "./grouped.ts";
+import { shared } from "../../model/grouped.ts";
 import type { HostServices, Unit } from "./host-services.ts";
 import type { ServiceRecord } from "./input-forms.ts";
 import { stemOf } from "./model-conflicts.ts";

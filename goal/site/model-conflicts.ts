@@ -2,7 +2,7 @@
  * What is wrong with a site model whichever host it is compiled for: names that stand for two things, names that stand
  * for nothing, prefixes that overlap.
  */
-import { shared } from "./grouped.ts";
+import { shared } from "../../model/grouped.ts";
 import type { SiteModel } from "./read-site-model.ts";
 import { type Claim, type SiteError, conflict } from "./site-diagnostic.ts";
 

@@ -1,7 +1,7 @@
 /** What services and roles provide and require, as `KIND:NAME`. It orders nothing: it is checked and remarked on. */
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import { nearNames } from "../../model/near-names.ts";
-import { grouped, shared } from "./grouped.ts";
+import { grouped, shared } from "../../model/grouped.ts";
 import type { HostServices, Unit } from "./host-services.ts";
 import type { ServiceRecord } from "./input-forms.ts";
 import type { Placed, SiteModel } from "./read-site-model.ts";

@@ -11,6 +11,7 @@ export interface DeviceRecord {
   readonly formerNames?: readonly string[] | undefined;
   readonly labels?: Labels | undefined;
   readonly variables?: Variables | undefined;
+  readonly providerConfigRef?: string | undefined;
   readonly provider: string;
   readonly host: string;
   readonly port: number;
@@ -26,7 +27,7 @@ export interface DeviceRecord {
   readonly chosenProfile: string | undefined;
   /** The text in its announcement for which that was chosen. Absent: a person named it, or nothing announced fits any. */
   readonly profileFor?: string | undefined;
-  /** Digest of the vendor's configuration document, passed to the provider unread. */
+  /** Never set; see `providerConfigRef`. */
   readonly providerConfig: Digest | undefined;
   /** Overrides for the `options` of the profile. */
   readonly providerOptions?: Readonly<Record<string, string>> | undefined;

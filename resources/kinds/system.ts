@@ -41,5 +41,5 @@ export type DnsSpec = z.output<typeof dns>;
 export type SyslogSpec = z.output<typeof syslog>;
 
 export const ntpKind: Kind<NtpSpec> = { schema: ntp };
-export const dnsKind: Kind<DnsSpec> = { schema: dns };
+export const dnsKind: Kind<DnsSpec> = { schema: dns, isOrdered: true };
 export const syslogKind: Kind<SyslogSpec> = { schema: syslog };

@@ -133,9 +133,7 @@ export class ConfigNode {
   waitFor(label: string): void {
     const at = this.#at;
     const error =
-      "reason" in at
-        ? at
-        : ({ reason: "FailedPrecondition", message: `${label} is not configured`, path: at.text } as const);
+      "reason" in at ? at : ({ reason: "FailedPrecondition", message: `${label} is not configured` } as const);
     this.#yield({ field: this.#field, ...error });
   }
 

@@ -35,8 +35,6 @@ export interface ResourceError {
   readonly reason: (typeof RESOURCE_ERRORS)[number];
   readonly field: string;
   readonly message: string;
-  /** For a failed precondition: a prefix of the paths at which the missing configuration will appear. */
-  readonly path?: string;
 }
 
 export interface Mapping {

@@ -11,6 +11,8 @@ import { compileCheckRules } from "../health/compile-checks.ts";
 import { type DataTemplate, readDataTemplate } from "./data-template.ts";
 import { type Rounds, compileRounds } from "./rounds.ts";
 import { ruleProblem } from "./rule-problem.ts";
+import { resourceTemplates } from "../resources/expand-resources.ts";
+import { fill } from "./expression.ts";
 
 export interface CompiledRule {
   readonly rule: Rule;
@@ -39,6 +41,8 @@ function compileRules(definition: DefinitionDocument): Result<readonly CompiledR
   const rules = definition.rules.map((rule) => compileRule(rule, parameters, errors));
   const checks = compileCheckRules(definition);
   if (checks.kind === "error") errors.push(...checks.diagnostics);
+  const resources = resourceTemplates(definition);
+  if (resources.kind === "error") errors.push(...resources.diagnostics);
   return errors.length > 0 ? failure(errors) : ok(rules.flatMap((rule) => rule ?? []));
 }
 

@@ -1,12 +1,15 @@
 /** Instances on all of their targets. What is wrong on many devices is said once. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { type CompileTarget, type Yield, compileInstance } from "./compile-instance.ts";
-import type { DeviceId } from "../desired-state.ts";
+import type { DesiredDevice, DeviceId } from "../desired-state.ts";
 import type { DefinitionDocument, InstanceDocument } from "../documents/documents.ts";
 import { checkParameters } from "../documents/parameters.ts";
 import { withChecks } from "../health/compile-checks.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { type SecretKeeper, sealYields } from "./secret-values.ts";
+import type { ReadRules } from "../../plan/device/read-rules.ts";
+import { type ResourceOptions, addResources } from "../resources/add-resources.ts";
+import { type DeviceResult, byDevice } from "./device-results.ts";
 
 /** A definition, and the digest of its canonical document. */
 export interface KnownDefinition {
@@ -35,7 +38,7 @@ export function prepareInstances(
   return errors.size > 0 ? failure([...errors.values()]) : ok(prepared);
 }
 
-export interface CompileOptions {
+export interface CompileOptions extends ResourceOptions {
   /** Devices by name; one that is not known yields nothing. */
   readonly targetOf: (name: string) => InstanceTarget | undefined;
   /** Canonical JSON text. */
@@ -47,8 +50,9 @@ export interface CompileOptions {
 /** What the instances of a submission put, compiled on each target. Errors of all of them. */
 export async function compileInstances(
   prepared: readonly PreparedInstance[],
-  { targetOf, canonicalText, breathe }: CompileOptions,
+  options: CompileOptions,
 ): Promise<Result<readonly PutInstance[]>> {
+  const { targetOf, canonicalText, breathe } = options;
   const changes: PutInstance[] = [];
   const errors: Diagnostic[] = [];
   for (const { instance, definition, document, parameters } of prepared) {
@@ -70,13 +74,17 @@ export async function compileInstances(
     if (checked.kind === "ok") changes.push(checked.value);
     else errors.push(...checked.diagnostics);
   }
-  return errors.length > 0 ? failure(errors) : ok(changes);
+  return errors.length > 0 ? failure(errors) : addResources(changes, prepared, options);
 }
 
 export interface InstanceTarget extends CompileTarget {
   readonly id: DeviceId;
   /** Required if the device has secret leafs. */
   readonly secrets?: SecretKeeper;
+  /** They select the model family. Default: every module is managed. */
+  readonly readRules?: ReadRules | undefined;
+  /** The configuration that resources may refer to. Default: none. */
+  readonly desired?: Pick<DesiredDevice, "items" | "links"> | undefined;
 }
 
 /** What the instance yields by device; errors name their devices. */
@@ -85,33 +93,15 @@ async function compileOnTargets(
   targets: readonly InstanceTarget[],
   breathe: () => Promise<void>,
 ): Promise<Result<ReadonlyMap<DeviceId, readonly Yield[]>>> {
-  const yields = new Map<DeviceId, readonly Yield[]>();
-  const errors = new Map<string, { readonly diagnostic: Diagnostic; readonly devices: string[] }>();
+  const results: DeviceResult<readonly Yield[]>[] = [];
   for (const target of targets) {
     await breathe();
     const clear = compileInstance(definition, instance, parameters, target);
-    const compiled = clear.kind === "ok" ? await sealYields(clear.value, target) : clear;
-    if (compiled.kind === "ok") yields.set(target.id, compiled.value);
-    else
-      for (const diagnostic of compiled.diagnostics) {
-        const key = JSON.stringify([diagnostic.code, diagnostic.message, diagnostic.places]);
-        const known = errors.get(key);
-        if (known === undefined) errors.set(key, { diagnostic, devices: [target.device] });
-        else known.devices.push(target.device);
-      }
+    results.push({
+      id: target.id,
+      device: target.device,
+      result: clear.kind === "ok" ? await sealYields(clear.value, target) : clear,
+    });
   }
-  if (errors.size === 0) return ok(yields);
-  return failure(
-    [...errors.values()].map(({ diagnostic, devices }) => ({
-      ...diagnostic,
-      message: `on ${namesOf(devices)}: ${diagnostic.message}`,
-    })),
-  );
-}
-
-const MAX_SHOWN = 3;
-
-function namesOf(devices: readonly string[]): string {
-  const more = devices.length - MAX_SHOWN;
-  return `${devices.slice(0, MAX_SHOWN).join(", ")}${more > 0 ? ` and ${String(more)} more` : ""}`;
+  return byDevice(results);
 }

@@ -19,7 +19,7 @@ export function byDevice<T>(results: readonly DeviceResult<T>[]): Result<Readonl
       const key = JSON.stringify([diagnostic.code, diagnostic.message, diagnostic.places]);
       const known = errors.get(key);
       if (known === undefined) errors.set(key, { diagnostic, devices: [device] });
-      else known.devices.push(device);
+      else if (known.devices.at(-1) !== device) known.devices.push(device);
     }
   }
   if (errors.size === 0) return ok(values);

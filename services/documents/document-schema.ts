@@ -6,6 +6,7 @@ import { z } from "zod";
 import { checkRuleShape } from "../health/check-rule.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { targetsSchema } from "./targets.ts";
+import { FAMILIES, KINDS } from "../../resources/families.ts";
 
 /** Numbers come as bigint: YAML is read without losing digits. */
 const integer = z.bigint();
@@ -65,6 +66,28 @@ const rule = z.strictObject({
   onRemove: z.enum(["delete", "keep"]).default("delete").describe("What becomes of the item when nobody needs it."),
 });
 
+const family = z.enum(FAMILIES.map((each) => each.name));
+const fields = z.record(z.string(), z.unknown());
+
+const resourceRule = rule.pick({ for: true, when: true }).extend({
+  kind: z.string().meta({ enum: [...KINDS.keys()] }),
+  spec: z.union([fields, z.string()], "a map of the kind's fields"),
+  providerConfigRef: z
+    .union([name, z.partialRecord(family, name)], "the name of a providerConfig, or { FAMILY: NAME }")
+    .optional()
+    .describe("The name of a providerConfig document, or one name for each model family."),
+});
+
+export const resourceSchema = resourceRule.extend({ name, description, targets: targetsSchema });
+
+export const providerConfigSchema = z.strictObject({
+  kind: z.literal("providerConfig"),
+  name,
+  description,
+  family,
+  spec: fields,
+});
+
 export const definitionSchema = z
   .strictObject({
     kind: z.literal("definition"),
@@ -77,13 +100,29 @@ export const definitionSchema = z
       .describe(
         "JSON Schema (2020-12) of the parameters. With `properties` and without a word on others, there are no others.",
       ),
-    rules: z.array(rule).min(1).max(SERVICE_LIMITS.rules).describe("What an instance yields on each of its targets."),
+    rules: z
+      .array(rule)
+      .min(1)
+      .max(SERVICE_LIMITS.rules)
+      .optional()
+      .describe("What an instance yields on each of its targets."),
+    resources: z
+      .array(resourceRule)
+      .min(1)
+      .max(SERVICE_LIMITS.rules)
+      .optional()
+      .describe("The resources that an instance has on each of its targets."),
     checks: z
       .array(rule.pick({ for: true, when: true }).extend(checkRuleShape))
       .max(SERVICE_LIMITS.rules)
       .optional()
       .describe("Health checks that must pass on each target before a change is confirmed."),
   })
+  .refine(({ rules, resources }) => (rules ?? resources) !== undefined, {
+    path: ["rules"],
+    error: "a definition needs rules or resources",
+  })
+  .meta({ anyOf: ["rules", "resources"].map((field) => ({ properties: { [field]: true }, required: [field] })) })
   .describe("A service definition: rules that yield the items an instance owns and depends on.");
 
 export const instanceSchema = z

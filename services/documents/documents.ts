@@ -13,13 +13,23 @@ import {
   readYaml,
   roundedData,
 } from "../../codec/yaml/read-yaml.ts";
-import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, type SourcePosition, allOk, failure, ok } from "../../model/diagnostic.ts";
 import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
-import { LOOP, definitionSchema, instanceSchema } from "./document-schema.ts";
+import { definitionSchema, instanceSchema, providerConfigSchema, resourceSchema } from "./document-schema.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { type Target, readTargets } from "./targets.ts";
 import { type RuleInsert, type RuleValue, ruleInsert, ruleValue } from "./rule-fields.ts";
 import { fieldHint, jinjaWarnings } from "./common-mistakes.ts";
+import { KINDS } from "../../resources/families.ts";
+import {
+  type ProviderConfig,
+  type ResourceRule,
+  providerConfigDefinition,
+  resourceInstance,
+  resourceRuleOf,
+  unknownKind,
+} from "../resources/resource-documents.ts";
+import { roundsOf } from "./round-fields.ts";
 
 export interface Rule {
   /** Path template: `${..}` only in quoted key values. */
@@ -59,6 +69,9 @@ export interface DefinitionDocument {
   readonly parameters: Readonly<Record<string, unknown>>;
   readonly parametersPosition: SourcePosition;
   readonly rules: readonly Rule[];
+  readonly resources?: readonly ResourceRule[];
+  /** Present if this is a vendor document, which is stored like a definition. */
+  readonly providerConfig?: ProviderConfig;
   readonly checks?: readonly CheckRule[] | undefined;
   readonly position: SourcePosition;
   /** The whole document as JSON data, for storage. */
@@ -69,6 +82,8 @@ export interface InstanceDocument {
   readonly kind: "service";
   readonly name: string;
   readonly definition: { readonly name: string; readonly version: string | undefined };
+  /** Present if this is a resource document. */
+  readonly ownDefinition?: DefinitionDocument;
   readonly definitionPosition: SourcePosition;
   /** Of the definition's name where no version is written. */
   readonly versionPosition: SourcePosition;
@@ -113,25 +128,22 @@ export function readServiceDocuments(source: string, text: string): Result<reado
       errors.push(...refused);
       continue;
     }
-    switch (kind.value.value) {
-      case "definition":
-        collect(documents, errors, definitionOf(value));
-        break;
-      case "service":
-        collect(documents, errors, instanceOf(value));
-        break;
-      default:
-        errors.push(
-          problem(
-            "document-kind",
-            `unknown kind ${String(kind.value.value)}`,
-            kind.value.position,
-            "definition or service",
-          ),
-        );
-    }
+    collect(documents, errors, documentOf(String(kind.value.value), value));
   }
   return errors.length > 0 ? failure(errors) : ok(documents, warnings);
+}
+
+function documentOf(kind: string, value: PositionedValue): Result<ServiceDocument> {
+  if (kind === "definition") return definitionOf(value);
+  if (kind === "service") return instanceOf(value);
+  if (kind === "providerConfig") {
+    const config = providerConfigSchema.safeParse(plainData(value));
+    return config.success ? providerConfigDefinition(value, config.data) : fieldErrors(value, config.error);
+  }
+  if (!KINDS.has(kind))
+    return failure([unknownKind(kind, positionAt(value, ["kind"]), ["definition", "service", "providerConfig"])]);
+  const resource = resourceSchema.safeParse(plainData(value));
+  return resource.success ? resourceInstance(value, resource.data) : fieldErrors(value, resource.error);
 }
 
 export interface Submission {
@@ -306,6 +318,10 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
   const parameters = memberOf(value, "parameters");
   const rounded = roundedIntegers(parameters);
   if (rounded.length > 0) return failure(rounded);
+  const resources = allOk(
+    (data.resources ?? []).map((each, index) => resourceRuleOf(valueAt(value, ["resources", index]) ?? value, each)),
+  );
+  if (resources.kind === "error") return resources;
   const json = jsonData(value);
   const { length } = JSON.stringify(json);
   if (length > SERVICE_LIMITS.definitionLength)
@@ -327,7 +343,8 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
         written?.kind === "map" ? written.entries.filter(({ key }) => key !== "for" && key !== "when") : [];
       return { fields, ...roundsOf(check, value, ["checks", index]) };
     }),
-    rules: data.rules.map((rule, index) => {
+    ...(resources.value.length > 0 && { resources: resources.value }),
+    rules: (data.rules ?? []).map((rule, index) => {
       const at = (field: string): SourcePosition => positionAt(value, ["rules", index, field]);
       return {
         path: rule.path,
@@ -342,27 +359,6 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
       };
     }),
   });
-}
-
-function roundsOf(
-  rule: { readonly for?: string | readonly string[] | undefined; readonly when?: string | undefined },
-  document: PositionedValue,
-  path: readonly (string | number)[],
-): Pick<Rule, "for" | "when" | "position"> {
-  const at = (...field: readonly (string | number)[]): SourcePosition => positionAt(document, [...path, ...field]);
-  return {
-    for:
-      typeof rule.for === "string"
-        ? [loopOf(rule.for, at("for"))]
-        : (rule.for ?? []).map((loop, nth) => loopOf(loop, at("for", nth))),
-    when: rule.when === undefined ? undefined : { expression: rule.when, position: at("when") },
-    position: at(),
-  };
-}
-
-function loopOf(text: string, position: SourcePosition): RuleLoop {
-  const [, variable = "", expression = ""] = LOOP.exec(text) ?? [];
-  return { variable, expression, position };
 }
 
 function instanceOf(value: PositionedValue): Result<InstanceDocument> {

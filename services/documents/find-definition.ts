@@ -28,6 +28,7 @@ export type FoundDefinition =
  * version, saying which there are.
  */
 export function findDefinition(instance: InstanceDocument, sources: DefinitionSources): Result<FoundDefinition> {
+  if (instance.ownDefinition !== undefined) return ok({ kind: "given", definition: instance.ownDefinition });
   const { name, version } = instance.definition;
   const fits = (each: { readonly name: string; readonly version: string }): boolean =>
     each.name === name && (version === undefined || each.version === version);

@@ -33,7 +33,7 @@ const scrapligo = "scrapli/scrapligo@v1.3.3/driver/netconf/test-fixtures";
 const libscrapli = "scrapli/libscrapli/src/tests/functional/golden/netconf/driver-netconf";
 const junos = "Juniper/yang/24.4/24.4R1/native/conf-and-rpcs";
 /** Devices serve these, but Juniper's and Arista's folders lack them. */
-const ietfModules = [
+export const ietfModules = [
   "iana-if-type@2014-05-08",
   "ietf-inet-types@2013-07-15",
   "ietf-interfaces@2018-02-20",

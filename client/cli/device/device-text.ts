@@ -27,6 +27,7 @@ export function deviceText(detail: DeviceDetail): string {
     ["id", detail.id],
     ["labels", formatLabels(detail.labels)],
     ["variables", variablesText(detail)],
+    ["provider config", detail.providerConfigRef ?? ""],
     ...connectionFacts(detail),
     ["site", detail.site],
     ["credentials", detail.credentials],

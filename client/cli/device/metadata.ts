@@ -11,6 +11,7 @@ export interface MetadataOptions {
   readonly label?: readonly string[];
   readonly var?: readonly string[];
   readonly vars?: string;
+  readonly providerConfig?: string;
   readonly removeLabel?: readonly string[];
   readonly removeVar?: readonly string[];
 }
@@ -20,6 +21,7 @@ export function metadataOptions(): readonly Option[] {
     repeated("--label <key=value>", "a label for selectors; repeatable"),
     repeated("--var <name=value>", "a variable for expressions; [..], {..} and quoted values are YAML; repeatable"),
     option("--vars <file>", "variables from a YAML or JSON map"),
+    option("--provider-config <name>", 'a providerConfig document for all resources of the device; "" removes it'),
   ];
 }
 
@@ -37,6 +39,7 @@ export async function metadataOf(options: MetadataOptions): Promise<MetadataChan
   return ifAny({
     labels: labels && Object.fromEntries(labels),
     variables: ifAny({ ...fromFile, ...Object.fromEntries((options.var ?? []).map(variableOf)) }),
+    providerConfigRef: options.providerConfig,
     removeLabels: options.removeLabel,
     removeVariables: options.removeVar,
   });

@@ -39,6 +39,8 @@ import { type MetadataOptions, metadataOf } from "../device/metadata.ts";
 import type { DeviceMetadata } from "../../../model/device-metadata.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
 import { readServiceFiles } from "../changes/service-files.ts";
+import { waitingConditions } from "../../../services/resources/conditions.ts";
+import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
 
@@ -102,7 +104,16 @@ export async function compileOffline(
   const read = await readBase(schema, options, profile);
   reportWarnings(session, scopeWarnings(read));
   const base = secretConcealer([], profile)(read);
-  const changes = await compileChanges(submission, schema, profile, await metadataOf(options));
+  const changes = await compileChanges(submission, base, profile, await metadataOf(options));
+  reportWarnings(
+    session,
+    changes.flatMap(waitingConditions).map(({ reason, source, path, device, message }) => ({
+      code: reason,
+      severity: "warning",
+      message: `${source}, ${path}: on ${device}: ${message}; add it to the files or to --base`,
+      places: [],
+    })),
+  );
   const configuration = options.base === undefined ? "unknown" : "known";
   const { state, proposal } = proposalOf(submission, { base, changes, configuration });
   const result = resultOf({ base, changes, state, proposal }, withExemptions(policy, profile?.quirks.exemptions));
@@ -141,7 +152,7 @@ async function readBase(
 
 async function compileChanges(
   { definitions, instances }: Submission,
-  schema: Schema,
+  base: DataTree,
   profile: DeviceProfile | undefined,
   metadata: DeviceMetadata = {},
 ): Promise<readonly PutInstance[]> {
@@ -164,16 +175,24 @@ async function compileChanges(
   if (errors.length > 0 || prepared.kind === "error")
     throw refusal([...new Map(errors.map((each) => [JSON.stringify(each), each])).values()]);
   const budget = new CompileBudget();
+  const desired = { items: importedItems(base), links: [] };
   const targetOf = (name: string) => ({
     id: name,
     device: name,
-    schema,
+    schema: base.schema,
+    readRules: profile,
+    desired,
     metadata,
     budget,
     ...offlineSecrets(profile),
   });
   return accepted(
-    await compileInstances(prepared.value, { targetOf, canonicalText, breathe: () => Promise.resolve() }),
+    await compileInstances(prepared.value, {
+      targetOf,
+      canonicalText,
+      breathe: () => Promise.resolve(),
+      providerConfigs: providerConfigsOf(definitions),
+    }),
   );
 }
 
@@ -193,9 +212,7 @@ function proposalOf(
   }: Pick<Compilation, "base" | "changes"> & Required<Pick<ProposeOptions, "configuration">>,
 ): Pick<Compilation, "state" | "proposal"> {
   const names = [...new Set(instances.flatMap((instance) => instance.targets.map(({ name }) => name)))].sort();
-  const items = new Map(
-    itemsOf(base).map((item) => [item.path, { item, setBy: { kind: "import" }, since: 1, retained: false } as const]),
-  );
+  const items = importedItems(base);
   const state: DesiredState = {
     revision: 1,
     devices: new Map(
@@ -207,6 +224,12 @@ function proposalOf(
   const schemas = new Map(names.map((name) => [name, base.schema]));
   const writes = definitions.map(({ name, version, json }) => ({ name, version, document: digestOf(json) }));
   return { state, proposal: accepted(propose(state, schemas, changes, writes, { configuration })) };
+}
+
+function importedItems(base: DataTree): DesiredDevice["items"] {
+  return new Map(
+    itemsOf(base).map((item) => [item.path, { item, setBy: { kind: "import" }, since: 1, retained: false } as const]),
+  );
 }
 
 function resultOf(compilation: Compilation, policy: ValidationPolicy | undefined): CompiledServices {

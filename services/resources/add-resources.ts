@@ -1,0 +1,115 @@
+/** The second pass of a compile: adds what resources yield to instances whose rules are compiled. */
+import { compareText } from "../../model/compare-text.ts";
+import { type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
+import { grouped } from "../../model/grouped.ts";
+import { managedRoots } from "../../plan/device/managed-scope.ts";
+import { readRules } from "../../plan/device/read-rules.ts";
+import { FAMILIES, familyOf } from "../../resources/families.ts";
+import type { CompileOptions, InstanceTarget, PreparedInstance } from "../compile/compile-targets.ts";
+import { type DeviceResult, byDevice } from "../compile/device-results.ts";
+import { sealYields } from "../compile/secret-values.ts";
+import type { Yield } from "../compile/yield.ts";
+import type { DeviceId } from "../desired-state.ts";
+import type { DeviceResources } from "../instance-details.ts";
+import type { Change, PutInstance } from "../ownership/propose.ts";
+import { waitingDevices } from "./conditions.ts";
+import { distinctYields, mapDevice } from "./device-resources.ts";
+import { type ExpandedResource, expandResources } from "./expand-resources.ts";
+import type { ProviderConfig } from "./resource-documents.ts";
+import { resourceError } from "./resource-yields.ts";
+
+export interface ResourceOptions {
+  readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
+  /** Changes of the same proposal that are already compiled. */
+  readonly alongside?: readonly Change[];
+}
+
+interface InstanceOnDevice {
+  readonly service: string;
+  readonly yields: readonly Yield[];
+  readonly record: DeviceResources;
+}
+
+export async function addResources(
+  puts: readonly PutInstance[],
+  prepared: readonly PreparedInstance[],
+  options: CompileOptions,
+): Promise<Result<readonly PutInstance[]>> {
+  const results: DeviceResult<readonly InstanceOnDevice[]>[] = [];
+  const placed = prepared
+    .filter(({ definition }) => definition.resources !== undefined)
+    .flatMap((each) => each.instance.targets.map(({ name }) => ({ name, each })));
+  const changes = [...(options.alongside ?? []), ...puts];
+  for (const [name, instances] of grouped(placed, (each) => each.name)) {
+    await options.breathe();
+    const target = options.targetOf(name);
+    if (target === undefined) continue;
+    const expanded = allOk(instances.map(({ each }) => expandResources(each, target)));
+    const compiled =
+      expanded.kind === "ok" ? await compileDevice(expanded.value.flat(), changes, target, options) : expanded;
+    results.push({ id: target.id, device: name, result: compiled });
+  }
+  return mapOk(byDevice(results), (devices) => {
+    const byService = grouped([...devices.values()].flat(), ({ service }) => service);
+    return puts.map((put) => withResources(put, byService.get(put.name) ?? []));
+  });
+}
+
+async function compileDevice(
+  resources: readonly ExpandedResource[],
+  changes: readonly Change[],
+  target: InstanceTarget,
+  { providerConfigs = new Map() }: ResourceOptions,
+): Promise<Result<readonly InstanceOnDevice[]>> {
+  const { id: device, schema, readRules, desired = { items: new Map(), links: [] } } = target;
+  const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
+  if (family === undefined) return allOk(resources.slice(0, 1).map(noFamily));
+  const mapped = mapDevice(
+    { resources, replaced: replacedOn(device, changes), desired },
+    { target, family, providerConfigs },
+  );
+  if (mapped.kind === "error") return mapped;
+  const byService = grouped(mapped.value, ({ service }) => service);
+  const results: Result<InstanceOnDevice>[] = [];
+  for (const [service, own] of grouped(resources, (each) => each.service)) {
+    const parts = byService.get(service) ?? [];
+    const preconditions = parts.flatMap((each) => each.preconditions);
+    const record = {
+      device,
+      family: family.name,
+      familyVersion: family.version,
+      resources: own.map(({ summary }) => summary),
+      ...(preconditions.length > 0 && { preconditions }),
+    };
+    const sealed = await sealYields(distinctYields(parts.flatMap(({ yields }) => yields)), target);
+    results.push(mapOk(sealed, (yields) => ({ service, yields, record })));
+  }
+  return allOk(results);
+}
+
+function noFamily(resource: ExpandedResource): Result<never> {
+  const message = `the device's managed modules are of no model family (${FAMILIES.map(({ name }) => name).join(", ")})`;
+  return failure([resourceError(resource, { reason: "CapabilityMissing", field: "", message })]);
+}
+
+function replacedOn(device: DeviceId, changes: readonly Change[]): ReadonlyMap<string, readonly Yield[]> {
+  const replaced = new Map<string, readonly Yield[]>();
+  for (const change of changes) {
+    if (change.kind === "remove") replaced.set(change.name, []);
+    else if (change.waitingOn?.has(device) !== true) replaced.set(change.name, change.yields.get(device) ?? []);
+  }
+  return replaced;
+}
+
+function withResources(put: PutInstance, devices: readonly InstanceOnDevice[]): PutInstance {
+  if (devices.length === 0) return put;
+  const resources = devices.map(({ record }) => record).sort((a, b) => compareText(a.device, b.device));
+  const waitingOn = new Set(waitingDevices({ details: { resources } }));
+  const yields = new Map(put.yields);
+  for (const {
+    record: { device },
+    yields: own,
+  } of devices)
+    yields.set(device, waitingOn.has(device) ? [] : [...(yields.get(device) ?? []), ...own]);
+  return { ...put, yields, waitingOn, details: { ...put.details, resources } };
+}

@@ -1,0 +1,71 @@
+/** Maps all resources of a submission on one device, so that each can refer to those of other instances. */
+import { compareText } from "../../model/compare-text.ts";
+import { type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
+import { KINDS } from "../../resources/families.ts";
+import { ruleProblem } from "../compile/rule-problem.ts";
+import type { Yield } from "../compile/yield.ts";
+import type { DesiredDevice } from "../desired-state.ts";
+import { SERVICE_LIMITS } from "../limits.ts";
+import { SubmissionView } from "./desired-view.ts";
+import type { ExpandedResource } from "./expand-resources.ts";
+import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
+
+export interface DeviceSubmission {
+  readonly resources: readonly ExpandedResource[];
+  /** Every instance that the submission replaces or removes here, with the yields that it has so far. */
+  readonly replaced: ReadonlyMap<string, readonly Yield[]>;
+  readonly desired: Pick<DesiredDevice, "items" | "links">;
+}
+
+const KIND_ORDER = [...KINDS.keys()];
+
+/** An instance with a failed precondition yields nothing, so the others are mapped again without it. */
+export function mapDevice(submission: DeviceSubmission, context: MappingContext): Result<readonly MappedResource[]> {
+  const mapped = mapInOrder(submission, context);
+  const blocked = mapped.kind === "ok" ? mapped.value.filter(({ preconditions }) => preconditions.length > 0) : [];
+  if (blocked.length === 0) return mapped;
+  const waiting = new Set(blocked.map(({ service }) => service));
+  const others = {
+    ...submission,
+    resources: submission.resources.filter(({ service }) => !waiting.has(service)),
+    replaced: new Map([...submission.replaced].filter(([service]) => !waiting.has(service))),
+  };
+  return mapOk(mapDevice(others, context), (rest) => [...blocked.map((each) => ({ ...each, yields: [] })), ...rest]);
+}
+
+function mapInOrder(
+  { resources, replaced, desired }: DeviceSubmission,
+  context: MappingContext,
+): Result<readonly MappedResource[]> {
+  const view = new SubmissionView(desired, new Set(replaced.keys()));
+  for (const yields of replaced.values()) view.add(yields);
+  const rank = ({ rule }: ExpandedResource): number => KIND_ORDER.indexOf(rule.kind);
+  const results: Result<MappedResource>[] = [];
+  for (const resource of [...resources].sort((a, b) => rank(a) - rank(b) || compareText(a.service, b.service))) {
+    const result = resourceYields(resource, view, context);
+    results.push(result);
+    if (result.kind === "error") continue;
+    view.add(result.value.yields);
+    if (context.target.budget?.takeItem(result.value.yields.length) === false)
+      return failure([
+        ruleProblem(
+          "rule-limit",
+          `the submission yields more items than ${String(SERVICE_LIMITS.submissionItems)}`,
+          resource.rule.position,
+        ),
+      ]);
+  }
+  return allOk(results);
+}
+
+/** One yield for each node. An instance need not depend on what it owns; differing values stay, to be reported as a conflict. */
+export function distinctYields(yields: readonly Yield[]): Yield[] {
+  const owned = new Set(yields.filter(({ relation }) => relation === "owns").map(({ text }) => text));
+  const distinct = new Map<string, Yield>();
+  for (const each of yields) {
+    if (each.relation === "depends" && owned.has(each.text)) continue;
+    const key = JSON.stringify([each.text, each.value, each.secretRef, each.absent]);
+    if (distinct.get(key)?.scope === undefined) distinct.set(key, each);
+  }
+  return [...distinct.values()];
+}

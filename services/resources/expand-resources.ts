@@ -1,0 +1,76 @@
+/** Evaluates the `resources` of a definition for one device. */
+import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import { type Diagnostic, type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
+import { KINDS } from "../../resources/families.ts";
+import { CompileBudget } from "../compile/compile-budget.ts";
+import type { PreparedInstance } from "../compile/compile-targets.ts";
+import { type DataTemplate, readDataTemplate } from "../compile/data-template.ts";
+import { deviceVariables } from "../compile/expression.ts";
+import { RoundRunner, type Rounds, compileRounds } from "../compile/rounds.ts";
+import type { CompileTarget } from "../compile/yield.ts";
+import type { DefinitionDocument } from "../documents/documents.ts";
+import { parameterNames } from "../documents/parameters.ts";
+import type { ResourceSummary } from "../instance-details.ts";
+import type { ResourceRule } from "./resource-documents.ts";
+import { readSpec } from "./resource-spec.ts";
+
+interface ResourceTemplate {
+  readonly rule: ResourceRule;
+  readonly rounds: Rounds;
+  readonly spec: DataTemplate;
+}
+
+export interface ExpandedResource {
+  readonly service: string;
+  readonly rule: ResourceRule;
+  /** The spec with its expressions filled in, for positions. */
+  readonly source: PositionedValue;
+  readonly spec: unknown;
+  readonly summary: ResourceSummary;
+}
+
+const compiled = new WeakMap<DefinitionDocument, Result<readonly ResourceTemplate[]>>();
+
+export function resourceTemplates(definition: DefinitionDocument): Result<readonly ResourceTemplate[]> {
+  const templates =
+    compiled.get(definition) ?? allOk((definition.resources ?? []).map((rule) => templateOf(rule, definition)));
+  compiled.set(definition, templates);
+  return templates;
+}
+
+function templateOf(rule: ResourceRule, definition: DefinitionDocument): Result<ResourceTemplate> {
+  const errors: Diagnostic[] = [];
+  const rounds = compileRounds(rule, parameterNames(definition), errors);
+  return errors.length > 0
+    ? failure(errors)
+    : mapOk(readDataTemplate(rule.spec, rounds.names), (spec) => ({ rule, rounds, spec }));
+}
+
+export function expandResources(
+  { definition, instance, parameters }: PreparedInstance,
+  { device, metadata, budget = new CompileBudget() }: CompileTarget,
+): Result<readonly ExpandedResource[]> {
+  const templates = resourceTemplates(definition);
+  if (templates.kind === "error") return templates;
+  const runner = new RoundRunner({ params: parameters, device, variables: deviceVariables(metadata) }, budget);
+  return allOk(
+    templates.value.flatMap(({ rule, rounds, spec }) =>
+      Array.from(runner.scopes(rounds), (scope) => {
+        const source = scope.kind === "ok" ? spec(scope.value, budget) : scope;
+        return source.kind === "ok" ? checked(instance.name, rule, source.value) : source;
+      }),
+    ),
+  );
+}
+
+function checked(service: string, rule: ResourceRule, source: PositionedValue): Result<ExpandedResource> {
+  const kind = KINDS.get(rule.kind);
+  if (kind === undefined) throw new RangeError(`unknown kind ${rule.kind}`);
+  return mapOk(readSpec(kind.schema, source), (spec) => ({
+    service,
+    rule,
+    source,
+    spec,
+    summary: { kind: rule.kind, name: "", ...kind.identify?.(spec) },
+  }));
+}

@@ -1,0 +1,130 @@
+/** Reads resources and vendor documents. A resource document becomes an instance with a definition of its own. */
+import type { z } from "zod";
+import { valueAt } from "../../codec/yaml/document-fields.ts";
+import { type PositionedValue, jsonData, positionAt } from "../../codec/yaml/read-yaml.ts";
+import {
+  type Diagnostic,
+  type Result,
+  type SourcePosition,
+  allOk,
+  failure,
+  mapOk,
+  ok,
+} from "../../model/diagnostic.ts";
+import { FAMILIES, KINDS } from "../../resources/families.ts";
+import { providerConfigSchema, resourceSchema } from "../documents/document-schema.ts";
+import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/documents.ts";
+import { roundsOf } from "../documents/round-fields.ts";
+import { readTargets } from "../documents/targets.ts";
+import { literalErrors, readSpec } from "./resource-spec.ts";
+
+export interface ResourceRule extends Pick<Rule, "for" | "when" | "position"> {
+  readonly kind: string;
+  readonly spec: PositionedValue;
+  /** A name, or names by family. */
+  readonly providerConfigRef: PositionedValue | undefined;
+}
+
+export interface ProviderConfig {
+  readonly family: string;
+  readonly spec: Readonly<Record<string, unknown>>;
+}
+
+/** Vendor documents are stored as definitions. A name that users give to a definition cannot have a dot. */
+export const CONFIG_PREFIX = "config.";
+
+export function resourceRuleOf(
+  value: PositionedValue,
+  data: Pick<z.output<typeof resourceSchema>, "kind" | "for" | "when">,
+): Result<ResourceRule> {
+  const kind = KINDS.get(data.kind);
+  if (kind === undefined) return failure([unknownKind(data.kind, positionAt(value, ["kind"]))]);
+  const spec = valueAt(value, ["spec"]) ?? value;
+  const errors = literalErrors(kind.schema, spec);
+  if (errors.length > 0) return failure(errors);
+  return ok({
+    kind: data.kind,
+    spec,
+    providerConfigRef: valueAt(value, ["providerConfigRef"]),
+    ...roundsOf(data, value, []),
+  });
+}
+
+export function unknownKind(kind: string, position: SourcePosition, others: readonly string[] = []): Diagnostic {
+  return {
+    code: "document-kind",
+    severity: "error",
+    message: `unknown kind ${kind}`,
+    places: [{ kind: "source", position }],
+    expected: [...others, ...KINDS.keys()].join(", "),
+  };
+}
+
+export function resourceInstance(
+  value: PositionedValue,
+  data: z.output<typeof resourceSchema>,
+): Result<InstanceDocument> {
+  const { position } = value;
+  const definition = { name: data.kind, version: "1" };
+  const { providerConfigRef, when } = data;
+  return mapOk(resourceRuleOf(value, data), (rule) => ({
+    kind: "service",
+    name: data.name,
+    definition,
+    ownDefinition: { ...emptyDefinition(value), ...definition, resources: [rule] },
+    definitionPosition: position,
+    versionPosition: position,
+    parameters: {},
+    // Plans and `service show` print these.
+    parametersJson: {
+      ...(rule.spec.kind === "map" ? membersOf(rule.spec) : { spec: data.spec }),
+      ...(providerConfigRef !== undefined && { providerConfigRef }),
+      ...(data.for !== undefined && { for: data.for }),
+      ...(when !== undefined && { when }),
+    },
+    parametersSource: undefined,
+    targets: readTargets(value, data.targets),
+    position,
+  }));
+}
+
+export function providerConfigDefinition(
+  value: PositionedValue,
+  { name, family }: z.output<typeof providerConfigSchema>,
+): Result<DefinitionDocument> {
+  const spec = valueAt(value, ["spec"]) ?? value;
+  const checked = FAMILIES.filter((each) => each.name === family).map(({ configSchema }) =>
+    readSpec(configSchema, spec),
+  );
+  return mapOk(allOk(checked), () => ({
+    ...emptyDefinition(value),
+    name: CONFIG_PREFIX + name,
+    version: family,
+    providerConfig: { family, spec: membersOf(spec) },
+  }));
+}
+
+/** By the name that `providerConfigRef` uses. A later document replaces an earlier one. */
+export function providerConfigsOf(definitions: readonly DefinitionDocument[]): ReadonlyMap<string, ProviderConfig> {
+  return new Map(
+    definitions.flatMap(({ name, providerConfig }) =>
+      providerConfig ? [[name.slice(CONFIG_PREFIX.length), providerConfig]] : [],
+    ),
+  );
+}
+
+function emptyDefinition(value: PositionedValue): Omit<DefinitionDocument, "name" | "version"> {
+  const { position } = value;
+  return {
+    kind: "definition",
+    parameters: { type: "object", properties: {} },
+    parametersPosition: position,
+    rules: [],
+    position,
+    json: jsonData(value),
+  };
+}
+
+function membersOf(map: PositionedValue): Record<string, unknown> {
+  return Object.fromEntries(map.kind === "map" ? map.entries.map(({ key, value }) => [key, jsonData(value)]) : []);
+}

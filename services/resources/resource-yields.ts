@@ -1,0 +1,114 @@
+/** Turns one resource into yields, and the errors of its family into diagnostics with positions. */
+import { valueAt } from "../../codec/yaml/document-fields.ts";
+import { positionAt } from "../../codec/yaml/read-yaml.ts";
+import {
+  type Diagnostic,
+  type Result,
+  type SourcePosition,
+  allOk,
+  failure,
+  mapOk,
+  ok,
+} from "../../model/diagnostic.ts";
+import { segmentKey } from "../../model/path.ts";
+import type { DataSchemaNode } from "../../model/schema.ts";
+import { isUserOrdered } from "../../model/tree.ts";
+import { KINDS } from "../../resources/families.ts";
+import type { ModelFamily } from "../../resources/family.ts";
+import { mapResource } from "../../resources/map-resource.ts";
+import type { DesiredView, ResourceError, ResourceItem } from "../../resources/mapping/mapping.ts";
+import { secretReferenceOf } from "../compile/secret-reference.ts";
+import type { CompileTarget, Yield } from "../compile/yield.ts";
+import type { FailedPrecondition } from "../instance-details.ts";
+import type { ExpandedResource } from "./expand-resources.ts";
+import { providerConfigFor } from "./provider-config.ts";
+import type { ProviderConfig } from "./resource-documents.ts";
+import { fieldName, specError } from "./resource-spec.ts";
+
+export interface MappedResource {
+  readonly service: string;
+  readonly yields: readonly Yield[];
+  readonly preconditions: readonly FailedPrecondition[];
+}
+
+export interface MappingContext {
+  readonly target: CompileTarget;
+  readonly family: ModelFamily;
+  readonly providerConfigs: ReadonlyMap<string, ProviderConfig>;
+}
+
+export function resourceYields(
+  resource: ExpandedResource,
+  desired: DesiredView,
+  { target, family, providerConfigs }: MappingContext,
+): Result<MappedResource> {
+  const { service, rule, spec } = resource;
+  const config = providerConfigFor(
+    rule,
+    { family: family.name, providerConfigRef: target.metadata?.providerConfigRef },
+    providerConfigs,
+  );
+  if (config.kind === "error") return config;
+  const { items, errors } = mapResource({ kind: rule.kind, spec, providerConfig: config.value }, family, {
+    schema: target.schema,
+    desired,
+  });
+  const terminal = errors.filter(({ reason }) => reason !== "FailedPrecondition");
+  if (terminal.length > 0) return failure(terminal.map((error) => resourceError(resource, error)));
+  const preconditions = errors.map(({ field, message }) => ({
+    message: `${labelOf(resource)}: ${message}`,
+    field: fieldName(stepsOf(field)),
+    position: positionOf(resource, field),
+  }));
+  return mapOk(allOk(items.map((item) => yieldOf(item, resource, target))), (yields) => ({
+    service,
+    yields: KINDS.get(rule.kind)?.isOrdered === true ? inListedOrder(yields) : yields,
+    preconditions,
+  }));
+}
+
+export function resourceError(resource: ExpandedResource, { reason, field, message }: ResourceError): Diagnostic {
+  return specError(reason, stepsOf(field), positionOf(resource, field), `${labelOf(resource)}: ${message}`);
+}
+
+function yieldOf(
+  { field, value, scope, ...item }: ResourceItem,
+  resource: ExpandedResource,
+  target: CompileTarget,
+): Result<Yield> {
+  const made: Yield = {
+    ...item,
+    value,
+    scope,
+    service: resource.service,
+    onRemove: "delete",
+    writer: positionOf(resource, field),
+  };
+  const given = item.secretRef === undefined ? undefined : valueAt(resource.source, stepsOf(field));
+  const reference = given && secretReferenceOf(given, item.text, target.isSecret(item.schema));
+  return reference?.kind === "error" ? reference : ok(made);
+}
+
+/** Places each entry of a user-ordered list after the previous one of the resource. */
+function inListedOrder(yields: readonly Yield[]): Yield[] {
+  const previous = new Map<DataSchemaNode, string>();
+  return yields.map((each) => {
+    const entry = each.path.at(-1);
+    if (entry === undefined || each.relation !== "owns" || !isUserOrdered(each.schema)) return each;
+    const anchor = previous.get(each.schema);
+    previous.set(each.schema, segmentKey(entry));
+    return anchor === undefined ? each : { ...each, insert: { where: "after", anchor } };
+  });
+}
+
+function labelOf({ summary }: ExpandedResource): string {
+  return `${summary.kind} ${summary.name}`.trimEnd();
+}
+
+function stepsOf(field: string): string[] {
+  return field === "" ? [] : field.split(".");
+}
+
+function positionOf({ source, rule }: ExpandedResource, field: string): SourcePosition {
+  return field === "" ? rule.position : positionAt(source, stepsOf(field));
+}

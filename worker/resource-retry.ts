@@ -1,0 +1,90 @@
+/**
+ * Plans a waiting resource once an import or an edit has met its precondition. A put that meets it needs no help:
+ * its own plan includes the resource.
+ */
+import { setTimeout } from "node:timers/promises";
+import type { Logger } from "pino";
+import { type CompileContext, compilePut } from "../activities/control/compile-submission.ts";
+import { type ChangeContext, startChange } from "../api/start-change.ts";
+import type { SubmissionDocument } from "../contract/documents.ts";
+import { canonicalJson } from "../graph/canonical-json.ts";
+import type { GraphStore } from "../graph/store.ts";
+import type { ServiceState } from "../services/desired-state.ts";
+import { waitingDevices } from "../services/resources/conditions.ts";
+import { grouped } from "../model/grouped.ts";
+
+interface RetryOptions extends ChangeContext {
+  readonly context: CompileContext;
+  readonly logger: Logger;
+}
+
+interface WaitingService extends ServiceState {
+  /** Stays the author of the new plan, so that rules against self-approval hold. */
+  readonly author: string;
+}
+
+const POLL_MS = 2_000;
+const RETRIED = "Retried";
+
+/** Returns the function that stops it. */
+export function watchWaitingResources(options: RetryOptions): () => Promise<void> {
+  const stop = new AbortController();
+  const ended = watch(options, stop.signal);
+  return () => {
+    stop.abort();
+    return ended;
+  };
+}
+
+async function watch(options: RetryOptions, signal: AbortSignal): Promise<void> {
+  const { store } = options;
+  let seen: number | undefined;
+  while (await setTimeout(POLL_MS, true, { signal }).catch(() => false)) {
+    try {
+      const revision = await store.currentRevision();
+      if (revision === seen) continue;
+      seen = revision;
+      for (const [author, waiting] of grouped(await notYetRetried(store), (each) => each.author))
+        await planDue(options, waiting, author);
+    } catch (error) {
+      options.logger.warn({ err: error }, "cannot retry waiting resources; trying again at the next revision");
+    }
+  }
+}
+
+async function planDue(options: RetryOptions, waiting: readonly ServiceState[], actor: string): Promise<void> {
+  const { store } = options;
+  const submission: SubmissionDocument = {
+    format: "tenure-submission/1",
+    files: [],
+    retry: waiting.map(({ name }) => name),
+  };
+  const { proposal } = await compilePut(options.context, submission);
+  const due = waiting.filter(({ name }) => proposal.body.services.some((each) => each.name === name));
+  if (due.length === 0) return;
+  const document = await store.documents.put(canonicalJson(submission));
+  const { plan } = await startChange(options, { kind: "put", document }, { change: { mode: "plan" }, actor });
+  for (const { name, revision } of due) {
+    await store.recordCondition({
+      subject: { kind: "service", name },
+      type: RETRIED,
+      status: "true",
+      reason: "PreconditionMet",
+      message: `planned again as ${plan}`,
+      path: undefined,
+      revision,
+      observation: undefined,
+    });
+  }
+}
+
+/** One plan for each put, so that a rejected plan does not return. */
+async function notYetRetried(store: GraphStore): Promise<WaitingService[]> {
+  const services: WaitingService[] = [];
+  for (const service of (await store.services()).filter((each) => waitingDevices(each).length > 0)) {
+    const conditions = await store.conditions({ kind: "service", name: service.name });
+    if (!conditions.some(({ type, revision }) => type === RETRIED && revision === service.revision))
+      services.push({ ...service, author: (await store.revision(service.revision))?.actor ?? "tenure" });
+  }
+  return services;
+}
