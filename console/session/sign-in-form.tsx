@@ -1,5 +1,7 @@
 import { type ReactNode, useState } from "react";
+import { useLocation } from "react-router";
 import type { SessionView, SignInRequest } from "../../contract/api/identity.ts";
+import { url } from "../api/request.ts";
 
 interface SignInProps extends Pick<SessionView, "methods"> {
   readonly onSubmit: (credential: SignInRequest) => void;
@@ -7,10 +9,11 @@ interface SignInProps extends Pick<SessionView, "methods"> {
 
 export function SignInForm({ methods, onSubmit }: SignInProps): ReactNode {
   const [token, setToken] = useState("");
+  const { pathname } = useLocation();
   return (
     <>
       {methods.includes("oidc") && (
-        <a className="button primary" href="/v1/oidc/login">
+        <a className="button primary" href={url`/v1/oidc/login?page=${pathname}`}>
           Sign in with single sign-on
         </a>
       )}

@@ -1,0 +1,209 @@
+/** The console in Chromium, against a real server and simulated devices. */
+import { readFileSync } from "node:fs";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { createApiClient } from "../../../client/api-client.ts";
+import { axeViolations, launchChromium, missingChromium, openPage } from "../../support/console/browser.ts";
+import { describePeer } from "../../support/peer-suite.ts";
+import { interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
+
+let site, browser, page, approver;
+const problems = [];
+
+const button = (name, on = page) => on.getByRole("button", { name, exact: true });
+const link = (name) => page.getByRole("link", { name, exact: true });
+const card = (name, on = page) => on.getByRole("region", { name, exact: true });
+const expectText = (locator, text) => expect.poll(() => locator.innerText()).toMatch(text);
+const expectState = (state) => expect.poll(() => page.locator(".page-header .badge").allInnerTexts()).toEqual([state]);
+const expectAccessible = async (name, on = page) => expect.soft(await axeViolations(on, name)).toEqual([]);
+const mtuPlan = (name, targets, options) =>
+  site.put(mtuService({ name, definition: name, mtu: 9000, targets }), options);
+const example = (name, targets) =>
+  readFileSync(new URL(`../../../examples/services/${name}.yaml`, import.meta.url), "utf8").replace(
+    /^targets: .*$/mu,
+    `targets: [${targets}]`,
+  );
+
+async function signIn(api) {
+  const opened = await openPage(browser, (await api.post("/session/codes")).url, problems);
+  await button("Sign out", opened).waitFor();
+  return opened;
+}
+
+async function apply({ plan, digest }) {
+  await approver.post(`/plans/${plan}/approve`, { digest });
+  expect(await site.waitForPlan(plan)).toMatchObject({ state: "applied" });
+}
+
+describePeer("console", missingChromium, () => {
+  beforeAll(async () => {
+    site = await startSite({ actor: "operator1", config: { approval: { author: "may-not-approve" } } });
+    approver = createApiClient({ dataFolder: site.folder, actor: "approver1" });
+    browser = await launchChromium();
+    page = await signIn(approver);
+  });
+  afterEach(() => expect(problems.splice(0)).toEqual([]));
+  afterAll(async () => {
+    await browser?.close();
+    await site?.stop();
+  });
+
+  test("a plan is approved by keyboard, with the digest shown", async () => {
+    const devices = await site.imported(["edge1", "edge2", "edge3"]);
+    await apply(await site.put(example("legacy-peer", "edge1, edge2, edge3").replaceAll("1500", "1400")));
+    const { plan, digest } = await site.put(example("jumbo", "edge1, edge2, edge3"));
+    await page.goto("");
+    await link(plan).waitFor();
+    await expectAccessible("inbox");
+    await link(plan).press("Enter");
+    await expectText(card("Changes"), /edge1\.\.edge3 \(3 devices, same changes\)[^]*mtu 1400 -> 9000/u);
+    await expectText(card("Review"), digest);
+    await expectAccessible("plan");
+
+    await page.getByLabel("Comment").fill("checked in the lab");
+    await page.keyboard.press("Tab");
+    const [sent] = await Promise.all([page.waitForRequest("**/approve"), page.keyboard.press("Enter")]);
+    expect(sent.postDataJSON()).toEqual({ digest, comment: "checked in the lab" });
+    await expectState("applied");
+    await expectText(card("Activity"), /approver1 approved[^]*checked in the lab/u);
+    expect(devices.map((device) => mtuOn(device))).toEqual(["9000", "9000", "9000"]);
+  });
+
+  test("the author is refused, and a rejection needs a comment", async () => {
+    const [device] = await site.imported(["access1"]);
+    const { plan } = await mtuPlan("unwanted", ["access1"]);
+    const author = await signIn(site.api);
+    await expectText(author.getByRole("main"), "No plan needs your approval.");
+    await author.goto(`plans/${plan}`);
+    await button("Approve and apply", author).click();
+    await expectText(author.getByRole("alert"), /operator1.*another person/iu);
+    await expectAccessible("author-refused", author);
+    await author.close();
+
+    await page.goto(`plans/${plan}`);
+    await button("Reject").click();
+    await expectText(page.getByRole("alert"), "Add a comment");
+    await page.getByLabel("Comment").fill("not this week");
+    await button("Reject").click();
+    await expectState("rejected");
+    await expectText(page.getByRole("main"), "not this week");
+    expect(writesTo(device)).toEqual([]);
+  });
+
+  test("a stale plan cannot be approved, and can be planned again", async () => {
+    const [device] = await site.imported(["access2"]);
+    const { plan } = await mtuPlan("overtaken", ["access2"]);
+    await page.goto(`plans/${plan}`);
+    await button("Approve and apply").waitFor();
+    device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    await site.drift(["access2"]);
+    await expectState("stale");
+    expect(await button("Approve and apply").count()).toBe(0);
+    await expectAccessible("stale");
+    await button("Plan again").click();
+    await expectText(card("Changes"), "mtu 1400 -> 9000");
+  });
+
+  test("progress is live for each device, and a failed device is retried", async () => {
+    const [slow, failing] = await site.imported(["leaf1", "leaf2"]);
+    const { plan } = await mtuPlan("storage", ["leaf1", "leaf2"], { policy: "per-device" });
+    slow.setFaults([{ id: "slow", operation: "write", occurrence: 1, action: { kind: "hold", when: "before" } }]);
+    const action = { kind: "fail", tag: "invalid-value", message: "line card is offline" };
+    failing.setFaults([{ id: "no", operation: "edit-config", occurrence: "every", action }]);
+    await page.goto(`plans/${plan}`);
+    await button("Approve and apply").click();
+    await expect.poll(() => slow.heldBy("slow")).toBe(1);
+    await expectText(card("Devices"), /leaf1\s+(preparing|writing)/u);
+    await expectAccessible("progress");
+    slow.releaseFault("slow");
+    await expectState("partial");
+    await expectText(card("Devices"), /leaf2\s+not applied[^]*line card is offline[^]*leaf1\s+applied/u);
+    await expectAccessible("partial");
+    expect(await link("Open in Temporal").getAttribute("href")).toBe(
+      `${site.temporal.uiUrl}/namespaces/default/workflows/plan%2F${plan}`,
+    );
+    failing.setFaults([]);
+    await button("Retry failed devices").click();
+    await expectState("applied");
+    expect(mtuOn(failing)).toBe("9000");
+  });
+
+  test("drift is enforced or accepted, and markup in a description stays text", async () => {
+    const [device] = await site.imported(["border1"]);
+    const markup = "<img src=x onerror=alert(1)><b>up</b>";
+    device.edit(interfaceXml("eth0", `<description><![CDATA[${markup}\u202e]]></description>`));
+    const shown = String.raw`description "${markup}\u{202e}"`;
+    const expectLiteral = async (locator) => {
+      await expectText(locator, shown);
+      expect(await page.locator("img, b").count()).toBe(0);
+    };
+    await page.goto("devices/border1");
+    await button("Check for drift").click();
+    await expectLiteral(page.locator(".diff .delete"));
+    await expectAccessible("drift");
+    await button("Enforce…").click();
+    await expectLiteral(card("Changes").locator(".delete"));
+    await button("Withdraw").click();
+    await expectState("withdrawn");
+
+    await link("Devices").click();
+    await link("border1").waitFor();
+    await expectAccessible("devices");
+    await button("Accept…", page.getByRole("group", { name: "Drift on border1" })).click();
+    await expectLiteral(card("Changes").locator(".create"));
+    await site.apply(await site.plan(page.url().split("/").at(-1)));
+    await page.goto("devices/border1");
+    await button("interface eth0").click();
+    await expectLiteral(card("Desired configuration"));
+  });
+
+  test("a service's graph leads to blame, history and the revision diff", async () => {
+    await site.imported(["core1"]);
+    await apply(await site.put(example("trunks", "core1")));
+    await apply(await site.put(example("jumbo", "core1").replace("core-jumbo", "uplinks")));
+    await page.goto("services");
+    await link("floor-2").waitFor();
+    await expectAccessible("services");
+    await link("floor-2").click();
+    await page.getByRole("link", { name: /interface eth0.*uplinks depends on it/u }).waitFor();
+    await expectAccessible("service");
+    await page.getByRole("link", { name: /^uplinks/u }).click();
+    await page.getByRole("link", { name: /interface eth0 mtu/u }).click();
+    await expectText(page.locator(".node[aria-current=true]"), /mtu 9000\s+owned by uplinks/u);
+    await expectText(card("History"), /9000 in revision[^]*service uplinks/u);
+    await expectAccessible("device");
+    await card("History").getByRole("link").click();
+    await expectText(card("Changes"), /service uplinks[^]*\+\s+mtu 9000/u);
+    await expectAccessible("revision-diff");
+    for (const name of ["Revisions", "Plans"]) {
+      await link(name).click();
+      await page.getByRole("heading", { name }).waitFor();
+      await expectAccessible(name.toLowerCase());
+    }
+  });
+
+  test("the policy refuses inline scripts, and the theme is remembered", async () => {
+    await page.getByLabel("Theme").selectOption("dark");
+    const policy = (await page.reload()).headers()["content-security-policy"];
+    expect(policy).toContain("default-src 'none'; script-src 'self';");
+    expect(policy).not.toContain("unsafe");
+    await expect.poll(() => page.evaluate(() => getComputedStyle(document.body).colorScheme)).toBe("dark");
+    await page.getByLabel("Theme").selectOption("system");
+  });
+
+  // Last: the first user ends the unverified names that the other tests use.
+  test("a viewer signs in with a token, gets no buttons, and is signed out by its revocation", async () => {
+    await site.imported(["access3"]);
+    const { plan } = await mtuPlan("read-only", ["access3"]);
+    await site.api.post("/users", { name: "viewer1", roles: ["viewer"] });
+    const { id, token } = await site.api.post("/tokens", { user: "viewer1" });
+    await page.goto(`plans/${plan}`);
+    await button("Sign out").click();
+    await page.getByLabel("Personal token").fill(token);
+    await expectAccessible("sign-in");
+    await button("Sign in").click();
+    await expectText(card("Review"), "You need the approver role");
+    expect(await page.getByRole("main").getByRole("button").count()).toBe(0);
+    await site.api.delete(`/tokens/${id}`);
+    await page.getByLabel("Personal token").waitFor();
+  });
+});
