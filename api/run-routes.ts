@@ -8,6 +8,9 @@ import { findDevices } from "./find-device.ts";
 import { newRunId } from "./new-id.ts";
 import { route } from "./http/route.ts";
 import { askUntil, waitSchema } from "./request.ts";
+import type { ReadStateResult } from "../contract/workflows/state.ts";
+import { stateReport } from "./health/state-report.ts";
+import { addStateRoutes } from "./health/state-routes.ts";
 import { lockWait } from "./lock-waits.ts";
 import { loadList, storeList } from "../graph/documents/stored-list.ts";
 import type { ListedOutcomes } from "../contract/workflows/observation.ts";
@@ -25,13 +28,15 @@ const workflowOf = {
   device: workflowId.addDevice,
   probe: workflowId.probeDevice,
   import: workflowId.importDevices,
+  state: workflowId.readState,
   drift: workflowId.checkDrift,
 } as const;
-const kindSchema = z.enum(["device", "probe", "import", "drift"]);
+const kindSchema = z.enum(["device", "probe", "import", "state", "drift"]);
 
 /** Work that ends by itself: imports, drift checks, first contacts; and how each stands. */
 export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store, temporal } = context;
+  addStateRoutes(app, context);
 
   route(app, "POST /v1/imports", {
     role: "operator",
@@ -110,13 +115,14 @@ async function runView({ store, temporal }: ApiContext, run: string): Promise<Ru
     case "running":
       return { kind: "running", run, retrying: [] };
     case "completed":
-      return { kind: "completed", run, result: await withOutcomes(store, state.result) };
+      return { kind: "completed", run, result: await resultOf(store, run, state.result) };
     case "failed":
       return { kind: "failed", run, error: failureBody(state.failure) };
   }
 }
 
-async function withOutcomes(store: GraphStore, result: unknown): Promise<unknown> {
+async function resultOf(store: GraphStore, run: string, result: unknown): Promise<unknown> {
+  if (run.startsWith(workflowId.readState(""))) return stateReport(store, result as ReadStateResult);
   const listed = result as Partial<ListedOutcomes<unknown>> | undefined;
   return listed?.outcomes === undefined ? result : { ...listed, outcomes: await loadList(store, listed.outcomes) };
 }

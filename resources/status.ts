@@ -1,6 +1,7 @@
 /** Operational status of interfaces and BGP sessions. Families name the paths and interpret the data; the caller reads. */
 import type { Schema } from "../model/schema.ts";
 import type { DataTree } from "../model/tree.ts";
+import { ipv6Address } from "../model/values/canonical-address.ts";
 import type { ModelFamily } from "./family.ts";
 
 export type StatusKind = "Interface" | "BGPPeer";
@@ -31,7 +32,7 @@ export function statusReaderOf(family: ModelFamily, kind: StatusKind): StatusRea
 }
 
 export function peerSubject(address: string, vrf: string | undefined): StatusSubject {
-  const name = address.toLowerCase();
+  const name = ipv6Address(address.toLowerCase());
   return vrf === undefined || vrf.toLowerCase() === "default" ? { name } : { name, vrf };
 }
 

@@ -7,6 +7,7 @@ import type { FailureDetails } from "../contract/failure.ts";
 import type { MessageAnswer } from "../contract/messages.ts";
 import type { ChangeServiceInput, PlanAndApplyInput } from "../contract/workflows.ts";
 import type { CheckDriftInput, ImportDevicesInput } from "../contract/workflows/observation.ts";
+import type { ReadStateInput } from "../contract/workflows/state.ts";
 import type { AddDeviceInput } from "../contract/workflows/inventory.ts";
 import type { RecoverTransactionInput, SaveDeviceInput } from "../contract/workflows/transaction.ts";
 
@@ -16,6 +17,7 @@ interface WorkflowInputs {
   readonly addDevice: AddDeviceInput;
   readonly probeDevice: AddDeviceInput;
   readonly importDevices: ImportDevicesInput;
+  readonly readState: ReadStateInput;
   readonly checkDrift: CheckDriftInput;
   readonly changeService: ChangeServiceInput;
   readonly planAndApply: PlanAndApplyInput;

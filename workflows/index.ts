@@ -5,6 +5,7 @@ export { changeService } from "./plan/change-service.ts";
 export { checkDrift } from "./check-drift.ts";
 export { importDevices } from "./import-devices.ts";
 export { planAndApply } from "./plan/plan-and-apply.ts";
+export { readState } from "./read-state.ts";
 export { recoverTransaction } from "./transaction/recover-transaction.ts";
 export { saveDevice } from "./transaction/save-device.ts";
 export { readDevices } from "./read/read-devices.ts";

@@ -12,6 +12,7 @@ import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
 import type { DeviceDocuments } from "./device-documents.ts";
 import { withDevice } from "./device-session.ts";
+import { readDeviceState } from "./health/read-device-state.ts";
 import { type SectionRequest, makeSection } from "./plan-section.ts";
 
 export interface DeviceReadOptions {
@@ -20,7 +21,10 @@ export interface DeviceReadOptions {
   readonly documents: DeviceDocuments;
 }
 
-export type DeviceReadActivities = Pick<DeviceActivities, "observeDevice" | "planDevice" | "checkDriftOf">;
+export type DeviceReadActivities = Pick<
+  DeviceActivities,
+  "observeDevice" | "planDevice" | "checkDriftOf" | "readDeviceState"
+>;
 
 export function createDeviceReadActivities({ registry, documents }: DeviceReadOptions): DeviceReadActivities {
   async function section(
@@ -49,6 +53,8 @@ export function createDeviceReadActivities({ registry, documents }: DeviceReadOp
     },
 
     planDevice: async (wish) => (await section({ ...wish, purpose: "plan" })).planned,
+
+    readDeviceState: (request) => readDeviceState({ registry, documents }, request),
 
     checkDriftOf: async ({ target }) => {
       const options: PlanOptions = { policy: "per-device", includeDrift: "leave", unrelated: "refuse" };

@@ -46,6 +46,10 @@ const GROUPS: readonly VerbGroup[] = [
     load: async () => (await import("./service.ts")).addService,
   },
   {
+    words: { resource: "show the status of interfaces and BGP sessions", state: "read operational data from a device" },
+    load: async () => (await import("./health/state.ts")).addState,
+  },
+  {
     words: { definition: "list, show and remove service definitions" },
     load: async () => (await import("./definition.ts")).addDefinition,
   },

@@ -3,6 +3,7 @@ import type { DeviceReference } from "../device-reference.ts";
 import type { DevicePlanDirection } from "../plan-state.ts";
 import type { PlanOptions } from "../workflows.ts";
 import type { DriftOutcome, ImportOutcome } from "../workflows/observation.ts";
+import type { StateQuery } from "../workflows/state.ts";
 import type { CompiledProposal } from "./plan.ts";
 import type { List } from "../list.ts";
 
@@ -93,5 +94,7 @@ export interface DeviceReads {
     readonly options: PlanOptions;
     readonly paths: readonly string[];
   }): Promise<PlannedSection>;
+  /** Returns the digest of a StateDocument. */
+  readDeviceState(request: { readonly device: DeviceReference; readonly query: StateQuery }): Promise<string>;
   checkDriftOf(request: { readonly target: PlanTarget }): Promise<DriftOutcome & { readonly observation?: string }>;
 }

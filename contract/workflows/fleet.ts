@@ -6,6 +6,7 @@ import type { DevicePlanDirection } from "../plan-state.ts";
 import type { PlannedDevice } from "../planned-devices.ts";
 import type { PlanOptions } from "../workflows.ts";
 import type { CheckDriftInput, DriftOutcome, ImportDevicesInput, ImportOutcome } from "./observation.ts";
+import type { ReadStateInput, StateOutcome } from "./state.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, TransactionDevice } from "./transaction.ts";
 
 export interface PlanJob {
@@ -18,11 +19,13 @@ export interface PlanJob {
 }
 export type ImportJob = Omit<ImportDevicesInput, "devices"> & { readonly kind: "import" };
 export type DriftJob = Omit<CheckDriftInput, "devices"> & { readonly kind: "drift" };
-export type ReadJob = PlanJob | ImportJob | DriftJob;
+export type StateJob = Omit<ReadStateInput, "devices"> & { readonly kind: "state" };
+export type ReadJob = PlanJob | StateJob | ImportJob | DriftJob;
 
 export interface ReadResults {
   readonly plan: PlannedDevice;
   readonly import: ImportOutcome;
+  readonly state: StateOutcome;
   readonly drift: DriftOutcome;
 }
 export type ReadResult = ReadResults[keyof ReadResults];

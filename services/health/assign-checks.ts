@@ -1,5 +1,7 @@
 /** Which checks apply to one device: those of the request, and those of the services that the plan changes. */
 import { type SelectableDevice, isSelector, selectDevices } from "../../model/device-selector.ts";
+import type { MonitoredKind } from "../../plan/documents/health-check.ts";
+import { type StatusSubject, peerSubject } from "../../resources/status.ts";
 import type { DeviceId, ServiceState } from "../desired-state.ts";
 import type { CheckSpec } from "./check-spec.ts";
 import type { AssignedCheck } from "./plan-checks.ts";
@@ -37,17 +39,33 @@ export function selects(nameOrSelector: string, device: SelectableDevice): boole
     : nameOrSelector === device.name;
 }
 
+export interface MonitoredResource extends StatusSubject {
+  readonly kind: MonitoredKind;
+  readonly enabled: boolean;
+}
+
+/** The resources of a service that have a status. */
+export function monitoredResources({ details }: Service, device: DeviceId): readonly MonitoredResource[] {
+  const resources = details?.resources?.find((each) => each.device === device)?.resources ?? [];
+  return resources.flatMap(({ kind, name, vrf, disabled }): readonly MonitoredResource[] => {
+    const enabled = disabled !== true;
+    if (kind === "Interface") return [{ kind, name, enabled }];
+    return kind === "BGPPeer" ? [{ kind, ...peerSubject(name, vrf), enabled }] : [];
+  });
+}
+
 function resourceChecks(
   timing: Pick<CheckSpec, "delay" | "settle">,
-  { name: service, details }: Service,
+  service: Service,
   device: DeviceId,
 ): readonly AssignedCheck[] {
-  const resources = details?.resources?.find((each) => each.device === device)?.resources ?? [];
-  return resources.flatMap(({ kind, name, vrf, disabled }): readonly AssignedCheck[] => {
-    if (disabled === true) return [];
-    if (kind === "Interface") return [{ ...timing, service, check: "interface", name }];
-    return kind === "BGPPeer"
-      ? [{ ...timing, service, check: "bgp-peer", address: name, ...(vrf === undefined ? {} : { vrf }) }]
-      : [];
+  const common = { ...timing, service: service.name };
+  return monitoredResources(service, device).flatMap(({ kind, name, enabled, ...vrf }): readonly AssignedCheck[] => {
+    if (!enabled) return [];
+    return [
+      kind === "Interface"
+        ? { ...common, check: "interface", name }
+        : { ...common, check: "bgp-peer", address: name, ...vrf },
+    ];
   });
 }

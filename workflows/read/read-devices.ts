@@ -1,4 +1,4 @@
-/** Runs an import, a drift check or planning on each device of a list. */
+/** Runs an import, a drift check, a state read or planning on each device of a list. */
 import { ParentClosePolicy, continueAsNew, executeChild, patched, setCurrentDetails } from "@temporalio/workflow";
 import { type List, isStored } from "../../contract/list.ts";
 import { workflowId } from "../../contract/workflows.ts";
@@ -7,6 +7,7 @@ import { enableBatching } from "../fleet/batching.ts";
 import { PAGE_TASK_TIMEOUT, appendAll, readPage, workOnPage } from "../fleet/pages.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import { checkDevice } from "./check-device.ts";
+import { deviceState } from "./device-state.ts";
 import { importDevice } from "./import-device.ts";
 import { planDevice } from "./plan-device.ts";
 
@@ -52,6 +53,8 @@ function readDevice(job: ReadJob, device: string): Promise<ReadResult> {
       return importDevice(job, device);
     case "drift":
       return checkDevice(job, device);
+    case "state":
+      return deviceState(job, device);
     case "plan":
       return planDevice(job, device);
   }

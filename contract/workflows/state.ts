@@ -1,0 +1,39 @@
+/** Reads of operational state. They take no lock and change nothing. */
+import type { MonitoredKind } from "../../plan/documents/health-check.ts";
+import type { ResourceStatus } from "../../resources/status.ts";
+import type { List } from "../list.ts";
+
+export interface StateQuery {
+  /** Read the values at this path instead of resource status. */
+  readonly path?: string | undefined;
+  /** Default: both. */
+  readonly kind?: MonitoredKind | undefined;
+  /** Report only the resources of this service. */
+  readonly service?: string | undefined;
+}
+
+export interface ReadStateInput {
+  readonly submission: string;
+  readonly devices: List<string>;
+  readonly query: StateQuery;
+}
+
+export type StateOutcome =
+  /** `state` is the digest of a StateDocument. */
+  | { readonly kind: "read"; readonly device: string; readonly state: string }
+  | { readonly kind: "failed"; readonly device: string; readonly code: string; readonly message: string };
+
+export interface ReadStateResult {
+  readonly query: StateQuery;
+  readonly outcomes: List<StateOutcome>;
+}
+
+export interface StateDocument {
+  readonly format: "tenure-state/1";
+  readonly resources: readonly (ResourceStatus & { readonly kind: MonitoredKind })[];
+  /** Kinds for which the device has no state model. */
+  readonly unsupported: readonly MonitoredKind[];
+  /** As a condition sees them, except that an integer beyond 2^53 is a string. */
+  readonly values: readonly { readonly path: string; readonly value: unknown }[];
+  readonly unreadable: readonly string[];
+}

@@ -1,0 +1,16 @@
+import { cutText } from "../../contract/cut-outcomes.ts";
+import type { StateJob } from "../../contract/workflows/fleet.ts";
+import type { StateOutcome } from "../../contract/workflows/state.ts";
+import { graph, readFrom } from "../activity-proxies.ts";
+import { failureWords } from "../failure-words.ts";
+
+export async function deviceState({ query }: StateJob, device: string): Promise<StateOutcome> {
+  try {
+    const reference = await graph.deviceReference({ device });
+    const state = await readFrom(`state of ${reference.name}`, reference).readDeviceState({ device: reference, query });
+    return { kind: "read", device, state };
+  } catch (error) {
+    const { type, message } = failureWords(error);
+    return { kind: "failed", device, code: type, message: cutText(message, 400) };
+  }
+}
