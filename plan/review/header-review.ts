@@ -43,8 +43,9 @@ export function headerBlocks(header: PlanHeader): readonly ReviewBlock[] {
     ),
     ...instances.flatMap(instanceLines),
   ];
+  const created = new Set(instances.flatMap(({ service, before }) => (before === undefined ? service : [])));
   const notes = affected.flatMap(({ service, status }) =>
-    status === "consistent" ? [`Service ${service} becomes consistent`] : [],
+    status === "consistent" && !created.has(service) ? [`Service ${service} becomes consistent`] : [],
   );
   return [{ title: "Services", devices: [], lines, notes }];
 }
