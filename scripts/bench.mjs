@@ -13,7 +13,7 @@ await runCommand(async () => {
     ...(asksFor(args, "model", "compile") ? await fetched(publicModules) : []),
     ...(asksFor(args, "plan", "ncdiff") ? await fetched(ncdiff) : []),
     ...(asksFor(args, "protocols", "netconf") ? await fetched(ncclient) : []),
-    ...(asksFor(args, "protocols", "gnmi") ? await installedPeer("pygnmi") : []),
+    ...(["gnmi", "restconf"].some((part) => asksFor(args, "protocols", part)) ? await installedPeer("pygnmi") : []),
     ...(args.includes("fleet") ? await fetched(fleetPeers) : []),
   ];
   const command = ["--import", "tsx", join(root, "bench", "main.ts"), ...args, ...inputs];

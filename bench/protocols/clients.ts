@@ -44,4 +44,11 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     server: { gnmi: {} },
     endpoint: ({ host, ports, tls }) => ({ kind: "tls", host, port: ports.gnmi!, mode: "verify", ca: tls.ca }),
   },
+  restconf: {
+    peer: "requests",
+    python: peerPath("pygnmi", "bin", "python"),
+    encoding: "json",
+    server: { restconf: {} },
+    endpoint: ({ host, ports, tls }) => ({ kind: "tls", host, port: ports.restconf ?? 0, mode: "verify", ca: tls.ca }),
+  },
 };

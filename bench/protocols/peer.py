@@ -33,6 +33,19 @@ def pygnmi(endpoint, login, ca_file):
     )
 
 
+def requests(endpoint, login, ca_file):
+    from requests import Session
+
+    session = Session()
+    session.trust_env = False
+    session.verify = ca_file
+    session.auth = (login["username"], login["password"])
+    session.headers["Accept"] = "application/yang-data+json"
+    root = f"https://{endpoint['host']}:{endpoint['port']}/restconf"
+    session.get(root).raise_for_status()
+    return lambda: session.get(f"{root}/data?content=config").json(), json_leafs
+
+
 def json_leafs(value):
     if isinstance(value, dict):
         value = list(value.values())

@@ -8,15 +8,14 @@ import type { FetchModule, ListModules, ModuleList, ModuleName } from "../capabi
 import { libraryModules } from "../library-modules.ts";
 import { bodyKind, childTexts, descendants } from "./client/reply-document.ts";
 import { operationRequest } from "./operation-request.ts";
-import { type RestconfSession, libraryRoots, optionalDocument, send } from "./restconf-session.ts";
-import { usesYangPatch } from "./write/restconf-writer.ts";
+import { type RestconfSession, capabilityOf, libraryRoots, optionalDocument, send } from "./restconf-session.ts";
 
 interface Library extends ModuleList {
   readonly locations: readonly (ModuleName & { readonly url: string })[];
 }
 
 const NO_LIBRARY = "The device has no readable YANG library; its modules come from --yang.";
-const NO_YANG_PATCH = "Without YANG Patch, a change is one request for each operation and is not atomic.";
+const NO_YANG_PATCH = "The device does not advertise YANG Patch. A change that is sent as single edits is not atomic.";
 
 export function restconfDiscovery(session: RestconfSession): ListModules & FetchModule {
   let read: Promise<Library> | undefined;
@@ -26,7 +25,7 @@ export function restconfDiscovery(session: RestconfSession): ListModules & Fetch
       const { modules, contentId } = await library();
       const warnings = [
         ...(modules.length > 0 ? [] : [NO_LIBRARY]),
-        ...(usesYangPatch(session) ? [] : [NO_YANG_PATCH]),
+        ...(capabilityOf(session, "yang-patch") === undefined ? [NO_YANG_PATCH] : []),
       ];
       return { modules, contentId, warnings };
     },
@@ -34,7 +33,7 @@ export function restconfDiscovery(session: RestconfSession): ListModules & Fetch
       const { modules, locations } = await library();
       for (const { name, revision, url } of locations) {
         if (name !== module.name || revision !== (module.revision ?? revision)) continue;
-        const text = await download(session, url);
+        const text = (await download(session, url)) ?? (await downloadBelowRoot(session, url));
         if (text !== undefined) return text;
       }
       return modules.some(({ name }) => name === "ietf-netconf-monitoring") ? getSchema(session, module) : undefined;
@@ -52,11 +51,18 @@ async function readLibrary(session: RestconfSession): Promise<Library> {
     const library = document && readModuleLibrary(document);
     if (library === undefined || library.modules.length === 0) continue;
     const modules = libraryModules(library).filter(({ name }) => /^[A-Za-z_][\w.-]*$/u.test(name));
-    list ??= { modules, contentId: library.contentId };
+    list ??= { modules: withCredibleRoles(modules), contentId: library.contentId };
     const locations = locationsIn(document);
     if (locations.length > 0) return { ...list, locations };
   }
   return { modules: [], ...list, locations: [] };
+}
+
+/** OpenDaylight lists modules as import-only that it implements, even the library that says so. */
+function withCredibleRoles(modules: ModuleList["modules"]): ModuleList["modules"] {
+  const own = modules.filter(({ name }) => name === "ietf-yang-library");
+  if (own.length === 0 || own.some(({ role }) => role === "implement")) return modules;
+  return modules.map((module) => (module.role === "import" ? { ...module, role: "implement" } : module));
 }
 
 function locationsIn(document: XmlElement | undefined): Library["locations"] {
@@ -73,6 +79,11 @@ async function download({ client }: RestconfSession, url: string): Promise<strin
   // The path of another host's URL may lead to the device's web interface.
   const isRedirect = reply.status >= 300 && reply.status < 400;
   return !isRedirect && client.optional(reply) && bodyKind(reply) === "other" ? decodeLossy(reply.body) : undefined;
+}
+
+/** OpenDaylight's URLs omit the API root. */
+function downloadBelowRoot(session: RestconfSession, url: string): Promise<string | undefined> | undefined {
+  return url.startsWith("/") && !url.startsWith(`${session.root}/`) ? download(session, session.root + url) : undefined;
 }
 
 async function getSchema(session: RestconfSession, { name, revision }: ModuleName): Promise<string | undefined> {

@@ -55,18 +55,18 @@ class ConfigReader {
       return this.#decode([{ reply: root }], entityTagOf(root));
     // The tag is read first, so that a change between two parts fails the write that is based on them.
     const entityTag = options.ifMatch ? await readDatastoreTag(this.#session) : undefined;
-    const parts: Part[] = [];
-    for (const node of managedRoots(this.#schema, profile)) parts.push(...(await this.#getPart(node)));
-    if (parts.length === 0) throw this.#noData(root);
+    const replies: Part[] = [];
+    for (const node of managedRoots(this.#schema, profile)) replies.push({ node, reply: await this.#getPart(node) });
+    // IOS-XE answers 204 for a container without data.
+    const parts = replies.filter(({ reply }) => reply.status === 200);
+    if (parts.length === 0 && !statesEmpty(root, replies)) throw this.#noData(root);
     const read = this.#decode(parts, entityTag);
     return { ...read, warnings: [...(read.warnings ?? []), ...unreadModules(this.#schema, profile)] };
   }
 
-  async #getPart(node: DataSchemaNode): Promise<readonly Part[]> {
+  async #getPart(node: DataSchemaNode): Promise<Reply> {
     const reply = await this.#get(`/${node.id}`);
-    // IOS-XE answers 204 for a container without data.
-    if (reply.status === 204 || isMissing(reply)) return [];
-    if (isSuccess(reply)) return [{ reply, node }];
+    if (reply.status === 200 || reply.status === 204 || isMissing(reply)) return reply;
     const error = this.#session.client.rejection(reply);
     if (!isRefusal(error)) throw error;
     const remedy = `check the user's permissions, or add ${node.module} to unmanagedModules in the device profile`;
@@ -103,7 +103,12 @@ class ConfigReader {
   }
 }
 
-/** Only an empty `ietf-restconf:data` states that the datastore is empty. */
+/** OpenDaylight's empty datastore is `{}`, with 409 data-missing for each node. A 404 may only mean a wrong URL. */
+function statesEmpty(root: Reply | undefined, replies: readonly Part[]): boolean {
+  return root?.status === 200 && replies.length > 0 && replies.every(({ reply }) => reply.status === 409);
+}
+
+/** Unlike an empty `ietf-restconf:data`, such a reply does not state that the datastore is empty. */
 function isBlank({ body }: Reply): boolean {
   return body.length < 64 && /^(\{\s*\})?$/u.test(decodeLossy(body).trim());
 }

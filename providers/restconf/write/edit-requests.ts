@@ -51,7 +51,7 @@ export class EditRequests {
     };
   }
 
-  /** One PUT or DELETE for each operation, in order. */
+  /** One request for each operation, in order. */
   singleEdits(): readonly RestconfRequest[] {
     const { tree } = this.#change.base;
     const moved = movedEntries(tree, this.#operations, []);
@@ -60,8 +60,7 @@ export class EditRequests {
         const node = source.op === "move" ? this.#rewritten(source, moved.get(source)) : value;
         return {
           name: operationPath(source),
-          method: source.op === "delete" ? "DELETE" : "PUT",
-          path: `/data${fields.target}${positionQuery(fields)}`,
+          ...routeOf({ source, fields }),
           body: node && this.#body(source, node),
           effect: RpcEffect.MayChange,
           secrets: this.#secrets,
@@ -121,6 +120,15 @@ export class EditRequests {
       remedy: "make this change over NETCONF; see tenure device set --provider",
     });
   }
+}
+
+function routeOf({ source, fields }: RestconfEdit): Pick<RestconfRequest, "method" | "path"> {
+  const path = `/data${fields.target}`;
+  if (source.op === "delete") return { method: "DELETE", path };
+  // Not every server takes a PUT of one leaf-list value.
+  if (source.op === "create" && source.after.kind === "leaf-list-entry")
+    return { method: "POST", path: path.slice(0, path.lastIndexOf("/")) + positionQuery(fields) };
+  return { method: "PUT", path: path + positionQuery(fields) };
 }
 
 /** RFC 8040, 4.8.5 and 4.8.6. */

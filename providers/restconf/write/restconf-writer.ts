@@ -22,7 +22,7 @@ export function restconfWriter(session: RestconfSession): DeviceWriter {
   };
 }
 
-export function usesYangPatch(session: RestconfSession): boolean {
+function usesYangPatch(session: RestconfSession): boolean {
   const { write } = session.options;
   return write === "auto" ? capabilityOf(session, "yang-patch") !== undefined : write === "yang-patch";
 }

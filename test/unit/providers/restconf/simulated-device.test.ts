@@ -39,7 +39,11 @@ describe.each(["json", "xml"] as const)("a server with only %s", (encoding) => {
         expect(await write(content)).toMatchObject({ conditional: true });
         expect(await read()).toEqual(content);
       }
-      const methods = { offered: ["PATCH"], none: ["PUT", "DELETE"], "advertised-only": ["PATCH", "PUT", "DELETE"] };
+      const methods = {
+        offered: ["PATCH"],
+        none: ["PUT", "POST", "DELETE"],
+        "advertised-only": ["PATCH", "PUT", "POST", "DELETE"],
+      };
       expect([...new Set(writes(device))]).toEqual(methods[yangPatch]);
     },
   );
