@@ -154,9 +154,10 @@ export function addServiceRoutes(app: FastifyInstance, context: ApiContext): voi
   route(app, "POST /v1/definitions/:definition/removal", {
     role: "operator",
     summary: "Remove a service definition that no instance uses",
+    body: z.strictObject({ mode: z.enum(["preview", "record"]) }),
     status: 202,
-    handle: ({ params: { definition }, actor }): Promise<StartedSubmission> =>
-      startChange(context, { kind: "remove-definition", definition }, { change: { mode: "record" }, actor }),
+    handle: ({ params: { definition }, actor, body: change }): Promise<StartedSubmission> =>
+      startChange(context, { kind: "remove-definition", definition }, { change, actor }),
   });
 
   route(app, "GET /v1/submissions/:submission", {

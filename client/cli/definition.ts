@@ -14,6 +14,7 @@ export function addDefinition(program: Command, cli: CliRun): void {
     run: async ({ session, args }) => {
       const started = await session.api.post<StartedSubmission>(
         `/definitions/${encodeURIComponent(argument(args, 0))}/removal`,
+        { mode: "record" },
       );
       return followChange(session, started, { wait: true });
     },

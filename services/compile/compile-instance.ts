@@ -18,8 +18,6 @@ import { RoundRunner } from "./rounds.ts";
 import { atRule, ruleProblem } from "./rule-problem.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
 
-export type { CompileTarget, Yield } from "./yield.ts";
-
 interface Compilation {
   readonly service: string;
   readonly target: CompileTarget;

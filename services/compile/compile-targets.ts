@@ -1,6 +1,7 @@
 /** Instances on all of their targets. What is wrong on many devices is said once. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
-import { type CompileTarget, type Yield, compileInstance } from "./compile-instance.ts";
+import { compileInstance } from "./compile-instance.ts";
+import type { CompileTarget, Yield } from "./yield.ts";
 import type { DesiredDevice, DeviceId } from "../desired-state.ts";
 import type { DefinitionDocument, InstanceDocument } from "../documents/documents.ts";
 import { checkParameters } from "../documents/parameters.ts";

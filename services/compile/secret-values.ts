@@ -5,7 +5,7 @@ import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../m
 import { pathText } from "../../model/tree.ts";
 import { type PlainValue, type SealedValue, plainValue } from "../../model/value.ts";
 import { describeType, parseValue } from "../../model/values/canonical-value.ts";
-import type { Yield } from "./compile-instance.ts";
+import type { Yield } from "./yield.ts";
 import { referenceError } from "./secret-reference.ts";
 
 export interface SecretKeeper {

@@ -60,11 +60,30 @@ export function resolveTargets<T extends { readonly targets: readonly Target[] }
   devices: readonly SelectableDevice[],
 ): Result<T> {
   const targets = new Map<string, Target>();
-  const errors: Diagnostic[] = [];
+  const errors = [...splitSelectors(document.targets)];
   for (const { name: text, position } of document.targets) {
     const selected = isSelector(text) ? selectDevices(text, devices) : ok([{ name: text }]);
     if (selected.kind === "ok") for (const { name } of selected.value) targets.set(name, { name, position });
     else for (const each of selected.diagnostics) errors.push({ ...each, places: [{ kind: "source", position }] });
   }
   return errors.length > 0 ? failure(errors) : ok({ ...document, targets: [...targets.values()] });
+}
+
+/** YAML reads `[role=leaf,site=ams]` as two targets, which would select more devices than one selector with both terms. */
+function splitSelectors(targets: readonly Target[]): readonly Diagnostic[] {
+  return targets.flatMap(({ name, position }, index): readonly Diagnostic[] => {
+    const next = targets[index + 1];
+    const isAdjacent =
+      next?.position.line === position.line && next.position.column === position.column + name.length + 1;
+    if (!isAdjacent || !isSelector(name) || !isSelector(next.name)) return [];
+    return [
+      {
+        code: "selector-syntax",
+        severity: "error",
+        message: `YAML splits ${name},${next.name} into two targets`,
+        places: [{ kind: "source", position }],
+        expected: "quotes around the selector to require both terms, or a space after the comma for either",
+      },
+    ];
+  });
 }

@@ -8,7 +8,7 @@ import type { DataSchemaNode } from "../../model/schema.ts";
 import { type Value, valuesEqual } from "../../model/value.ts";
 import { parseValue, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
-import type { Yield } from "../compile/compile-instance.ts";
+import type { Yield } from "../compile/yield.ts";
 import type { ExistedBefore, ServiceLink } from "../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 import { endOtherCases } from "./end-other-cases.ts";

@@ -4,6 +4,7 @@ import type { DesiredDevice, DesiredState, DeviceId, RevisionBasis } from "../de
 import type { Judged } from "./judged.ts";
 import { SortedPaths } from "./sorted-paths.ts";
 import { type WatchedReference, referring, watchText } from "./watched-references.ts";
+import { subtreeRoots } from "../../model/path.ts";
 
 /**
  * The state of one path as far as a change of it depends on it: its value (by the revision that gave it), who owns or
@@ -15,12 +16,22 @@ export function pathFingerprint(device: DesiredDevice, path: string): string {
   const linksByPath = linksByPathOf(device);
   const links = [path, ...SortedPaths.of(linksByPath).below(path)]
     .flatMap((each) => linksByPath.get(each) ?? [])
+    .concat(absentAbove(device, path))
     .sort();
   const paths = SortedPaths.of(device.items);
   const below = [...paths.below(path), ...(item === undefined ? paths.startingWith(`${path}[`) : [])];
   let newest = 0;
   for (const each of below) newest = Math.max(newest, device.items.get(each)?.since ?? 0);
   return JSON.stringify([item === undefined ? null : [item.since, item.retained], links, below.length, newest]);
+}
+
+const absentOfDevice = new WeakMap<DesiredDevice["links"], ReadonlySet<string>>();
+
+/** The subtrees around a path that a service requires to be absent. */
+function absentAbove({ links }: DesiredDevice, path: string): readonly string[] {
+  const absent = absentOfDevice.get(links) ?? new Set(links.filter((link) => link.absent).map((link) => link.path));
+  absentOfDevice.set(links, absent);
+  return absent.size === 0 ? [] : subtreeRoots(path).filter((root) => absent.has(root));
 }
 
 const linksOfDevice = new WeakMap<DesiredDevice["links"], ReadonlyMap<string, readonly string[]>>();

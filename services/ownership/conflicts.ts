@@ -8,7 +8,7 @@ import { formatInstancePath, subtreeRoots } from "../../model/path.ts";
 import { type ParentSchemaNode, childSchemas, isParentSchema } from "../../model/schema.ts";
 import type { Schema } from "../../model/schema.ts";
 import { displayValue } from "../../model/value.ts";
-import type { Yield } from "../compile/compile-instance.ts";
+import type { Yield } from "../compile/yield.ts";
 
 export interface SubmittedYield {
   readonly device: string;

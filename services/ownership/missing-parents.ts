@@ -4,7 +4,7 @@
  */
 import type { Diagnostic, SourcePosition } from "../../model/diagnostic.ts";
 import { formatInstancePath, isAtOrBelow, parentPathText } from "../../model/path.ts";
-import type { Yield } from "../compile/compile-instance.ts";
+import type { Yield } from "../compile/yield.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 import { SortedPaths } from "./sorted-paths.ts";
 

@@ -10,7 +10,7 @@ import type { Schema } from "../../model/schema.ts";
 import type { InstanceDetails } from "../instance-details.ts";
 import { assertYields } from "./assert-yields.ts";
 import { basisOf } from "./basis.ts";
-import type { Yield } from "../compile/compile-instance.ts";
+import type { Yield } from "../compile/yield.ts";
 import { type SubmittedYield, conflictsOf } from "./conflicts.ts";
 import type {
   DefinitionWrite,

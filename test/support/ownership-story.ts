@@ -17,7 +17,8 @@ import { type Value, displayValue } from "../../model/value.ts";
 import { compare } from "../../plan/compare/compare.ts";
 import { acceptDrift } from "../../plan/drift.ts";
 import { checkBasis } from "../../services/ownership/basis.ts";
-import { type Yield, compileInstance } from "../../services/compile/compile-instance.ts";
+import { compileInstance } from "../../services/compile/compile-instance.ts";
+import type { Yield } from "../../services/compile/yield.ts";
 import type { DesiredState, RevisionBody, ServiceLink, Setter } from "../../services/desired-state.ts";
 import {
   type DefinitionDocument,

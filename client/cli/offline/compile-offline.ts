@@ -17,7 +17,7 @@ import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
 import { CompileBudget } from "../../../services/compile/compile-budget.ts";
 import { compileDefinition } from "../../../services/compile/compile-definition.ts";
-import type { Yield } from "../../../services/compile/compile-instance.ts";
+import type { Yield } from "../../../services/compile/yield.ts";
 import { type KnownDefinition, compileInstances, prepareInstances } from "../../../services/compile/compile-targets.ts";
 import type { DesiredDevice, DesiredState, LinkScope, RevisionBody } from "../../../services/desired-state.ts";
 import { type InstanceDocument, type Submission, readSubmission } from "../../../services/documents/documents.ts";

@@ -93,6 +93,12 @@ describe("absent", () => {
     ).toEqual([]);
   });
 
+  test("makes an earlier proposal below it stale", () => {
+    const story = new OwnershipStory();
+    const pending = valueOf(story.propose({ name: "a", rules: [{ path: at.vlan("1") }] }));
+    expect(story.putOne("b", { path: "/vlans", absent: true }).staleness(pending)).toHaveLength(1);
+  });
+
   test("with depends it only checks", () => {
     const story = withDns("x").putOne("a", { ...noDns, relation: "depends" });
     expect([dnsOf(story), story.state.services.get("a")?.status.kind]).toEqual(["x", "inconsistent"]);

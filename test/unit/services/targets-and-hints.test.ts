@@ -37,6 +37,14 @@ describe("selectors in targets", () => {
   ])("%s is one error with its location", (selector, code) => {
     expect(resolve(selector)).toMatchObject({ diagnostics: [{ code, places: [{ position }] }] });
   });
+
+  test("an unquoted selector with a comma does not become a union", () => {
+    const text = "{kind: service, name: s, definition: d, targets: [role=leaf,site=ams]}";
+    const { instances } = valueOf(readSubmission([{ name: "t.yaml", text }]));
+    expect(instances.map((each) => resolveTargets(each, devices))).toMatchObject([
+      { diagnostics: [{ code: "selector-syntax" }] },
+    ]);
+  });
 });
 
 describe("case 156: common mistakes get a remedy", () => {
