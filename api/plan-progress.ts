@@ -13,6 +13,8 @@ import { countsText } from "../plan/rollout/rollout-text.ts";
 /** Phases come from the running transactions; a workflow that does not answer is left out. */
 export async function progressOf({ store, temporal }: ApiContext, view: PlanView): Promise<PlanProgressView> {
   const { plan } = view.plan;
+  if (FINAL_PLAN_STATES.has(view.state))
+    return { plan, state: view.state, waitingFor: undefined, devices: [], retrying: [] };
   const progress = (await temporal.query({ id: workflowId.planAndApply(plan), name: Message.progress })) as
     | PlanProgress
     | undefined;
@@ -36,7 +38,7 @@ export async function progressOf({ store, temporal }: ApiContext, view: PlanView
   const asked = named.flatMap(({ name, phase, trouble }): readonly RetriedStep[] =>
     trouble === undefined ? [] : [{ step: `${phase} ${name}`, message: trouble }],
   );
-  const steps = FINAL_PLAN_STATES.has(view.state) ? [] : await temporal.retrying(workflowId.planAndApply(plan));
+  const steps = await temporal.retrying(workflowId.planAndApply(plan));
   return {
     plan,
     state: view.state,

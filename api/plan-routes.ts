@@ -20,6 +20,7 @@ import { addFollowUpRoutes } from "./plan-follow-up-routes.ts";
 import { progressOf } from "./plan-progress.ts";
 import { permissionsOf, permissionsShape } from "./start-change.ts";
 import { storeList } from "../graph/documents/stored-list.ts";
+import type { PlanView } from "../graph/reads.ts";
 
 const createSchema = z.strictObject({
   devices: z.array(z.string().min(1)).optional(),
@@ -53,21 +54,16 @@ export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
     role: "viewer",
     summary: "Get a plan, or wait for its next state",
     query: watchSchema,
-    handle: async ({ params, query: { wait, after } }): Promise<PlanDetail> => {
-      const id = params.plan;
-      const view = await askUntil(() => findPlan(store, id), {
-        done: (plan) => after === undefined || plan.state !== after,
-        waitSeconds: wait,
-        signal: context.closing,
-      });
-      return planDetail(context, view);
-    },
+    handle: async ({ params, query }): Promise<PlanDetail> =>
+      planDetail(context, await watchPlan(context, params.plan, query)),
   });
 
   route(app, "GET /v1/plans/:plan/progress", {
     role: "viewer",
     summary: "Get the progress of a plan by device",
-    handle: async ({ params }): Promise<PlanProgressView> => progressOf(context, await findPlan(store, params.plan)),
+    query: watchSchema,
+    handle: async ({ params, query }): Promise<PlanProgressView> =>
+      progressOf(context, await watchPlan(context, params.plan, query)),
   });
 
   /** How the plan reads in a protocol: netconf, restconf or gnmi. */
@@ -116,6 +112,18 @@ export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
 
   addDecisionRoutes(app, context);
   addFollowUpRoutes(app, context);
+}
+
+function watchPlan(
+  { store, closing }: ApiContext,
+  plan: string,
+  { wait, after }: z.infer<typeof watchSchema>,
+): Promise<PlanView> {
+  return askUntil(() => findPlan(store, plan), {
+    done: ({ state }) => state !== after,
+    waitSeconds: wait,
+    signal: closing,
+  });
 }
 
 async function startDriftPlan(

@@ -9,7 +9,8 @@ export interface FailureWords {
   readonly details: FailureDetails | undefined;
 }
 
-const UNSERVED = "no worker of the device's site took the task. Run there: tenure worker --role devices --site SITE";
+const UNSERVED =
+  "no worker of the device's site took the task in time. Run there: tenure worker --role devices --site SITE";
 
 /** Only the task queues of sites have a schedule-to-start time-out. */
 export function isUnserved(error: unknown): boolean {

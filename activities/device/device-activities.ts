@@ -11,8 +11,6 @@ import { DeviceDocuments } from "./device-documents.ts";
 import { createDeviceReadActivities } from "./device-read-activities.ts";
 import { createDeviceWriteActivities } from "./device-write-activities.ts";
 import { translated } from "../to-application-failure.ts";
-import { withBatches } from "../fleet/run-batch.ts";
-import type { BatchActivities } from "../../contract/activities/batch.ts";
 
 export interface DeviceActivityOptions {
   readonly registry: ProviderRegistry;
@@ -20,16 +18,11 @@ export interface DeviceActivityOptions {
   readonly secrets: SecretBox;
 }
 
-export function createDeviceActivities({
-  registry,
-  owner,
-  secrets,
-}: DeviceActivityOptions): DeviceActivities & BatchActivities {
+export function createDeviceActivities({ registry, owner, secrets }: DeviceActivityOptions): DeviceActivities {
   const documents = new DeviceDocuments(owner, secrets);
-  const activities = translated<DeviceActivities>({
+  return translated<DeviceActivities>({
     ...createContactActivities({ registry, owner, documents }),
     ...createDeviceReadActivities({ registry, owner, documents }),
     ...createDeviceWriteActivities({ registry, owner, secrets, documents }),
   });
-  return withBatches(activities);
 }

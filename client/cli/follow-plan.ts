@@ -4,6 +4,8 @@ import { exitCodeOfState, nextText, planStateText } from "./plan-text.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
 import { patiently, tellRetries } from "./wait.ts";
+import { MAX_INLINE } from "../../contract/list.ts";
+import { countsText } from "../../plan/rollout/rollout-text.ts";
 
 const WAIT_SECONDS = 20;
 /** While it is applied the phases of its devices are shown, so it is looked at more often. */
@@ -12,25 +14,35 @@ const APPLYING_WAIT_SECONDS = 1;
 /** Watches a plan until nothing can change it any more, prints how each device came out, and says it by the exit code. */
 export async function followPlan(session: Session, plan: string): Promise<ExitCode> {
   const path = `/plans/${encodeURIComponent(plan)}`;
-  let detail = await patiently(session, () => session.api.get<PlanDetail>(path));
-  while (!FINAL_PLAN_STATES.has(detail.state)) {
-    await showProgress(session, path, detail);
-    const { state } = detail;
-    const wait = state === PlanState.applying && session.form === "text" ? APPLYING_WAIT_SECONDS : WAIT_SECONDS;
-    detail = await patiently(session, () => session.api.get<PlanDetail>(path, { after: state, wait }));
-  }
-  const ended = detail;
+  // The plan itself lists every device, so it is fetched only at the end.
+  let ended: PlanDetail;
+  do {
+    await followProgress(session, `${path}/progress`);
+    ended = await patiently(session, () => session.api.get<PlanDetail>(path));
+  } while (!FINAL_PLAN_STATES.has(ended.state));
   session.result(ended, () => `${planStateText(ended)}${nextText(ended)}`);
   return ended.state === PlanState.applied ? ExitCode.ok : exitCodeOfState(ended.state);
 }
 
-async function showProgress(session: Session, path: string, { plan, state }: PlanDetail): Promise<void> {
-  if (session.form === "json") return;
-  const progress = await patiently(session, () => session.api.get<PlanProgressView>(`${path}/progress`));
-  const devices = progress.devices.map((device) => `${device.name} ${device.outcome ?? device.phase}`).join(", ");
-  const waiting = progress.waitingFor === undefined ? "" : `, waits for ${progress.waitingFor}`;
+async function followProgress(session: Session, path: string): Promise<void> {
+  let progress = await patiently(session, () => session.api.get<PlanProgressView>(path));
+  while (!FINAL_PLAN_STATES.has(progress.state)) {
+    const { plan, state, retrying } = progress;
+    tellRetries(session, retrying);
+    session.progress.show(`plan ${plan} is ${state}${progressText(progress)}`);
+    const wait = state === PlanState.applying && session.form === "text" ? APPLYING_WAIT_SECONDS : WAIT_SECONDS;
+    progress = await patiently(session, () => session.api.get<PlanProgressView>(path, { after: state, wait }));
+  }
+}
+
+function progressText({ devices, counts, waitingFor }: PlanProgressView): string {
+  const waiting = waitingFor === undefined ? "" : `, waits for ${waitingFor}`;
+  if (counts !== undefined) return `: ${countsText(counts)}${waiting}`;
   const isIdle =
-    waiting === "" ? devices === "" : progress.devices.every(({ phase }) => phase === "waiting" || phase === "done");
-  tellRetries(session, progress.retrying);
-  session.progress.show(`plan ${plan} is ${state}${isIdle ? waiting : `: ${devices}`}`);
+    waiting === "" ? devices.length === 0 : devices.every(({ phase }) => phase === "waiting" || phase === "done");
+  if (isIdle) return waiting;
+  if (devices.length <= MAX_INLINE)
+    return `: ${devices.map(({ name, outcome, phase }) => `${name} ${outcome ?? phase}`).join(", ")}`;
+  const phases = devices.map(({ outcome, phase }) => outcome ?? phase);
+  return `: ${[...new Set(phases)].map((phase) => `${String(phases.filter((each) => each === phase).length)} ${phase}`).join(", ")}`;
 }

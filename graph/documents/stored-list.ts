@@ -8,6 +8,7 @@ export interface ListStore {
 const FORMAT = "tenure-list/1";
 /** The size of a search attribute. */
 const HEAD_BYTES = 2_048;
+const INLINE_BYTES = 32 * 1024;
 
 /** A short list is returned as it is. */
 export function storeList<Item>(store: ListStore, items: readonly Item[]): Promise<List<Item>> {
@@ -21,7 +22,8 @@ export async function appendToList<Item>(
 ): Promise<List<Item>> {
   const length = list.length + added.length;
   const leading = [...headOf(list), ...added];
-  if (length <= MAX_INLINE) return leading;
+  if (!isStored(list) && length <= MAX_INLINE && Buffer.byteLength(JSON.stringify(leading)) <= INLINE_BYTES)
+    return leading;
   const content: ListDocument<Item> = isStored(list)
     ? { format: FORMAT, previous: list.document, items: added }
     : { format: FORMAT, items: leading };

@@ -27,6 +27,19 @@ export interface DeviceEvidence extends SimulatorState {
   readonly desired: string;
 }
 
+export function deviceRecords(
+  device: Simulator,
+): SimulatorState & Pick<DeviceEvidence, "running" | "candidate" | "requests" | "edits" | "events"> {
+  return {
+    ...device.state(),
+    running: device.configXml("running"),
+    candidate: device.configXml("candidate"),
+    requests: device.rpcs(),
+    edits: device.edits(),
+    events: device.events(),
+  };
+}
+
 export interface Evidence {
   readonly change: Change;
   readonly oneTransaction: boolean;

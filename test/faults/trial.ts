@@ -8,7 +8,14 @@ import type { Site } from "../support/pipeline-site.ts";
 import { type Cell, cellName, rejects } from "./cell.ts";
 import { LEAF_CHANGE } from "./changes.ts";
 import type { DeviceKind } from "./device-kinds.ts";
-import { type DeviceEvidence, type Evidence, FOREIGN_DRAFT, describeDevice, violations } from "./invariants.ts";
+import {
+  type DeviceEvidence,
+  type Evidence,
+  FOREIGN_DRAFT,
+  describeDevice,
+  violations,
+  deviceRecords,
+} from "./invariants.ts";
 
 export interface TrialSetup {
   readonly site: Site;
@@ -124,12 +131,7 @@ export class Trial {
       outcome: latest.find((outcome) => outcome.name === name),
       inSync,
       desired: await site.api.getText(`/devices/${name}/config`, { as: "xml" }),
-      ...device.state(),
-      running: device.configXml("running"),
-      candidate: device.configXml("candidate"),
-      requests: device.rpcs(),
-      edits: device.edits(),
-      events: device.events(),
+      ...deviceRecords(device),
     };
   }
 

@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import type { AppendedFile, CrashPoint, FromWorker, ToWorker } from "./pipeline-messages.ts";
 import { builtProgram } from "./built-program.ts";
+import type { Role } from "../../worker/run-worker.ts";
 
 /** One life of the worker process. */
 export interface WorkerProcess {
@@ -26,14 +27,19 @@ const SHUTDOWN_LIMIT_MS = 10_000;
 export async function startWorkerProcess(options: {
   readonly folder: string;
   readonly temporal: string;
+  readonly role?: Role | undefined;
   readonly env: Readonly<Record<string, string>>;
 }): Promise<WorkerProcess> {
   const program = builtProgram("test/support/pipeline-worker.ts");
-  const child = fork(program, ["--folder", options.folder, "--temporal", options.temporal], {
-    execArgv: [],
-    stdio: ["ignore", "ignore", "pipe", "ipc"],
-    env: { ...process.env, TENURE_LOG: "warn", ...options.env },
-  });
+  const child = fork(
+    program,
+    ["--folder", options.folder, "--temporal", options.temporal, "--role", options.role ?? "all"],
+    {
+      execArgv: [],
+      stdio: ["ignore", "ignore", "pipe", "ipc"],
+      env: { ...process.env, TENURE_LOG: "warn", ...options.env },
+    },
+  );
   let errors = "";
   child.stderr?.setEncoding("utf8").on("data", (text: string) => {
     errors = (errors + text).slice(-KEPT_OUTPUT);

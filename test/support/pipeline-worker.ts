@@ -1,14 +1,16 @@
 /**
  * The worker of the pipeline as a process that a test may kill at any moment: everything of the product, in the role
- * `all`, on the data folder and the Temporal server of its arguments. It ends with whoever started it.
+ * `all` or another, on the data folder and the Temporal server of its arguments. It ends with whoever started it.
  */
 import { parseArgs } from "node:util";
-import { runWorker } from "../../worker/run-worker.ts";
+import { runWorker, ROLES } from "../../worker/run-worker.ts";
 import { crashingFiles } from "./pipeline-crashing-files.ts";
 import type { FromWorker, ToWorker } from "./pipeline-messages.ts";
 import { watchDatabase } from "./foreign-hang.ts";
 
-const { values } = parseArgs({ options: { folder: { type: "string" }, temporal: { type: "string" } } });
+const { values } = parseArgs({
+  options: { folder: { type: "string" }, temporal: { type: "string" }, role: { type: "string" } },
+});
 const { folder, temporal } = values;
 if (folder === undefined || temporal === undefined)
   throw new Error("usage: pipeline-worker --folder F --temporal HOST:PORT");
@@ -16,9 +18,9 @@ if (folder === undefined || temporal === undefined)
 watchDatabase((message) => process.stderr.write(`${message}\n`));
 const files = crashingFiles();
 const worker = await runWorker({
-  role: "all",
+  role: ROLES.find((role) => role === values.role) ?? "all",
   dataFolder: folder,
-  temporal: { address: temporal, ui: undefined },
+  temporal: { address: temporal, ui: process.env["TENURE_TEMPORAL_UI"] },
   files,
 });
 

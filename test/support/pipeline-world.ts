@@ -49,6 +49,8 @@ export interface WorldOptions {
   readonly config?: Readonly<Record<string, unknown>>;
   /** `file` lets `restartTemporal` keep the workflows. Default: memory. */
   readonly temporalStorage?: "memory" | "file";
+  /** `graph`: the test starts the other workers itself. */
+  readonly role?: "graph" | "all";
   /** Who acts. */
   readonly actor?: string;
 }
@@ -153,6 +155,7 @@ async function assemble(
   const start = (): Promise<WorkerProcess> =>
     startWorkerProcess({
       folder,
+      role: options.role,
       temporal: temporal.address,
       env: { ...CREDENTIALS_ENV, TENURE_TEMPORAL_UI: temporal.uiUrl },
     });

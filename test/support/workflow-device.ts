@@ -57,10 +57,12 @@ export function partsOf(section: string): { readonly base: string; readonly want
   return { base, wanted };
 }
 
+/** An id such as `r1@north` pins the device to a site. */
 export function referenceTo(id: string): DeviceReference {
   return {
     id,
     name: id,
+    site: id.split("@")[1],
     provider: "fake",
     host: "127.0.0.1",
     port: 830,

@@ -4,7 +4,7 @@ import { Client, type WorkflowHandle } from "@temporalio/client";
 import type { TestWorkflowEnvironment } from "@temporalio/testing";
 import { DefaultLogger, Runtime, Worker } from "@temporalio/worker";
 import { register } from "tsx/cjs/api";
-import { SEARCH_ATTRIBUTES, TaskQueue } from "../../contract/task-queue.ts";
+import { SEARCH_ATTRIBUTES, TaskQueue, siteQueue } from "../../contract/task-queue.ts";
 import {
   type PlanAndApplyInput,
   type PlanResult,
@@ -18,6 +18,7 @@ import { workflowBundlePath } from "../../worker/build-workflow-bundle.ts";
 import { dataConverterPaths } from "../../worker/data-converter.ts";
 import { createLocalTemporal, createTimeSkippingTemporal } from "./temporal.ts";
 import { World } from "./workflow-world.ts";
+import { withBatches } from "../../activities/fleet/run-batch.ts";
 
 // The SDK loads converters by `require`, which on Node 20 reads TypeScript only with help.
 register();
@@ -49,7 +50,13 @@ export class WorkflowEnvironment {
   }
 
   /** Without a cache every workflow task replays the whole history, as after a restart. */
-  async startWorkers({ cache = "default" }: { readonly cache?: "default" | "none" } = {}): Promise<void> {
+  async startWorkers({
+    cache = "default",
+    sites = [],
+  }: {
+    readonly cache?: "default" | "none";
+    readonly sites?: readonly string[];
+  } = {}): Promise<void> {
     const base = {
       connection: this.temporal.nativeConnection,
       dataConverter: dataConverterPaths,
@@ -67,12 +74,14 @@ export class WorkflowEnvironment {
       await Worker.create({
         ...base,
         taskQueue: TaskQueue.control,
-        activities: { ...world.graphActivities(), ...world.lockActivities() },
+        activities: withBatches({ ...world.graphActivities(), ...world.lockActivities() }),
         maxHeartbeatThrottleInterval: "200ms",
       }),
-      await Worker.create({ ...base, taskQueue: TaskQueue.devices, activities: { ...world.deviceActivities() } }),
-      await Worker.create({ ...base, taskQueue: TaskQueue.writes, activities: { ...world.deviceActivities() } }),
     ];
+    const activities = withBatches(world.deviceActivities());
+    for (const site of [undefined, ...sites])
+      for (const queue of [TaskQueue.devices, TaskQueue.writes])
+        workers.push(await Worker.create({ ...base, taskQueue: siteQueue(queue, site), activities }));
     this.#workers = workers.map((worker) => ({ worker, ended: worker.run() }));
   }
 

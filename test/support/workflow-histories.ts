@@ -13,6 +13,8 @@ import { TaskQueue } from "../../contract/task-queue.ts";
 import { WorkflowName } from "../../contract/workflows.ts";
 import { WorkflowEnvironment, approval, gate, planInput, until } from "./workflow-environment.ts";
 import { loseReply, neverAnswer } from "./workflow-world.ts";
+import { storeList } from "../../graph/documents/stored-list.ts";
+import { deviceIds } from "./workflow-fleet.ts";
 
 const folder = join(import.meta.dirname, "..", "replay");
 
@@ -166,6 +168,19 @@ const goalOfHost: Case = async (environment) => {
   return { "plan-and-apply-goal-of-host": "plan/host" };
 };
 
+const rollout: Case = async (environment) => {
+  const { world } = environment;
+  const devices = await storeList(world, deviceIds("fleet", 21));
+  world.device("fleet-r5").next("verify", async (proceed) => {
+    await until("the rest of its batch is confirmed", () => world.log.includes("confirm fleet-r6"));
+    return proceed();
+  });
+  await (
+    await environment.approvedPlan(planInput({ name: "fleet", devices: [], policy: "per-device", source: { devices } }))
+  ).result();
+  return { "plan-and-apply-rollout": "plan/fleet", "read-devices": "read/plan/fleet", "roll-out": "rollout/fleet" };
+};
+
 const others: Case = async (environment) => {
   const { client, world } = environment;
   const run = (name: string, workflowId: string, input: object) =>
@@ -229,5 +244,6 @@ const cases: readonly Case[] = [
   heldThenRejected,
   approvedByTwo,
   goalOfHost,
+  rollout,
   others,
 ];

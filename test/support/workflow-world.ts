@@ -12,6 +12,8 @@ import type { PlanState } from "../../contract/plan-state.ts";
 import { mayFollow } from "../../graph/plan-transitions.ts";
 import { type DeviceStep, FakeDevice, referenceTo, sectionOf } from "./workflow-device.ts";
 import { FakeTransactions } from "./workflow-transactions.ts";
+import { fleetActivities, memoryDocuments } from "./workflow-fleet.ts";
+import { headOf } from "../../contract/list.ts";
 
 /** Ends an attempt without an answer: the server notices only by its time-out. */
 export function neverAnswer(): never {
@@ -36,6 +38,7 @@ export interface PlanRecord {
 export class World {
   readonly #devices = new Map<string, FakeDevice>();
   readonly #plans = new Map<string, PlanRecord>();
+  readonly documents = memoryDocuments();
   readonly transactions = new FakeTransactions(this);
   #revision = 0;
   /** `prepare alpha-r1`, `decide alpha confirm`, ...: in the order in which it happened. */
@@ -94,6 +97,8 @@ export class World {
 
   graphActivities(): GraphActivities {
     return {
+      ...fleetActivities(this, (plan) => [...this.#devices.values()].filter(({ id }) => id.startsWith(`${plan}-`))),
+      requireUnpaused: () => Promise.resolve(),
       recordDevice: ({ device }) => Promise.resolve(void this.log.push(`record ${device.id}`)),
       deviceReference: ({ device }) => Promise.resolve(referenceTo(device)),
       // A submission names its devices: `alpha-r1,alpha-r2`.
@@ -146,7 +151,7 @@ export class World {
         }),
       storePlan: ({ plan, sections, body, unreachable }) => {
         const digest = `digest-${plan}`;
-        const operations = sections.reduce((sum, each) => sum + each.operations, 0);
+        const operations = headOf(sections).reduce((sum, each) => sum + each.operations, 0);
         const nothingToDo = operations === 0 && body === undefined;
         const state = nothingToDo ? "applied" : "waiting";
         this.#plans.set(plan, { digest, state, states: [state], approvals: 0, refusals: [], reason: undefined, body });

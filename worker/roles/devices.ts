@@ -9,6 +9,8 @@ import { dataPaths } from "../../runtime/paths.ts";
 import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
 import type { RoleContext } from "./role-context.ts";
 import type { ServerLink } from "./server-link.ts";
+import { withBatches } from "../../activities/fleet/run-batch.ts";
+import { DeviceSlots } from "./device-slots.ts";
 
 export interface DeviceRole {
   readonly link: ServerLink;
@@ -19,14 +21,32 @@ export interface DeviceRole {
   readonly secretKey?: string;
 }
 
+const MAX_CALLS = 200;
+
 export async function deviceWorkers(context: RoleContext, role: DeviceRole): Promise<readonly Worker[]> {
   const { base, registry } = context;
   const secrets = await openSecrets(context, role);
-  const activities = createDeviceActivities({ registry, secrets, owner: ownerClient(role.link.access) });
-  const options = { ...base, activities, maxConcurrentActivityTaskExecutions: 200, shutdownGraceTime: "5s" } as const;
+  const slots = new DeviceSlots(MAX_CALLS);
+  const activities = withBatches(
+    slots.counted(createDeviceActivities({ registry, secrets, owner: ownerClient(role.link.access) })),
+  );
+  const options = { ...base, activities, shutdownGraceTime: "5s" } as const;
+  const unused = { type: "fixed-size", numSlots: 2 } as const;
+  const tuner = {
+    activityTaskSlotSupplier: slots,
+    workflowTaskSlotSupplier: unused,
+    localActivityTaskSlotSupplier: unused,
+    nexusTaskSlotSupplier: unused,
+  };
   const sites = role.sites.length === 0 ? [undefined] : [...new Set(role.sites)];
-  const queues = sites.flatMap((site) => [siteQueue(TaskQueue.devices, site), siteQueue(TaskQueue.writes, site)]);
-  return Promise.all(queues.map((queue) => Worker.create({ ...options, taskQueue: scoped(role.scope, queue) })));
+  const queues = sites.flatMap((site) => [
+    { taskQueue: siteQueue(TaskQueue.devices, site), tuner, maxConcurrentActivityTaskPolls: 2 },
+    // Never held back by other calls: a confirm has a deadline.
+    { taskQueue: siteQueue(TaskQueue.writes, site), maxConcurrentActivityTaskExecutions: MAX_CALLS },
+  ]);
+  return Promise.all(
+    queues.map((queue) => Worker.create({ ...options, ...queue, taskQueue: scoped(role.scope, queue.taskQueue) })),
+  );
 }
 
 /** With another key than the server's, every secret would look like drift. */
