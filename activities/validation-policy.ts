@@ -72,7 +72,7 @@ export async function judgeProposal(
     const tree = (items: ReadonlyMap<string, Item>) =>
       must("desired state", treeFromItems(schema, [...items.values()]));
     const exemptions = await change.exemptionsOf?.(writes.device);
-    const { introduced } = judgeChange(tree(before), tree(after), withExemptions(policy, exemptions));
+    const { introduced } = judgeChange(() => tree(before), tree(after), withExemptions(policy, exemptions));
     judged.push({ device: device.device, name: device.name, introduced });
   }
   return judged.sort((a, b) => compareText(a.name, b.name));

@@ -49,7 +49,7 @@ export function actorOf(request: FastifyRequest): string {
 export const waitSchema = z.object({ wait: z.coerce.number().min(0).max(MAX_WAIT_SECONDS).default(0) });
 
 const FIRST_PAUSE_MS = 40;
-const LONGEST_PAUSE_MS = 500;
+const LONGEST_PAUSE_MS = 200;
 
 /** Asks again and again until the answer is `done`, the time is up or the signal fires; the newest answer in any case. */
 export async function askUntil<T>(

@@ -2,13 +2,14 @@
 import type { ProposalDocument } from "../contract/documents.ts";
 import { checkBasis } from "../services/ownership/basis.ts";
 import type { RevisionBody } from "../services/desired-state.ts";
-import { readFormat } from "./documents/typed-documents.ts";
+import { entriesFor, sharedDocument } from "./documents/shared-documents.ts";
 import type { PlanRecord } from "./journal/plan-record.ts";
 import type { GraphStore } from "./store.ts";
 
-/** What has moved since the revision body was computed, a reason each; none: it may become a revision. */
-export async function movedBasis(store: GraphStore, body: string): Promise<readonly string[]> {
-  const { basis } = JSON.parse(await store.documents.getText(body)) as RevisionBody;
+/** What has moved since the revision body was computed, a reason each; none: it may become a revision. `on`: only these devices count. */
+export async function movedBasis(store: GraphStore, body: string, on?: readonly string[]): Promise<readonly string[]> {
+  const { basis: whole } = await sharedDocument<RevisionBody>((digest) => store.documents.getText(digest), body);
+  const basis = on === undefined ? whole : { ...whole, devices: entriesFor(whole.devices, on) };
   const state = await store.desiredState({
     devices: basis.devices.map((each) => each.device),
     services: basis.services.map((each) => each.name),
@@ -23,5 +24,5 @@ export async function movedBasis(store: GraphStore, body: string): Promise<reado
 export async function assertedBody(store: GraphStore, plan: PlanRecord): Promise<string | undefined> {
   if (plan.direction !== "change" || plan.proposal === undefined || plan.body !== undefined) return undefined;
   const read = (digest: string): Promise<string> => store.documents.getText(digest);
-  return (await readFormat<ProposalDocument>(read, plan.proposal, "tenure-proposal/1")).body;
+  return (await sharedDocument<ProposalDocument>(read, plan.proposal)).body;
 }

@@ -14,6 +14,7 @@ export type StatusCause =
   | { readonly kind: "submission"; readonly writers: (device: DeviceId, path: string) => string | undefined }
   | { readonly kind: "observation" };
 
+/** Inconsistencies on devices without a draft stay as they are. */
 export function statusOf(
   service: string,
   drafts: ReadonlyMap<DeviceId, DeviceDraft>,
@@ -22,12 +23,14 @@ export function statusOf(
 ): ServiceStatus {
   const because = new Map<string, Inconsistency>();
   const said = wordsByPlace(before);
+  for (const words of before.kind === "consistent" ? [] : before.because)
+    if (!drafts.has(words.device)) because.set(reasonKey(words, words.required), words);
   for (const draft of drafts.values()) {
     for (const link of draft.linksOf(service)) {
       const problem = unmetRequirement(draft, link);
       if (problem === undefined) continue;
       // Owning and depending on one item is one reason, not two.
-      const key = `${placeOf(link)} ${JSON.stringify([link.value])}`;
+      const key = reasonKey(link, link.value);
       if (!because.has(key))
         because.set(key, earlierWords(said, link, problem) ?? newWords(link, problem, service, cause));
     }
@@ -41,6 +44,10 @@ export function statusesEqual(a: ServiceStatus, b: ServiceStatus): boolean {
   if (a.kind === "consistent" || b.kind === "consistent") return a.kind === b.kind;
   const said = new Set(b.because);
   return a.because.length === b.because.length && a.because.every((each) => said.has(each));
+}
+
+function reasonKey(place: Pick<ServiceLink, "device" | "path">, required: ServiceLink["value"]): string {
+  return `${placeOf(place)} ${JSON.stringify([required])}`;
 }
 
 function byKey(a: readonly [string, unknown], b: readonly [string, unknown]): number {

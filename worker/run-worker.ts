@@ -1,7 +1,7 @@
 /**
  * The composition root: which providers exist, which activities a role offers, what they are made of. The role `graph`
  * owns the data folder and serves the API; `devices` speaks to devices; `workflows` runs the pipeline. `all` is the
- * three in one process, with the same code paths: devices ask the owner over its API even then.
+ * three in one process.
  */
 import { existsSync } from "node:fs";
 import { DefaultLogger, NativeConnection, Runtime, type Worker } from "@temporalio/worker";

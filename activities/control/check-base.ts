@@ -10,6 +10,7 @@ import type { GraphContext } from "./graph-context.ts";
 import { movedGoals, unwantedWrites } from "./moved-goals.ts";
 import { IMPORTED } from "./record-condition.ts";
 import { contentsOf } from "./record-outcomes.ts";
+import { entriesFor } from "../../graph/documents/shared-documents.ts";
 
 export async function checkBase(context: GraphContext, question: BaseQuestion): Promise<BaseVerdict> {
   const { store } = context;
@@ -29,12 +30,7 @@ export async function checkBase(context: GraphContext, question: BaseQuestion): 
   const quarantined = await Promise.all(devices.map((device) => quarantineOf(store, device)));
   const blocked = [
     ...quarantined.filter((reason) => reason !== undefined).slice(0, 3),
-    ...fewReasons(
-      await pausedReasons(
-        store,
-        sections.filter(({ device }) => writes.includes(device)),
-      ),
-    ),
+    ...fewReasons(await pausedReasons(store, entriesFor(sections, writes))),
   ];
   return blocked.length === 0 ? { kind: "valid" } : { kind: "paused", reasons: blocked };
 }
@@ -44,9 +40,10 @@ async function desiredChanges(
   plan: PlanRecord,
   { body, devices }: BaseQuestion,
 ): Promise<readonly string[]> {
-  const uncommitted = body ?? (await assertedBody(context.store, plan));
-  if (uncommitted !== undefined) return movedBasis(context.store, uncommitted);
-  const sections = (await contentsOf(context, plan.contents)).sections.filter(({ device }) => devices.includes(device));
+  if (body !== undefined) return movedBasis(context.store, body);
+  const asserted = await assertedBody(context.store, plan);
+  if (asserted !== undefined) return movedBasis(context.store, asserted, devices.length === 0 ? undefined : devices);
+  const sections = entriesFor((await contentsOf(context, plan.contents)).sections, devices);
   return plan.direction === "enforce" ? movedGoals(context, sections) : unwantedWrites(context, sections);
 }
 

@@ -7,6 +7,7 @@ import { recordQuarantine, recordSaving } from "../../graph/transactions/quarant
 import type { GraphContext } from "./graph-context.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
 import { commitBody } from "./revision-activities.ts";
+import { inGroups } from "./fleet/in-groups.ts";
 
 /** Afterwards the transaction holds device locks only. */
 export async function commitDecision(context: GraphContext, transaction: string): Promise<void> {
@@ -69,13 +70,13 @@ export async function releaseDevices(
   const view = await store.plan(record.plan);
   const outcomes = open.map((progress) => outcomeOf(record, progress, abort?.reason));
   const finished: Record<string, Partial<DeviceProgress>> = {};
-  for (const progress of open) {
+  await inGroups(open, async (progress) => {
     await recordQuarantine(store, { record, progress });
     if (progress.outcome?.kind === "applied" && progress.saving !== undefined)
       await recordSaving(store, progress.device, progress.saving);
     if (!isUnresolved(progress))
       finished[progress.device] = { recorded: true, outcome: outcomeOf(record, progress, abort?.reason) };
-  }
+  });
   if (view !== undefined) await recordOutcomes(context, view, { outcomes, revision: record.revision });
   if (Object.keys(finished).length > 0) await store.transactions.update(transaction, { devices: finished });
   await store.locks.releaseKeys(

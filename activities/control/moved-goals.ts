@@ -47,6 +47,7 @@ async function changedPath(context: GraphContext, section: PlanSection): Promise
   if (section.operations.length === 0) return undefined;
   const desired = await context.store.desiredDevice(section.device);
   if (desired?.moduleSet !== section.moduleSet) return "/";
+  if (!(await hasMovedGoal(context, section))) return undefined;
   const schema = await context.schemaOf(section.moduleSet);
   const planned = must("goal", parseGoal(schema, await context.read(section.goalAfter), { source: "goal" }));
   const now = must(

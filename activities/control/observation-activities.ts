@@ -21,6 +21,8 @@ import { type TakenConfiguration, configurationToImport, learnFromRevision, reda
 import { IMPORTED, recordCondition, recordSeen, seenRevision } from "./record-condition.ts";
 import { RefusedError } from "../to-application-failure.ts";
 import { loadList } from "../../graph/documents/stored-list.ts";
+import { createMutex } from "../../graph/mutex.ts";
+import { narrowState } from "./fleet/narrow-state.ts";
 
 export function createObservationActivities(
   context: GraphContext,
@@ -181,34 +183,41 @@ interface ImportChange {
   readonly body: RevisionBody;
   /** The revision that it is; undefined where it is none (yet). */
   readonly recorded: number | undefined;
+  /** The revision that it was computed from. */
+  readonly base?: number;
 }
 
 function changesNothing({ devices, statuses }: RevisionBody): boolean {
   return devices.length === 0 && statuses.length === 0;
 }
 
-/** Enough for every import of a window: each that is stale had another one before it. */
 const ATTEMPTS = 50;
 
-/**
- * What an import changes, recorded unless that is nothing. The statuses of services are judged by other devices too;
- * where these moved meanwhile, they are judged again.
- */
+/** Imports that change the status of a service take turns, or each would make all the others stale. */
+const statusChanges = createMutex();
+
+/** What an import changes, recorded unless that is nothing. It is computed again if a status that it changes has moved. */
 async function recordedChange(
   context: GraphContext,
   observed: TypedObservation,
   commit: Omit<Parameters<GraphStore["commitRevision"]>[0], "body">,
 ): Promise<ImportChange> {
-  for (let attempt = 1; ; attempt += 1) {
-    const change = await changeOfImport(context, commit.key, observed);
+  const record = async (change: ImportChange): Promise<ImportChange> => {
     if (changesNothing(change.body)) return change;
-    try {
-      const { revision } = await context.store.commitRevision({ ...commit, body: change.body });
-      return { ...change, recorded: revision };
-    } catch (error) {
-      if (attempt === ATTEMPTS || !isStoreError(error, "stale-basis")) throw error;
+    const { revision } = await context.store.commitRevision({ ...commit, body: change.body, statusesAt: change.base });
+    return { ...change, recorded: revision };
+  };
+  const first = await changeOfImport(context, commit.key, observed);
+  if (first.body.statuses.length === 0) return record(first);
+  return statusChanges.run(async () => {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await record(await changeOfImport(context, commit.key, observed));
+      } catch (error) {
+        if (attempt === ATTEMPTS || !isStoreError(error, "stale-basis")) throw error;
+      }
     }
-  }
+  });
 }
 
 /**
@@ -233,6 +242,7 @@ async function changeOfImport(context: GraphContext, key: string, observed: Type
     before: state.devices.get(device) ?? (await emptyDevice(context, device)),
     body: await bodyOfObservation(context, state, [observed], { kind: "import" }),
     recorded: undefined,
+    base: state.revision,
   };
 }
 
@@ -292,7 +302,7 @@ async function acceptedDevice(
 
 /** The state that an observation changes; a device without an import yet starts empty and without a module set. */
 async function stateWith(context: GraphContext, observed: readonly TypedObservation[]): Promise<DesiredState> {
-  const state = await stateFor(
+  const state = await narrowState(
     await desiredNow(context.store),
     observed.map((each) => each.device),
     [],

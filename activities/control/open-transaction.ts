@@ -14,6 +14,7 @@ import { longestTiming } from "../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { contentsOf } from "./record-outcomes.ts";
+import { entriesFor } from "../../graph/documents/shared-documents.ts";
 
 export function participantOf({ device, reference, commitClass, operations, health }: DeviceProgress): Participant {
   return {
@@ -55,7 +56,12 @@ async function isPartOfPlan(context: GraphContext, input: ApplyTransactionInput)
   if (view === undefined || (input.body !== undefined && input.body !== view.plan.body)) return false;
   const { sections, options } = await contentsOf(context, view.plan.contents);
   const identity = ({ device, section, operations }: TransactionDevice): string => `${device} ${section} ${operations}`;
-  const planned = new Set(sections.map(identity));
+  const planned = new Set(
+    entriesFor(
+      sections,
+      input.devices.map(({ device }) => device),
+    ).map(identity),
+  );
   return (
     (input.unrelated === "refuse" || options.unrelated === "allow") &&
     input.devices.every((each) => planned.has(identity(each)))

@@ -35,6 +35,8 @@ import { linkedServices, targetChecks } from "./health/target-checks.ts";
 import { redacted } from "./taken-from-devices.ts";
 import { storeList } from "../../graph/documents/stored-list.ts";
 import { compileStoredEdit } from "./changes/compile-edit.ts";
+import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
+import { inGroups } from "./fleet/in-groups.ts";
 
 export function createProposalActivities(
   context: GraphContext,
@@ -81,12 +83,9 @@ export function createProposalActivities(
           ...(owned === undefined ? {} : { owners: await context.store.documents.put(canonicalText(owned)) }),
         };
       }
-      const document = await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
-      const body = JSON.parse(await context.read(document.body)) as RevisionBody;
-      applyWrites(
-        items,
-        body.devices.find((each) => each.device === device),
-      );
+      const document = await sharedDocument<ProposalDocument>(context.read, proposal);
+      const body = await sharedDocument<RevisionBody>(context.read, document.body);
+      applyWrites(items, entriesFor(body.devices, [device])[0]);
       return {
         ...base,
         ...(await targetChecks(
@@ -96,7 +95,7 @@ export function createProposalActivities(
           options,
         )),
         goalAfter: await context.goalOf(desired.moduleSet, items.values()),
-        wish: document.wishes.find((each) => each.device === device)?.wish,
+        wish: entriesFor(document.wishes, [device])[0]?.wish,
       };
     },
   };
@@ -110,6 +109,7 @@ async function earlierGoal(
 ): Promise<PlanTarget["earlier"]> {
   const since = await seenRevision(context.store, device);
   if (since === undefined || since >= current) return undefined;
+  if (since >= (await context.store.newestRevision({ kind: "device", id: device }))) return undefined;
   const then = await context.store.desiredDevice(device, { revision: since }).catch((error: unknown) => {
     if (isStoreError(error, "pruned")) return undefined;
     throw error;
@@ -165,15 +165,11 @@ async function storeProposal(
   const { services, definitions, removedDefinitions = [] } = proposal.body;
   const body = await context.store.documents.put(canonicalText(proposal.body));
   const names = new Map([...state.devices.values()].map((device) => [device.device, device.name]));
-  const wishes = [];
-  for (const wish of proposal.wishes) {
-    const document: WishDocument = { format: "tenure-wish/1", ...wish };
-    wishes.push({
-      device: wish.device,
-      name: names.get(wish.device) ?? wish.device,
-      wish: await context.store.documents.put(canonicalText(document)),
-    });
-  }
+  const wishes = await inGroups(proposal.wishes, async (wish) => ({
+    device: wish.device,
+    name: names.get(wish.device) ?? wish.device,
+    wish: await context.store.documents.put(canonicalText({ format: "tenure-wish/1", ...wish } satisfies WishDocument)),
+  }));
   const validated = findingsOf(judged);
   const findings = [...(compiled.warnings ?? []), ...(validated?.findings ?? [])];
   const document: ProposalDocument = {

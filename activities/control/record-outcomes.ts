@@ -4,6 +4,8 @@ import type { PlanView } from "../../graph/reads.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { recordCondition, recordSeen } from "./record-condition.ts";
 import { syncAfterPlan } from "./sync-after-plan.ts";
+import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
+import { inGroups } from "./fleet/in-groups.ts";
 
 /** What became of the devices of a plan, and the revision that desired state took with it. */
 export interface PlanEnd {
@@ -22,7 +24,7 @@ export async function recordOutcomes(
   const { store } = context;
   const verified = revision ?? (await store.currentRevision());
   const stored = await contentsOf(context, contents);
-  for (const { device, transaction, ...outcome } of outcomes) {
+  await inGroups(outcomes, async ({ device, transaction, ...outcome }) => {
     const key =
       transaction === undefined
         ? `${plan}/${device}/${retry ?? state}`
@@ -30,23 +32,23 @@ export async function recordOutcomes(
     await store.recordOutcome({ plan, transaction, device, outcome, key });
     const sync = await syncAfterPlan(context, {
       outcome: { device, ...outcome },
-      section: stored.sections.find((each) => each.device === device)?.section,
+      section: entriesFor(stored.sections, [device])[0]?.section,
       revision: verified,
       unrelated: stored.options.unrelated,
     });
-    if (sync === undefined) continue;
+    if (sync === undefined) return;
     await recordCondition(store, {
       ...sync,
       ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation, mode: "record" },
     });
     if (sync.status === "true") await recordSeen(store, device, verified);
-  }
+  });
 }
 
 /** What `storePlan` kept beside the plan's documents. */
-export async function contentsOf(
+export function contentsOf(
   { read }: GraphContext,
   contents: string,
 ): Promise<Pick<StorePlanRequest, "sections" | "options">> {
-  return JSON.parse(await read(contents)) as Pick<StorePlanRequest, "sections" | "options">;
+  return sharedDocument(read, contents);
 }

@@ -82,7 +82,8 @@ export async function redacted<T extends { readonly device: string; readonly pat
   schemas: ReadonlyMap<string, Schema>,
   records: readonly T[],
 ): Promise<readonly T[]> {
-  const devices = new Map((await context.store.devices()).map((device) => [device.id, device]));
+  const ids = [...new Set(records.map(({ device }) => device))];
+  const devices = new Map(await Promise.all(ids.map(async (id) => [id, await context.store.device(id)] as const)));
   return records.map((record) => {
     const [device, schema] = [devices.get(record.device), schemas.get(record.device)];
     return device === undefined || schema === undefined

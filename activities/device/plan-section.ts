@@ -3,7 +3,7 @@ import type { PlanTarget, PlannedSection } from "../../contract/activities/obser
 import type { ChecksDocument, OwnersDocument, ProposalDocument, WishDocument } from "../../contract/documents.ts";
 import type { DevicePlanDirection } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
-import { parseGoal, renderGoal } from "../../goal/device-goal.ts";
+import { renderGoal } from "../../goal/device-goal.ts";
 import { type InstancePath, isInSubtree } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { type PlanSection, planSection, sectionDocument } from "../../plan/documents/plan-document.ts";
@@ -13,7 +13,7 @@ import { instancesAt } from "../../plan/narrow.ts";
 import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { PlanningInput } from "../../plan/section/planning-input.ts";
 import type { DeviceKnowledge } from "../device-knowledge.ts";
-import { canonicalText, contentText, must, readFormat } from "../documents.ts";
+import { canonicalText, contentText, readFormat, treeOfContent } from "../documents.ts";
 import { tellOwners } from "../owners.ts";
 import { RefusedError } from "../to-application-failure.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../validation-policy.ts";
@@ -21,6 +21,7 @@ import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
 import { sectionChecks } from "./health/section-checks.ts";
 import { attributions, causeOfAll, secretLiterals, servicesOf } from "../proposal-causes.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
+import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 
 export interface SectionRequest {
   /** The section of a drift check is only displayed, so nothing in it is refused. */
@@ -42,7 +43,7 @@ const SHOWN_ERRORS = 20;
 
 export async function makeSection(request: SectionRequest): Promise<PlannedSection> {
   const { target, observed, documents } = request;
-  const proposal = await optional<ProposalDocument>(documents, target.proposal, "tenure-proposal/1");
+  const proposal = await proposalFor(request);
   const input = await planningInput(request, proposal);
   const plan = planDevice(input);
   if (request.purpose === "plan") {
@@ -70,11 +71,23 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
   };
 }
 
+/** The proposal, with the explanations and findings of this device only. */
+async function proposalFor({ target, documents }: SectionRequest): Promise<ProposalDocument | undefined> {
+  if (target.proposal === undefined) return undefined;
+  const proposal = await sharedDocument<ProposalDocument>((digest) => documents.get(digest), target.proposal);
+  const own = [target.device.id];
+  return {
+    ...proposal,
+    explanations: entriesFor(proposal.explanations, own),
+    findings: entriesFor(proposal.findings ?? [], own),
+  };
+}
+
 async function planningInput(request: SectionRequest, proposal: ProposalDocument | undefined): Promise<PlanningInput> {
   const { target, observed, documents, options, direction, access } = request;
   const { profile, device } = request.knowledge;
   const { schema } = observed.tree;
-  const parse = (text: string): DataTree => must("goal", parseGoal(schema, text, { source: "goal" }));
+  const parse = (text: string): DataTree => treeOfContent(schema, text);
   const goalBefore = parse(await documents.get(target.goalBefore));
   const earlier = target.earlier && { since: target.earlier.since, text: await documents.get(target.earlier.goal) };
   return {

@@ -3,10 +3,10 @@
  * shows desired state reads them through here, so that one digest means one tree everywhere.
  */
 import canonicalize from "canonicalize";
-import { dataFromJson } from "../../codec/json/data-from-json.ts";
+import { LRUCache } from "lru-cache";
+import { dataFromJsonText } from "../../codec/json/data-from-json.ts";
 import { dataToJson } from "../../codec/json/data-to-json.ts";
 import { formatJson } from "../../codec/json/json-value.ts";
-import { parseJson } from "../../codec/json/parse-json.ts";
 import type { ObservationDocument } from "../../contract/documents.ts";
 import type { ModuleSetDocument } from "../../contract/module-documents.ts";
 import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
@@ -34,22 +34,29 @@ export function canonicalText(value: object): string {
   return text;
 }
 
+const contentTexts = new WeakMap<DataTree["roots"], string>();
+
 /** The normalised content of a configuration: sorted, defaults left out, secrets sealed, origins that are not `set` told. */
 export function contentText(tree: DataTree): string {
-  return formatJson(
-    must("content", dataToJson(tree, { dialect: "tenure", defaults: "omit", origins: "annotate", order: "canonical" })),
-    {
-      layout: "canonical",
-    },
-  );
+  const options = { dialect: "tenure", defaults: "omit", origins: "annotate", order: "canonical" } as const;
+  const text =
+    contentTexts.get(tree.roots) ?? formatJson(must("content", dataToJson(tree, options)), { layout: "canonical" });
+  contentTexts.set(tree.roots, text);
+  return text;
 }
 
+/** By the digest of the text, and sized by its length; a tree takes about ten times as much memory. */
+const trees = new LRUCache<string, DataTree>({ max: 400, maxSize: 12 * 1024 * 1024, ttl: 600_000, ttlAutopurge: true });
+
+/** Reads a content or goal document. Equal texts are parsed once. */
 export function treeOfContent(schema: Schema, text: string): DataTree {
-  const json = must("content", parseJson(text, { source: "content" }));
-  return must(
-    "content",
-    dataFromJson(schema, json, { dialect: "tenure", unknown: "error", nodes: "config", defaultsMode: "explicit" }),
-  );
+  const digest = digestOf(text);
+  const known = trees.get(digest);
+  if (known?.schema === schema) return known;
+  const options = { dialect: "tenure", unknown: "error", nodes: "config", defaultsMode: "explicit" } as const;
+  const tree = must("content", dataFromJsonText(schema, text, { ...options, source: "content" }));
+  trees.set(digest, tree, { size: text.length });
+  return tree;
 }
 
 export async function readObservation(read: ReadDocument, digest: string): Promise<ObservationDocument> {

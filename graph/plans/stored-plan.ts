@@ -4,7 +4,7 @@ import { type ApprovalWindow, commonWindow } from "../../plan/approval/approval-
 import type { PlanRecord } from "../journal/plan-record.ts";
 import type { PlanView } from "../reads.ts";
 import type { GraphStore } from "../store.ts";
-import { readFormat } from "../documents/typed-documents.ts";
+import { sharedDocument } from "../documents/shared-documents.ts";
 
 /** What was asked for and which sections it gave. Outside the plan's digest. */
 export interface PlanContents
@@ -13,7 +13,7 @@ export interface PlanContents
 }
 
 export function planContents(store: GraphStore, { contents }: Pick<PlanRecord, "contents">): Promise<PlanContents> {
-  return readFormat<PlanContents>((digest) => store.documents.getText(digest), contents, "tenure-plan-contents/1");
+  return sharedDocument((digest) => store.documents.getText(digest), contents);
 }
 
 export async function planWindow(store: GraphStore, plan: string): Promise<ApprovalWindow> {

@@ -41,11 +41,15 @@ export function applyTransactionEvent(table: TransactionTable, event: Transactio
     const progress = devices[device];
     if (progress !== undefined) devices[device] = { ...progress, ...changes };
   }
-  return table.map((other) => (other === record ? { ...record, ...event.header, devices } : other));
+  const next = [...table];
+  next[table.lastIndexOf(record)] = { ...record, ...event.header, devices };
+  return next;
 }
 
+/** Concluded transactions wait for the end of their plan; those in progress are the last ones. */
 function find(table: TransactionTable, transaction: string): TransactionRecord | undefined {
-  return table.find((record) => record.transaction === transaction);
+  for (let at = table.length - 1; at >= 0; at -= 1) if (table[at]?.transaction === transaction) return table[at];
+  return undefined;
 }
 
 export interface OpenDevice {

@@ -32,6 +32,7 @@ export function rebased<Change extends PlannedChange>(change: Change, tree: Data
 
 /** The operations that would turn `live` into an earlier read of the same device. */
 export function changesSince({ device }: PlannedChange, earlier: DataTree, live: Live): readonly Operation[] {
+  if (earlier.roots === live.tree.roots) return [];
   return compareSeen(earlier, live.tree, { defaultsMode: live.basicMode, device }).operations;
 }
 

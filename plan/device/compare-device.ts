@@ -3,7 +3,7 @@
  * planning and drift against a goal; staleness, verification and settling against what the device showed before.
  */
 import { formatInstancePath } from "../../model/path.ts";
-import type { DataTree } from "../../model/tree.ts";
+import type { Children, DataTree } from "../../model/tree.ts";
 import { type CompareOptions, type Comparison, compare } from "../compare/compare.ts";
 import { sameFingerprint } from "./device-memory.ts";
 import type { DeviceQuirks } from "./device-quirks.ts";
@@ -73,8 +73,24 @@ export interface SeenOptions extends DeviceCompareOptions {
 /** How a device differs from what it showed, or was to show, as the operations that would bring it back there. */
 export function compareSeen(before: DataTree, now: DataTree, options: SeenOptions): Comparison {
   const written = new Set([...writtenSecrets(options.written ?? [])].map(({ path }) => path));
-  return compareWords(before, now, options, { kind: "seen", written });
+  const { device, defaultsMode, explicitness } = options;
+  const key = JSON.stringify([defaultsMode, explicitness, ...written]);
+  const earlier = seenComparisons.get(now.roots) ?? new WeakMap<Children, SeenComparison>();
+  const known = earlier.get(before.roots);
+  if (known?.key === key && known.device === device) return known.comparison;
+  const comparison = compareWords(before, now, options, { kind: "seen", written });
+  seenComparisons.set(now.roots, earlier.set(before.roots, { key, device, comparison }));
+  return comparison;
 }
+
+interface SeenComparison {
+  readonly key: string;
+  readonly device: KnownDevice | undefined;
+  readonly comparison: Comparison;
+}
+
+/** Each step of a transaction compares the same pairs of trees again. */
+const seenComparisons = new WeakMap<Children, WeakMap<Children, SeenComparison>>();
 
 function compareWords(
   wanted: DataTree,

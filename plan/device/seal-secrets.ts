@@ -14,25 +14,26 @@ export function sealSecrets(tree: DataTree, sealing: Sealing): DataTree {
   return { schema: tree.schema, roots: sealChildren(tree.roots, [], sealing) };
 }
 
-function sealChildren(children: Children, above: InstancePath, sealing: Sealing): Children {
-  let changed = false;
-  const nodes: DataNode[] = [];
+/** `above` is a stack: secrets are rare, so paths are made only for them. */
+function sealChildren(children: Children, above: DataNode[], sealing: Sealing): Children {
+  let changed: Map<DataNode, DataNode> | undefined;
   for (const node of children.values()) {
     const sealed = sealNode(node, above, sealing);
-    changed ||= sealed !== node;
-    nodes.push(sealed);
+    if (sealed !== node) (changed ??= new Map()).set(node, sealed);
   }
-  return changed ? childrenOf(nodes) : children;
+  return changed === undefined ? children : childrenOf([...children.values()].map((node) => changed.get(node) ?? node));
 }
 
-function sealNode(node: DataNode, above: InstancePath, sealing: Sealing): DataNode {
+function sealNode(node: DataNode, above: DataNode[], sealing: Sealing): DataNode {
   if (hasChildren(node)) {
-    const children = sealChildren(node.children, [...above, segmentOf(node)], sealing);
+    above.push(node);
+    const children = sealChildren(node.children, above, sealing);
+    above.pop();
     return children === node.children ? node : { ...node, children };
   }
   if (node.kind !== "leaf" && node.kind !== "leaf-list-entry") return node;
   const { schema, value } = node;
   if (value.kind === "sealed" || !sealing.isSecret(schema)) return node;
-  const path = [...above, { kind: "node", module: schema.module, name: schema.name } as const];
+  const path = [...above.map(segmentOf), { kind: "node", module: schema.module, name: schema.name } as const];
   return { ...node, value: sealing.seal(value, path) };
 }

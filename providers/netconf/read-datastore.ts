@@ -15,6 +15,7 @@ import { deviceReadOptions, excludedModules, managedRoots, unreadModules } from 
 import { supportsWithDefaults } from "../../codec/netconf/capabilities.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
 import { type Datastore, type ReadOptions, getConfig } from "./client/operations.ts";
+import { type ParsedReply, type ReplyKey, recallReply, rememberReply } from "./reply-cache.ts";
 
 /**
  * Reads the managed scope of a datastore. Asks for `explicit`, else for tagged defaults, so that explicitness is known wherever the
@@ -36,9 +37,17 @@ export async function readDatastore(
   const defaultsMode = mode ?? basicMode;
   const read = async (filter: Pick<ReadOptions, "filter">): Promise<ConfigRead> => {
     const dataReader = new XmlDataReader(schema, deviceReadOptions(profile, defaultsMode));
-    await getConfig(session, { source, dataReader, ...filter, ...(mode === undefined ? {} : { withDefaults: mode }) });
-    dialects.set(session, dataReader.dialectUse);
-    return configRead(dataReader.result(), {
+    const reply: { key?: ReplyKey; known?: ParsedReply | undefined } = {};
+    const isKnownReply = (digest: string, bytes: number): boolean => {
+      reply.key = { digest, bytes, schema, profile, defaultsMode };
+      reply.known = recallReply(session.target, reply.key);
+      return reply.known !== undefined;
+    };
+    await getConfig(session, { source, dataReader, isKnownReply, ...filter, ...(mode && { withDefaults: mode }) });
+    const { result, dialectUse } = reply.known ?? { dialectUse: dataReader.dialectUse, result: dataReader.result() };
+    if (reply.key !== undefined) rememberReply(session.target, { ...reply.key, result, dialectUse });
+    dialects.set(session, dialectUse);
+    return configRead(result, {
       target: session.target,
       profile,
       datastore: source,

@@ -26,6 +26,7 @@ import { type TimeoutSetting, replyTimedOut, timeoutSettingOf } from "./reply-ti
 import { describeReports, findRpcErrors, saysOk } from "./rpc-error.ts";
 import { XmlChannel, type XmlChannelLimits } from "./xml-channel.ts";
 import { wakeNetconfd } from "./wake-netconfd.ts";
+import { replyIdentity } from "./reply-identity.ts";
 
 export interface RpcEvent {
   /** `sending`: right before the request is written. `replied`: after its reply, also a rejecting one. */
@@ -80,6 +81,8 @@ export interface RpcRequest {
   readonly expects: "ok" | "data";
   /** Reads what stands below `data` while it arrives; the reply's own `data` is empty then. */
   readonly dataReader?: XmlHandler | undefined;
+  /** True if the caller has read a successful reply with these bytes before. It is not parsed, and its `data` is empty. */
+  readonly isKnownReply?: ((digest: string, bytes: number) => boolean) | undefined;
   readonly timeoutMs?: number;
 }
 
@@ -93,6 +96,7 @@ interface PendingRpc {
   readonly operation: string;
   readonly effect: RpcEffect;
   readonly dataReader: XmlHandler | undefined;
+  readonly isKnownReply: RpcRequest["isKnownReply"];
   readonly resolve: (reply: XmlElement) => void;
   readonly reject: (error: ProviderError) => void;
 }
@@ -177,6 +181,7 @@ export class NetconfSession {
       onMessage: (root) => {
         this.#receive(root);
       },
+      takeUnparsed: (bytes) => this.#takeKnownReply(bytes),
       dataReaderOf: ({ attributes }) => {
         const messageId = attributes.find(({ namespace, name }) => namespace === "" && name === "message-id")?.value;
         return messageId === undefined ? undefined : this.#pending.get(messageId)?.dataReader;
@@ -233,7 +238,7 @@ export class NetconfSession {
    * harmless).
    */
   async request(request: RpcRequest): Promise<RpcReply> {
-    const { body, effect } = request;
+    const { body, effect, dataReader, isKnownReply } = request;
     const operation = body.name;
     this.#lastId += 1;
     const messageId = String(this.#lastId);
@@ -248,7 +253,7 @@ export class NetconfSession {
     this.#checkMaySend();
     this.#options.onRpc?.({ phase: "sending", operation, messageId });
     const answered = new Promise<XmlElement>((resolve, reject) => {
-      this.#pending.set(messageId, { operation, effect, dataReader: request.dataReader, resolve, reject });
+      this.#pending.set(messageId, { operation, effect, dataReader, isKnownReply, resolve, reject });
     });
     this.#channel.send(message);
     const setting = timeoutSettingOf(body);
@@ -284,6 +289,17 @@ export class NetconfSession {
   /** Drops the session without a word. Requests under way end as on a lost session. */
   destroy(): void {
     this.#fail(this.#error(ProviderErrorCode.Cancelled, "the session was dropped"));
+  }
+
+  #takeKnownReply(bytes: Uint8Array): boolean {
+    const reply = replyIdentity(bytes);
+    if (reply === undefined) return false;
+    const pending = this.#pending.get(reply.messageId);
+    if (pending?.isKnownReply?.(reply.digest(), bytes.byteLength) !== true) return false;
+    this.#pending.delete(reply.messageId);
+    const children = [xmlElement({ namespace: base, name: "data" })];
+    pending.resolve(xmlElement({ namespace: base, name: "rpc-reply", children }));
+    return true;
   }
 
   #receive(root: XmlElement): void {

@@ -13,7 +13,7 @@ import {
   type WithDefaultsMode,
 } from "../../../codec/netconf/capabilities.ts";
 import { netconfBaseNamespace as base, withDefaultsNamespace } from "../../../codec/netconf/namespaces.ts";
-import type { NetconfSession } from "./netconf-session.ts";
+import type { NetconfSession, RpcRequest } from "./netconf-session.ts";
 import { RpcEffect } from "./rejection.ts";
 
 /*
@@ -46,6 +46,7 @@ export interface ReadOptions extends OperationOptions {
   readonly withDefaults?: WithDefaultsMode;
   /** Reads the data while it arrives: `data` of the reply is empty then. */
   readonly dataReader?: XmlHandler;
+  readonly isKnownReply?: RpcRequest["isKnownReply"];
 }
 
 /** get-config (RFC 6241, 7.1). */
@@ -281,6 +282,7 @@ async function readData(session: NetconfSession, body: XmlElement, options: Read
     effect: RpcEffect.None,
     expects: "data",
     dataReader: options.dataReader,
+    isKnownReply: options.isKnownReply,
     ...timeoutOf(options),
   });
   const data = findChild(reply, base, "data");

@@ -28,6 +28,8 @@ export interface XmlChannelOptions {
   readonly limits?: XmlChannelLimits;
   /** One whole message. It may call `useChunked`, which then holds for the very next octet. */
   readonly onMessage: (root: XmlElement) => void;
+  /** Asked before a message is parsed. True: it has been dealt with. */
+  readonly takeUnparsed?: (bytes: Uint8Array) => boolean;
   /**
    * Asked at the start of each message: who reads the content of the `data` elements right below its root? They are
    * empty in the message then. The content may be that of a message that proves broken later.
@@ -108,6 +110,7 @@ export class XmlChannel {
         this.#end(this.#frameError(frame));
         return;
       }
+      if (this.#options.takeUnparsed?.(frame.bytes) === true) continue;
       const parsed = this.#parse(frame.bytes);
       if (parsed.kind === "failed") {
         const code =

@@ -1,6 +1,8 @@
 /** Reads the settings for one host from an OpenSSH client configuration. */
+import { existsSync } from "node:fs";
 import { readFile, readdir } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
+import { LRUCache } from "lru-cache";
 import { SSHConfig, glob } from "ssh-config";
 import type { OpenSshFiles } from "../../capability.ts";
 import { invalidConfig, messageOf } from "./errors.ts";
@@ -24,17 +26,20 @@ export async function hostSettings(files: OpenSshFiles, host: string): Promise<H
 
 /** Like OpenSSH, passes over a file that is missing or unreadable. */
 export function readIfPresent(path: string): Promise<string | undefined> {
-  return readFile(path, "utf8").catch(() => undefined);
+  return existsSync(path) ? readFile(path, "utf8").catch(() => undefined) : Promise.resolve(undefined);
 }
 
 export function expandHome(path: string, home: string): string {
   return path.startsWith("~/") ? join(home, path.slice(2)) : path;
 }
 
+/** A configuration may list every device, and is read at each login. */
+const parsed = new LRUCache<string, SSHConfig>({ max: 16, memoMethod: (text) => SSHConfig.parse(text) });
+
 function compute(lines: readonly string[], host: string): Record<string, string | string[]> {
   // For CanonicalDomains and Match exec the library would run programs synchronously, which stops heartbeats.
   const usable = lines.filter((line) => !/^\s*CanonicalDomains\b/iu.test(line));
-  return SSHConfig.parse(usable.join("\n")).compute(host, { ignoreCase: true, matchExec: false });
+  return parsed.memo(usable.join("\n")).compute(host, { ignoreCase: true, matchExec: false });
 }
 
 interface IncludeContext {

@@ -1,0 +1,56 @@
+/** Documents that describe a whole fleet and that each of its devices needs: parsed once, and indexed by device. */
+import { LRUCache } from "lru-cache";
+import type { ReadDocument } from "./typed-documents.ts";
+
+/** Smaller documents are read and verified each time. */
+const MIN_CHARACTERS = 8 * 1024;
+const MAX_CHARACTERS = 32 * 1024 * 1024;
+const MAX_DOCUMENTS = 16;
+
+const parsed = new LRUCache<string, object>({
+  max: MAX_DOCUMENTS,
+  maxSize: MAX_CHARACTERS,
+  ttl: 60_000,
+  ttlAutopurge: true,
+});
+const reading = new Map<string, Promise<object>>();
+
+/** The parsed JSON document. All callers get the same object. */
+export async function sharedDocument<T extends object>(read: ReadDocument, digest: string): Promise<T> {
+  const known = parsed.get(digest) ?? reading.get(digest);
+  if (known !== undefined) return (await known) as T;
+  const loading = load(read, digest).finally(() => reading.delete(digest));
+  reading.set(digest, loading);
+  return (await loading) as T;
+}
+
+async function load(read: ReadDocument, digest: string): Promise<object> {
+  const text = await read(digest);
+  const value = JSON.parse(text) as object;
+  // A plan needs a few documents at once, however large they are.
+  if (text.length >= MIN_CHARACTERS) parsed.set(digest, value, { size: Math.min(text.length, MAX_CHARACTERS / 4) });
+  return value;
+}
+
+interface OfDevice {
+  readonly device: string;
+}
+
+const indexes = new WeakMap<readonly OfDevice[], ReadonlyMap<string, readonly OfDevice[]>>();
+
+/** The entries about these devices. Only the first call for a list reads all of it. */
+export function entriesFor<T extends OfDevice>(list: readonly T[], devices: readonly string[]): readonly T[] {
+  const index = indexes.get(list) ?? indexByDevice(list);
+  indexes.set(list, index);
+  return devices.flatMap((device) => index.get(device) ?? []) as T[];
+}
+
+function indexByDevice(list: readonly OfDevice[]): ReadonlyMap<string, readonly OfDevice[]> {
+  const index = new Map<string, OfDevice[]>();
+  for (const entry of list) {
+    const entries = index.get(entry.device) ?? [];
+    entries.push(entry);
+    index.set(entry.device, entries);
+  }
+  return index;
+}
