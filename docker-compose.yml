@@ -85,6 +85,8 @@ services:
       NUM_HISTORY_SHARDS: "32"
       DYNAMIC_CONFIG_FILE_PATH: /deploy/temporal-dynamic-config.yaml
       LOG_LEVEL: warn
+      # Its port is not published.
+      TEMPORAL_ALLOW_NO_AUTH: "true"
     volumes: ["./deploy:/deploy:ro,z"]
     networks: [database, default]
     depends_on:
