@@ -14,7 +14,7 @@ const loginSchema = z.object({
   page: z
     .string()
     .regex(/^\/[!-~]{0,500}$/u, "a console page, such as /plans")
-    .optional(),
+    .default("/"),
 });
 
 type PendingLogin = z.infer<typeof loginSchema> & { readonly attempt: LoginAttempt };
@@ -66,7 +66,7 @@ export function addOidcRoutes(app: FastifyInstance, { settings, users, sessions 
           .send(`Signed in as ${name} until ${expires}. Paste this token into tenure login:\n\n${token}\n`);
       }
       sessions.set(reply, { kind: "oidc", account, expires: Date.now() + lifetimeMs });
-      return reply.redirect(login.page === undefined ? "/console/" : `/console/#${login.page}`);
+      return reply.redirect(`/console${login.page}`);
     },
   });
 }

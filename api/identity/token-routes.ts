@@ -41,7 +41,9 @@ export function addTokenRoutes(app: FastifyInstance, users: UserDirectory): void
       // It would outlive their account at the provider.
       if (findUser(users.table, user).account !== undefined)
         throw conflict("oidc-user", `${user} gets tokens by signing in at the identity provider`, "tenure login");
-      const issued = await issueToken(users, { user, label: body.label, lifetimeMs: body.expires });
+      const { credential, roles } = caller;
+      const parent = credential.kind === "token" && !roles.includes("admin") ? credential.id : undefined;
+      const issued = await issueToken(users, { user, label: body.label, lifetimeMs: body.expires, parent });
       request.audit = { subject: user, detail: `${issued.id}, expires ${issued.expires}` };
       return issued;
     },

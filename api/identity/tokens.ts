@@ -5,6 +5,7 @@ import type { TokenRecord, UserDirectory } from "../../graph/access/user-directo
 import { digestOf } from "../../graph/canonical-json.ts";
 import { newApiToken } from "../../runtime/api-access.ts";
 import { conflict } from "../api-error.ts";
+import { unauthorized } from "./caller.ts";
 import { changeUsers, findUser } from "./users.ts";
 
 const MAX_ACTIVE_TOKENS = 100;
@@ -14,17 +15,24 @@ export function tokenView({ id, user, label, created, expires, revoked }: TokenR
   return { id, user, label, created: new Date(created).toISOString(), expires: new Date(expires).toISOString(), state };
 }
 
-export async function issueToken(
-  users: UserDirectory,
-  { user, label, lifetimeMs }: { readonly user: string; readonly label: string; readonly lifetimeMs: number },
-): Promise<IssuedToken> {
+interface TokenRequest extends Pick<TokenRecord, "user" | "label"> {
+  readonly lifetimeMs: number;
+  /** The id of a token that the new one must not outlive. */
+  readonly parent?: string | undefined;
+}
+
+export async function issueToken(users: UserDirectory, { user, label, lifetimeMs, parent }: TokenRequest): Promise<IssuedToken> {
   const token = `tenure_${newApiToken()}`;
   const id = `t-${randomBytes(6).toString("hex")}`;
   const created = Date.now();
-  const record = { id, user, label, sha256: digestOf(token), created, expires: created + lifetimeMs, revoked: false };
+  const limit = users.table.tokens.find((each) => each.id === parent);
+  const expires = Math.min(created + lifetimeMs, limit?.expires ?? Infinity);
+  const parents = limit && [...(limit.parents ?? []), limit.id];
+  const record = { id, user, label, sha256: digestOf(token), created, expires, parents, revoked: false };
   await changeUsers(users, (table) => {
     findUser(table, user);
     const active = table.tokens.filter((each) => each.user === user && tokenView(each).state === "active");
+    if (parent !== undefined && !active.some((each) => each.id === parent)) throw unauthorized();
     if (active.length >= MAX_ACTIVE_TOKENS)
       throw conflict("too-many-tokens", `${user} has ${active.length} active tokens`, "tenure token revoke ID");
     return { kind: "add-token", token: record };

@@ -6,7 +6,7 @@ export function webhookEvent(entry: AuditEntry, publicUrl: string | undefined): 
   const { action, result, record, subject = "", time: timestamp } = entry;
   if (record === undefined) return undefined;
   const event = (type: WebhookEvent["type"], sentence: string, data: WebhookEvent["data"]): WebhookEvent => {
-    const url = publicUrl && `${publicUrl}/console/#/${type === "device.drift" ? "devices" : "plans"}/${subject}`;
+    const url = publicUrl && `${publicUrl}/console/${type === "device.drift" ? "devices" : "plans"}/${subject}`;
     return { type, timestamp, text: url === undefined ? sentence : `${sentence} ${url}`, data: { ...data, url } };
   };
   const plan = { plan: subject, state: action.replace("plan.", "") };

@@ -21,6 +21,8 @@ export interface TokenRecord {
   readonly created: number;
   readonly expires: number;
   readonly revoked: boolean;
+  /** Ids of the tokens that this one was created with, directly or not. Revoking one of them revokes it too. */
+  readonly parents?: readonly string[] | undefined;
 }
 
 export interface UserTable {
@@ -62,6 +64,6 @@ function apply({ users, tokens }: UserTable, event: UserEvent): UserTable {
       return { users, tokens: [...kept, event.token] };
     }
     case "revoke-token":
-      return { users, tokens: revoking(({ id }) => id === event.id) };
+      return { users, tokens: revoking(({ id, parents = [] }) => id === event.id || parents.includes(event.id)) };
   }
 }
