@@ -7,6 +7,7 @@ import { FailureType } from "../contract/failure.ts";
 import { isUndecodable, requireFits } from "../contract/payload-converter.ts";
 import { scopeInterceptor } from "./scope-interceptor.ts";
 import { batchingInterceptor } from "./fleet/batching.ts";
+import { admissionInbound, admissionOutbound } from "./admission.ts";
 
 /** Signals are left to their handlers: a refused one becomes a record, and nobody waits for an answer. */
 export const interceptors: WorkflowInterceptorsFactory = () => ({
@@ -29,8 +30,10 @@ export const interceptors: WorkflowInterceptorsFactory = () => ({
         return fitting(await next(input));
       },
     },
+    admissionInbound,
   ],
   outbound: [
+    admissionOutbound,
     batchingInterceptor,
     scopeInterceptor,
     {

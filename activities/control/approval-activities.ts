@@ -9,17 +9,21 @@ import { describeProgress } from "../../plan/approval/approvals.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { planWindow } from "../../graph/plans/stored-plan.ts";
 import { type TimedApproval, timedApproval, windowRefusal } from "../../plan/approval/approval-window.ts";
+import { type ApproveArgs, Message } from "../../contract/messages.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import { UNVERIFIED, unsignedRefusal } from "./admission/access-control.ts";
 
 export function createApprovalActivities(
   context: GraphContext,
 ): Pick<GraphActivities, "journalApproval" | "journalRefusal"> {
   return {
     async journalApproval({ plan, approve }) {
+      const isTrusted = isAuthentic(context, plan, approve);
       const refuse = async (code: string, message: string) => {
         await context.store.recordRefusal({
           plan,
           what: "approve",
-          actor: approve.approver,
+          actor: isTrusted ? approve.approver : UNVERIFIED,
           code,
           message,
           key: refusalKey(plan),
@@ -28,6 +32,10 @@ export function createApprovalActivities(
       };
       const view = await context.store.plan(plan);
       if (view === undefined) return { kind: "refused", code: "unknown-plan", message: `there is no plan ${plan}` };
+      if (!isTrusted) {
+        const { code, message } = unsignedRefusal("the approval");
+        return refuse(code, message);
+      }
       const { author, approval: needs = { approvals: 1, author: context.approvalPolicy.author } } = view.plan;
       const { approver } = approve;
       if (needs.author === "may-not-approve" && author === approver)
@@ -71,13 +79,19 @@ export function createApprovalActivities(
       await context.store.recordRefusal({
         plan,
         what,
-        actor,
+        actor: context.access?.hasUsers() ? UNVERIFIED : actor,
         code,
         message,
         key: refusalKey(plan),
       });
     },
   };
+}
+
+/** The signature covers the plan, the digest, the approver and the window. */
+function isAuthentic({ access }: GraphContext, plan: string, args: ApproveArgs): boolean {
+  if (!access?.hasUsers()) return true;
+  return access.signer.verify({ id: workflowId.planAndApply(plan), name: Message.approve, args }) !== undefined;
 }
 
 const REFUSED_APPROVALS: ReadonlySet<string> = new Set<StoreErrorCode>([

@@ -20,6 +20,7 @@ import { type GivenProfiles, knowledgeDocument } from "../device-knowledge.ts";
 import { profileOf } from "../device/device-session.ts";
 import { SchemaCache, must } from "../documents.ts";
 import { RefusedError } from "../to-application-failure.ts";
+import type { AccessControl } from "./admission/access-control.ts";
 
 export interface GraphActivityOptions {
   readonly store: GraphStore;
@@ -29,6 +30,8 @@ export interface GraphActivityOptions {
   readonly profiles?: GivenProfiles;
   /** Who has to approve plans; of `author` alone: one person each. */
   readonly approval: Pick<ApprovalPolicy, "author"> & Partial<ApprovalPolicy>;
+  /** Left out: there are no users. */
+  readonly access?: AccessControl;
   /** Left out: findings of validation warn. */
   readonly validationPolicy?: ValidationPolicy | undefined;
   /** For comparing secrets that an earlier version stored in clear text. */
@@ -37,21 +40,36 @@ export interface GraphActivityOptions {
 
 export class GraphContext implements CompileContext {
   readonly store: GraphStore;
-  readonly approvalPolicy: ApprovalPolicy;
+  readonly access: AccessControl | undefined;
   readonly validationPolicy: ValidationPolicy | undefined;
   readonly openSecrets: GraphActivityOptions["openSecrets"];
+  readonly #approvalPolicy: ApprovalPolicy;
   readonly #registry: ProviderRegistry;
   readonly #profiles: GivenProfiles;
   readonly #schemas: SchemaCache;
 
-  constructor({ store, registry, profiles = {}, approval, validationPolicy, openSecrets }: GraphActivityOptions) {
+  constructor({
+    store,
+    registry,
+    profiles = {},
+    approval,
+    access,
+    validationPolicy,
+    openSecrets,
+  }: GraphActivityOptions) {
     this.store = store;
-    this.approvalPolicy = { ...onePersonPolicy(approval.author), ...approval };
+    this.access = access;
+    this.#approvalPolicy = { ...onePersonPolicy(approval.author), ...approval };
     this.validationPolicy = validationPolicy;
     this.openSecrets = openSecrets;
     this.#registry = registry;
     this.#profiles = profiles;
     this.#schemas = new SchemaCache((digest) => store.documents.getText(digest));
+  }
+
+  get approvalPolicy(): ApprovalPolicy {
+    const needsAnother = this.access?.usesDefaultApproval && this.access.hasUsers();
+    return needsAnother ? { ...this.#approvalPolicy, ...onePersonPolicy("may-not-approve") } : this.#approvalPolicy;
   }
 
   readonly read = (digest: string): Promise<string> => this.store.documents.getText(digest);

@@ -21,7 +21,10 @@ interface TokenRequest extends Pick<TokenRecord, "user" | "label"> {
   readonly parent?: string | undefined;
 }
 
-export async function issueToken(users: UserDirectory, { user, label, lifetimeMs, parent }: TokenRequest): Promise<IssuedToken> {
+export async function issueToken(
+  users: UserDirectory,
+  { user, label, lifetimeMs, parent }: TokenRequest,
+): Promise<IssuedToken> {
   const token = `tenure_${newApiToken()}`;
   const id = `t-${randomBytes(6).toString("hex")}`;
   const created = Date.now();

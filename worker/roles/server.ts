@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { Worker } from "@temporalio/worker";
 import type { Logger } from "pino";
+import { createAdmissionActivities } from "../../activities/control/admission/admission-activities.ts";
 import { createGraphActivities } from "../../activities/control/graph-activities.ts";
 import { type GraphActivityOptions, GraphContext } from "../../activities/control/graph-context.ts";
 import { createLockActivities } from "../../activities/control/lock-activities.ts";
@@ -10,6 +11,8 @@ import { serveApi } from "../../api/serve-api.ts";
 import { startWebhooks } from "../../api/webhooks/start-webhooks.ts";
 import { TaskQueue } from "../../contract/task-queue.ts";
 import { scoped } from "../../contract/temporal-scope.ts";
+import { openRequestSigner, withSignatures } from "../../graph/access/request-signer.ts";
+import { hasUsers } from "../../graph/access/user-directory.ts";
 import type { FileOperations } from "../../graph/files.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { dataPaths } from "../../runtime/paths.ts";
@@ -45,7 +48,8 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     context.temporal.shared === true
       ? await withClient(context.temporal, (client) => chooseScope(client, { dataFolder, isNew }, logger))
       : "";
-  const temporal = await connectTemporal({ ...context.temporal, ...dataConverterPaths, scope });
+  const connected = await connectTemporal({ ...context.temporal, ...dataConverterPaths, scope });
+  const temporal = withSignatures(connected, graph.access.signer, graph.access.hasUsers);
   closers.push(() => temporal.close());
   const timing = timingOf(config);
   const control = new GraphContext(graph);
@@ -90,7 +94,13 @@ async function openGraph(
   if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)
     logger.warn("several secrets keys are in use; to finish the rotation, stop Tenure and run: tenure secrets rotate");
   const openSecrets = (): Promise<SecretBox> => openSecretBox(dataPaths(dataFolder).secretKeys);
-  return { store, registry, profiles, approval, validationPolicy, openSecrets };
+  const access = {
+    hasUsers: (): boolean => hasUsers(store.users, config.auth),
+    signer: await openRequestSigner(store.paths.access),
+    secretRefs: config.auth.secretRefs,
+    usesDefaultApproval: (config.approval.author ?? config.approval.policy) === undefined,
+  };
+  return { store, access, registry, profiles, approval, validationPolicy, openSecrets };
 }
 
 async function openOwnedStore(
@@ -114,7 +124,7 @@ async function openOwnedStore(
 }
 
 interface Control {
-  readonly graph: GraphActivityOptions;
+  readonly graph: Required<GraphActivityOptions>;
   readonly temporal: TemporalPort;
   readonly scope: string;
 }
@@ -125,6 +135,7 @@ function controlWorker({ base, config }: RoleContext, { graph, temporal, scope }
     taskQueue: scoped(scope, TaskQueue.control),
     activities: withBatches({
       ...createGraphActivities(graph),
+      ...createAdmissionActivities(graph.store, graph.access),
       ...createLockActivities({
         store: graph.store,
         isClosed: async (id) => (await temporal.state(id))?.kind !== "running",
