@@ -4,7 +4,7 @@ import { createDeviceActivities } from "../../activities/device/device-activitie
 import { TaskQueue, siteQueue } from "../../contract/task-queue.ts";
 import { scoped } from "../../contract/temporal-scope.ts";
 import { secretVariable } from "../../runtime/environment.ts";
-import { ownerClient } from "../../runtime/owner-client.ts";
+import { type OwnerClient, ownerClient } from "../../runtime/owner-client.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
 import type { RoleContext } from "./role-context.ts";
@@ -14,6 +14,8 @@ import { DeviceSlots } from "./device-slots.ts";
 
 export interface DeviceRole {
   readonly link: ServerLink;
+  /** Replaces HTTP if the server is this process. */
+  readonly owner?: OwnerClient;
   readonly scope: string;
   /** Empty: the devices without a site. */
   readonly sites: readonly string[];
@@ -28,7 +30,7 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   const secrets = await openSecrets(context, role);
   const slots = new DeviceSlots(MAX_CALLS);
   const activities = withBatches(
-    slots.counted(createDeviceActivities({ registry, secrets, owner: ownerClient(role.link.access) })),
+    slots.counted(createDeviceActivities({ registry, secrets, owner: role.owner ?? ownerClient(role.link.access) })),
   );
   const options = { ...base, activities, shutdownGraceTime: "5s" } as const;
   const unused = { type: "fixed-size", numSlots: 2 } as const;
