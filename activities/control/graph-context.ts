@@ -1,8 +1,6 @@
 /** What the activities of the graph's owner share: the store, schemas by module set, devices and goals. */
-import { treeFromItems } from "../../codec/items.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import { FailureType } from "../../contract/failure.ts";
-import { renderGoal } from "../../goal/device-goal.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { readMemory } from "../../graph/device-memory.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -18,9 +16,10 @@ import type { DesiredDevice } from "../../services/desired-state.ts";
 import type { CompileContext } from "./compile-submission.ts";
 import { type GivenProfiles, knowledgeDocument } from "../device-knowledge.ts";
 import { profileOf } from "../device/device-session.ts";
-import { SchemaCache, must } from "../documents.ts";
+import { SchemaCache } from "../documents.ts";
 import { RefusedError } from "../to-application-failure.ts";
 import type { AccessControl } from "./admission/access-control.ts";
+import { GoalCache } from "./fleet/goal-cache.ts";
 
 export interface GraphActivityOptions {
   readonly store: GraphStore;
@@ -47,6 +46,7 @@ export class GraphContext implements CompileContext {
   readonly #registry: ProviderRegistry;
   readonly #profiles: GivenProfiles;
   readonly #schemas: SchemaCache;
+  readonly #goals: GoalCache;
 
   constructor({
     store,
@@ -64,6 +64,7 @@ export class GraphContext implements CompileContext {
     this.openSecrets = openSecrets;
     this.#registry = registry;
     this.#profiles = profiles;
+    this.#goals = new GoalCache(store.documents);
     this.#schemas = new SchemaCache((digest) => store.documents.getText(digest));
   }
 
@@ -130,7 +131,6 @@ export class GraphContext implements CompileContext {
 
   /** Digest of the goal that these items make. */
   async goalOf(moduleSet: string, items: Iterable<Item>): Promise<string> {
-    const schema = await this.schemaOf(moduleSet);
-    return this.store.documents.put(renderGoal(must("desired state", treeFromItems(schema, [...items]))));
+    return this.#goals.store(moduleSet, await this.schemaOf(moduleSet), [...items]);
   }
 }

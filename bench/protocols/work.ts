@@ -10,6 +10,7 @@ import type { Sample } from "../figure.ts";
 import type { WorkReport } from "../measure.ts";
 import { benchModules } from "../model/modules.ts";
 import type { ReadTask } from "./clients.ts";
+import { forgetReplies } from "../../providers/netconf/reply-cache.ts";
 
 function countLeafs(children: Children): number {
   let count = 0;
@@ -36,6 +37,7 @@ const samples: Sample[] = [];
 let facts: WorkReport["facts"] | undefined;
 const memoryBefore = process.memoryUsage.rss();
 while (samples.length < reads) {
+  forgetReplies();
   const stop = startClock();
   const { tree } = await connection.readConfig(schema);
   samples.push(stop());

@@ -32,10 +32,13 @@ import { listenSettings } from "./listen-settings.ts";
 import type { RoleContext } from "./role-context.ts";
 import { workerToken } from "./server-link.ts";
 import { withBatches } from "../../activities/fleet/run-batch.ts";
+import { localOwner } from "./local-owner.ts";
+import type { OwnerClient } from "../../runtime/owner-client.ts";
 
 export interface StartedServer {
   readonly api: string;
   readonly scope: string;
+  readonly owner: OwnerClient;
   readonly createWorker: () => Promise<Worker>;
 }
 
@@ -77,7 +80,12 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     workerToken: workerToken(),
   });
   closers.push(() => served.close());
-  return { api: served.address, scope, createWorker: () => controlWorker(context, { graph, temporal, scope }) };
+  return {
+    api: served.address,
+    scope,
+    owner: localOwner(graph.store),
+    createWorker: () => controlWorker(context, { graph, temporal, scope }),
+  };
 }
 
 async function openGraph(

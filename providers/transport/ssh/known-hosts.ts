@@ -19,10 +19,15 @@ export function knownKeys(
   file: { readonly path: string; readonly text: string },
   host: string,
   port: number,
+  which: "all" | "revoked" = "all",
 ): KnownKey[] {
+  // Each hashed line costs an HMAC, and the file may list a whole fleet.
+  const isWanted = (text: string): boolean => which === "all" || text.includes("@revoked");
+  if (!isWanted(file.text)) return [];
   const plain = host.toLowerCase();
   const exact = port === 22 ? plain : `[${plain}]:${String(port)}`;
   return file.text.split("\n").flatMap((line, index): KnownKey[] => {
+    if (!isWanted(line)) return [];
     const fields = line.trim().split(/\s+/u);
     const revoked = fields[0] === "@revoked";
     const [hosts = "", type = "", key] = revoked ? fields.slice(1) : fields;

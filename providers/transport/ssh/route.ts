@@ -74,7 +74,7 @@ async function resolveHop(wanted: JumpHost, settings: HostSettings, context: Hop
     identityFiles: paths("identityfile", DEFAULT_IDENTITIES),
     identitiesOnly: settings("identitiesonly")[0] === "yes",
     hostKey: wanted.hostKey,
-    knownKeys: await readKnownKeys(paths, alias ?? host, alias === undefined ? port : SSH_PORT),
+    knownKeys: await readKnownKeys(paths, alias ?? host, alias === undefined ? port : SSH_PORT, wanted.hostKey),
     legacyAlgorithms: enabledAlgorithms(settings),
     proxyCommand: context.jumpHosts === undefined ? proxyCommand(settings, tokens) : undefined,
     via: await previousHop(context.jumpHosts ?? proxyJumps(settings, files), context),
@@ -124,12 +124,20 @@ function withIdentityAgent(proof: Credentials["proof"], paths: PathsOf): Credent
   return { kind: "agent", socket: socket === "none" ? undefined : socket };
 }
 
-async function readKnownKeys(paths: PathsOf, host: string, port: number): Promise<readonly KnownKey[]> {
+async function readKnownKeys(
+  paths: PathsOf,
+  host: string,
+  port: number,
+  check: HostKeyCheck,
+): Promise<readonly KnownKey[]> {
+  const which = check.kind === "pinned" ? "revoked" : "all";
   const files = [
     ...paths("userknownhostsfile", ["~/.ssh/known_hosts"]),
     ...paths("globalknownhostsfile", ["/etc/ssh/ssh_known_hosts"]),
   ];
-  const keys = files.map(async (path) => knownKeys({ path, text: (await readIfPresent(path)) ?? "" }, host, port));
+  const keys = files.map(async (path) =>
+    knownKeys({ path, text: (await readIfPresent(path)) ?? "" }, host, port, which),
+  );
   return (await Promise.all(keys)).flat();
 }
 
