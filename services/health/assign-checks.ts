@@ -16,9 +16,11 @@ type Service = Pick<ServiceState, "name" | "details">;
 
 export function assignChecks(
   device: SelectableDevice & { readonly id: DeviceId },
-  services: readonly Service[],
+  all: readonly Service[],
   { checks = [], serviceChecks }: CheckOptions,
 ): readonly AssignedCheck[] {
+  // A service that waits for a precondition changes nothing on the device.
+  const services = all.filter(({ details }) => !details?.resources?.some((each) => each.device === device.id && each.preconditions !== undefined));
   const applies = ({ devices }: CheckSpec): boolean => devices?.some((each) => selects(each, device)) ?? true;
   const requested = checks
     .filter(applies)

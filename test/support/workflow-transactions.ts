@@ -88,8 +88,8 @@ export class FakeTransactions {
     return {
       beginTransaction: async ({ input, parent }) => {
         const devices = input.devices.map((target): DeviceProgress => {
-          const { commitClass } = this.#world.device(target.device);
-          return { ...target, commitClass, reference: referenceTo(target.device), state: "intended", commits: 0 };
+          const { commitClass, health } = this.#world.device(target.device);
+          return { ...target, commitClass, ...(health && { health }), reference: referenceTo(target.device), state: "intended", commits: 0 };
         });
         const decision = this.#early.get(input.transaction);
         await journal.open({
@@ -144,6 +144,8 @@ export class FakeTransactions {
       preflightDevices: (batch) => each("check", batch, preflight),
       writeDevices: (batch) => each("prepare", batch, (device, progress) => this.#write(batch, device, progress)),
       verifyDevices: (batch) => each("verify", batch, () => DONE),
+      recordBaselines: (batch) => each("baseline", batch, () => DONE),
+      checkHealth: (batch) => each("health", batch, () => DONE),
       resolveDevices: (batch) =>
         each(this.decision(batch.transaction) === "confirm" ? "confirm" : "cancel", batch, (device, progress) =>
           this.#resolve(batch, device, progress),

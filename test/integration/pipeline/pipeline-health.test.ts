@@ -3,6 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { PlanDetail, PlanSummary, StartedSubmission } from "../../../contract/api.ts";
+import type { StateReport } from "../../../contract/api/state.ts";
 import { SimulatedNetwork } from "../../../simulator/operational/network.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { DEVICE_KINDS, type DeviceKind, TWO_PHASE } from "../../faults/device-kinds.ts";
@@ -91,6 +92,31 @@ it("rolls a change that drops a BGP session back on every device, of every proto
   );
   expect(running(devices)).toEqual(before);
   expect((await site.apply(await site.put(service("all", [DESCRIPTION]), BGP_STAYS_UP))).state).toBe("applied");
+
+  const status = JSON.parse((await tenure("resource", "status", "all*", "--json")).out) as StateReport;
+  expect(status.devices.map(({ resources }) => resources.map(({ state }) => state))).toEqual(
+    devices.map((_, index) => [(index ^ 1) < devices.length ? "established" : "active", "up"]),
+  );
+});
+
+it("checks and shows the status of a declared resource", async () => {
+  const [device] = await routers("port", [TWO_PHASE]);
+  const text = "{kind: Interface, name: uplink, targets: [port1], spec: {name: eth0, description: uplink}}";
+  const plan = await site.put(text, { checks: [{ check: "resources" }] });
+  expect((await site.section(plan, "port1")).checks).toMatchObject([{ id: "eth0", state: "up", service: "uplink" }]);
+  expect((await site.apply(plan)).state).toBe("applied");
+  device?.edit(portXml("<config><enabled>false</enabled></config>"));
+  const { code, out } = await tenure("resource", "status", "--service", "uplink");
+  expect([code, out.split("\n")[1]?.split(/ +/u)]).toEqual([3, ["port1", "Interface", "eth0", "down", "up", "uplink"]]);
+  expect((await tenure("state", "port1", "/interfaces/interface/state/oper-status")).out).toContain('oper-status "DOWN"');
+});
+
+it("stops a rollout whose canary fails its check", async () => {
+  const devices = await routers("wave");
+  const set = await tenure("set", "wave*", WRONG_AS.path, "64999", "--canary", "1", "--check", "bgp", "--check-delay", "0s", "--settle", "0s", "--json");
+  expect(set.err).toBe("");
+  expect(outcomes(await site.apply(JSON.parse(set.out) as PlanSummary))).toEqual(["not-applied", "rolled-back"]);
+  expect(devices.slice(1).flatMap(writesTo)).toEqual([]);
 });
 
 it("rolls back only the failing device of a per-device plan", async () => {

@@ -3,7 +3,7 @@ import type { YangSource } from "../../../model/yang/compile-yang.ts";
 
 const BODIES = {
   "openconfig-interfaces": `container interfaces { list interface { key name; leaf name { type string; }
-    container config { leaf enabled { type boolean; } leaf description { type string; } }
+    container config { leaf name { type string; } leaf type { type string; } leaf enabled { type boolean; } leaf description { type string; } }
     container state { config false; leaf oper-status { type enumeration { enum UP; enum DOWN; } }
       leaf in-errors { type uint64; } leaf power { type decimal64 { fraction-digits 2; } } }
     container subinterfaces { list subinterface { key index; leaf index { type uint32; }

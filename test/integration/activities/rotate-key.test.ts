@@ -1,0 +1,68 @@
+import { randomBytes } from "node:crypto";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { rotateKey } from "../../../activities/control/rekey/rotate-key.ts";
+import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { readKeyRing } from "../../../runtime/secret-keys.ts";
+import { type Sealed, type SecretBox, openSecretBox } from "../../../runtime/secrets.ts";
+
+const SECRET = { device: "d-1", path: "/m:password", type: "string", text: "clear" } as const;
+let store: GraphStore;
+let oldBox: SecretBox;
+let sealed: Sealed<"string">;
+
+const keys = async (): Promise<readonly string[]> => (await readKeyRing(store.paths.secretKeys)).keys.map((key) => key.toString("base64"));
+const decrypted = async (): Promise<string> => (await openSecretBox(store.paths.secretKeys)).unseal(sealed, SECRET, await store.sealedDocuments.get(sealed));
+
+beforeEach(async () => {
+  store = await openStore({ dataFolder: await mkdtemp(join(tmpdir(), "tenure-rotate-")) });
+  oldBox = await openSecretBox(store.paths.secretKeys);
+  ({ sealed } = oldBox.seal(SECRET));
+  await store.sealedDocuments.put(sealed, oldBox.seal(SECRET).ciphertext);
+});
+afterEach(async () => {
+  vi.unstubAllEnvs();
+  await store.close();
+  await rm(store.paths.folder, { recursive: true });
+});
+
+it("completes an interrupted rotation, and rotates again", async () => {
+  vi.spyOn(store.sealedDocuments, "replace").mockRejectedValueOnce(new Error("disk full"));
+  await expect(rotateKey(store, "operator1")).rejects.toThrow("disk full");
+  const [, next] = await keys();
+  await rotateKey(store, "operator1");
+  expect(await keys()).toEqual([next]);
+  await rotateKey(store, "operator1");
+  expect(await decrypted()).toBe("clear");
+  await store.rebuild();
+  expect(await store.check()).toEqual([]);
+});
+
+it("makes the old key useless for reading and writing", async () => {
+  await rotateKey(store, "operator1");
+  const stored = await store.sealedDocuments.get(sealed);
+  expect(() => oldBox.unseal(sealed, SECRET, stored)).toThrow("is not in");
+  await expect(store.sealedDocuments.put(sealed, oldBox.seal(SECRET).ciphertext)).rejects.toThrow("is retired");
+});
+
+it("rotates to the last key of TENURE_SECRET_KEYS", async () => {
+  const [old = ""] = await keys();
+  const next = randomBytes(32).toString("base64");
+  vi.stubEnv("TENURE_SECRET_KEYS", old);
+  await expect(rotateKey(store, "operator1")).rejects.toThrow("append a new key");
+  vi.stubEnv("TENURE_SECRET_KEYS", `${old},${next}`);
+  await rotateKey(store, "operator1");
+  vi.stubEnv("TENURE_SECRET_KEYS", next);
+  expect(await decrypted()).toBe("clear");
+});
+
+it("changes nothing if a ciphertext is damaged or work is unfinished", async () => {
+  const before = await keys();
+  await store.sealedDocuments.replace(sealed, Buffer.alloc(40, 1));
+  await expect(rotateKey(store, "operator1")).rejects.toThrow("cannot decrypt");
+  await store.locks.request({ request: "import/i-1", keys: ["device/d-1"], workflowId: "import/i-1", transaction: undefined });
+  await expect(rotateKey(store, "operator1")).rejects.toThrow("holds a lock");
+  expect(await keys()).toEqual(before);
+});

@@ -1,0 +1,132 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { z } from "zod";
+import { checkOptions } from "../../../../client/cli/health/check-flags.ts";
+import { type Result, formatDiagnostic } from "../../../../model/diagnostic.ts";
+import { compileYang } from "../../../../model/yang/compile-yang.ts";
+import { standardProfile } from "../../../../plan/device/standard-profile.ts";
+import type { CheckSubject } from "../../../../plan/documents/health-check.ts";
+import { stateFromJson } from "../../../../providers/read-state.ts";
+import { readSubmission } from "../../../../services/documents/documents.ts";
+import { checkFileSchema, readCheckFile } from "../../../../services/health/check-file.ts";
+import type { CheckSpec } from "../../../../services/health/check-spec.ts";
+import { instanceChecks } from "../../../../services/health/compile-checks.ts";
+import { DeviceState, devicePath } from "../../../../services/health/device-state.ts";
+import { checkFailures, readBaseline } from "../../../../services/health/run-checks.ts";
+import { BGP, ROUTER_MODULES } from "../../../support/health/routers.ts";
+import { jsonTree } from "../../../support/json-tree.ts";
+import { valueOf } from "../../../support/results.ts";
+
+const schema = valueOf(compileYang(ROUTER_MODULES, { implement: "all", features: "all" }));
+const model = { schema, profile: standardProfile("netconf") };
+const STATE = "/interfaces/interface/state";
+const errors = (result: Result<unknown>): string => (result.kind === "ok" ? "" : result.diagnostics.map(formatDiagnostic).join("\n"));
+
+type Ports = Readonly<Record<string, object>>;
+const ports = (states: Ports): object => ({
+  "openconfig-interfaces:interfaces": { interface: Object.entries(states).map(([name, state]) => ({ name, state })) },
+});
+const device = (data: object): DeviceState =>
+  new DeviceState(model, () => Promise.resolve(stateFromJson(schema, JSON.stringify(data), { ...model, target: "r1" })));
+
+async function failures(check: CheckSubject, before: Ports, after: Ports): Promise<readonly string[]> {
+  const baseline = await readBaseline(check, device(ports(before)), jsonTree(schema, ports({ a: {} })));
+  return checkFailures(check, device(ports(after)), baseline);
+}
+
+describe("status checks", () => {
+  const [up, down] = [{ "oper-status": "UP" }, { "oper-status": "DOWN" }];
+  const stayUp = { kind: "stay-up", of: "Interface", except: ["x*", "y"] } as const;
+
+  it("report what was up and is down or missing, unless excepted", async () => {
+    expect(await failures(stayUp, { a: up, b: up, c: down, d: up, x1: up, "y.5": up }, { a: down, c: down, d: up })).toEqual([
+      "interface a was up and is down",
+      "interface b was up and is missing",
+    ]);
+  });
+
+  it("do not pass because state is hidden", async () => {
+    await expect(failures(stayUp, { a: {} }, {})).rejects.toThrow("reports no status");
+    const isDown = { kind: "status", of: "Interface", id: "a", state: "down" } as const;
+    expect(await failures(isDown, {}, { a: {} })).toEqual(["interface a is unknown, expected down"]);
+    expect(await failures(isDown, {}, { a: down })).toEqual([]);
+  });
+});
+
+describe("path checks", () => {
+  const count = (text: string): object => ({ "in-errors": text, power: "-3.50" });
+
+  it.each([
+    ["/in-errors", "value - before == 1", { a: count("9007199254740994") }, /^$/u],
+    ["/in-errors", "before == null || value == before", { a: count("9007199254740993"), b: count("1") }, /^$/u],
+    ["/power", "value > -7", { a: count("0") }, /^$/u],
+    ["/in-errors", "value < 5", { a: count("0"), b: count("7") }, /^[^;]*'b'.* is 7, expected value < 5$/u],
+    ["", "value['in-errors'] == 0", { a: count("7") }, /is \{in-errors: 7\}/u],
+    ["/in-errors", "true", {}, /no data/u],
+    ["/in-errors", "before == null", { b: count("0") }, /'a'.* no longer exists/u],
+    ["/in-errors", "true", { a: count("0"), b: count("many") }, /'b'.*invalid value/u],
+    ["/in-errors", "value + 1", { a: count("0") }, /not a boolean/u],
+    ["", "value.typo == 1", { a: count("0") }, /No such key/u],
+  ])("%s: %s", async (leaf, condition, after, expected) => {
+    const found = await failures({ kind: "path", path: STATE + leaf, condition }, { a: count("9007199254740993") }, after);
+    expect(found.join(";")).toMatch(expected);
+  });
+
+  it("never see a secret in state data", async () => {
+    const neighbor = [{ "neighbor-address": "192.0.2.1", state: { "session-state": "IDLE", "auth-password": "hidden" } }];
+    const protocols = { protocol: [{ identifier: "BGP", name: "BGP", bgp: { neighbors: { neighbor } } }] };
+    const state = device({ "openconfig-network-instance:network-instances": { "network-instance": [{ name: "default", protocols }] } });
+    const path = `${BGP}/neighbors/neighbor/state`;
+    expect([...(await state.values(path)).values.values()]).toEqual([{ "session-state": "IDLE" }]);
+    expect(errors(devicePath(model, `${path}/auth-password`))).toContain("cannot be checked");
+  });
+});
+
+describe("checks in a definition", () => {
+  function compile(check: object, params: object = {}): Result<readonly CheckSpec[]> {
+    const text = `kind: definition\nname: d\nversion: 1\nrules: [{path: /x}]\nchecks:\n  - ${JSON.stringify(check)}`;
+    const [definition] = valueOf(readSubmission([{ name: "d.yaml", text }])).definitions;
+    if (definition === undefined) throw new Error("no definition");
+    return instanceChecks(definition, params, { device: "r1", schema, isSecret: () => false });
+  }
+
+  it("keep parameters as values", () => {
+    const check = { check: "path", for: "p in params.ports", path: "/interfaces/interface[name='${p}']", condition: "value.name == ${p} || ${1 + 1} == 0" };
+    expect(valueOf(compile(check, { ports: [`a']/"b`] }))).toEqual([
+      { check: "path", path: `/interfaces/interface[name='a'']/"b']`, condition: `value.name == "a']/\\"b" || 2 == 0` },
+    ]);
+  });
+
+  it.each([
+    [{ check: "path", path: "/interfaces/${device}", condition: "true" }, "quoted key value"],
+    [{ check: "path", path: STATE, condition: "value == '${device}'" }, "remove the quotes"],
+    [{ check: "path", path: `${STATE}/typo`, condition: "true" }, "no node"],
+    [{ check: "bgp", name: "x" }, "unknown field name"],
+    [{ check: "bgp-peer", address: "${device}" }, "IPv4 or IPv6"],
+  ])("locate the error in %j", (check, message) => {
+    expect(errors(compile(check))).toMatch(new RegExp(`d.yaml:6:.*${message}`, "su"));
+  });
+});
+
+describe("check files and options", () => {
+  it.each([
+    ["check: ospf", "expected check: interfaces"],
+    ["{check: bgp, settle: 30}", "expected a duration"],
+    ["{check: path, path: /a, condition: valeu == 1}", "there is no valeu"],
+  ])("locate the error in %s", (check, message) => {
+    expect(errors(readCheckFile("c.yaml", `checks:\n  - ${check}`))).toMatch(new RegExp(`c.yaml:2:.*${message}`, "su"));
+  });
+
+  it("apply --settle where a check has no time of its own", () => {
+    const { checks } = checkOptions({ check: ["bgp-peer=2001:db8::1@red"], checks: ["examples/checks/uplinks.yaml"], settle: "2m" });
+    expect(checks).toMatchObject([{ address: "2001:db8::1", vrf: "red", settle: "2m" }, { settle: "2m" }, { settle: "2m" }, { settle: "0s" }]);
+    expect(() => checkOptions({ check: ["bgp=1"] })).toThrow("invalid --check");
+  });
+
+  it("match the published schema", () => {
+    const file = "docs/schemas/checks.schema.json";
+    const generated = `${JSON.stringify(z.toJSONSchema(checkFileSchema, { io: "input" }), null, 2)}\n`;
+    if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(file, generated);
+    expect(JSON.parse(readFileSync(file, "utf8"))).toEqual(JSON.parse(generated));
+  });
+});
