@@ -20,7 +20,9 @@ export function assignChecks(
   { checks = [], serviceChecks }: CheckOptions,
 ): readonly AssignedCheck[] {
   // A service that waits for a precondition changes nothing on the device.
-  const services = all.filter(({ details }) => !details?.resources?.some((each) => each.device === device.id && each.preconditions !== undefined));
+  const services = all.filter(
+    ({ details }) => !details?.resources?.some((each) => each.device === device.id && each.preconditions !== undefined),
+  );
   const applies = ({ devices }: CheckSpec): boolean => devices?.some((each) => selects(each, device)) ?? true;
   const requested = checks
     .filter(applies)

@@ -89,7 +89,14 @@ export class FakeTransactions {
       beginTransaction: async ({ input, parent }) => {
         const devices = input.devices.map((target): DeviceProgress => {
           const { commitClass, health } = this.#world.device(target.device);
-          return { ...target, commitClass, ...(health && { health }), reference: referenceTo(target.device), state: "intended", commits: 0 };
+          return {
+            ...target,
+            commitClass,
+            ...(health && { health }),
+            reference: referenceTo(target.device),
+            state: "intended",
+            commits: 0,
+          };
         });
         const decision = this.#early.get(input.transaction);
         await journal.open({

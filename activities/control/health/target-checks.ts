@@ -4,7 +4,12 @@ import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
 import type { ChecksDocument, ProposalDocument } from "../../../contract/documents.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DesiredDevice, RevisionBody, ServiceState } from "../../../services/desired-state.ts";
-import { type CheckOptions, assignChecks, monitoredResources, selects } from "../../../services/health/assign-checks.ts";
+import {
+  type CheckOptions,
+  assignChecks,
+  monitoredResources,
+  selects,
+} from "../../../services/health/assign-checks.ts";
 import { canonicalText, readFormat } from "../../documents.ts";
 import { RefusedError } from "../../to-application-failure.ts";
 import type { GraphContext } from "../graph-context.ts";
@@ -31,12 +36,21 @@ export async function linkedServices(
 /** A requested check must not silently check nothing. */
 export async function refuseUnusedChecks(context: GraphContext, request: StorePlanRequest): Promise<void> {
   await refuseUnknownDevices(context, request);
-  const { options: { checks = [] }, proposal } = request;
+  const {
+    options: { checks = [] },
+    proposal,
+  } = request;
   if (proposal === undefined || !checks.some(({ check }) => check === "resources")) return;
   const { body } = await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
   const { services } = await readFormat<RevisionBody>(context.read, body, "tenure-revision/1");
-  if (services.some((each) => each.kind === "put" && each.targets.some((id) => monitoredResources(each, id).length > 0))) return;
-  throw new RefusedError("health check resources: this change puts no Interface or BGPPeer resource. No plan was made.", []);
+  if (
+    services.some((each) => each.kind === "put" && each.targets.some((id) => monitoredResources(each, id).length > 0))
+  )
+    return;
+  throw new RefusedError(
+    "health check resources: this change puts no Interface or BGPPeer resource. No plan was made.",
+    [],
+  );
 }
 
 async function refuseUnknownDevices(

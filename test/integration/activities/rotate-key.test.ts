@@ -13,8 +13,10 @@ let store: GraphStore;
 let oldBox: SecretBox;
 let sealed: Sealed<"string">;
 
-const keys = async (): Promise<readonly string[]> => (await readKeyRing(store.paths.secretKeys)).keys.map((key) => key.toString("base64"));
-const decrypted = async (): Promise<string> => (await openSecretBox(store.paths.secretKeys)).unseal(sealed, SECRET, await store.sealedDocuments.get(sealed));
+const keys = async (): Promise<readonly string[]> =>
+  (await readKeyRing(store.paths.secretKeys)).keys.map((key) => key.toString("base64"));
+const decrypted = async (): Promise<string> =>
+  (await openSecretBox(store.paths.secretKeys)).unseal(sealed, SECRET, await store.sealedDocuments.get(sealed));
 
 beforeEach(async () => {
   store = await openStore({ dataFolder: await mkdtemp(join(tmpdir(), "tenure-rotate-")) });
@@ -62,7 +64,12 @@ it("changes nothing if a ciphertext is damaged or work is unfinished", async () 
   const before = await keys();
   await store.sealedDocuments.replace(sealed, Buffer.alloc(40, 1));
   await expect(rotateKey(store, "operator1")).rejects.toThrow("cannot decrypt");
-  await store.locks.request({ request: "import/i-1", keys: ["device/d-1"], workflowId: "import/i-1", transaction: undefined });
+  await store.locks.request({
+    request: "import/i-1",
+    keys: ["device/d-1"],
+    workflowId: "import/i-1",
+    transaction: undefined,
+  });
   await expect(rotateKey(store, "operator1")).rejects.toThrow("holds a lock");
   expect(await keys()).toEqual(before);
 });

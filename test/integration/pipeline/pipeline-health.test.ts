@@ -108,12 +108,28 @@ it("checks and shows the status of a declared resource", async () => {
   device?.edit(portXml("<config><enabled>false</enabled></config>"));
   const { code, out } = await tenure("resource", "status", "--service", "uplink");
   expect([code, out.split("\n")[1]?.split(/ +/u)]).toEqual([3, ["port1", "Interface", "eth0", "down", "up", "uplink"]]);
-  expect((await tenure("state", "port1", "/interfaces/interface/state/oper-status")).out).toContain('oper-status "DOWN"');
+  expect((await tenure("state", "port1", "/interfaces/interface/state/oper-status")).out).toContain(
+    'oper-status "DOWN"',
+  );
 });
 
 it("stops a rollout whose canary fails its check", async () => {
   const devices = await routers("wave");
-  const set = await tenure("set", "wave*", WRONG_AS.path, "64999", "--canary", "1", "--check", "bgp", "--check-delay", "0s", "--settle", "0s", "--json");
+  const set = await tenure(
+    "set",
+    "wave*",
+    WRONG_AS.path,
+    "64999",
+    "--canary",
+    "1",
+    "--check",
+    "bgp",
+    "--check-delay",
+    "0s",
+    "--settle",
+    "0s",
+    "--json",
+  );
   expect(set.err).toBe("");
   expect(outcomes(await site.apply(JSON.parse(set.out) as PlanSummary))).toEqual(["not-applied", "rolled-back"]);
   expect(devices.slice(1).flatMap(writesTo)).toEqual([]);

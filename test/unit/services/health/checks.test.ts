@@ -20,14 +20,17 @@ import { valueOf } from "../../../support/results.ts";
 const schema = valueOf(compileYang(ROUTER_MODULES, { implement: "all", features: "all" }));
 const model = { schema, profile: standardProfile("netconf") };
 const STATE = "/interfaces/interface/state";
-const errors = (result: Result<unknown>): string => (result.kind === "ok" ? "" : result.diagnostics.map(formatDiagnostic).join("\n"));
+const errors = (result: Result<unknown>): string =>
+  result.kind === "ok" ? "" : result.diagnostics.map(formatDiagnostic).join("\n");
 
 type Ports = Readonly<Record<string, object>>;
 const ports = (states: Ports): object => ({
   "openconfig-interfaces:interfaces": { interface: Object.entries(states).map(([name, state]) => ({ name, state })) },
 });
 const device = (data: object): DeviceState =>
-  new DeviceState(model, () => Promise.resolve(stateFromJson(schema, JSON.stringify(data), { ...model, target: "r1" })));
+  new DeviceState(model, () =>
+    Promise.resolve(stateFromJson(schema, JSON.stringify(data), { ...model, target: "r1" })),
+  );
 
 async function failures(check: CheckSubject, before: Ports, after: Ports): Promise<readonly string[]> {
   const baseline = await readBaseline(check, device(ports(before)), jsonTree(schema, ports({ a: {} })));
@@ -39,10 +42,9 @@ describe("status checks", () => {
   const stayUp = { kind: "stay-up", of: "Interface", except: ["x*", "y"] } as const;
 
   it("report what was up and is down or missing, unless excepted", async () => {
-    expect(await failures(stayUp, { a: up, b: up, c: down, d: up, x1: up, "y.5": up }, { a: down, c: down, d: up })).toEqual([
-      "interface a was up and is down",
-      "interface b was up and is missing",
-    ]);
+    expect(
+      await failures(stayUp, { a: up, b: up, c: down, d: up, x1: up, "y.5": up }, { a: down, c: down, d: up }),
+    ).toEqual(["interface a was up and is down", "interface b was up and is missing"]);
   });
 
   it("do not pass because state is hidden", async () => {
@@ -68,14 +70,22 @@ describe("path checks", () => {
     ["/in-errors", "value + 1", { a: count("0") }, /not a boolean/u],
     ["", "value.typo == 1", { a: count("0") }, /No such key/u],
   ])("%s: %s", async (leaf, condition, after, expected) => {
-    const found = await failures({ kind: "path", path: STATE + leaf, condition }, { a: count("9007199254740993") }, after);
+    const found = await failures(
+      { kind: "path", path: STATE + leaf, condition },
+      { a: count("9007199254740993") },
+      after,
+    );
     expect(found.join(";")).toMatch(expected);
   });
 
   it("never see a secret in state data", async () => {
-    const neighbor = [{ "neighbor-address": "192.0.2.1", state: { "session-state": "IDLE", "auth-password": "hidden" } }];
+    const neighbor = [
+      { "neighbor-address": "192.0.2.1", state: { "session-state": "IDLE", "auth-password": "hidden" } },
+    ];
     const protocols = { protocol: [{ identifier: "BGP", name: "BGP", bgp: { neighbors: { neighbor } } }] };
-    const state = device({ "openconfig-network-instance:network-instances": { "network-instance": [{ name: "default", protocols }] } });
+    const state = device({
+      "openconfig-network-instance:network-instances": { "network-instance": [{ name: "default", protocols }] },
+    });
     const path = `${BGP}/neighbors/neighbor/state`;
     expect([...(await state.values(path)).values.values()]).toEqual([{ "session-state": "IDLE" }]);
     expect(errors(devicePath(model, `${path}/auth-password`))).toContain("cannot be checked");
@@ -91,7 +101,12 @@ describe("checks in a definition", () => {
   }
 
   it("keep parameters as values", () => {
-    const check = { check: "path", for: "p in params.ports", path: "/interfaces/interface[name='${p}']", condition: "value.name == ${p} || ${1 + 1} == 0" };
+    const check = {
+      check: "path",
+      for: "p in params.ports",
+      path: "/interfaces/interface[name='${p}']",
+      condition: "value.name == ${p} || ${1 + 1} == 0",
+    };
     expect(valueOf(compile(check, { ports: [`a']/"b`] }))).toEqual([
       { check: "path", path: `/interfaces/interface[name='a'']/"b']`, condition: `value.name == "a']/\\"b" || 2 == 0` },
     ]);
@@ -118,8 +133,17 @@ describe("check files and options", () => {
   });
 
   it("apply --settle where a check has no time of its own", () => {
-    const { checks } = checkOptions({ check: ["bgp-peer=2001:db8::1@red"], checks: ["examples/checks/uplinks.yaml"], settle: "2m" });
-    expect(checks).toMatchObject([{ address: "2001:db8::1", vrf: "red", settle: "2m" }, { settle: "2m" }, { settle: "2m" }, { settle: "0s" }]);
+    const { checks } = checkOptions({
+      check: ["bgp-peer=2001:db8::1@red"],
+      checks: ["examples/checks/uplinks.yaml"],
+      settle: "2m",
+    });
+    expect(checks).toMatchObject([
+      { address: "2001:db8::1", vrf: "red", settle: "2m" },
+      { settle: "2m" },
+      { settle: "2m" },
+      { settle: "0s" },
+    ]);
     expect(() => checkOptions({ check: ["bgp=1"] })).toThrow("invalid --check");
   });
 
