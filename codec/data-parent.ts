@@ -39,7 +39,7 @@ export class OpenParent implements DataPlace {
     this.schema = schema;
     this.names = names;
     this.mark = mark;
-    this.keys = schema?.kind === "list" ? new Array<ReadKey>(schema.keys.length).fill(undefined) : NO_KEYS;
+    this.keys = schema?.kind === "list" ? schema.keys.map(() => undefined) : NO_KEYS;
     this.position = schema?.kind === "list" && schema.keys.length === 0 ? parent?.count(schema.id) : undefined;
   }
 

@@ -79,6 +79,8 @@ export class TreeAssembler {
   readonly #schema: Schema;
   readonly #options: ReadDataOptions;
   readonly #locate: Locate;
+  /** Marks only locate a duplicate that is an error. */
+  readonly #keepsMarks: boolean;
   /** How many more findings get words that cost a look at all that stands beside: a hostile text could hold millions. */
   #explained = MAX_EXPLAINED;
 
@@ -86,6 +88,7 @@ export class TreeAssembler {
     this.#schema = schema;
     this.#options = options;
     this.#locate = locate;
+    this.#keepsMarks = !this.tolerates("duplicate");
     this.root = new OpenParent(undefined, undefined, namesBelow(schema, undefined), 0);
   }
 
@@ -324,7 +327,7 @@ export class TreeAssembler {
       this.duplicate(this.placeOf(parent, node), node.schema, mark, first);
     } else {
       parent.children.set(key, node);
-      parent.marks.push(mark);
+      if (this.#keepsMarks) parent.marks.push(mark);
     }
   }
 

@@ -10,6 +10,7 @@ import type { OpenParent } from "../data-parent.ts";
 import type { ReadTree } from "../data-scope.ts";
 import { type JsonCursor, JsonValueCursor } from "./json-cursor.ts";
 import { type JsonValue, formatJson, memberOf } from "./json-value.ts";
+import { type KnownMember, KnownMembers } from "./known-members.ts";
 import { type JsonLimits, readJson } from "./parse-json.ts";
 import { builtInTypes, opaqueFromJson, originAnnotation, originFromJson, sealedFromJson } from "./tenure-form.ts";
 import { type JsonQuirk, JsonValueReader, describeKind } from "./value-from-json.ts";
@@ -62,11 +63,11 @@ class JsonDataReader {
   }
 
   read(cursor: JsonCursor): Result<ReadTree> {
-    this.#object(cursor, this.#assembler.root);
+    this.#object(cursor, this.#assembler.root, new KnownMembers());
     return this.#assembler.result();
   }
 
-  #object(cursor: JsonCursor, parent: OpenParent): void {
+  #object(cursor: JsonCursor, parent: OpenParent, members: KnownMembers): void {
     if (cursor.kind() !== "object") {
       this.#wrongType(cursor, "an object", parent);
       return;
@@ -74,14 +75,15 @@ class JsonDataReader {
     let seen: Set<DataSchemaNode> | undefined;
     let annotations: Annotations | undefined;
     cursor.enterObject();
-    for (let name = cursor.nextMember(); name !== undefined; name = cursor.nextMember()) {
-      if (name.startsWith("@")) {
+    for (let name = cursor.nextMember(members.likely); name !== undefined; name = cursor.nextMember(members.likely)) {
+      const known = members.find(name);
+      if (known === undefined && name.startsWith("@")) {
         annotations ??= new Map();
         this.#annotation(cursor, parent, name, annotations);
         continue;
       }
-      const schema = this.#schemaOf(cursor, parent, name);
-      if (schema === undefined || this.#assembler.skips(parent, schema)) {
+      const schema = known?.schema ?? this.#schemaOf(cursor, parent, name);
+      if (schema === undefined || (known === undefined && this.#assembler.skips(parent, schema))) {
         cursor.value();
         continue;
       }
@@ -95,7 +97,7 @@ class JsonDataReader {
         }
         seen.add(schema);
       }
-      this.#member(cursor, schema, parent);
+      this.#member(cursor, known ?? members.add(name, schema), parent);
     }
     if (annotations !== undefined) this.#annotate(parent, annotations);
   }
@@ -137,12 +139,13 @@ class JsonDataReader {
     return undefined;
   }
 
-  #member(cursor: JsonCursor, schema: DataSchemaNode, parent: OpenParent): void {
+  #member(cursor: JsonCursor, member: KnownMember, parent: OpenParent): void {
+    const { schema } = member;
     const mark = cursor.mark();
     switch (schema.kind) {
       case "container": {
         const open = this.#assembler.open(parent, schema, mark);
-        this.#object(cursor, open);
+        this.#object(cursor, open, member.below);
         this.#assembler.close(open);
         return;
       }
@@ -151,12 +154,12 @@ class JsonDataReader {
         while (cursor.nextItem()) {
           const open = this.#assembler.open(parent, schema, cursor.mark());
           const isEntry = cursor.kind() === "object";
-          this.#object(cursor, open);
+          this.#object(cursor, open, member.below);
           if (isEntry) this.#assembler.close(open);
         }
         return;
       case "leaf": {
-        const value = this.#value(cursor, schema, parent);
+        const value = this.#value(cursor, schema, parent, member);
         this.#assembler.leaf(parent, schema, value, this.#assembler.originOf(schema, value, "none"), mark);
         return;
       }
@@ -164,7 +167,7 @@ class JsonDataReader {
         if (!this.#enterArray(cursor, schema, parent)) return;
         while (cursor.nextItem()) {
           const at = cursor.mark();
-          const value = this.#value(cursor, schema, parent);
+          const value = this.#value(cursor, schema, parent, member);
           if (value !== undefined) this.#assembler.leafListEntry(parent, schema, value, at);
         }
         return;
@@ -195,15 +198,17 @@ class JsonDataReader {
     return ok({ encoding: "json", content: formatJson(json, { layout: "compact" }) });
   }
 
-  #value(cursor: JsonCursor, schema: LeafSchema | LeafListSchema, parent: OpenParent): Value | undefined {
+  #value(cursor: JsonCursor, schema: LeafSchema | LeafListSchema, parent: OpenParent, member: KnownMember): Value | undefined {
     const mark = cursor.mark();
     const kind = cursor.kind();
     const json = kind === "object" || kind === "array" ? cursor.value() : cursor.scalar();
+    const known = member.recall(json);
+    if (known !== undefined) return known;
     const result: Result<Value> =
       json.kind === "object" && this.#dialect === "tenure" && !(schema.kind === "leaf" && schema.isKey)
         ? sealedFromJson(json, builtInTypes(simpleTypesOf(schema.type)))
         : this.#values.read(schema, json);
-    if (result.kind === "ok" && result.warnings.length === 0) return result.value;
+    if (result.kind === "ok" && result.warnings.length === 0) return member.remember(json, result.value);
     return this.#assembler.leafValue(parent, schema, { result, text: scalarText(json) }, mark);
   }
 

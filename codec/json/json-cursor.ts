@@ -18,8 +18,8 @@ export interface JsonCursor {
   /** Where it starts in the text, as an offset. */
   mark(): number;
   enterObject(): void;
-  /** The next name, or undefined behind the last member. */
-  nextMember(): string | undefined;
+  /** The next name, or undefined behind the last member. `likely` is a guess that saves time; it must need no escapes. */
+  nextMember(likely?: string): string | undefined;
   /** Where the name starts that `nextMember` gave last, as long as its value has not been read. */
   nameMark(): number;
   enterArray(): void;

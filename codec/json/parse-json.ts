@@ -160,11 +160,11 @@ class JsonReader implements JsonCursor {
     this.#enter(undefined);
   }
 
-  nextMember(): string | undefined {
+  nextMember(likely?: string): string | undefined {
     if (!this.#nextPart(Character.CloseBrace, "}")) return undefined;
     if (this.#text.charCodeAt(this.#at) !== Character.Quote) this.#fail("a member name in double quotes");
     this.#name = this.#at;
-    const name = this.#string();
+    const name = likely !== undefined && this.#skipsString(likely) ? likely : this.#string();
     this.#blanks();
     if (this.#text.charCodeAt(this.#at) !== Character.Colon) this.#fail("':' after the member name");
     this.#at += 1;
@@ -277,6 +277,13 @@ class JsonReader implements JsonCursor {
     if (!this.#text.startsWith(word, this.#at)) this.#fail("a value");
     this.#at += word.length;
     return value;
+  }
+
+  #skipsString(text: string): boolean {
+    const end = this.#at + 1 + text.length;
+    if (this.#text.charCodeAt(end) !== Character.Quote || this.#text.slice(this.#at + 1, end) !== text) return false;
+    this.#at = end + 1;
+    return true;
   }
 
   #string(): string {
