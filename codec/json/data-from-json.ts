@@ -198,7 +198,12 @@ class JsonDataReader {
     return ok({ encoding: "json", content: formatJson(json, { layout: "compact" }) });
   }
 
-  #value(cursor: JsonCursor, schema: LeafSchema | LeafListSchema, parent: OpenParent, member: KnownMember): Value | undefined {
+  #value(
+    cursor: JsonCursor,
+    schema: LeafSchema | LeafListSchema,
+    parent: OpenParent,
+    member: KnownMember,
+  ): Value | undefined {
     const mark = cursor.mark();
     const kind = cursor.kind();
     const json = kind === "object" || kind === "array" ? cursor.value() : cursor.scalar();
