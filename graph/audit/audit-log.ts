@@ -85,7 +85,7 @@ export class AuditLog {
     const { journal, deviceName } = this.#sources;
     const entries: Omit<AuditEntry, "id">[] = [];
     const changed = new Map<string, boolean>();
-    for await (const record of journal.read(this.#position + 1)) {
+    for await (const record of journal.recent(this.#position + 1) ?? journal.read(this.#position + 1)) {
       const origin = { time: record.time, record: record.n };
       const event = journalEvent(record);
       if (event !== undefined) entries.push({ ...origin, ...event });

@@ -55,6 +55,8 @@ export interface Journal {
    * proved while they are read.
    */
   read(from: number): AsyncGenerator<JournalRecord>;
+  /** The same from memory; undefined unless record `from` was appended recently. */
+  recent(from: number): readonly JournalRecord[] | undefined;
   /** Digest of record `n`, or undefined when there is none, or no longer. */
   digestOf(n: number): Promise<Digest | undefined>;
   /** The segments that hold records, oldest first. */
@@ -66,6 +68,8 @@ export interface Journal {
 
 /** Proving so many takes some 10 ms; then something else may run. */
 const RECORDS_A_TURN = 100;
+
+const RECENT_RECORDS = 2000;
 
 const DEFAULT_SEGMENT_BYTES = 16 * 1024 * 1024;
 
@@ -81,6 +85,7 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
   const proof: SegmentsProof = await proveSegments(await listSegments(folder, files), files);
   const segments: ChainedSegment[] = [...proof.segments];
 
+  const recent: JournalRecord[] = [];
   let { last, base, snapshot } = proof;
   const newest = segments.at(-1) ?? { segment: segmentOf(folder, last.n + 1), after: last };
   if (segments.length === 0) segments.push(newest);
@@ -136,7 +141,8 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
 
   function noteAppended(record: JournalRecord): void {
     last = { n: record.n, digest: record.digest, time: record.time };
-    if (record.kind === "snapshot") snapshot = record;
+    if (recent.push(record) > RECENT_RECORDS) recent.shift();
+      if (record.kind === "snapshot") snapshot = record;
     if (record.kind !== "prune") return;
     if (snapshot?.n !== record.body.snapshot) throw new StoreError("stopped", "a prune record without its snapshot");
     base = { prune: record, snapshot };
@@ -173,6 +179,7 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
     },
     appendAll,
     read,
+    recent: (from) => ((recent[0]?.n ?? Infinity) <= from ? recent.filter(({ n }) => n >= from) : undefined),
     async digestOf(n) {
       if (n === last.n) return last.digest;
       if (base !== undefined && n <= base.prune.body.last) {
