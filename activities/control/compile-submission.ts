@@ -38,6 +38,7 @@ import { removeDefinition } from "../../services/ownership/remove-definition.ts"
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { providerConfigs } from "./resources/provider-configs.ts";
 import { retryWaiting, waitingWarnings } from "./resources/retry-waiting.ts";
+import type { AccessControl } from "./admission/access-control.ts";
 
 export interface CompileContext {
   readonly store: GraphStore;
@@ -45,6 +46,7 @@ export interface CompileContext {
   readonly isSecret: (device: DeviceRecord, node: DataSchemaNode) => boolean;
   readonly quirksOf?: (device: DeviceRecord) => DeviceQuirks;
   readonly profileOf?: (device: DeviceRecord) => DeviceProfile;
+  readonly access?: AccessControl | undefined;
   readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
 }
 
@@ -117,7 +119,7 @@ function targetFinder(
 ): (name: string) => InstanceTarget | undefined {
   const byName = new Map(records.map((record) => [record.name, record]));
   const budget = new CompileBudget();
-  const keeperOf = secretKeepers(context.store, context.openSecrets);
+  const keeperOf = secretKeepers(context);
   return (name) => {
     const record = byName.get(name);
     const schema = record === undefined ? undefined : schemas.get(record.id);

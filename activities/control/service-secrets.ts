@@ -6,16 +6,23 @@ import type { SecretBox } from "../../runtime/secrets.ts";
 import type { DesiredState } from "../../services/desired-state.ts";
 import type { PutInstance } from "../../services/ownership/propose.ts";
 import type { SecretKeeper } from "../../services/compile/secret-values.ts";
+import { isAllowedReference } from "../../runtime/allowed-reference.ts";
+import type { AccessControl } from "./admission/access-control.ts";
+
+interface SecretSources {
+  readonly store: GraphStore;
+  readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
+  readonly access?: AccessControl | undefined;
+}
 
 /** Keepers by device id for one submission, in which each reference is read once. */
-export function secretKeepers(
-  store: GraphStore,
-  openSecrets: (() => Promise<SecretBox>) | undefined,
-): (device: string) => SecretKeeper {
+export function secretKeepers({ store, openSecrets, access }: SecretSources): (device: string) => SecretKeeper {
   const resolved = new Map<string, ResolvedSecret>();
   let box: SecretBox | undefined;
   return (device) => ({
     async resolve(reference) {
+      if (access?.hasUsers() && !isAllowedReference(access.secretRefs, reference))
+        return { problem: "not allowed by auth.secretRefs in the server's config.yaml" };
       const secret = resolved.get(reference) ?? (await resolveSecret(reference));
       resolved.set(reference, secret);
       return secret;

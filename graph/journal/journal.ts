@@ -142,7 +142,7 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
   function noteAppended(record: JournalRecord): void {
     last = { n: record.n, digest: record.digest, time: record.time };
     if (recent.push(record) > RECENT_RECORDS) recent.shift();
-      if (record.kind === "snapshot") snapshot = record;
+    if (record.kind === "snapshot") snapshot = record;
     if (record.kind !== "prune") return;
     if (snapshot?.n !== record.body.snapshot) throw new StoreError("stopped", "a prune record without its snapshot");
     base = { prune: record, snapshot };

@@ -19,6 +19,7 @@ import { dataConverterPaths } from "../../worker/data-converter.ts";
 import { createLocalTemporal, createTimeSkippingTemporal } from "./temporal.ts";
 import { World } from "./workflow-world.ts";
 import { withBatches } from "../../activities/fleet/run-batch.ts";
+import { admitAll } from "./identity/admit-all.ts";
 
 // The SDK loads converters by `require`, which on Node 20 reads TypeScript only with help.
 register();
@@ -74,7 +75,7 @@ export class WorkflowEnvironment {
       await Worker.create({
         ...base,
         taskQueue: TaskQueue.control,
-        activities: withBatches({ ...world.graphActivities(), ...world.lockActivities() }),
+        activities: withBatches({ ...admitAll, ...world.graphActivities(), ...world.lockActivities() }),
         maxHeartbeatThrottleInterval: "200ms",
       }),
     ];

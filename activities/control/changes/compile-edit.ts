@@ -22,7 +22,7 @@ export async function compileStoredEdit(
   const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
   const edit = await decrypted(context, document);
   const state = await stateFor(await desiredNow(context.store), document.devices, []);
-  const keeperOf = secretKeepers(context.store, context.openSecrets);
+  const keeperOf = secretKeepers(context);
   const results = [];
   for (const id of document.devices) {
     await setImmediate();

@@ -15,6 +15,7 @@ import { type StartRequest, type TemporalPort, TemporalUnavailableError } from "
 import { workflowBundlePath } from "../../../worker/build-workflow-bundle.ts";
 import { dataConverterPaths } from "../../../worker/data-converter.ts";
 import { createLocalTemporal } from "../../support/temporal.ts";
+import { admitAll } from "../../support/identity/admit-all.ts";
 
 // The SDK loads converters by `require`, which on Node 20 reads TypeScript only with help.
 register();
@@ -76,7 +77,7 @@ async function startWorkers(): Promise<void> {
   const common = { connection: environment.nativeConnection, dataConverter: dataConverterPaths };
   workers = await Promise.all([
     Worker.create({ ...common, taskQueue: TaskQueue.workflows, workflowBundle: { codePath: workflowBundlePath } }),
-    Worker.create({ ...common, taskQueue: TaskQueue.control, activities }),
+    Worker.create({ ...common, taskQueue: TaskQueue.control, activities: { ...admitAll, ...activities } }),
     Worker.create({ ...common, taskQueue: TaskQueue.devices, activities }),
   ]);
   runs = Promise.all(workers.map((worker) => worker.run()));

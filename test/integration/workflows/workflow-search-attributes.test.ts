@@ -7,6 +7,7 @@ import { workflowBundlePath } from "../../../worker/build-workflow-bundle.ts";
 import { dataConverterPaths } from "../../../worker/data-converter.ts";
 import { eventually } from "../../support/eventually.ts";
 import { WorkflowEnvironment, planInput, transactionInput } from "../../support/workflow-environment.ts";
+import { admitAll } from "../../support/identity/admit-all.ts";
 
 const devices = Array.from({ length: 500 }, (_, index) => `d-${String(index).padStart(8, "0")}`);
 const services = devices.map((_, index) => `süd-網-${index}`);
@@ -51,7 +52,11 @@ test("case 149: workflows over 500 devices and services set their search attribu
   await workflows.runUntil(async () => {
     const compileProposal = () =>
       Promise.resolve({ proposal: "p", body: "b", devices, services, definitions: [], empty: false });
-    const control = await Worker.create({ ...base, taskQueue: TaskQueue.control, activities: { compileProposal } });
+    const control = await Worker.create({
+      ...base,
+      taskQueue: TaskQueue.control,
+      activities: { ...admitAll, compileProposal },
+    });
     await control.runUntil(check("changeService"));
     // These set their attributes before their first activity, which no worker takes.
     for (const name of ["checkDrift", "importDevices", "planAndApply", "applyTransaction"] as const) await check(name);

@@ -21,6 +21,7 @@ import { dataConverterPaths } from "../../../worker/data-converter.ts";
 import { valueOf } from "../../support/results.ts";
 import { changed } from "../../support/site-lab.ts";
 import { WorkflowEnvironment } from "../../support/workflow-environment.ts";
+import { admitAll } from "../../support/identity/admit-all.ts";
 
 const HOUR = 3_600_000;
 /** Counted on the real clock, so it must exceed all the time that the tests before the last one skip. */
@@ -48,7 +49,7 @@ beforeAll(async () => {
   };
   workers = [
     await Worker.create({ ...base, taskQueue: TaskQueue.workflows, workflowBundle: { codePath: workflowBundlePath } }),
-    await Worker.create({ ...base, taskQueue: TaskQueue.control, activities }),
+    await Worker.create({ ...base, taskQueue: TaskQueue.control, activities: { ...admitAll, ...activities } }),
   ];
   running = Promise.all(workers.map((worker) => worker.run()));
 });
