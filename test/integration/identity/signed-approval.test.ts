@@ -1,5 +1,4 @@
 /** A real server with users, used through the remote CLI and through a plain Temporal client. */
-import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
