@@ -31,6 +31,7 @@ import { addRecoveryRoutes } from "./recovery-routes.ts";
 import type { AuthSettings } from "../runtime/auth-settings.ts";
 import { auditRequests } from "./audit/audit-requests.ts";
 import { addAuditRoutes } from "./audit/audit-routes.ts";
+import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
 import { addOpenApi } from "./http/openapi.ts";
 import { addIdentity } from "./identity/add-identity.ts";
 import type { WebhookQueue } from "./webhooks/webhook-queue.ts";
@@ -79,6 +80,8 @@ export function createApi(options: ApiOptions): FastifyInstance {
   const app = Fastify({
     bodyLimit: MAX_BODY_BYTES,
     routerOptions: { maxParamLength: 512 },
+    frameworkErrors: answerBadUrl,
+    clientErrorHandler: answerBadHttp,
     forceCloseConnections: "idle",
   });
   app.addHook("preClose", (done) => {

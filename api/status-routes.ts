@@ -40,7 +40,7 @@ export function addStatusRoutes(app: FastifyInstance, context: ApiContext): void
   });
 
   route(app, "GET /v1/check", {
-    role: "operator",
+    role: ["operator", "admin"],
     summary: "Check the consistency of stored data",
     handle: async (): Promise<CheckView> => ({ findings: await store.check() }),
   });

@@ -182,7 +182,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       users,
       audit,
       announce: (api) => owner.announce(api),
-      check: () => upkeep.run(() => checkStore(checking)),
+      check: () => upkeep.run(async () => [...(await checkStore(checking)), ...(await audit.check())]),
       prune: (request) =>
         upkeep.run(() =>
           writing(async () => {

@@ -4,6 +4,7 @@ import { type RequestListener, createServer } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { formatAddress } from "../../contract/device-reference.ts";
+import { answerBadHttp } from "../http/malformed-requests.ts";
 
 export interface ListenSettings {
   readonly host: string;
@@ -27,6 +28,7 @@ export async function listenOnNetwork(
 ): Promise<NetworkListener> {
   const server = tls === undefined ? createServer(handle) : createTlsServer(tls, handle);
   server.keepAliveTimeout = KEEP_ALIVE_MS;
+  server.on("clientError", answerBadHttp);
   await once(server.listen({ host, port }), "listening");
   const bound = formatAddress({ host, port: (server.address() as AddressInfo).port });
   return {

@@ -8,6 +8,7 @@ import { CliError } from "../cli-error.ts";
 import { ExitCode } from "./exit-code.ts";
 import { jsonFlag, runOnJournal } from "./programs.ts";
 import { type CliRun, addVerb } from "./verb.ts";
+import { refuseRemote } from "../remote/server-access.ts";
 
 export function addSecrets(program: Command, cli: CliRun): void {
   const secrets = program.command("secrets").description("rotate or export the key that encrypts secrets");
@@ -23,6 +24,7 @@ export function addSecrets(program: Command, cli: CliRun): void {
     summary: `Print the key in clear text, in the form of ${KEYS_VARIABLE}.`,
     examples: ["tenure secrets export-key"],
     run: async ({ session }) => {
+      refuseRemote(session.terminal.environment);
       const keys = await existingKeys(dataPaths(session.dataFolder).secretKeys);
       const value = keys.map((key) => key.toString("base64")).join(",");
       session.result({ keyIds: keys.map(keyIdOf), value }, () => value);

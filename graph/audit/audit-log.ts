@@ -3,9 +3,11 @@
  * journal before each use, so a crash loses no decision and a journal write never waits for it.
  */
 import type { AuditEntry, AuditEvent } from "../../contract/api/identity.ts";
+import type { CheckFinding } from "../check/finding.ts";
 import type { FileOperations } from "../files.ts";
 import type { Journal } from "../journal/journal.ts";
 import { createMutex } from "../mutex.ts";
+import { isStoreError } from "../store-error.ts";
 import { AuditSegments } from "./audit-segments.ts";
 import { DRIFT, IN_SYNC, journalEvent, syncResult } from "./journal-events.ts";
 
@@ -55,6 +57,16 @@ export class AuditLog {
       const entries = (await this.#segments.around(last)).filter((entry) => entry.id <= last);
       yield* entries.reverse();
       last -= entries.length;
+    }
+  }
+
+  async check(): Promise<readonly CheckFinding[]> {
+    try {
+      await new AuditSegments(this.#sources.folder, this.#sources.files).load(() => undefined);
+      return [];
+    } catch (error) {
+      if (isStoreError(error, "journal-broken")) return [{ code: "audit-damaged", place: error.message }];
+      throw error;
     }
   }
 

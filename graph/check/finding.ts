@@ -17,6 +17,7 @@ export type CheckCode =
   /** A row that no record of the journal makes. */
   | "row-extra"
   | "row-differs"
+  | "audit-damaged"
   | "document-missing"
   | "document-damaged";
 

@@ -24,7 +24,13 @@ test("users and audit entries survive a prune, a backup and a restore, each exac
   expect(restored.users.table).toEqual(store.users.table);
   const entries = await restored.audit.after(0);
   expect(entries).toEqual(await store.audit.after(0));
-  expect(entries.slice(6).map(({ action }) => action)).toEqual(["user.create", "token.create", "device.recorded", "revision.import", "history.pruned"]);
+  expect(entries.slice(6).map(({ action }) => action)).toEqual([
+    "user.create",
+    "token.create",
+    "device.recorded",
+    "revision.import",
+    "history.pruned",
+  ]);
   expect(await restored.check()).toEqual([]);
 
   appendFileSync(join(from, "access/users.jsonl"), "\n");
@@ -35,13 +41,19 @@ test("the log spans files, drops a torn last line, and check finds a changed ent
   const api = await openTestApi();
   const { access } = api.store.paths;
   const earlier = new AuditSegments(access, realFiles);
-  const entry = { time: "2020-01-01T00:00:00.000Z", action: "plan.approve", result: "ok", detail: "geprüft\nforged line" };
+  const entry = {
+    time: "2020-01-01T00:00:00.000Z",
+    action: "plan.approve",
+    result: "ok",
+    detail: "geprüft\nforged line",
+  };
   await earlier.append(Array(SEGMENT_ENTRIES + 1).fill(entry), () => undefined);
   await earlier.close();
   appendFileSync(join(access, "audit-000001.jsonl"), "torn");
   await api.cli("user", "add", "admin1", "--role", "admin");
 
-  const ids = async (...options: string[]) => JSON.parse((await api.cli("audit", "--json", ...options)).out).map(({ id }: { id: number }) => id);
+  const ids = async (...options: string[]) =>
+    JSON.parse((await api.cli("audit", "--json", ...options)).out).map(({ id }: { id: number }) => id);
   expect(await ids("--all")).toEqual(Array.from({ length: SEGMENT_ENTRIES + 2 }, (_, index) => index + 1));
   expect(await ids("--since", "1h")).toEqual([SEGMENT_ENTRIES + 2]);
   expect((await api.cli("audit", "--limit", "2")).out.trim().split("\n")).toHaveLength(3);

@@ -74,7 +74,11 @@ test("malformed and oversized requests get a 4xx with a code", async () => {
     for (const body of ['{"a":', "[1]", '{"__proto__":{}}', `${"[".repeat(20_000)}${"]".repeat(20_000)}`])
       expectRefused(`${route.name} ${body.slice(0, 9)}`, await api.as(caller, route.with("x"), body));
     const [method, url] = route.with("x").split(" ");
-    const headers = { authorization: `Bearer ${api.tokens[caller]}`, "content-type": "application/json", "content-length": "999999999" };
+    const headers = {
+      authorization: `Bearer ${api.tokens[caller]}`,
+      "content-type": "application/json",
+      "content-length": "999999999",
+    };
     const oversized = await app.inject({ method: method as "POST", url, headers, payload: "{}" });
     expect.soft([oversized.statusCode, oversized.json().code], route.name).toEqual([413, "bad-request"]);
   }
@@ -90,14 +94,18 @@ test("no value of a path, query or body field causes a 5xx", async () => {
   const known: Record<string, string> = { device: "r1", plan: "p-aaaaaaaa" };
   const { paths, components } = (await api.as("viewer", "GET /v1/openapi.json")).body;
   const attempt = async (endpoint: string, body?: object) =>
-    expect.soft((await api.as("admin", endpoint, body)).status, `${endpoint} ${JSON.stringify(body)}`).toBeLessThan(500);
+    expect
+      .soft((await api.as("admin", endpoint, body)).status, `${endpoint} ${JSON.stringify(body)}`)
+      .toBeLessThan(500);
   for (const template of Object.keys(paths)) {
     const { get, post } = paths[template];
     const fill = (text: string) => text.replace(/\{(\w+)\}/g, (_, name) => known[name] ?? "x");
     const path = fill(template);
     for (const { name, in: place } of get?.parameters ?? []) {
       for (const value of ["-1", "9007199254740991", "constructor", "%2F%00%5B"])
-        await attempt(`GET ${place === "path" ? fill(template.replace(`{${name}}`, value)) : `${path}?${name}=${value}`}`);
+        await attempt(
+          `GET ${place === "path" ? fill(template.replace(`{${name}}`, value)) : `${path}?${name}=${value}`}`,
+        );
     }
     for (const name of Object.keys(components.schemas[post?.operationId]?.properties ?? {}))
       for (const value of ["\ud800", "\0"]) await attempt(`POST ${path}`, { [name]: value });
@@ -108,11 +116,18 @@ test("the OpenAPI document is valid and describes every public route by its sche
   const { api, routes } = await openRoutes();
   const document = (await api.as("viewer", "GET /v1/openapi.json")).body;
   expect(await new Validator().validate(document)).toEqual({ valid: true });
-  const ids = Object.values<object>(document.paths).flatMap((path) => Object.values(path).map((each) => each.operationId));
+  const ids = Object.values<object>(document.paths).flatMap((path) =>
+    Object.values(path).map((each) => each.operationId),
+  );
   expect(new Set(ids).size).toBe(routes.filter(({ url }) => url.startsWith("/v1/")).length);
   expect(document.paths["/v1/plans/{plan}/approve"].post.security).toEqual([{ token: ["approver"] }]);
-  expect(document.components.schemas.postPlansByPlanApprove).toMatchObject({ required: ["digest"], additionalProperties: false });
-  expect(document.paths["/v1/diff"].get.parameters).toContainEqual(expect.objectContaining({ name: "from", required: true }));
+  expect(document.components.schemas.postPlansByPlanApprove).toMatchObject({
+    required: ["digest"],
+    additionalProperties: false,
+  });
+  expect(document.paths["/v1/diff"].get.parameters).toContainEqual(
+    expect.objectContaining({ name: "from", required: true }),
+  );
 });
 
 test("a route without a role cannot be added", async () => {

@@ -11,7 +11,9 @@ async function openLab(settings: object = { clientSecret: "env:TEST_OIDC_SECRET"
   const secret = "only: on+loopback";
   vi.stubEnv("TEST_OIDC_SECRET", secret);
   const { issuer, accounts, register } = await startProvider();
-  const api = await openApiWithUsers({ oidc: { issuer, clientId: "tenure", roles: { approver: ["leads"], operator: ["netops"] }, ...settings } });
+  const api = await openApiWithUsers({
+    oidc: { issuer, clientId: "tenure", roles: { approver: ["leads"], operator: ["netops"] }, ...settings },
+  });
   expect((await api.send("GET /v1/oidc/login")).body.code).toBe("oidc-unavailable");
   register({
     client_id: "tenure",
@@ -31,7 +33,8 @@ async function openLab(settings: object = { clientSecret: "env:TEST_OIDC_SECRET"
     begin,
     finish,
     signIn: async (subject: string, query?: string) => finish(await begin(subject, query)),
-    userOf: async ({ cookie }: { cookie: string }) => (await api.send("GET /v1/session", { headers: { cookie } })).body.user,
+    userOf: async ({ cookie }: { cookie: string }) =>
+      (await api.send("GET /v1/session", { headers: { cookie } })).body.user,
   };
 }
 

@@ -34,14 +34,18 @@ test("a token is stored only as a hash; it and the tokens made with it expire an
   await api.remote("operator", "token", "revoke", parent.id);
   for (const options of [{ token: child.token }, { headers: { cookie } }])
     expect((await api.send("GET /v1/plans", options)).body.code).toBe("token-revoked");
-  expect((await api.remote("viewer", "audit", "--actor", "operator1", "--limit", "1")).out).toContain(`${child.id} is revoked`);
+  expect((await api.remote("viewer", "audit", "--actor", "operator1", "--limit", "1")).out).toContain(
+    `${child.id} is revoked`,
+  );
 });
 
 test("role changes apply at once, and a removed user's tokens do not come back with the name", async () => {
   const api = await openApiWithUsers();
   await api.remote("admin", "user", "set", "viewer1", "--role", "approver,operator");
   expect((await api.remote("viewer", "whoami")).out).toBe("viewer1: viewer, operator, approver\n");
-  expect((await api.as("admin", "POST /v1/users", { name: "Viewer1", roles: ["viewer"] })).body.code).toBe("name-taken");
+  expect((await api.as("admin", "POST /v1/users", { name: "Viewer1", roles: ["viewer"] })).body.code).toBe(
+    "name-taken",
+  );
   expect((await api.as("admin", "POST /v1/users", { name: "(local)", roles: ["viewer"] })).status).toBe(400);
   for (const name of ["viewer1", "operator1", "approver1"]) await api.remote("admin", "user", "remove", name);
   expect((await api.as("admin", "DELETE /v1/users/admin1")).body.code).toBe("last-user");
@@ -72,12 +76,15 @@ test("without users, a sign-in link works once and in time; the first user makes
 
 test("sign-in checks the host and the origin, also behind a TLS proxy", async () => {
   const api = await openApiWithUsers({ publicUrl: "https://tenure.example" });
-  const signIn = (headers: Record<string, string>) => api.send("POST /v1/session", { headers, body: { token: api.tokens.viewer } });
+  const signIn = (headers: Record<string, string>) =>
+    api.send("POST /v1/session", { headers, body: { token: api.tokens.viewer } });
   expect((await signIn({ host: "other.example", origin: "http://other.example" })).body.code).toBe("bad-host");
   for (const headers of [{ origin: "null" }, { origin: "http://127.0.0.1:1" }, { "sec-fetch-site": "same-site" }])
     expect((await signIn(headers)).body.code).toBe("cross-site");
   expect((await signIn({ origin: api.address })).status).toBe(200);
-  expect((await signIn({ host: "tenure.example", origin: "https://tenure.example" })).headers["set-cookie"]).toContain("Secure");
+  expect((await signIn({ host: "tenure.example", origin: "https://tenure.example" })).headers["set-cookie"]).toContain(
+    "Secure",
+  );
 });
 
 test("only admins bypass approval, and only allowed references and directories reach the server", async () => {
@@ -88,7 +95,14 @@ test("only admins bypass approval, and only allowed references and directories r
     expect((await api.as("admin", `POST /v1/${path}`, { mode: "record" })).body.code).toBe("bad-request");
   }
   const add = async (caller: string, settings: object) =>
-    (await api.as(caller, "POST /v1/devices", { name: "r1", address: "r1.example", credentials: "env:LAB", ...settings })).status;
+    (
+      await api.as(caller, "POST /v1/devices", {
+        name: "r1",
+        address: "r1.example",
+        credentials: "env:LAB",
+        ...settings,
+      })
+    ).status;
   for (const credentials of ["command:/lab/login", "file:/lab/../login", "file:/lab/a/b", "env:TENURE_WORKER"]) {
     expect(await add("admin", { credentials })).toBe(403);
     expect(await add("admin", { ssh: { jumpHosts: [{ address: "jump.example", credentials }] } })).toBe(403);
@@ -104,7 +118,9 @@ test("only admins bypass approval, and only allowed references and directories r
 test("with users, a secretRef is read only if the settings allow it", async () => {
   vi.stubEnv("SNMP_RO", "allowed").stubEnv("OTHER", "private");
   const resolve = (reference: string, hasUsers: boolean) =>
-    secretKeepers({ access: { hasUsers: () => hasUsers, secretRefs: ["env:SNMP_*"] } } as never)("r1").resolve(reference);
+    secretKeepers({ access: { hasUsers: () => hasUsers, secretRefs: ["env:SNMP_*"] } } as never)("r1").resolve(
+      reference,
+    );
   expect(await resolve("env:SNMP_RO", true)).toEqual({ text: "allowed" });
   expect(await resolve("env:OTHER", true)).toEqual({ problem: expect.stringContaining("auth.secretRefs") });
   expect(await resolve("env:OTHER", false)).toEqual({ text: "private" });
@@ -122,12 +138,15 @@ test("login saves a token for one server, and a remote command never falls back 
   expect(readdirSync(saved).map((name) => statSync(join(saved, name)).mode & 0o777)).toEqual([0o600]);
   await run("logout");
   expect((await run("status --json")).err).toContain("unauthorized");
-  for (const line of ["graph rebuild", "journal verify", "restore x"]) expect((await run(line)).err).toContain("on the server");
+  for (const line of ["graph rebuild", "journal verify", "restore x"])
+    expect((await run(line)).err).toContain("on the server");
   await api.close();
   expect((await run(`backup ${environment.HOME}/copy`)).err).toContain(`cannot reach ${api.address}`);
 });
 
-test.each(["tenure.example:8443", "http://tenure.example", "https://user:password@tenure.example", "https://tenure.example/x"])(
-  "TENURE_URL=%s is refused",
-  (url) => expect(() => remoteOrigin({ TENURE_URL: url })).toThrow("TENURE_URL"),
-);
+test.each([
+  "tenure.example:8443",
+  "http://tenure.example",
+  "https://user:password@tenure.example",
+  "https://tenure.example/x",
+])("TENURE_URL=%s is refused", (url) => expect(() => remoteOrigin({ TENURE_URL: url })).toThrow("TENURE_URL"));

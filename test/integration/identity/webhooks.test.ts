@@ -14,7 +14,11 @@ async function openLab() {
   onTestFinished(receiver.stop);
   const logger = createLogger({ name: "webhooks", write: () => undefined });
   const start = async (settings = {}) => {
-    const running = await startWebhooks([{ ...receiver.settings, ...settings }], { store, logger, publicUrl: "https://tenure.example" });
+    const running = await startWebhooks([{ ...receiver.settings, ...settings }], {
+      store,
+      logger,
+      publicUrl: "https://tenure.example",
+    });
     onTestFinished(running.close);
     webhooks.splice(0, 1, ...running.queues);
     return running;
@@ -54,7 +58,13 @@ test("drift is reported when it begins, not at each check, and other events can 
   await waiting("p1");
   for (const [index, check] of ["r1 false", "r1 false", "r1 true", "r1 false", "r2 false"].entries()) {
     const [id, status] = check.split(" ");
-    await store.recordCondition({ subject: { kind: "device", id }, type: "InSync", status, reason: "Drift", message: `check ${index}` } as never);
+    await store.recordCondition({
+      subject: { kind: "device", id },
+      type: "InSync",
+      status,
+      reason: "Drift",
+      message: `check ${index}`,
+    } as never);
   }
   expect((await receiver.accepted(3)).map(({ data }) => data.device)).toEqual(["r1", "r1", "r2"]);
 });
@@ -67,6 +77,8 @@ test("an event that the receiver cannot process is dropped and audited; a test e
   receiver.answer.status = 422;
   expect((await api.cli("webhook", "test", "chat")).err).toContain("HTTP 422");
   await waiting("p1");
-  const dropped = await eventually("the entry", async () => (await store.audit.after(0)).find(({ action }) => action === "webhook.deliver"));
+  const dropped = await eventually("the entry", async () =>
+    (await store.audit.after(0)).find(({ action }) => action === "webhook.deliver"),
+  );
   expect(dropped).toMatchObject({ result: "failed", subject: "chat", detail: expect.stringContaining("p1") });
 });

@@ -23,7 +23,10 @@ export async function startProvider() {
         claims: { openid: ["sub"], profile: ["preferred_username", "groups", "realm_access"] },
         pkce: { required: () => true },
         ttl: { AccessToken: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600 },
-        findAccount: (_context: unknown, sub: string) => ({ accountId: sub, claims: () => ({ sub, ...accounts[sub] }) }),
+        findAccount: (_context: unknown, sub: string) => ({
+          accountId: sub,
+          claims: () => ({ sub, ...accounts[sub] }),
+        }),
       });
       server.removeAllListeners("request").on("request", provider.callback());
     },
