@@ -39,6 +39,8 @@ import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { providerConfigs } from "./resources/provider-configs.ts";
 import { retryWaiting, waitingWarnings } from "./resources/retry-waiting.ts";
 import type { AccessControl } from "./admission/access-control.ts";
+import { waitingDevices } from "../../services/resources/conditions.ts";
+import { narrowState, proposeNarrowly } from "./fleet/narrow-state.ts";
 
 export interface CompileContext {
   readonly store: GraphStore;
@@ -74,11 +76,10 @@ export async function compilePut(context: CompileContext, submission: Submission
   refuseOn(unique(errors));
   refuseNotImported(devices);
   const pruned = prunedInstances(submission, instances, await store.services());
-  const state = await stateFor(
-    store,
-    [...devices.values()].map(({ record }) => record.id),
-    [...instances, ...pruned].map(({ name }) => name).concat(submission.retry ?? []),
-  );
+  const ids = new Set([...devices.values()].map(({ record }) => record.id));
+  const waiting = (await store.services()).filter((each) => waitingDevices(each).some((id) => ids.has(id)));
+  const names = [...instances, ...pruned, ...waiting].map(({ name }) => name).concat(submission.retry ?? []);
+  const state = await narrowState(store, [...ids], names);
   const schemas = await schemasFor(context, state);
   const options: CompileOptions = {
     targetOf: targetFinder(context, records, state, schemas),
@@ -95,18 +96,17 @@ export async function compilePut(context: CompileContext, submission: Submission
     ...options,
     store,
     state,
-    devices: new Set(
-      submission.retry === undefined ? [...devices.values()].map(({ record }) => record.id) : state.devices.keys(),
-    ),
+    devices: submission.retry === undefined ? ids : new Set(state.devices.keys()),
     only: submission.retry,
     alongside: [...puts, ...pruned],
   });
   const changes = [...puts, ...retried];
   const writes = await definitionWrites(store, definitions);
-  const elsewhere = { linksElsewhere: await linksElsewhere(store, state, changes) };
   return {
-    state,
-    proposal: must(propose(state, schemas, [...changes, ...pruned], writes, elsewhere)),
+    ...(await proposeNarrowly(store, state, async (read) => {
+      const elsewhere = { linksElsewhere: await linksElsewhere(store, read, changes) };
+      return must(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, elsewhere));
+    })),
     warnings: [...literalWarnings(state, changes), ...waitingWarnings(state, changes)],
   };
 }
@@ -140,10 +140,11 @@ function targetFinder(
 }
 
 export async function compileRemove(context: CompileContext, service: string): Promise<CompiledSubmission> {
-  const state = await stateFor(await desiredNow(context.store), [], [service]);
+  const store = await desiredNow(context.store);
   const changes: readonly Change[] = [{ kind: "remove", name: service }];
-  const proposal = must(propose(state, await schemasFor(context, state), changes, []));
-  return { state, proposal };
+  return proposeNarrowly(store, await narrowState(store, [], [service]), async (state) =>
+    must(propose(state, await schemasFor(context, state), changes, [])),
+  );
 }
 
 export async function compileRemoveDefinition({ store }: CompileContext, name: string): Promise<CompiledSubmission> {
@@ -245,16 +246,8 @@ export async function stateFor(
   devices: readonly DeviceId[],
   instances: readonly string[],
 ): Promise<DesiredState> {
-  const services = await store.services();
-  const former = services.filter((service) => instances.includes(service.name)).flatMap((service) => service.targets);
-  const near = new Set([...devices, ...former]);
-  const linked = services.filter((service) => service.targets.some((target) => near.has(target)));
-  for (const service of linked) for (const target of service.targets) near.add(target);
-  const involved = new Set([
-    ...instances,
-    ...services.filter((service) => service.targets.some((target) => near.has(target))).map((service) => service.name),
-  ]);
-  return store.desiredState({ devices: [...near].sort(), services: [...involved].sort() });
+  const { services } = await narrowState(store, devices, instances);
+  return narrowState(store, devices, [...instances, ...services.keys()]);
 }
 
 export async function schemasFor(
