@@ -1,10 +1,13 @@
 /** The device of workflow tests: its configuration is one string, and a test scripts single answers. */
+import type { CheckTiming } from "../../plan/documents/health-check.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { CommitClass } from "../../plan/device/write-rules.ts";
 
 export type DeviceStep =
   | "contact"
   | "observe"
+  | "baseline"
+  | "health"
   | "plan"
   | "drift"
   | "check"
@@ -20,6 +23,7 @@ export class FakeDevice {
   /** What `show running` would say. */
   running = "before";
   commitClass: CommitClass = "two-phase";
+  health: CheckTiming | undefined;
   /** A pending confirmed commit. */
   pending: { readonly before: string } | undefined;
   readonly #scripts = new Map<DeviceStep, Script[]>();

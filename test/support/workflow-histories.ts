@@ -100,6 +100,14 @@ const refused: Case = async (environment) => {
   return { "apply-transaction-aborted": "apply/refused" };
 };
 
+const settling: Case = async (environment) => {
+  const device = environment.world.device("settling-r1");
+  device.health = { delaySeconds: 1, settleSeconds: 10 };
+  device.next("health", () => ({ kind: "busy", message: "not up yet" }));
+  await (await environment.approvedPlan(planInput({ name: "settling", devices: ["r1", "r2"] }))).result();
+  return { "apply-transaction-health-check": "apply/settling" };
+};
+
 const rolledBack: Case = async (environment) => {
   const device = environment.world.device("reverted-r1");
   device.next("confirm", (proceed) => {
@@ -205,6 +213,7 @@ const others: Case = async (environment) => {
     empty: "refuse",
   });
   await run(WorkflowName.checkDrift, "drift/s3", { submission: "s3", devices: ["edge-r1", "edge-r2"], actor: "ada" });
+  await run(WorkflowName.readState, "state/s6", { submission: "s6", devices: ["edge-r1"], query: {} });
   const change = {
     submission: { kind: "put", document: "edge-r1" },
     actor: "ada",
@@ -226,6 +235,7 @@ const others: Case = async (environment) => {
     "import-devices-one-silent": "import/s2",
     "probe-device": "probe/edge-r1",
     "save-device": "save/edge-r1/s1",
+    "read-state": "state/s6",
     "check-drift": "drift/s3",
     "change-service-record": "change/s4",
     "change-service-plan": "change/s5",
@@ -237,6 +247,7 @@ const cases: readonly Case[] = [
   perDevice,
   lostPrepare,
   refused,
+  settling,
   rolledBack,
   cancelledInPrepare,
   cancelledByTemporal,

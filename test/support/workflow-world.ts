@@ -245,6 +245,7 @@ export class World {
             observation: `seen-${running}`,
           };
         }),
+      readDeviceState: ({ device }) => on("observe", device.id, ({ running }) => `state-${running}`),
       checkDriftOf: ({ target }) =>
         on("drift", target.device.id, ({ running, id }) =>
           running === "before"
