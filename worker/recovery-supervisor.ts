@@ -51,10 +51,10 @@ type IsRunning = (workflow: string) => Promise<boolean>;
 async function sweep(options: SupervisorOptions, signal: AbortSignal): Promise<void> {
   const { context, temporal, logger } = options;
   // The transactions of a per-device plan share one parent.
-  const running = new Set<string>();
+  const running = new Map<string, boolean>();
   const isRunning: IsRunning = async (id) => {
-    if (!running.has(id) && (await temporal.state(id))?.kind === "running") running.add(id);
-    return running.has(id);
+    if (!running.has(id)) running.set(id, (await temporal.state(id))?.kind === "running");
+    return running.get(id) === true;
   };
   for (const record of context.store.transactions.list()) {
     if (signal.aborted) return;

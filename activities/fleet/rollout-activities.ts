@@ -24,16 +24,13 @@ export function createRolloutActivities(context: GraphContext): RolloutActivitie
     attemptDevices: (attempt) => attemptDevices(store, attempt),
     scheduleRollout: (attempt) => scheduleRollout(store, attempt),
 
-    async forgetFinished({ plan }) {
-      // One stays, so that the supervisor can end the plan if its workflow is terminated.
-      const finished = transactionsOf(store, plan).filter(isFinished).slice(0, -1);
-      await Promise.all(finished.map(({ transaction }) => store.transactions.forget(transaction)));
-    },
+    forgetFinished: ({ plan }) => forgetFinished(store, plan),
 
     async concludeRollout({ reason, ...attempt }) {
       while (transactionsOf(store, attempt.plan).some(({ concluded }) => concluded !== true))
         await Context.current().sleep(POLL_MS);
       await recordSkipped(context, attempt, reason);
+      await forgetFinished(store, attempt.plan);
       return rolloutEnd(store, attempt);
     },
   };
@@ -41,6 +38,12 @@ export function createRolloutActivities(context: GraphContext): RolloutActivitie
 
 function transactionsOf(store: GraphStore, plan: string): readonly TransactionRecord[] {
   return store.transactions.list().filter((record) => record.plan === plan);
+}
+
+/** One stays, so that the supervisor can end the plan if its workflow is terminated. */
+async function forgetFinished(store: GraphStore, plan: string): Promise<void> {
+  const finished = transactionsOf(store, plan).filter(isFinished).slice(0, -1);
+  await Promise.all(finished.map(({ transaction }) => store.transactions.forget(transaction)));
 }
 
 function isFinished({ concluded, recovered, devices }: TransactionRecord): boolean {
