@@ -30,9 +30,13 @@ export function parseShortPath(
     whole,
     ...(keys === "as-written" ? {} : { read: keyReader(schema, { kind: "modules-or-alone" }) }),
   };
-  const results = qualified(schema, undefined, spelled.value.segments).map((segments) =>
-    resolvePath(schema, { text, segments }, options),
-  );
+  const readings = qualified(schema, undefined, spelled.value.segments);
+  // Of equally good errors, the one about the device's own model is reported.
+  const rank = ([root]: readonly SpelledSegment[]): number =>
+    root?.qualifier !== undefined && hasData?.(`/${root.qualifier}:${root.name}`) === true ? 0 : 1;
+  const results = [...readings]
+    .sort((a, b) => rank(a) - rank(b))
+    .map((segments) => resolvePath(schema, { text, segments }, options));
   const found = results.flatMap((each) => (each.kind === "ok" ? [each.value] : []));
   if (found.length === 0) return results.reduce((a, b) => (errorOffset(b) > errorOffset(a) ? b : a));
   const used =

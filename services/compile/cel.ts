@@ -142,7 +142,7 @@ function outcomeOf(run: () => unknown, budget: CompileBudget): CelOutcome {
   } catch (error) {
     const kind = error instanceof BudgetSpentError ? "limit" : "value";
     const message = firstLine(error);
-    outcome = { kind: "problem", problem: { kind, message, ...conversionHint(message) } };
+    outcome = { kind: "problem", problem: { kind, message, ...hintFor(message) } };
   }
   if (!budget.spent) return outcome;
   // `all` and `exists` go on after an error in them, so what came out says nothing.
@@ -153,7 +153,9 @@ function outcomeOf(run: () => unknown, budget: CompileBudget): CelOutcome {
   };
 }
 
-function conversionHint(message: string): Pick<CelProblem, "expected"> {
+function hintFor(message: string): Pick<CelProblem, "expected"> {
+  if (message.startsWith("No such key"))
+    return { expected: "a value that is set (for vars: tenure device set --var), or a test with has(..)" };
   return message.includes("no such overload")
     ? { expected: "operands of one type: convert with string(..) or int(..)" }
     : {};

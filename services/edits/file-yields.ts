@@ -1,6 +1,6 @@
 /** Reads the configuration file of `tenure load`. */
 import { itemsOf } from "../../codec/items.ts";
-import { readYamlDocument } from "../../codec/yaml/read-yaml.ts";
+import { readYamlDocument, type PositionedEntry } from "../../codec/yaml/read-yaml.ts";
 import { type Result, allOk, failure, ok } from "../../model/diagnostic.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
@@ -13,6 +13,7 @@ import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 import { itemValue } from "../ownership/assert-yields.ts";
 import type { LoadEdit } from "./edit.ts";
+import { parseDevicePath } from "./device-path.ts";
 
 export interface EditTarget extends CompileTarget {
   readonly desired: DesiredDevice;
@@ -33,7 +34,11 @@ function yamlYields({ name, text }: LoadEdit["file"], base: YieldBase, target: E
   const data = readYamlDocument(name, text);
   if (data.kind === "error") return data;
   if (data.value.kind === "map")
-    return memberYields({ path: [], schema: undefined }, data.value.entries, { base, target });
+    return memberYields(
+      { path: [], schema: undefined },
+      data.value.entries.map((each) => withModule(each, target)),
+      { base, target },
+    );
   return failure([
     ruleProblem(
       "rule-value",
@@ -42,6 +47,11 @@ function yamlYields({ name, text }: LoadEdit["file"], base: YieldBase, target: E
       "XML, JSON or a YAML map of top-level nodes; CLI syntax is not supported",
     ),
   ]);
+}
+
+function withModule(member: PositionedEntry, { schema, desired }: EditTarget): PositionedEntry {
+  const parsed = /^[\w.-]+$/u.test(member.key) ? parseDevicePath(schema, desired, member.key) : undefined;
+  return parsed?.kind === "ok" ? { ...member, key: parsed.value.schema?.id ?? member.key } : member;
 }
 
 function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
