@@ -9,7 +9,7 @@ import type { InstancePath } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import type { SealedValue } from "../model/value.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
-import type { CommitClass, SaveMethod, WriteTraits } from "../plan/device/write-rules.ts";
+import type { CommitClass, SaveMethod, WriteSequence, WriteTraits } from "../plan/device/write-rules.ts";
 import type { Operation } from "../plan/operation.ts";
 import type { DeviceConnection } from "./capability.ts";
 import type { DeviceReport } from "./error.ts";
@@ -84,6 +84,8 @@ export interface DeviceWriter {
    * requests if it must. `timer` is passed only to a writer that has `confirmedCommit`.
    */
   readonly commit: (change: Change, timer?: RollbackTimer) => Promise<WriteReply>;
+  /** Set if `commit` may need several requests. The plan shows it. */
+  readonly sequence?: WriteSequence | undefined;
   readonly confirmedCommit?: ConfirmedCommit;
   readonly saving: Saving;
 }
@@ -104,7 +106,9 @@ export function writerOf(connection: DeviceConnection, profile: DeviceProfile): 
 /** Commit class and save method of a device under a profile. Undefined: the device is read-only. */
 export function writeTraits(connection: DeviceConnection, profile: DeviceProfile): WriteTraits | undefined {
   const writer = writerOf(connection, profile);
-  return writer && { commitClass: commitClassOf(writer, profile), save: writer.saving.method };
+  return (
+    writer && { commitClass: commitClassOf(writer, profile), save: writer.saving.method, sequence: writer.sequence }
+  );
 }
 
 export function commitClassOf({ confirmedCommit }: DeviceWriter, { commitClass: limit }: DeviceProfile): CommitClass {

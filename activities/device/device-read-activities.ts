@@ -81,5 +81,10 @@ function writeOf(
   const traits = writeTraits(connection, profile);
   if (traits === undefined) return undefined;
   const isSaved = traits.save === "by-commit" || (traits.save !== "none" && isSavingEnabled(device.save, profile));
-  return { protocol: device.provider, commitClass: traits.commitClass, saving: isSaved ? "saved" : "not-saved" };
+  return {
+    protocol: device.provider,
+    commitClass: traits.commitClass,
+    saving: isSaved ? "saved" : "not-saved",
+    ...(traits.sequence && { sequence: traits.sequence }),
+  };
 }

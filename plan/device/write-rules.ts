@@ -8,7 +8,12 @@ export type CommitClass = (typeof COMMIT_CLASSES)[number];
 export const SAVE_METHODS = ["copy-config", "rpc", "by-commit", "none"] as const;
 export type SaveMethod = (typeof SAVE_METHODS)[number];
 
+/** Ways to send one change as several commits. `delete-first` also deletes nodes that it then writes again. */
+export const WRITE_SEQUENCES = ["ordered", "delete-first"] as const;
+export type WriteSequence = (typeof WRITE_SEQUENCES)[number];
+
 export interface WriteTraits {
+  readonly sequence?: WriteSequence | undefined;
   readonly commitClass: CommitClass;
   readonly save: SaveMethod;
 }

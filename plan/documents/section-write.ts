@@ -1,5 +1,5 @@
 /** How a device will be written. Part of its plan section, and so of the approved digest. */
-import { COMMIT_CLASSES, type CommitClass } from "../device/write-rules.ts";
+import { COMMIT_CLASSES, type CommitClass, WRITE_SEQUENCES, type WriteSequence } from "../device/write-rules.ts";
 import { type Shape, described, objectOf, oneOf, text } from "./document-shape.ts";
 
 const SAVING = ["saved", "not-saved"] as const;
@@ -10,10 +10,15 @@ export interface SectionWrite {
   readonly commitClass: CommitClass;
   /** `saved`: Tenure saves the change, or the device's commit is persistent. */
   readonly saving: (typeof SAVING)[number];
+  /** Absent: the change is one commit. */
+  readonly sequence?: WriteSequence;
 }
 
-export const sectionWriteShape: Shape = objectOf({
-  protocol: text,
-  commitClass: described(oneOf(COMMIT_CLASSES), "A direct device has no automatic rollback."),
-  saving: described(oneOf(SAVING), "Whether the change survives a reboot."),
-});
+export const sectionWriteShape: Shape = objectOf(
+  {
+    protocol: text,
+    commitClass: described(oneOf(COMMIT_CLASSES), "A direct device has no automatic rollback."),
+    saving: described(oneOf(SAVING), "Whether the change survives a reboot."),
+  },
+  { sequence: described(oneOf(WRITE_SEQUENCES), "Present if the change may be sent as several commits.") },
+);

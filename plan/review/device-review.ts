@@ -6,6 +6,7 @@ import type { Finding } from "../finding.ts";
 import { IMPACT_CLASSES, type ImpactClass } from "../operation.ts";
 import { checkText } from "../text/check-text.ts";
 import { valueText } from "../text/value-text.ts";
+import { SEQUENCE_WARNINGS } from "../text/write-text.ts";
 import { type Change, changeKind, nestedDiff, withImpliedDeletes } from "./nested-diff.ts";
 import { type Note, findingNote, note, ownershipNote, warning } from "./notes.ts";
 import { pathWords } from "./path-words.ts";
@@ -114,6 +115,7 @@ function writeNotes({ operations, impact, write }: PlanSection): readonly Note[]
     ...(write.commitClass === "direct"
       ? [warning("no automatic rollback; Tenure can undo the change only while it can reach the device.")]
       : []),
+    ...(write.sequence === undefined ? [] : [warning(`${SEQUENCE_WARNINGS[write.sequence]}.`)]),
     ...(write.saving === "saved" ? [] : [warning("the change is not saved and will not survive a reboot.")]),
   ];
 }

@@ -1,4 +1,5 @@
 /** What an approver is told about how devices are written. */
+import { WRITE_SEQUENCES, type WriteSequence } from "../device/write-rules.ts";
 import type { PlanSection } from "../documents/plan-document.ts";
 import type { SectionWrite } from "../documents/section-write.ts";
 import { namesText } from "./value-text.ts";
@@ -13,6 +14,11 @@ const ROLLBACK: Readonly<Record<SectionWrite["commitClass"], string>> = {
   direct: "no automatic rollback",
 };
 
+export const SEQUENCE_WARNINGS: Readonly<Record<WriteSequence, string>> = {
+  ordered: "the change may be sent as several requests and is then not atomic",
+  "delete-first": "deleted and replaced nodes are removed before the rest is sent, which can interrupt traffic",
+};
+
 export function writeText({ protocol, commitClass, saving }: SectionWrite): string {
   return `${protocol}, commit class ${commitClass} (${ROLLBACK[commitClass]}), ${saving === "saved" ? "saved" : "not saved"}`;
 }
@@ -24,6 +30,7 @@ export function writeWarnings(sections: readonly SectionRisk[]): readonly string
   };
   return [
     ...warning(isDirect, "no automatic rollback; Tenure can undo the change only while it can reach the device"),
+    ...WRITE_SEQUENCES.flatMap((each) => warning(({ write }) => write?.sequence === each, SEQUENCE_WARNINGS[each])),
     ...warning(({ write }) => write?.saving === "not-saved", "the change is not saved and will not survive a reboot"),
   ];
 }

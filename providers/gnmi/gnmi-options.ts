@@ -31,6 +31,11 @@ export const gnmiOptionsSchema = z
     features: z.strictObject({ module: z.string().min(1), path }).optional(),
     commitConfirmed: flag,
     setFirst: z.array(path).default([]),
+    deleteFirst: flag,
+  })
+  .refine(({ commitConfirmed, deleteFirst }) => !commitConfirmed || !deleteFirst, {
+    path: ["deleteFirst"],
+    error: "a confirmed commit is one Set; set commitConfirmed to false",
   })
   .refine(({ commitConfirmed, setFirst }) => !commitConfirmed || setFirst.length === 0, {
     path: ["commitConfirmed"],

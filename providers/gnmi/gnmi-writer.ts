@@ -1,12 +1,14 @@
 /** The write primitives of gNMI: Set, and the commit-confirmed extension if the profile enables it. */
 import type { Commit } from "../../proto/gnmi.ts";
-import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
+import { isProviderError } from "../error.ts";
 import { grpcStatusOf } from "../transport/grpc-error.ts";
-import type { Change, ConfirmedCommit, DeviceWriter, PendingCommitReply, RollbackTimer, WriteReply } from "../write.ts";
+import type { ConfirmedCommit, DeviceWriter, PendingCommitReply, RollbackTimer } from "../write.ts";
 import type { GnmiSession } from "./gnmi-session.ts";
+import { sendSets } from "./send-sets.ts";
 import { setRequests } from "./set-requests.ts";
 
 export function gnmiWriter(session: GnmiSession): DeviceWriter {
+  const { setFirst, deleteFirst } = session.options;
   // gNMI ties no commit to a session. A commit without an id gets one that only this writer knows.
   let ownId = "";
   const confirmedCommit: ConfirmedCommit = {
@@ -18,34 +20,17 @@ export function gnmiWriter(session: GnmiSession): DeviceWriter {
     check: (change) => void setRequests(session, change),
     commit: (change, timer) => {
       ownId = timer?.id ?? change.id;
-      return send(session, change, timer && startCommit(ownId, timer));
+      return sendSets(session, change, timer && startCommit(ownId, timer));
     },
     // Capabilities does not advertise the extension, and a server that ignores it commits for good.
     ...(session.options.commitConfirmed ? { confirmedCommit } : {}),
+    sequence: deleteFirst ? "delete-first" : setFirst.length > 0 ? "ordered" : undefined,
     saving: { method: session.profile.save === "by-commit" ? "by-commit" : "none" },
   };
 }
 
 function startCommit(id: string, { seconds }: RollbackTimer): Commit {
   return { id, commit: { rollbackDuration: { seconds: String(Math.ceil(seconds)) } } };
-}
-
-async function send(session: GnmiSession, change: Change, commit: Commit | undefined): Promise<WriteReply> {
-  const { requests, secrets } = setRequests(session, change);
-  for (const [index, request] of requests.entries()) {
-    try {
-      await session.client.set({ ...request, extension: commit === undefined ? [] : [{ commit }] }, secrets);
-    } catch (error) {
-      if (index === 0 || !isProviderError(error)) throw error;
-      throw new ProviderError({
-        code: ProviderErrorCode.OutcomeUnknown,
-        message: `${error.message}; the first Set of the change was applied (options.setFirst)`,
-        reports: error.reports,
-        details: error.details,
-      });
-    }
-  }
-  return { warnings: [] };
 }
 
 async function endCommit({ client }: GnmiSession, commit: Commit): Promise<PendingCommitReply> {

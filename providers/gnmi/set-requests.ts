@@ -14,8 +14,10 @@ import { localName } from "./decode/node-names.ts";
 import { type GnmiSession, pathStyle, requestPath, writeEncoding } from "./gnmi-session.ts";
 
 export interface SetRequests {
-  /** One, unless the profile has `setFirst`. They hold secrets in clear text. */
+  /** One, unless the profile has `setFirst` or `deleteFirst`. They hold secrets in clear text. */
   readonly requests: readonly SetRequest[];
+  /** How many of them write `setFirst` paths that the rest depends on. */
+  readonly prerequisites: number;
   readonly secrets: readonly string[];
 }
 
@@ -33,8 +35,12 @@ export function setRequests(session: GnmiSession, change: Change): SetRequests {
   if (rendered.kind === "error")
     throw unsupported(session, rendered.diagnostics.slice(0, 3).map(formatDiagnostic).join("; "));
   const { request, wholeLists } = rendered.value;
+  const { setFirst, deleteFirst } = session.options;
+  const [early, late] = stages(request, setFirst);
+  const split = (some: readonly Stage[]): readonly Stage[] => (deleteFirst ? some.flatMap(deletesApart) : some);
   return {
-    requests: stages(request, session.options.setFirst).map((stage) => toWire(session, stage)),
+    requests: split([...early, ...late]).map((stage) => toWire(session, stage)),
+    prerequisites: split(early).length,
     secrets: [...secrets, ...rewrittenSecrets(session, change, wholeLists)],
   };
 }
@@ -73,10 +79,25 @@ function unsupported({ client }: GnmiSession, reason: string): ProviderError {
 
 type Stage = Omit<GnmiSetRequest, "prefix">;
 
-/** Changes below a `setFirst` path get a Set of their own: the first, or the last if they only delete. */
-function stages(request: Stage, setFirst: readonly (readonly GnmiPathElem[])[]): readonly Stage[] {
-  const isFirst = ({ elem }: GnmiPath): boolean =>
-    setFirst.some((start) => start.every(({ name }, depth) => localName(name) === localName(elem[depth]?.name ?? "")));
+type Starts = readonly (readonly GnmiPathElem[])[];
+
+export function isBelowAny(starts: Starts, path: readonly { readonly name: string }[]): boolean {
+  return starts.some((start) =>
+    start.every(({ name }, depth) => localName(name) === localName(path[depth]?.name ?? "")),
+  );
+}
+
+/** For a device that cannot delete and add in one Set. A replace becomes a delete and an update. */
+function deletesApart({ delete: deletes, replace, update }: Stage): readonly Stage[] {
+  return [
+    { delete: [...deletes, ...replace.map(({ path }) => path)], replace: [], update: [] },
+    { delete: [], replace: [], update: [...replace, ...update] },
+  ].filter((stage) => stage.delete.length + stage.update.length > 0);
+}
+
+/** Changes below a `setFirst` path get a Set of their own: an early one, or the last if they only delete. */
+function stages(request: Stage, setFirst: Starts): readonly [early: readonly Stage[], late: readonly Stage[]] {
+  const isFirst = ({ elem }: GnmiPath): boolean => isBelowAny(setFirst, elem);
   const select = (keep: (path: GnmiPath) => boolean): Stage => ({
     delete: request.delete.filter(keep),
     replace: request.replace.filter(({ path }) => keep(path)),
@@ -84,8 +105,8 @@ function stages(request: Stage, setFirst: readonly (readonly GnmiPathElem[])[]):
   });
   const writes = ({ replace, update }: Stage): boolean => replace.length + update.length > 0;
   const [first, rest] = [select(isFirst), select((path) => !isFirst(path))];
-  if ([first, rest].some((stage) => !writes(stage) && stage.delete.length === 0)) return [request];
-  return writes(first) ? [first, rest] : [rest, first];
+  if ([first, rest].some((stage) => !writes(stage) && stage.delete.length === 0)) return [[], [request]];
+  return writes(first) ? [[first], [rest]] : [[], [rest, first]];
 }
 
 function toWire(session: GnmiSession, stage: Stage): SetRequest {

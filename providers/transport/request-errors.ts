@@ -27,3 +27,13 @@ export function timeoutError({ name, target, effect, timeoutMs }: TimedRequest):
       : { details: [{ fieldPath: "timeouts.commit", description }] }),
   });
 }
+
+/** For a failure after a part of a change took effect. */
+export function partlyApplied({ message, reports, details }: ProviderError, state: string): ProviderError {
+  return new ProviderError({
+    code: ProviderErrorCode.OutcomeUnknown,
+    message: `${message}; ${state}`,
+    reports,
+    details,
+  });
+}

@@ -26,6 +26,7 @@ export async function withStagedChange(session: WriteSession, next: (change: Cha
   const { attempt, writer, connection } = session;
   refuseOtherModules(attempt.device, connection);
   refuseLowerClass(session);
+  refuseUnapprovedDeletes(session);
   await tryLocks(session, async (refusal) => {
     if (refusal?.retryable === false) throw refusal;
     const running = await session.readRunning();
@@ -51,6 +52,14 @@ function refuseLowerClass({ attempt: { progress, base, job }, writer }: WriteSes
   throw new StepError(
     "stale",
     `the plan was approved for commit class ${progress.commitClass}, but the device is ${offered}. Run: tenure plan refresh ${job.plan}`,
+  );
+}
+
+function refuseUnapprovedDeletes({ attempt: { base, job }, writer }: WriteSession): void {
+  if (writer.sequence !== "delete-first" || base.section.write?.sequence === "delete-first") return;
+  throw new StepError(
+    "stale",
+    `the plan was not approved for sending its deletes as a separate commit. Run: tenure plan refresh ${job.plan}`,
   );
 }
 

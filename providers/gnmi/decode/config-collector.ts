@@ -11,7 +11,7 @@ import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.t
 import { type ConfigRead, UNKNOWN_EXPLICITNESS, configFromJson } from "../../read.ts";
 import { stateFromJson } from "../../read-state.ts";
 import { deviceText } from "../../transport/device-text.ts";
-import { MAX_REPLY_BYTES } from "../../transport/limits.ts";
+import { MAX_REPLY_BYTES, configTooLarge } from "../../transport/limits.ts";
 import { fromWirePath } from "../client/wire-path.ts";
 import { type GnmiOptions, gnmiOptionsOf } from "../gnmi-options.ts";
 import { MergedDocument } from "./merged-document.ts";
@@ -100,12 +100,7 @@ export class ConfigCollector {
   #count(value: TypedValue): void {
     this.#hasValues = true;
     this.#bytes += jsonBytesOf(value)?.length ?? 0;
-    if (this.#bytes <= MAX_REPLY_BYTES) return;
-    throw new ProviderError({
-      code: ProviderErrorCode.LimitExceeded,
-      message: `the configuration of ${this.#address} exceeds ${String(MAX_REPLY_BYTES / 2 ** 20)} MiB`,
-      remedy: "narrow managedModules in the device profile",
-    });
+    if (this.#bytes > MAX_REPLY_BYTES) throw configTooLarge(this.#address);
   }
 
   #keepsText(received: Received): boolean {

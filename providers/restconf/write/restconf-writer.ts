@@ -1,6 +1,7 @@
 /** The write primitives of RESTCONF: one YANG Patch, or a sequence of single edits. */
 import { textOf } from "../../../codec/xml/xml-element.ts";
-import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
+import { isProviderError } from "../../error.ts";
+import { partlyApplied } from "../../transport/request-errors.ts";
 import { RpcEffect } from "../../transport/classify-error.ts";
 import type { Change, DeviceWriter, Saving, WriteReply } from "../../write.ts";
 import { descendants, replyDocument } from "../client/reply-document.ts";
@@ -18,6 +19,7 @@ export function restconfWriter(session: RestconfSession): DeviceWriter {
       else requests.singleEdits();
     },
     commit: (change) => commit(session, change),
+    sequence: usesYangPatch(session) ? undefined : "ordered",
     saving: savingOf(session),
   };
 }
@@ -77,15 +79,6 @@ function checkPatched({ client }: RestconfSession, reply: Reply): void {
       ? partlyApplied(error, "earlier edits may be in effect")
       : error;
   }
-}
-
-function partlyApplied({ message, reports, details }: ProviderError, state: string): ProviderError {
-  return new ProviderError({
-    code: ProviderErrorCode.OutcomeUnknown,
-    message: `${message}; ${state}`,
-    reports,
-    details,
-  });
 }
 
 function savingOf(session: RestconfSession): Saving {

@@ -133,6 +133,27 @@ test.each(["none", "not-atomic"] as const)("case 85: half a change is compensate
   expect(device.events().map(({ running }) => running.includes("drifted"))).toEqual([true, false, true]);
 });
 
+test("case 79: a Set that fails inside the device is split only under a new approval", async () => {
+  const device = await site.start("split", {
+    gnmi: {},
+    initialConfigXml: interfaceXml("eth0", "<type>ethernet</type><mtu>4000</mtu>"),
+  });
+  await tenure("device", "add", "split", login(), at(device.ports.gnmi), ca(device), `--yang=${YANG}`);
+  await tenure("import", "split");
+  device.edit(interfaceXml("eth0", "<description>drifted</description><mtu>4001</mtu>"));
+  const action = { kind: "fail", tag: "rollback-failed", message: "parent was deleted" } as const;
+  device.setFaults([{ id: "internal", operation: "Set", occurrence: 1, action }]);
+  const enforce = () => site.createPlan({ devices: ["split"], direction: "enforce" });
+  const { outcomes } = await site.apply(await enforce());
+  expect(outcomes).toMatchObject([{ kind: "not-applied", message: expect.stringContaining("deleteFirst=true") }]);
+  const earlier = await enforce();
+  await tenure("device", "set", "split", "--provider-option=deleteFirst=true");
+  expect(await site.apply(earlier)).toMatchObject({ state: "stale" });
+  const plan = await enforce();
+  expect(await tenure("plan", "show", plan.plan)).toMatch(/interrupt\s+traffic/u);
+  expect(await site.apply(plan)).toMatchObject({ state: "applied" });
+});
+
 test("NETCONF over TLS; a backup holds the certificates and no key", async () => {
   const device = await site.start("mutual", { netconfTls: {} });
   const { cert, key } = device.tls.client;

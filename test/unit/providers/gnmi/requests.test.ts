@@ -82,6 +82,23 @@ describe("gNMI requests", () => {
     expect(await read()).toEqual(box({ hostname: "a", quota: "1" }));
   });
 
+  it("stop if the device acknowledged the first Set and did not store it (case 78)", async () => {
+    const { device, port } = await startDevice();
+    const { read, write } = await connect(port, { options: { setFirst: ["/box/quota"] } });
+    await write(box({ hostname: "a" }));
+    device.setFaults([{ id: "lost", operation: "Set", occurrence: 1, action: { kind: "ignore" } }]);
+    await expect(write(box({ hostname: "b", quota: "1" }))).rejects.toThrow("does not show /tenure-peer:box/quota");
+    expect(await read()).toEqual(box({ hostname: "a" }));
+  });
+
+  it("reach the same result with the deletes in a Set of their own (case 79)", async () => {
+    const { device, port } = await startDevice();
+    const { read, write } = await connect(port, { options: { deleteFirst: true } });
+    for (const content of [FIRST, SECOND]) await write(content);
+    expect(await read()).toEqual(SECOND);
+    expect(device.events().map(({ running }) => running.includes("<resolver>"))).toEqual([true, false, true]);
+  });
+
   it("never write back a masked secret, nor a key that is a wildcard", async () => {
     const secrets = [
       { path: "/tenure-peer:box/tenure-peer:rules/tenure-peer:rule/tenure-peer:permit", returned: "opaque" },
