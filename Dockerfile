@@ -5,7 +5,7 @@ WORKDIR /src
 COPY . .
 # The packed files, with exactly the production dependencies of the lock file.
 RUN npm ci \
- && npm pack \
+ && npm pack --ignore-scripts \
  && tar -xzf tenure-*.tgz \
  && npm prune --omit=dev --ignore-scripts \
  && mv node_modules package/
