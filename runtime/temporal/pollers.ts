@@ -22,10 +22,11 @@ export async function hasPollers(client: Client, name: string): Promise<boolean>
 export async function unservedSteps(
   client: Client,
   { pendingActivities }: WorkflowExecutionDescription["raw"],
+  now: number = Date.now(),
 ): Promise<readonly RetriedStep[]> {
   const waiting = (pendingActivities ?? []).filter(
     ({ state, scheduledTime }) =>
-      Number(state) === SCHEDULED && Date.now() - (optionalTsToMs(scheduledTime) ?? 0) > NOTABLE_WAIT_MS,
+      Number(state) === SCHEDULED && now - (optionalTsToMs(scheduledTime) ?? 0) > NOTABLE_WAIT_MS,
   );
   const steps: RetriedStep[] = [];
   for (const queue of new Set(waiting.flatMap(({ activityOptions }) => activityOptions?.taskQueue?.name ?? []))) {

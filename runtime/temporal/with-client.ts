@@ -17,9 +17,12 @@ export async function withClient<T>(
   } catch (cause) {
     if (!isGrpcServiceError(cause)) throw cause;
     const tls = (security?.tls ?? false) === false ? "without TLS" : "with TLS";
+    const reason = errorMessage(cause)
+      .replace(/\s+/gu, " ")
+      .replace(/ Resolution note: $/u, "");
     throw new TemporalServerError(
       "address-unreachable",
-      `Cannot use Temporal at ${address} (${tls}, namespace ${namespace}): ${errorMessage(cause).replace(/\s+/gu, " ")}\n` +
+      `Cannot use Temporal at ${address} (${tls}, namespace ${namespace}): ${reason}\n` +
         "Check TEMPORAL_ADDRESS, TEMPORAL_TLS and the credentials.",
       { cause },
     );

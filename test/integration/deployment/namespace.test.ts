@@ -2,11 +2,13 @@
 import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { msToTs } from "@temporalio/common";
 import type { TestWorkflowEnvironment } from "@temporalio/testing";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { TaskQueue } from "../../../contract/task-queue.ts";
 import { createLogger } from "../../../runtime/logging.ts";
 import { checkNamespace, unusableAttributes } from "../../../runtime/temporal/namespace.ts";
+import { unservedSteps } from "../../../runtime/temporal/pollers.ts";
 import { withClient } from "../../../runtime/temporal/with-client.ts";
 import { chooseScope } from "../../../worker/temporal/choose-scope.ts";
 import { readIdentity, writeIdentity } from "../../../worker/temporal/directory-identity.ts";
@@ -39,6 +41,28 @@ test("missing and mistyped search attributes are named, with the command to run"
 test("TLS against a server without it fails instead of falling back", async () => {
   const settings = { address: temporal.address, security: { tls: { serverNameOverride: "localhost" } } };
   await expect(withClient(settings, checkNamespace)).rejects.toThrow(`${temporal.address} (with TLS`);
+});
+
+test("an activity that waits on a queue without workers is reported", async () => {
+  const { client } = temporal;
+  const handle = await client.workflow.start("read", { workflowId: "waits", taskQueue: "manual" });
+  const namespace = "default";
+  const { taskToken } = await withClient({ address: temporal.address }, ({ workflowService }) =>
+    workflowService.pollWorkflowTaskQueue({ namespace, taskQueue: { name: "manual" } }),
+  );
+  const activity = {
+    activityId: "1",
+    activityType: { name: "read" },
+    taskQueue: { name: "devices@ams" },
+    startToCloseTimeout: msToTs("1h"),
+  };
+  const commands = [{ commandType: 1, scheduleActivityTaskCommandAttributes: activity }];
+  await client.workflowService.respondWorkflowTaskCompleted({ namespace, taskToken, commands });
+  const { raw, startTime } = await handle.describe();
+  expect(await unservedSteps(client, raw, startTime.getTime())).toEqual([]);
+  expect(await unservedSteps(client, raw, Infinity)).toEqual([
+    { step: "dispatch to devices@ams", message: "no worker is running" },
+  ]);
 });
 
 describe("data directories in one namespace", () => {
