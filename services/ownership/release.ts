@@ -210,6 +210,7 @@ function releaseRetained(
   for (let again = true; again; ) {
     again = false;
     for (const path of draft.retained()) {
+      if (draft.item(path) === undefined) continue;
       const referring = referrers.of(path);
       const stillReferring = referring.filter((each) => draft.item(each) !== undefined && !isAtOrBelow(each, path));
       const near = releasedAtOrBelow.get(path);
@@ -217,17 +218,27 @@ function releaseRetained(
       if (concerned === undefined) continue;
       for (const each of [path, ...stillReferring]) draft.judge(each);
       if (stillReferring.length > 0) continue;
-      if (draft.linksAtOrBelow(path).length > 0 || contentsOf(draft, path).length > 0) continue;
-      for (const reference of referrers.to(path)) draft.watch(reference);
-      removeItem(draft, path, { kind: "service", service: concerned.service });
+const contents = contentsOf(draft, path);
+      if (draft.linksAtOrBelow(path).length > 0 || !contents.every((each) => isKeptOnlyBy(draft, referrers, each, path))) continue;
+for (const each of [...contents, path]) {
+      for (const reference of referrers.to(each)) draft.watch(reference);
+      removeItem(draft, each, { kind: "service", service: concerned.service });
       explain.push({
         kind: "removed",
         device: concerned.device,
-        path,
+path: each,
         service: concerned.service,
         existedBefore: undefined,
       });
+}
       again = true;
     }
   }
+}
+
+/** An OpenConfig key refers to a leaf inside its own entry. Neither may keep the other for ever. */
+function isKeptOnlyBy(draft: DeviceDraft, referrers: Pick<Referrers, "of">, leaf: string, entry: string): boolean {
+  if (draft.item(leaf)?.retained !== true) return false;
+  const referring = referrers.of(leaf).filter((each) => draft.item(each) !== undefined);
+  return referring.length > 0 && referring.every((each) => each === entry);
 }
