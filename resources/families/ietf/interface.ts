@@ -3,10 +3,10 @@ import { IP_VERSIONS, ipVersionOf, splitPrefix } from "../../kinds/fields.ts";
 import { type InterfaceSpec, ianaTypeOf } from "../../kinds/interface.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
-import { requireVrf } from "./network.ts";
 import { interfaceStatus } from "./status.ts";
 
 const INTERFACES = "ietf-interfaces:interfaces";
+const INSTANCE = "ietf-network-instance:network-instances/network-instance";
 const NO_VLANS = "the IETF modules have no VLANs";
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
@@ -22,10 +22,11 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
         port.for(version).at(`${version}/address`, address).create().set("prefix-length", length);
     }
     port.set("bind-ni-name", spec.vrf, "vrf");
-    if (spec.vrf !== undefined) requireVrf(root, spec.vrf);
+    if (spec.vrf !== undefined) root.for("vrf").at(INSTANCE, spec.vrf).require(`VRF ${spec.vrf}`);
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
+  notes: { vrf: "an existing network instance" },
   unsupported: { vlan: NO_VLANS, switchport: NO_VLANS },
 };
 
@@ -37,5 +38,6 @@ export function sourceInterface(root: ConfigNode, address: string | undefined): 
     .entries("interface")
     .find((each) => each.at(`${ipVersionOf(address)}/address`, address).exists());
   if (port === undefined) interfaces.waitFor(`an interface with address ${address}`);
+  port?.dependOn("type");
   return port?.key;
 }

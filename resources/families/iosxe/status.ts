@@ -1,4 +1,5 @@
 import type { DataNode } from "../../../model/tree.ts";
+import { splitName } from "../../kinds/interface.ts";
 import { existingPaths, keyText, lacks, leafText, select } from "../../mapping/local-names.ts";
 import {
   type ResourceStatus,
@@ -23,10 +24,9 @@ export const interfaceStatus: StatusReader = {
     const entries = select(config, "native/interface/*").flatMap((node) =>
       node.kind === "entry" ? [node] : select(node, "*"),
     );
-    const names = new Set(
-      entries.filter((entry) => lacks(entry, "shutdown")).map((entry) => entry.schema.name + keyText(entry, "name")),
-    );
-    return [...names].filter((name) => names.has(name.replace(/\.\d+$/u, ""))).map((name) => ({ name }));
+    const nameOf = (entry: DataNode): string => entry.schema.name + keyText(entry, "name");
+    const shut = new Set(entries.filter((entry) => !lacks(entry, "shutdown")).map(nameOf));
+    return entries.map(nameOf).filter((name) => !shut.has(name) && !shut.has(splitName(name).port)).map((name) => ({ name }));
   },
 };
 

@@ -14,6 +14,7 @@ import { ownedEntry, sharedEntry } from "./entries.ts";
 import { networkInstance } from "./network.ts";
 import { peerStatus } from "./status.ts";
 
+const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
 const SOURCES = { connected: "DIRECTLY_CONNECTED", static: "STATIC" } as const;
 
 export const bgpCapability: Capability<BgpSpec> = {
@@ -33,7 +34,7 @@ export const bgpCapability: Capability<BgpSpec> = {
       // An augmentation of EOS, which does not route by default.
       const routing = `config/${version}-routing-enabled`;
       if (instance.supports(routing)) instance.share(routing, true);
-      for (const source of spec.redistribute) redistribute(instance.for("redistribute"), SOURCES[source], version);
+      for (const source of spec.redistribute) tableConnection(instance.for("redistribute"), SOURCES[source], version).set("config/import-policy", acceptAll(request.root.for("redistribute")));
     }
   },
   delete: ownedNodesOnly,
@@ -48,8 +49,7 @@ export const peerCapability: Capability<PeerSpec> = {
       const policies = enableFamily(peer, version).for("").at("apply-policy/config");
       const config = policies.supports("") ? policies : peer.at("apply-policy/config");
       for (const { direction, field, policy } of peerPolicies(spec)) {
-        const definitions = root.for(field).at("openconfig-routing-policy:routing-policy/policy-definitions");
-        definitions.at("policy-definition", policy).require(`policy ${policy}`);
+root.for(field).at(POLICY, policy).require(`policy ${policy}`);
         config.set(`${direction}-policy`, policy, field);
       }
       // The model's default is to reject every route.
@@ -108,11 +108,20 @@ function setMultipath(multipath: ConfigNode, maximumPaths: number): void {
 }
 
 /** A table connection refers to two tables, and each table to its protocol. */
-function redistribute(instance: ConfigNode, source: string, version: IpVersion): void {
+function tableConnection(instance: ConfigNode, source: string, version: IpVersion): ConfigNode {
   const family = { "address-family": version.toUpperCase() };
   sharedEntry(instance, "protocols/protocol", { identifier: source, name: protocolName(instance, source) });
   if (instance.supports("tables/table"))
     for (const protocol of [source, "BGP"]) sharedEntry(instance, "tables/table", { protocol, ...family });
   const keys = { "src-protocol": source, "dst-protocol": "BGP", ...family };
-  ownedEntry(instance, "table-connections/table-connection", keys).set("config/default-import-policy", "ACCEPT_ROUTE");
+  return ownedEntry(instance, "table-connections/table-connection", keys);
+}
+
+/** A table connection rejects routes by default, and EOS does not let that default be changed. */
+function acceptAll(root: ConfigNode): string {
+  const policy = sharedEntry(root, POLICY, { name: "tenure-accept" });
+  const actions = sharedEntry(policy, "statements/statement", { name: "10" }).at("actions/config");
+  if (actions.supports("policy-result")) actions.share("policy-result", "ACCEPT_ROUTE");
+  else actions.share("accept-route", true);
+  return policy.key;
 }
