@@ -27,6 +27,7 @@ import { dataConverterPaths } from "../data-converter.ts";
 import { readGivenProfiles } from "../device-profiles.ts";
 import { endAtStandstill } from "../end-at-standstill.ts";
 import { superviseRecovery } from "../recovery-supervisor.ts";
+import { watchWaitingResources } from "../resource-retry.ts";
 import { chooseScope } from "../temporal/choose-scope.ts";
 import { listenSettings } from "./listen-settings.ts";
 import type { RoleContext } from "./role-context.ts";
@@ -57,6 +58,8 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   const timing = timingOf(config);
   const control = new GraphContext(graph);
   closers.push(await superviseRecovery({ context: control, temporal, logger, timing }));
+  const changes = { store: graph.store, temporal, timing, transactionLimit: config.transaction.maxDevices };
+  closers.push(watchWaitingResources({ ...changes, context: control, logger }));
   const webhooks = await startWebhooks(config.webhooks, {
     store: graph.store,
     logger,
