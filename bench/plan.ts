@@ -26,6 +26,7 @@ import { type WorkReport, inTurn, repetitionsFor, runReporting, runWork } from "
 import { benchModules } from "./model/modules.ts";
 import { buildLibyangDiff } from "./plan/build-libyang-diff.ts";
 import { CHANGES, type ListOrder, type TreePair, networkPair, rulePair } from "./plan/pair.ts";
+import { resourceFigures } from "./plan/resources.ts";
 
 const WORK = "plan/work.ts";
 const FLEET = "plan/fleet.ts";
@@ -48,6 +49,7 @@ export const planBench: Bench = {
     "user-order": userOrderFigures,
     growth: growthFigures,
     fleet: fleetFigures,
+    resources: resourceFigures,
   },
 };
 

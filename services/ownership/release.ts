@@ -218,19 +218,23 @@ function releaseRetained(
       if (concerned === undefined) continue;
       for (const each of [path, ...stillReferring]) draft.judge(each);
       if (stillReferring.length > 0) continue;
-const contents = contentsOf(draft, path);
-      if (draft.linksAtOrBelow(path).length > 0 || !contents.every((each) => isKeptOnlyBy(draft, referrers, each, path))) continue;
-for (const each of [...contents, path]) {
-      for (const reference of referrers.to(each)) draft.watch(reference);
-      removeItem(draft, each, { kind: "service", service: concerned.service });
-      explain.push({
-        kind: "removed",
-        device: concerned.device,
-path: each,
-        service: concerned.service,
-        existedBefore: undefined,
-      });
-}
+      const contents = contentsOf(draft, path);
+      if (
+        draft.linksAtOrBelow(path).length > 0 ||
+        !contents.every((each) => isKeptOnlyBy(draft, referrers, each, path))
+      )
+        continue;
+      for (const each of [...contents, path]) {
+        for (const reference of referrers.to(each)) draft.watch(reference);
+        removeItem(draft, each, { kind: "service", service: concerned.service });
+        explain.push({
+          kind: "removed",
+          device: concerned.device,
+          path: each,
+          service: concerned.service,
+          existedBefore: undefined,
+        });
+      }
       again = true;
     }
   }

@@ -1,24 +1,12 @@
 /** The main job on each vendor's published modules, hello and configuration, served by the simulator. */
-import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { schemaLoader } from "../../runtime/schema/schema-loader.ts";
-import { compileOptions } from "../../simulator/create-device.ts";
-import { readModules } from "../../simulator/simulator-config.ts";
 import { DESCRIPTION, MainJob, expectSettled, sshOptions } from "../support/families/main-job.ts";
 import { type World, startWorld } from "../support/pipeline-world.ts";
-import {
-  advertised,
-  markSecrets,
-  readConfiguration,
-  readHello,
-  srlinuxFeatures,
-  vendorDirectory,
-  vendorPath,
-} from "./recordings.ts";
+import { markSecrets, readConfiguration, vendorPath } from "./recordings.ts";
 import { ResultTable, type Row } from "./result-table.ts";
+import { missingInput, simulatedDevice } from "./simulated-device.ts";
 import { type VendorDevice, vendorDevices } from "./vendor-devices.ts";
 
 const table = new ResultTable();
@@ -38,7 +26,10 @@ for (const vendor of vendorDevices) {
       "xml" in configuration ? configuration.xml : readConfiguration(configuration.file),
     );
     expect(secrets).toHaveLength(vendor.secrets);
-    const world = await serve(vendor, config);
+    const world = await startWorld({
+      devices: [await simulatedDevice(vendor, config)],
+      transaction: { confirmWindow: 120 },
+    });
     const job = new MainJob(world, vendor.needsManagementOption === true ? { managementPath: "allow" } : {});
     onTestFinished(async () => {
       await world.stop();
@@ -104,49 +95,12 @@ async function changeAndRestore({ vendor, world, job, row }: Run): Promise<void>
   await row.step("in sync", async () => void (await job.tenure("drift", "r1")));
 }
 
-async function serve(vendor: VendorDevice, initialConfigXml: string): Promise<World> {
-  const hello = readHello(vendor.hello);
-  const { implement, features } = advertised(hello);
-  const selection = { nothing: {}, modules: { implement }, "modules-and-features": { implement, features } }[
-    vendor.helloLists
-  ];
-  const modules = await readModules(vendor.modules.map(vendorPath));
-  const device = {
-    name: "r1",
-    family: vendor.family,
-    recorded: true,
-    modules,
-    hello,
-    initialConfigXml,
-    features: { "srl_nokia-features": srlinuxFeatures(modules) },
-    ...selection,
-    ...vendor.simulator,
-  };
-  const key = createHash("sha256")
-    .update(JSON.stringify([modules, selection, device.features]))
-    .digest("hex");
-  const compiled = await schemaLoader.load(key, () => ({ sources: modules, options: compileOptions(device) }));
-  if (compiled.kind === "error") throw new Error(compiled.diagnostics.map(({ message }) => message).join("\n"));
-  const schema = compiled.value;
-  // gNMI does not advertise features; SR Linux lists its own as state data.
-  const state = { "/system/features": srlinuxFeatures(modules) };
-  const gnmi = device.gnmi && { gnmi: { ...device.gnmi, state } };
-  return startWorld({ devices: [{ ...device, schema, ...gnmi }], transaction: { confirmWindow: 120 } });
-}
-
 async function endpointOptions({ provider }: VendorDevice, world: World): Promise<readonly string[]> {
   const device = world.device("r1");
   if (provider === undefined) return sshOptions(device);
   const ca = join(world.folder, "ca.pem");
   await writeFile(ca, device.tls.ca);
   return ["--provider", provider, "--address", `${device.host}:${String(device.ports[provider])}`, "--tls-ca", ca];
-}
-
-function missingInput({ modules, hello, configuration }: VendorDevice): string | undefined {
-  if (vendorDirectory === "") return "TENURE_VENDOR_DIR is not set (see docs/simulator.md)";
-  const paths = [...modules, hello, ...("file" in configuration ? [configuration.file] : [])];
-  const absent = paths.map(vendorPath).find((path) => !existsSync(path));
-  return absent === undefined ? undefined : `${absent} is missing`;
 }
 
 async function keepTranscript(title: string, text: string): Promise<void> {

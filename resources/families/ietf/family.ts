@@ -9,7 +9,6 @@ export const ietf: ModelFamily = {
   version: 1,
   recognises: ({ module }) => /^ietf-(interfaces|system|ntp|syslog)$/u.test(module),
   kinds: {
-    
     Interface: interfaceCapability,
     NTP: ntpCapability,
     DNS: dnsCapability,

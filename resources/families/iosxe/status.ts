@@ -26,7 +26,10 @@ export const interfaceStatus: StatusReader = {
     );
     const nameOf = (entry: DataNode): string => entry.schema.name + keyText(entry, "name");
     const shut = new Set(entries.filter((entry) => !lacks(entry, "shutdown")).map(nameOf));
-    return entries.map(nameOf).filter((name) => !shut.has(name) && !shut.has(splitName(name).port)).map((name) => ({ name }));
+    return entries
+      .map(nameOf)
+      .filter((name) => !shut.has(name) && !shut.has(splitName(name).port))
+      .map((name) => ({ name }));
   },
 };
 

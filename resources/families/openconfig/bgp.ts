@@ -34,7 +34,11 @@ export const bgpCapability: Capability<BgpSpec> = {
       // An augmentation of EOS, which does not route by default.
       const routing = `config/${version}-routing-enabled`;
       if (instance.supports(routing)) instance.share(routing, true);
-      for (const source of spec.redistribute) tableConnection(instance.for("redistribute"), SOURCES[source], version).set("config/import-policy", acceptAll(request.root.for("redistribute")));
+      for (const source of spec.redistribute)
+        tableConnection(instance.for("redistribute"), SOURCES[source], version).set(
+          "config/import-policy",
+          acceptAll(request.root.for("redistribute")),
+        );
     }
   },
   delete: ownedNodesOnly,
@@ -49,7 +53,7 @@ export const peerCapability: Capability<PeerSpec> = {
       const policies = enableFamily(peer, version).for("").at("apply-policy/config");
       const config = policies.supports("") ? policies : peer.at("apply-policy/config");
       for (const { direction, field, policy } of peerPolicies(spec)) {
-root.for(field).at(POLICY, policy).require(`policy ${policy}`);
+        root.for(field).at(POLICY, policy).require(`policy ${policy}`);
         config.set(`${direction}-policy`, policy, field);
       }
       // The model's default is to reject every route.

@@ -1,0 +1,99 @@
+/** Resources through the server: conditions, retries, vendor documents and secrets. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { stringify } from "yaml";
+import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
+import type { PlanSummary } from "../../../contract/api.ts";
+import type { Simulator } from "../../../simulator/simulator.ts";
+import { eventually } from "../../support/eventually.ts";
+import { MainJob } from "../../support/families/main-job.ts";
+import { type Site, startSite } from "../../support/pipeline-site.ts";
+import { resource } from "../../support/resources/lab.ts";
+
+let site: Site;
+let job: MainJob;
+let r1: Simulator;
+beforeAll(async () => {
+  site = await startSite();
+  job = new MainJob(site);
+  [r1] = await site.imported(["r1", "r2"], {
+    modules: SMALL_MODULES,
+    initialConfigXml:
+      '<interfaces xmlns="urn:test:openconfig-interfaces"><interface><name>eth0</name><config><name>eth0</name></config></interface></interfaces>',
+  });
+});
+afterAll(() => site.stop());
+
+const yaml = (...documents: readonly object[]): string => documents.map((each) => stringify(each)).join("---\n");
+const desired = (name: string): Promise<string> => job.tenure("show", name, "--as", "xml");
+
+async function approveWaitingPlan(): Promise<string> {
+  const plan = await eventually("a waiting plan", async () =>
+    (await site.api.get<PlanSummary[]>("/plans")).find(({ state }) => state === "waiting"),
+  );
+  await job.approve(plan);
+  return plan.plan;
+}
+
+test("a terminal error is a condition of the refusal, and nothing is stored", async () => {
+  expect(await site.submit(yaml(resource("Interface", "bad", { name: "eth0", mtu: 9999 })))).toMatchObject({
+    error: {
+      conditions: [
+        {
+          reason: "InvalidArgument",
+          terminal: true,
+          path: "spec.mtu",
+          source: expect.stringMatching(/:7:8$/u) as unknown,
+        },
+      ],
+    },
+  });
+  expect(await site.api.get("/services")).toEqual([]);
+});
+
+test("a missing VRF is a condition that clears when a put or an edit creates the VRF", async () => {
+  const port = resource("Interface", "port", { name: "eth1", vrf: "red", ipv4: ["10.0.0.1/24"] }, { targets: ["r*"] });
+  const waiting = await site.put(yaml(port));
+  expect.soft(await job.tenure("plan", "show", waiting.plan)).toContain("VRF red");
+  await job.approve(waiting);
+  expect(await job.tenure("service", "show", "port")).toMatch(
+    /FailedPrecondition .*:7:8, spec.vrf: on r1: .*VRF red is not configured/u,
+  );
+  expect(await desired("r1")).not.toContain("eth1");
+
+  await job.approve(await site.put(yaml(resource("VRF", "red", { name: "red" }))));
+  expect(await desired("r1")).toContain("10.0.0.1");
+  expect((await site.service("port")).waiting).toMatchObject([{ device: "r2", terminal: false }]);
+
+  await job.tenure("set", "r2", "/network-instances/network-instance[name=red]/config/name", "red");
+  await approveWaitingPlan();
+  const retried = await eventually("the retry", async () =>
+    (await site.service("port")).conditions.find(({ type }) => type === "Retried"),
+  );
+  expect(retried.message).toContain(await approveWaitingPlan());
+  expect((await site.service("port")).waiting).toEqual([]);
+  for (const name of ["r1", "r2"]) expect(await desired(name)).toContain("10.0.0.1");
+  await job.tenure("drift", "--all");
+});
+
+test("a stored vendor document applies through the device, and a password stays secret", async () => {
+  const secret = join(site.folder, "key");
+  await writeFile(secret, "not-for-plans", { mode: 0o600 });
+  await site.submit(
+    yaml({ kind: "providerConfig", name: "site", family: "openconfig", spec: { bgpName: "underlay" } }),
+    { mode: "record" },
+  );
+  await job.tenure("device", "set", "r1", "--provider-config", "site");
+  const peer = resource("BGPPeer", "peer", {
+    address: "10.0.0.2",
+    peerAs: 2,
+    password: { secretRef: `file:${secret}` },
+  });
+  const plan = await site.put(yaml(peer, resource("BGP", "bgp", { asn: 1 })));
+  await job.tenure("plan", "show", plan.plan);
+  await job.approve(plan);
+  expect(r1.configXml("running")).toMatch(/underlay.*not-for-plans/su);
+  expect(await job.placesWith(["not-for-plans"])).toEqual([secret]);
+  await job.tenure("check");
+});

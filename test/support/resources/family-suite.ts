@@ -1,0 +1,158 @@
+/** What every model family must do on published modules. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { beforeAll, expect, test } from "vitest";
+import { dataToXml } from "../../../codec/xml/data-to-xml.ts";
+import { formatXml } from "../../../codec/xml/format-xml.ts";
+import type { DeviceMetadata } from "../../../model/device-metadata.ts";
+import { formatDiagnostic } from "../../../model/diagnostic.ts";
+import type { Schema } from "../../../model/schema.ts";
+import { type DataTree, emptyTree } from "../../../model/tree.ts";
+import { judgeChange } from "../../../plan/validation-findings.ts";
+import { familyOf } from "../../../resources/families.ts";
+import { statusReaderOf } from "../../../resources/status.ts";
+import { waitingConditions } from "../../../services/resources/conditions.ts";
+import { diagnosticsOf, valueOf } from "../results.ts";
+import { missingYanglintProgram } from "../yanglint.ts";
+import { ResourceLab, resource } from "./lab.ts";
+import { type ModuleSet, compileSet, yanglintErrors } from "./module-set.ts";
+import { type FamilyName, type Sample, VENDOR_SETTINGS, policyService, samplesFor } from "./samples.ts";
+
+export interface FamilyCase extends ModuleSet {
+  /** Also names the golden file. */
+  readonly title: string;
+  readonly family: FamilyName;
+  /** `KIND` or `KIND.FIELD` that these modules cannot express. */
+  readonly lacks?: readonly string[];
+  /** Matches the validation findings that faults of the modules cause. */
+  readonly moduleFaults?: RegExp;
+  /** `getconfig` checks structure and types only. Default: `config`. */
+  readonly yanglint?: "getconfig" | "cannot-load";
+  /** The modules to give yanglint, if it cannot load all. */
+  readonly yanglintModules?: RegExp;
+  /** The kinds that need the other modules. */
+  readonly yanglintLacks?: readonly string[];
+}
+
+const documentsOf = (samples: readonly Sample[]): object[] =>
+  samples.map(({ kind, name, spec }) => resource(kind, name, spec));
+
+function without(samples: readonly Sample[], lacks: readonly string[]): Sample[] {
+  return samples
+    .filter(({ kind }) => !lacks.includes(kind))
+    .map((each) => ({
+      ...each,
+      spec: Object.fromEntries(Object.entries(each.spec).filter(([field]) => !lacks.includes(`${each.kind}.${field}`))),
+    }));
+}
+
+export function familySuite(set: FamilyCase): void {
+  const { title, family, lacks = [] } = set;
+  const samples = without(samplesFor(family), lacks);
+  let schema: Schema;
+  beforeAll(async () => {
+    schema = await compileSet(set);
+  });
+
+  async function labWith(documents: readonly object[], metadata?: DeviceMetadata): Promise<ResourceLab> {
+    const lab = new ResourceLab(schema, metadata);
+    if (family !== "ietf") await lab.put(policyService(family));
+    lab.forgetServices();
+    if (documents.length > 0) expect((await lab.put(documents)).flatMap(waitingConditions)).toEqual([]);
+    return lab;
+  }
+
+  function findings(lab: ResourceLab): string[] {
+    const { introduced } = judgeChange(emptyTree(schema), lab.tree(), undefined);
+    return introduced.map(formatDiagnostic).filter((each) => set.moduleFaults?.test(each) !== true);
+  }
+
+  test("every field maps to the expected, valid configuration; a second put changes nothing", async () => {
+    const lab = await labWith(documentsOf(samples));
+    const file = new URL(`../../golden/resources/${title}.txt`, import.meta.url);
+    if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(file, lab.text());
+    expect(lab.text()).toBe(readFileSync(file, "utf8"));
+    expect(findings(lab)).toEqual([]);
+    for (const document of documentsOf(samples)) await lab.put([document]);
+    expect(lab.text()).toBe(readFileSync(file, "utf8"));
+  });
+
+  test.each(lacks)("%s is refused", async (lack) => {
+    const others = lacks.filter((each) => each !== lack);
+    const errors = diagnosticsOf(await (await labWith([])).compile(documentsOf(without(samplesFor(family), others))));
+    expect(new Set(errors.map(({ code }) => code))).toEqual(
+      new Set([lack.includes(".") ? "UnsupportedField" : "CapabilityMissing"]),
+    );
+  });
+
+  test.each(["first", "last"])(
+    "removing the resources from the %s on keeps the rest valid and leaves nothing",
+    async (start) => {
+      const lab = await labWith([]);
+      const before = lab.text();
+      for (const document of documentsOf(samples)) await lab.put([document]);
+      for (const { name } of start === "first" ? samples : [...samples].reverse()) {
+        lab.remove(name);
+        expect(findings(lab), `without ${name}`).toEqual([]);
+      }
+      expect(lab.text()).toBe(before);
+    },
+  );
+
+  test("each vendor setting has an effect", async () => {
+    const documents = documentsOf(samples.filter(({ name }) => name !== "internal"));
+    const plain = (await labWith(documents)).text();
+    for (const setting of Object.entries(VENDOR_SETTINGS[family])) {
+      const config = { kind: "providerConfig", name: "vendor", family, spec: Object.fromEntries([setting]) };
+      expect((await labWith([config, ...documents], { providerConfigRef: "vendor" })).text(), setting[0]).not.toBe(
+        plain,
+      );
+    }
+  });
+
+  test("the status readers know the enabled interfaces and peers by their resource names", async () => {
+    const config = (await labWith(documentsOf(samples))).tree();
+    const model = familyOf([...schema.roots.values()]);
+    for (const { kind, spec } of samples) {
+      if (kind !== "Interface" && kind !== "BGPPeer") continue;
+      const reader = model && statusReaderOf(model, kind);
+      const names = reader?.enabled(config).map(({ name }) => name);
+      expect(names?.includes(String(spec["name"] ?? spec["address"]))).toBe(spec["enabled"] !== false);
+      if (family !== "junos") expect(reader?.paths(schema)).not.toEqual([]);
+    }
+  });
+
+  const { yanglint = "config" } = set;
+  if (yanglint === "cannot-load") return;
+  test.skipIf(missingYanglintProgram() !== undefined)(
+    "yanglint accepts every field and a leaf of examples/fabric",
+    async () => {
+      const labs = [await labWith(documentsOf(without(samples, ["BGPPeer.password", ...(set.yanglintLacks ?? [])])))];
+      if (family !== "ietf") labs.push(await fabricLeaf(schema, family));
+      for (const lab of labs)
+        expect(
+          await yanglintErrors(
+            { ...set, implement: set.yanglintModules ?? set.implement },
+            xmlOf(lab.tree()),
+            yanglint,
+          ),
+        ).toBe("");
+    },
+  );
+}
+
+async function fabricLeaf(schema: Schema, family: Exclude<FamilyName, "ietf">): Promise<ResourceLab> {
+  const leaf = { iosxe: "leaf1", srlinux: "leaf2", junos: "leaf3", openconfig: "leaf4" }[family];
+  const lab = new ResourceLab(schema);
+  await lab.put(
+    readFileSync(new URL("../../../examples/fabric/fabric.yaml", import.meta.url), "utf8").replaceAll(leaf, "r1"),
+  );
+  expect(lab.text()).toContain("to spine2");
+  return lab;
+}
+
+function xmlOf(tree: DataTree): string {
+  return valueOf(dataToXml(tree))
+    .map(formatXml)
+    .map((xml) => (xml.kind === "failed" ? expect.fail(xml.error.message) : xml.value))
+    .join("");
+}

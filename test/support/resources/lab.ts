@@ -1,0 +1,133 @@
+/** One device, r1, on which documents are compiled and accepted without a server. */
+import { treeFromItems } from "../../../codec/items.ts";
+import { compareText } from "../../../model/compare-text.ts";
+import type { DeviceMetadata } from "../../../model/device-metadata.ts";
+import type { Result } from "../../../model/diagnostic.ts";
+import type { Schema } from "../../../model/schema.ts";
+import {
+  type Children,
+  type DataNode,
+  type DataTree,
+  hasChildren,
+  isUserOrdered,
+  nodeKey,
+  pathText,
+} from "../../../model/tree.ts";
+import { type InstanceTarget, compileInstances, prepareInstances } from "../../../services/compile/compile-targets.ts";
+import type { DesiredDevice, DesiredState } from "../../../services/desired-state.ts";
+import { readSubmission } from "../../../services/documents/documents.ts";
+import { type Change, type PutInstance, propose } from "../../../services/ownership/propose.ts";
+import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
+import { acceptBody } from "../ownership-state.ts";
+import { valueOf } from "../results.ts";
+
+export class ResourceLab {
+  readonly #schema: Schema;
+  readonly #metadata: DeviceMetadata;
+  #state: DesiredState;
+
+  constructor(schema: Schema, metadata: DeviceMetadata = {}) {
+    this.#schema = schema;
+    this.#metadata = metadata;
+    this.#state = stateWith(new Map());
+  }
+
+  async compile(documents: string | readonly object[]): Promise<Result<readonly PutInstance[]>> {
+    const text =
+      typeof documents === "string" ? documents : documents.map((each) => JSON.stringify(each)).join("\n---\n");
+    const read = readSubmission([{ name: "r.yaml", text }]);
+    if (read.kind === "error") return read;
+    const { definitions, instances } = read.value;
+    const known = instances.flatMap((instance) => {
+      const definition = instance.ownDefinition ?? definitions.find(({ name }) => name === instance.definition.name);
+      return definition === undefined ? [] : [[instance, { definition, document: "" }] as const];
+    });
+    return compileInstances(valueOf(prepareInstances(known)), {
+      targetOf: (name) => (name === "r1" ? this.#target() : undefined),
+      canonicalText: (json) => JSON.stringify(json),
+      breathe: () => Promise.resolve(),
+      providerConfigs: providerConfigsOf(definitions),
+    });
+  }
+
+  async put(documents: string | readonly object[]): Promise<readonly PutInstance[]> {
+    const changes = valueOf(await this.compile(documents));
+    this.#accept(changes);
+    return changes;
+  }
+
+  remove(name: string): void {
+    this.#accept([{ kind: "remove", name }]);
+  }
+
+  /** Makes the present configuration unowned, as after an import. */
+  forgetServices(): void {
+    this.#state = stateWith(this.#state.devices.get("r1")?.items ?? new Map());
+  }
+
+  tree(): DataTree {
+    const items = [...(this.#state.devices.get("r1")?.items.values() ?? [])];
+    return valueOf(
+      treeFromItems(
+        this.#schema,
+        items.map(({ item }) => item),
+      ),
+    );
+  }
+
+  /** The configuration, indented and without module names. */
+  text(): string {
+    return outline(this.tree().roots, "");
+  }
+
+  #accept(changes: readonly Change[]): void {
+    this.#state = acceptBody(
+      this.#state,
+      valueOf(propose(this.#state, new Map([["r1", this.#schema]]), changes, [])).body,
+    );
+  }
+
+  #target(): InstanceTarget {
+    return {
+      id: "r1",
+      device: "r1",
+      schema: this.#schema,
+      metadata: this.#metadata,
+      desired: this.#state.devices.get("r1"),
+      isSecret: ({ schemaPath }) => /(?:password|password\/.*:text|authentication-key)$/u.test(schemaPath),
+      secrets: { seal: ({ type, text }) => Promise.resolve({ kind: "sealed", type, keyId: "test", hmac: text }) },
+    };
+  }
+}
+
+export function resource(kind: string, name: string, spec: object, more: object = {}): object {
+  return { kind, name, targets: ["r1"], spec, ...more };
+}
+
+function stateWith(items: DesiredDevice["items"]): DesiredState {
+  const device = { device: "r1", name: "r1", moduleSet: "", items, links: [] };
+  return { revision: 1, devices: new Map([["r1", device]]), services: new Map(), definitions: new Map() };
+}
+
+/** A node with a single child shares that child's line. */
+function outline(children: Children, indent: string): string {
+  const line = (node: DataNode): string => {
+    const values = node.kind === "entry" ? node.keys : "value" in node ? [node.value] : [];
+    const head = [
+      node.schema.name,
+      ...values.map((each) => pathText(each).replace(each.type === "identityref" ? /^.*:/u : /^$/u, "")),
+    ]
+      .join(" ")
+      .trimEnd();
+    if (!hasChildren(node)) return `${head}\n`;
+    const [only] = node.children.values();
+    return only !== undefined && node.children.size === 1
+      ? `${head} ${line(only)}`
+      : `${head}\n${outline(node.children, `${indent}  `)}`;
+  };
+  const order = (node: DataNode): string => (isUserOrdered(node.schema) ? node.schema.id : nodeKey(node));
+  return [...children.values()]
+    .sort((a, b) => compareText(order(a), order(b)))
+    .map((node) => indent + line(node))
+    .join("");
+}

@@ -1,0 +1,149 @@
+/** Resources that together use every field of every kind. */
+
+export interface Sample {
+  readonly kind: string;
+  readonly name: string;
+  readonly spec: Readonly<Record<string, unknown>>;
+}
+
+export const NAMING = {
+  openconfig: { port: "Ethernet", loopback: "Loopback0", svi: "Vlan10" },
+  iosxe: { port: "GigabitEthernet", loopback: "Loopback0", svi: "Vlan10" },
+  srlinux: { port: "ethernet-1/", loopback: "system0", svi: "irb0.10" },
+  junos: { port: "et-0/0/", loopback: "lo0", svi: "irb.10" },
+  ietf: { port: "eth", loopback: "lo", svi: "vlan10" },
+} as const;
+
+export type FamilyName = keyof typeof NAMING;
+
+export const VENDOR_SETTINGS: Readonly<Record<FamilyName, object>> = {
+  openconfig: { defaultInstance: "DEFAULT", bgpName: "main", mtuIncludesHeader: true },
+  iosxe: { platform: "switch", loadInterval: 30, bfd: true },
+  srlinux: { portSpeed: "25G" },
+  junos: { peerGroup: "transit", bfd: { minimumInterval: 300, multiplier: 4 } },
+  ietf: { interfaceType: "other" },
+};
+
+const POLICY_RULES = {
+  openconfig: { path: "/routing-policy/policy-definitions/policy-definition[name='edge']/config/name", value: "edge" },
+  iosxe: { path: "/native/route-map[name='edge']" },
+  srlinux: { path: "/srl_nokia-routing-policy:routing-policy/policy[name='edge']" },
+  junos: { path: "/configuration/policy-options/policy-statement[name='edge']/then/accept" },
+};
+
+/** A service that creates the routing policy `edge`. */
+export function policyService(family: FamilyName): object[] {
+  if (family === "ietf") return [];
+  return [
+    { kind: "definition", name: "policy", version: "1", rules: [POLICY_RULES[family]] },
+    { kind: "service", name: "policy", definition: "policy", targets: ["r1"] },
+  ];
+}
+
+export function samplesFor(family: FamilyName): Sample[] {
+  const { port, loopback, svi } = NAMING[family];
+  const both = ["ipv4", "ipv6"];
+  const source = { vrf: "red", sourceAddress: "10.3.0.1" };
+  const samples: [kind: string, name: string, spec: Sample["spec"]][] = [
+    [
+      "VRF",
+      "red",
+      {
+        name: "red",
+        description: "tenant",
+        routeDistinguisher: "65001:1",
+        importTarget: "65001:2",
+        exportTarget: "65001:3",
+      },
+    ],
+    ["VLAN", "office", { id: 10, name: "office" }],
+    ["VLAN", "v11", { id: 11 }],
+    ["VLAN", "v12", { id: 12 }],
+    ["Interface", "loopback", { name: loopback, ipv4: ["10.0.0.1/32"] }],
+    [
+      "Interface",
+      "routed",
+      {
+        name: `${port}1`,
+        description: "uplink",
+        mtu: 9000,
+        ipv4: ["10.1.0.1/31", "10.2.0.1/20"],
+        ipv6: ["2001:DB8:0::1/64"],
+      },
+    ],
+    [
+      "Interface",
+      "tagged",
+      { name: `${port}2.7`, vlan: 70, ...(family !== "ietf" && { vrf: "red" }), mtu: 1400, ipv4: ["10.3.0.1/24"] },
+    ],
+    ["Interface", "access", { name: `${port}3`, enabled: false, switchport: { mode: "access", vlan: 10 } }],
+    ["Interface", "trunk", { name: `${port}4`, switchport: { mode: "trunk", vlans: [12, 10], nativeVlan: 11 } }],
+    ["Interface", "svi", { name: svi, ipv4: ["10.4.0.1/24"] }],
+    [
+      "BGP",
+      "bgp",
+      {
+        asn: 65001,
+        routerId: "10.0.0.1",
+        addressFamilies: both,
+        maximumPaths: 4,
+        redistribute: ["connected", "static"],
+      },
+    ],
+    ["BGP", "bgp-red", { asn: 65001, routerId: "10.3.0.1", vrf: "red", redistribute: ["connected"] }],
+    [
+      "BGPPeer",
+      "external",
+      {
+        address: "10.1.0.0",
+        peerAs: 4_200_000_000,
+        description: "transit",
+        holdTime: 30,
+        multihop: 2,
+        addressFamilies: both,
+        importPolicy: "edge",
+        exportPolicy: "edge",
+      },
+    ],
+    [
+      "BGPPeer",
+      "internal",
+      {
+        address: "10.0.0.2",
+        peerAs: 65001,
+        localAddress: "10.0.0.1",
+        routeReflectorClient: true,
+        password: { secretRef: "env:KEY" },
+      },
+    ],
+    ["BGPPeer", "tenant", { address: "10.3.0.2", peerAs: 65002, vrf: "red", enabled: false }],
+    ["NTP", "ntp", { servers: [{ address: "192.0.2.1", prefer: true }, { address: "2001:db8::123" }], ...source }],
+    [
+      "DNS",
+      "dns",
+      {
+        servers: [{ address: "192.0.2.9" }, { address: "192.0.2.3" }],
+        searchDomains: ["example.org", "example.net"],
+        vrf: "red",
+      },
+    ],
+    [
+      "Syslog",
+      "syslog",
+      { servers: [{ address: "192.0.2.4" }, { address: "2001:db8::514", port: 1514 }], severity: "warning", ...source },
+    ],
+  ];
+  if (family === "iosxe") samples.push(["iosxe/CDP", "cdp", { timer: 30, holdTime: 90 }]);
+  return samples.map(([kind, name, spec]) => ({ kind, name, spec }));
+}
+
+export const IETF_LACKS = [
+  "VLAN",
+  "BGP",
+  "BGPPeer",
+  "Interface.vlan",
+  "Interface.switchport",
+  "NTP.vrf",
+  "DNS.vrf",
+  "VRF",
+];

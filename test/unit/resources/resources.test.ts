@@ -1,0 +1,117 @@
+import { describe, expect, test } from "vitest";
+import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
+import { formatPlace } from "../../../model/diagnostic.ts";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
+import { waitingConditions } from "../../../services/resources/conditions.ts";
+import { ResourceLab, resource } from "../../support/resources/lab.ts";
+import { diagnosticsOf, valueOf } from "../../support/results.ts";
+
+const schema = valueOf(compileYang(SMALL_MODULES, { implement: "all", features: "all" }));
+const written = (kind: string, spec: string): string =>
+  `kind: ${kind}\nname: x\ntargets: [r1]\nspec:\n  ${spec.replaceAll("; ", "\n  ")}\n`;
+const vendorDocument = (family: string, spec = "{}"): string =>
+  `---\nkind: providerConfig\nname: v\nfamily: ${family}\nspec: ${spec}\n`;
+const eth0 = written("Interface", "name: eth0");
+
+describe("one error with its location", () => {
+  test.each([
+    [written("Interfaces", "name: eth0"), "document-kind r.yaml:1:7"],
+    [written("Interface", "nmae: eth0"), "document-field r.yaml:5:3 spec.nmae"],
+    [written("Interface", "name: eth0; mtu: big"), "document-field r.yaml:6:8 spec.mtu"],
+    [written("Interface", "name: eth0; mtu: 99999999999999999999"), "document-field r.yaml:6:8 spec.mtu"],
+    [written("Interface", "name: eth0; mtu: ${device}"), "document-field r.yaml:6:8 spec.mtu"],
+    [written("Interface", "name: eth0; mtu: ${nothing}"), "expression-name r.yaml:6:8"],
+    [written("Interface", "name: eth0; ipv4: [10.0.0.1]"), "document-field r.yaml:6:10 spec.ipv4.0"],
+    [written("Interface", 'name: eth0; description: "a\\nb"'), "document-field r.yaml:6:16 spec.description"],
+    [written("Interface", "name: eth0; vlan: 5"), "document-field r.yaml:6:9 spec.vlan"],
+    [written("Interface", "name: eth0; mtu: 9999"), "InvalidArgument r.yaml:6:8 spec.mtu"],
+    [written("Interface", "name: eth0; ipv6: ['2001:db8::1/64']"), "UnsupportedField r.yaml:6:3 spec.ipv6"],
+    [written("BGPPeer", "address: 10.0.0.1; peerAs: 1; password: literal"), "document-field r.yaml:7:13 spec.password"],
+    [written("NTP", "servers: [{ address: 10.0.0.300 }]"), "document-field r.yaml:5:24 spec.servers.0.address"],
+    [written("NTP", "servers: [{ address: 10.0.0.1 }]"), "CapabilityMissing r.yaml:1:1 spec"],
+    [written("iosxe/CDP", "timer: 30"), "CapabilityMissing r.yaml:1:1 spec"],
+    [`${eth0}providerConfigRef: v\n`, "InvalidArgument r.yaml:6:20 providerConfigRef"],
+    [`${eth0}providerConfigRef: v\n${vendorDocument("junos")}`, "InvalidArgument r.yaml:6:20 providerConfigRef"],
+    [eth0 + vendorDocument("openconfig", "{ peerGroup: a }"), "document-field r.yaml:10:9 spec.peerGroup"],
+  ])("%#: %j", async (text, expected) => {
+    const errors = diagnosticsOf(await new ResourceLab(schema).compile(text));
+    expect(errors.map(({ code, places }) => [code, ...places.map(formatPlace)].join(" "))).toEqual([expected]);
+  });
+});
+
+test("a resource's vendor document overrides the device's, field by field", async () => {
+  const lab = new ResourceLab(schema, { providerConfigRef: "site" });
+  const config = (name: string, spec: object): object => ({ kind: "providerConfig", name, family: "openconfig", spec });
+  await lab.put([
+    config("site", { defaultInstance: "GLOBAL", bgpName: "one" }),
+    config("own", { bgpName: "two" }),
+    resource("BGP", "bgp", { asn: 1 }, { providerConfigRef: { openconfig: "own", junos: "unused" } }),
+  ]);
+  expect(lab.text()).toMatch(/network-instance GLOBAL.*protocol BGP two/su);
+});
+
+test("an instance that waits keeps what it had, and others that need it wait too", async () => {
+  const lab = new ResourceLab(schema);
+  await lab.put([resource("Interface", "port", { name: "eth0", mtu: 1500 })]);
+  const before = lab.text();
+  const changes = await lab.put([
+    resource("Interface", "port", { name: "eth0", mtu: 9000, vrf: "red" }),
+    {
+      kind: "definition",
+      name: "d",
+      version: "1",
+      resources: [
+        { kind: "BGP", spec: { asn: 1 } },
+        { kind: "BGP", spec: { asn: 1, vrf: "red" } },
+      ],
+    },
+    { kind: "service", name: "routing", definition: "d", targets: ["r1"] },
+    resource("BGPPeer", "peer", { address: "10.0.0.2", peerAs: 2 }),
+  ]);
+  expect(changes.flatMap(waitingConditions).map(({ message }) => message)).toEqual([
+    "Interface eth0: VRF red is not configured",
+    "BGP 1: VRF red is not configured",
+    "BGPPeer 10.0.0.2: BGP is not configured",
+  ]);
+  expect(lab.text()).toBe(before);
+});
+
+test("a removal keeps an imported interface and deletes an imported peer whole", async () => {
+  const lab = new ResourceLab(schema);
+  await lab.put([
+    resource("Interface", "port", { name: "eth0", ipv4: ["10.0.0.1/24"] }),
+    resource("BGP", "bgp", { asn: 1 }),
+  ]);
+  const expected = lab.text();
+  await lab.put([resource("BGPPeer", "peer", { address: "10.0.0.2", peerAs: 2, description: "imported" })]);
+  lab.forgetServices();
+  await lab.put([
+    resource("Interface", "port", { name: "eth0", mtu: 9000 }),
+    resource("BGP", "bgp", { asn: 1 }),
+    resource("BGPPeer", "peer", { address: "10.0.0.2", peerAs: 2 }),
+  ]);
+  for (const name of ["port", "bgp", "peer"]) lab.remove(name);
+  expect(lab.text()).toBe(expected);
+});
+
+test("a removed VRF stays whole until its last user is removed", async () => {
+  const lab = new ResourceLab(schema);
+  await lab.put([resource("VRF", "red", { name: "red" })]);
+  await lab.put([resource("Interface", "port", { name: "eth0", vrf: "red" })]);
+  const before = lab.text();
+  lab.remove("red");
+  expect(lab.text()).toBe(before);
+  lab.remove("port");
+  expect(lab.text()).toBe("");
+});
+
+test("DNS servers follow the order of the spec", async () => {
+  const lab = new ResourceLab(schema);
+  for (const order of [
+    ["10.0.0.1", "10.0.0.2"],
+    ["10.0.0.3", "10.0.0.2", "10.0.0.1"],
+  ]) {
+    await lab.put([resource("DNS", "dns", { servers: order.map((address) => ({ address })) })]);
+    expect(lab.text().match(/(?<=server )\S+/gu)).toEqual(order);
+  }
+});

@@ -1,0 +1,72 @@
+/** Each model family on an old and a new release of its vendor's modules. */
+import { existsSync } from "node:fs";
+import { describe, test } from "vitest";
+import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
+import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
+import { IETF_LACKS } from "../support/resources/samples.ts";
+import { vendorPath } from "./recordings.ts";
+import { ietfModules } from "./vendor-devices.ts";
+
+const junos24 = "Juniper/yang/24.4/24.4R1/native/conf-and-rpcs";
+const junos18 = "Juniper/junos-terraform/examples/yang/18.2/18.2R3";
+const eos = {
+  family: "openconfig",
+  implement: /^(?:openconfig|arista|iana)-/u,
+  // EOS compares identities without their prefix, and once an enumeration with one. One default breaks its own must.
+  moduleFaults: /expected: .*= '(?:IPV4_UNICAST|DEFAULT_INSTANCE|oc-vlan-types:\w+)'|match-set-options/u,
+  yanglint: "getconfig",
+  yanglintModules: new RegExp(`${RESOURCE_MODULES.openconfig.source}|^arista-(?:intf|netinst)-augments$`, "u"),
+  yanglintLacks: ["DNS", "Syslog"],
+} as const;
+const srlinux = {
+  family: "srlinux",
+  // SR Linux compares identities without their prefix, takes an absent leaf as unequal, and compares booleans by value.
+  moduleFaults: /expected: .*(?:afi-safi-name='|type != '|current\(\) and|= ?(?:true|false)\(\))/su,
+  yanglint: "getconfig",
+} as const;
+/** yanglint refuses deprecated nodes inside obsolete ones. */
+const iosxe = { family: "iosxe", yanglint: "cannot-load" } as const;
+const noTargets = ["VRF.importTarget", "VRF.exportTarget"];
+
+const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = [
+  {
+    ...eos,
+    title: "eos-4.28",
+    paths: ["aristanetworks/yang/EOS-4.28.0F", ...ietfModules],
+    lacks: [...noTargets, "NTP.vrf", "NTP.sourceAddress", "Syslog.vrf", "Syslog.sourceAddress", "Syslog.severity"],
+  },
+  { ...eos, title: "eos-4.33", paths: ["aristanetworks/yang/EOS-4.33.1F", ...ietfModules], lacks: noTargets },
+  { title: "iosxe-16.12", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/16121"] },
+  { title: "iosxe-17.15", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/17151"] },
+  {
+    title: "srlinux-23.3",
+    ...srlinux,
+    paths: ["nokia/srlinux-yang-models@v23.3.1"],
+    lacks: ["NTP.sourceAddress", "Syslog.sourceAddress"],
+  },
+  { title: "srlinux-24.10", ...srlinux, paths: ["nokia/srlinux-yang-models@v24.10.1"] },
+  {
+    title: "junos-18.2",
+    family: "junos",
+    paths: [`${junos18}/common`, `${junos18}/junos-qfx`, ...ietfModules],
+    lacks: ["BGPPeer.enabled", "Syslog.vrf"],
+  },
+  { title: "junos-24.4", family: "junos", paths: [`${junos24}/common`, `${junos24}/junos-qfx/conf`, ...ietfModules] },
+  {
+    title: "ietf-2025",
+    family: "ietf",
+    paths: ["YangModels/yang/standard/ietf/RFC"],
+    lacks: [...IETF_LACKS, "Syslog.vrf"],
+    // The folder lacks an IANA module that ietf-syslog imports.
+    yanglint: "cannot-load",
+  },
+];
+
+for (const each of cases) {
+  const paths = each.paths.map(vendorPath);
+  describe(each.title, () => {
+    if (paths.every((path) => existsSync(path)))
+      familySuite({ implement: RESOURCE_MODULES[each.family], ...each, paths });
+    else test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/simulator.md)", () => undefined);
+  });
+}

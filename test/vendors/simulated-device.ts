@@ -1,0 +1,46 @@
+/** Simulator settings from a vendor's published modules and hello. */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { schemaLoader } from "../../runtime/schema/schema-loader.ts";
+import { compileOptions } from "../../simulator/create-device.ts";
+import { readModules } from "../../simulator/simulator-config.ts";
+import type { WorldDevice } from "../support/pipeline-world.ts";
+import { advertised, readHello, srlinuxFeatures, vendorDirectory, vendorPath } from "./recordings.ts";
+import type { VendorDevice } from "./vendor-devices.ts";
+
+export async function simulatedDevice(vendor: VendorDevice, initialConfigXml: string): Promise<WorldDevice> {
+  const hello = readHello(vendor.hello);
+  const { implement, features } = advertised(hello);
+  const selection = { nothing: {}, modules: { implement }, "modules-and-features": { implement, features } }[
+    vendor.helloLists
+  ];
+  const modules = await readModules(vendor.modules.map(vendorPath));
+  const device = {
+    name: "r1",
+    family: vendor.family,
+    recorded: true,
+    modules,
+    hello,
+    initialConfigXml,
+    features: { "srl_nokia-features": srlinuxFeatures(modules) },
+    ...selection,
+    ...vendor.simulator,
+  };
+  const key = createHash("sha256")
+    .update(JSON.stringify([modules, selection, device.features]))
+    .digest("hex");
+  const compiled = await schemaLoader.load(key, () => ({ sources: modules, options: compileOptions(device) }));
+  if (compiled.kind === "error") throw new Error(compiled.diagnostics.map(({ message }) => message).join("\n"));
+  const schema = compiled.value;
+  // gNMI does not advertise features; SR Linux lists its own as state data.
+  const state = { "/system/features": srlinuxFeatures(modules) };
+  const gnmi = device.gnmi && { gnmi: { ...device.gnmi, state } };
+  return { ...device, schema, ...gnmi };
+}
+
+export function missingInput({ modules, hello, configuration }: VendorDevice): string | undefined {
+  if (vendorDirectory === "") return "TENURE_VENDOR_DIR is not set (see docs/simulator.md)";
+  const paths = [...modules, hello, ...("file" in configuration ? [configuration.file] : [])];
+  const absent = paths.map(vendorPath).find((path) => !existsSync(path));
+  return absent === undefined ? undefined : `${absent} is missing`;
+}
