@@ -65,7 +65,7 @@ export function errorAnswer(error: unknown): { readonly status: number; readonly
       body: {
         code: "temporal-unavailable",
         message: error.message,
-        remedy: "start that Temporal server again; what was begun continues by itself",
+        remedy: "start the Temporal server; interrupted work resumes automatically",
       },
     };
   }
@@ -84,8 +84,8 @@ function statusOfFastify(error: unknown): number | undefined {
 
 const REMEDIES: Readonly<Record<string, string>> = {
   [FailureType.notImported]: "import it first: tenure import NAME",
-  [FailureType.stale]: "make a new plan from what stands now",
-  [FailureType.authenticationFailed]: "correct what the reference names, or give another one: --credentials REF",
+  [FailureType.stale]: "create a new plan, or run: tenure plan refresh PLAN",
+  [FailureType.authenticationFailed]: "correct the credentials, or use others with --credentials REF",
   [FailureType.unreachable]: "check the address and the network between worker and device",
 };
 
@@ -112,5 +112,5 @@ function hostKeyRemedy({ diagnostics }: FailureDetails): string | undefined {
   const presented = diagnostics.find(({ places }) =>
     places.some((place) => place.kind === "field" && place.path === "hostKey.presented"),
   );
-  return presented === undefined ? undefined : `if that key is right, accept it with: --host-key ${presented.message}`;
+  return presented === undefined ? undefined : `verify the fingerprint on the device, then accept it with: --host-key ${presented.message}`;
 }

@@ -112,7 +112,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   app.setNotFoundHandler((request, reply) => {
     const body: ApiErrorBody = {
       code: "unknown-route",
-      message: `there is no ${request.method} ${request.url.split("?")[0] ?? ""}`,
+      message: `unknown route ${request.method} ${request.url.split("?")[0] ?? ""}`,
     };
     return reply.code(404).send(body);
   });
@@ -122,7 +122,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
     logger.error({ err: error, method: request.method, route: request.routeOptions.url }, "request failed");
     const body: ApiErrorBody = answer?.body ?? {
       code: "internal",
-      message: "internal error; the log of the graph's owner says more",
+      message: "internal error; see the Tenure server's log",
     };
     return reply.code(answer?.status ?? 500).send(body);
   });

@@ -29,7 +29,7 @@ const approveSchema = z.strictObject({
 });
 const decideSchema = z.strictObject({ comment });
 const applySchema = z.strictObject({ comment, waitForDevices: durationField.optional() });
-const rejectSchema = z.strictObject({ comment: z.string().trim().min(1, "a rejection says why").max(4000) });
+const rejectSchema = z.strictObject({ comment: z.string().trim().min(1, "a rejection requires a comment").max(4000) });
 
 const ENDINGS = [
   { name: Message.reject, role: "approver", summary: "Reject a plan", body: rejectSchema },
@@ -67,7 +67,7 @@ export function addDecisionRoutes(app: FastifyInstance, context: ApiContext): vo
         state,
         waitsFor: await waitsFor(context.store, { ...view, state }),
         ...(approval?.author === "may-approve"
-          ? { notice: `the policy ${approval.policy} is on: whoever makes a plan may also approve it` }
+          ? { notice: `policy ${approval.policy} lets authors approve their own plans` }
           : {}),
       };
     },
@@ -124,8 +124,8 @@ async function decide({ store, temporal }: ApiContext, plan: string, decision: D
     case "unanswered":
       throw new ApiError(503, {
         code: "unanswered",
-        message: `no worker took the decision on plan ${plan} in time; it may still be taken`,
-        remedy: "see that a worker runs (tenure status), then repeat the same command: it is counted once",
+        message: `the decision on plan ${plan} timed out waiting for a worker; it may still be recorded`,
+        remedy: "check that a worker is running (tenure status), then repeat the command; it counts only once",
       });
   }
 }
@@ -160,7 +160,7 @@ function isBetweenTransactions(store: GraphStore, view: PlanView): boolean {
 async function idleEnd(store: GraphStore, view: PlanView): Promise<PlanEnd> {
   const revision = await committedRevision(store, view);
   const hasChanged = revision !== undefined || (await appliedDevices(store, view.plan.plan)).size > 0;
-  const reason = "its workflow ended before the plan did; check its devices with tenure drift";
+  const reason = "its workflow ended unexpectedly; check its devices with tenure drift";
   return { state: hasChanged ? PlanState.partial : PlanState.failed, reason, revision };
 }
 
@@ -225,6 +225,6 @@ async function refused(
 }
 
 function remedyOf(code: string, plan: string): string | undefined {
-  if (code === "wrong-digest") return `read what you approve: tenure plan show ${plan}`;
+  if (code === "wrong-digest") return `review the plan and its digest: tenure plan show ${plan}`;
   return code === "stale" ? `tenure plan refresh ${plan}` : undefined;
 }

@@ -114,7 +114,7 @@ async function refuseInUse(store: GraphStore, device: DeviceRecord): Promise<voi
   throw conflict(
     "device-in-use",
     `device ${device.name} is ${reasons.join(" and ")}`,
-    "remove these services and end these plans first",
+    "first remove these services, and finish or withdraw these plans",
   );
 }
 
@@ -130,11 +130,11 @@ async function rename(
     throw conflict(
       "device-in-use",
       `device ${device.name} is in open plan ${plans.join(", ")}`,
-      "end these plans first",
+      "first finish or withdraw these plans",
     );
   }
   if ((await temporal.state(workflowId.addDevice(device.id)))?.kind === "running")
-    throw conflict("busy", `device ${device.name} is being contacted`, "try again when that has ended");
+    throw conflict("busy", `device ${device.name} is busy with device add or device set`, "try again when that command has finished");
   if (device.name !== name) {
     await store.updateDevice({ id: device.id, set: { name }, actor, key: `${device.id}/name/${randomUUID()}` });
   }

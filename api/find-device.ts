@@ -34,8 +34,8 @@ export async function findDeviceAt(store: GraphStore, idOrName: string, revision
   if (more.length === 0) return only;
   throw new ApiError(409, {
     code: "ambiguous-device",
-    message: `several devices have been called ${idOrName} by now`,
-    remedy: `name one by its id: ${earlier.map((device) => device.id).join(", ")}`,
+    message: `several devices have had the name ${idOrName}`,
+    remedy: `use a device id: ${earlier.map((device) => device.id).join(", ")}`,
   });
 }
 
@@ -58,7 +58,7 @@ export async function findDevices(
     if (all.length > 0) return all;
     throw notFound(
       "no-devices",
-      "there is no device yet",
+      "no devices have been added",
       "add one: tenure device add NAME --address HOST:PORT --credentials REF",
     );
   }

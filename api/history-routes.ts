@@ -43,7 +43,7 @@ export function addHistoryRoutes(app: FastifyInstance, { store, closing }: ApiCo
       (error: unknown) => {
         const answer = errorAnswer(error);
         if (answer === undefined || answer.status >= 500) logger.error({ err: error, run }, "upkeep failed");
-        const unforeseen = { code: "internal", message: "internal error; the log of the graph's owner says more" };
+        const unforeseen = { code: "internal", message: "internal error; see the Tenure server's log" };
         runs.set(id, { kind: "failed", run, error: answer?.body ?? unforeseen });
       },
     );
@@ -70,7 +70,7 @@ export function addHistoryRoutes(app: FastifyInstance, { store, closing }: ApiCo
     body: backupSchema,
     status: 202,
     handle: ({ body: { folder } }): StartedRun => {
-      if (!isAbsolute(folder)) throw badRequest("folder must be an absolute path on the machine of the graph's owner");
+      if (!isAbsolute(folder)) throw badRequest("folder must be an absolute path on the Tenure server");
       return start(async () => backupView(await store.backup(folder).catch(refuseFiles)));
     },
   });
@@ -84,8 +84,8 @@ export function addHistoryRoutes(app: FastifyInstance, { store, closing }: ApiCo
       const view = () => {
         const found = runs.get(id);
         if (found !== undefined) return Promise.resolve(found);
-        const message = `there is no run upkeep/${id}; it is forgotten when the graph's owner ends`;
-        return Promise.reject(notFound("unknown-run", message, "ask for it again"));
+        const message = `there is no run upkeep/${id}; maintenance runs are not kept after a server restart`;
+        return Promise.reject(notFound("unknown-run", message, "repeat the command"));
       };
       return askUntil(view, { done: (one) => one.kind !== "running", waitSeconds: wait, signal: closing });
     },
@@ -102,7 +102,7 @@ function refuseFiles(error: unknown): never {
   if (!(error instanceof Error) || !("syscall" in error)) throw error;
   throw new ApiError(409, {
     code: "backup-failed",
-    message: `there is no backup: ${error.message}`,
-    remedy: "name an empty or new folder that the process which runs `tenure up` can write to",
+    message: `backup failed: ${error.message}`,
+    remedy: "use an empty or new directory that the Tenure server can write to",
   });
 }

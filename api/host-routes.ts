@@ -30,7 +30,7 @@ export function addHostRoutes(app: FastifyInstance, context: ApiContext): void {
       const host = readInput(hostName, params.host, "path");
       const parsed = parseHostGoal(goal);
       if (parsed.kind === "error") {
-        const message = `no goal for host ${host}; nothing was written`;
+        const message = `cannot compile a goal file for host ${host}; nothing was written`;
         throw new ApiError(400, { code: "Refused", message, diagnostics: parsed.diagnostics });
       }
       const digest = await store.documents.put(goal);

@@ -18,8 +18,8 @@ export function readInput<T>(schema: z.ZodType<T>, value: unknown, what: "body" 
     };
   });
   const [first] = parsed.error.issues;
-  const named = (first === undefined ? undefined : fieldOf(first)) ?? `the request's ${what}`;
-  throw badRequest(`${named} is not as it has to be: ${first?.message ?? ""}`, diagnostics);
+  const named = (first === undefined ? undefined : fieldOf(first)) ?? `request ${what}`;
+  throw badRequest(`invalid ${named}: ${first?.message ?? ""}`, diagnostics);
 }
 
 /** Undefined: the whole input. */
@@ -41,7 +41,7 @@ export function actorOf(request: FastifyRequest): string {
     throw badRequest(`${ACTOR_HEADER} is not percent-encoded UTF-8`);
   }
   if (actor === "" || actor.length > 128 || CONTROL.test(actor)) {
-    throw badRequest(`${ACTOR_HEADER} must name who acts: 1 to 128 characters without control characters`);
+    throw badRequest(`${ACTOR_HEADER} must be a user name of 1 to 128 characters without control characters`);
   }
   return actor;
 }

@@ -8,7 +8,7 @@ import { revisionOf } from "./revision-query.ts";
 import { changeOptionsShape, startChange } from "./start-change.ts";
 
 const rollbackSchema = z.strictObject({
-  to: z.number().int().min(1, "a revision, from 1 on"),
+  to: z.number().int().min(1, "a revision number of 1 or higher"),
   devices: z.array(z.string().min(1)).min(1).optional(),
   ...changeOptionsShape,
 });

@@ -27,7 +27,7 @@ export async function serveApi({ listen = LOCAL, ...options }: ServeOptions): Pr
   await writeApiAccess(options.store.paths.folder, { address: local, token });
   await options.store.announce(local);
   const address = network?.address ?? local;
-  options.logger.info({ address }, "the API listens");
+  options.logger.info({ address }, "the API is listening");
   return {
     address,
     close: async () => {

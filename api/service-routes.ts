@@ -233,7 +233,7 @@ function refuseUnreadable(files: SubmissionDocument["files"]): readonly Diagnost
   if (read.kind === "error") {
     throw new ApiError(400, {
       code: "Refused",
-      message: `${read.diagnostics.length} error(s) in the submission; nothing was written`,
+      message: `the submission is invalid; nothing was written`,
       diagnostics: read.diagnostics,
     });
   }
@@ -244,7 +244,7 @@ function refuseUnreadable(files: SubmissionDocument["files"]): readonly Diagnost
 async function submissionView(context: ApiContext, submission: string): Promise<SubmissionView> {
   const { store, temporal } = context;
   const plan = planOfSubmission(submission);
-  if (plan === undefined) throw notFound("unknown-submission", `${submission} is not the id of a submission`);
+  if (plan === undefined) throw notFound("unknown-submission", `invalid submission id ${submission}`);
   const stands = await store.plan(plan);
   if (stands !== undefined && stands.state !== PlanState.planning)
     return { kind: "planned", submission, plan: await planDetail(context, stands) };
@@ -268,5 +268,5 @@ function completedView(
 ): SubmissionView {
   // A plan that ended is in the journal; a workflow that ended without one only compiled.
   if (proposal !== undefined) return { kind: "compiled", submission: ids.submission, proposal, revision };
-  return { kind: "failed", ...ids, error: { code: "Internal", message: `plan ${ids.plan} ended without a record` } };
+  return { kind: "failed", ...ids, error: { code: "Internal", message: `plan ${ids.plan} ended before it was recorded; repeat the command` } };
 }

@@ -14,7 +14,7 @@ export async function startPlan(
   const accepts = source.kind === "drift" && source.direction === "accept";
   if (accepts && options.unrelated === "allow")
     throw badRequest(
-      "what is accepted is what was read, so no device may change until then: leave --allow-unrelated out",
+      "--direction accept cannot be combined with --allow-unrelated",
     );
   if (accepts && options.checks !== undefined)
     throw badRequest("accepting drift writes to no device, so it cannot run health checks");

@@ -62,7 +62,7 @@ function cutting(converter: PayloadConverter): PayloadConverter {
 }
 
 /** Stands for details that could not be kept. */
-const CUT: Payload = guarded.toPayload({ kind: "cut", reason: "the details were too large for a failure" });
+const CUT: Payload = guarded.toPayload({ kind: "cut", reason: "the error details were too large and are omitted" });
 
 function fitting(convert: () => Payload): Payload | undefined {
   try {

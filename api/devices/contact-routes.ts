@@ -41,7 +41,7 @@ export function addContactRoutes(app: FastifyInstance, context: ApiContext): voi
       const { name, labels, variables, providerConfigRef, ...settings } = body;
       refuseIdAsName(name);
       if (await isRecorded(store, name))
-        throw conflict("name-taken", `there is a device ${name} already`, `change it with: tenure device set ${name}`);
+        throw conflict("name-taken", `device ${name} already exists`, `change it with: tenure device set ${name}`);
       const contact = await newDeviceRequest(context, name, settings);
       await refuseTakenAddress(store, contact);
       return startContact(context, actor, { ...contact, metadata: { labels, variables, providerConfigRef } });
@@ -109,7 +109,7 @@ async function isRecorded(store: GraphStore, name: string): Promise<boolean> {
 }
 
 export function refuseIdAsName(name: string): void {
-  if (isDeviceId(name)) throw badRequest(`${name} has the form of a device id; choose another name`);
+  if (isDeviceId(name)) throw badRequest(`${name} looks like a device id; choose another name`);
 }
 
 /** Said before the contact; the store refuses it too, for two that are added at once. */
@@ -118,8 +118,8 @@ async function refuseTakenAddress(store: GraphStore, { device }: ContactRequest)
   if (other === undefined) return;
   throw conflict(
     "address-taken",
-    `device ${other.name} has the address ${formatAddress(device)} already`,
-    `use that device; or remove it first: tenure device remove ${other.name}`,
+    `device ${other.name} already has the address ${formatAddress(device)}`,
+    `use that device, or remove it first: tenure device remove ${other.name}`,
   );
 }
 
@@ -133,6 +133,6 @@ async function startContact(
   const input = { ...contact, submission: newRunId("contact"), actor };
   const answer = await temporal.start({ workflow: "addDevice", id: run, input, reuse: "after-close" });
   if (answer.kind === "already-started")
-    throw conflict("busy", `device ${name} is being contacted already`, "try again when that has ended");
+    throw conflict("busy", `device ${name} is busy with device add or device set`, "try again when that command has finished");
   return { run, device, name };
 }
