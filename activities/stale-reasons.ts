@@ -58,11 +58,11 @@ export function staleReasons({ base, device, tree, basicMode, unrelated }: LiveD
 function reasonLine(reason: StaleReason): string {
   switch (reason.kind) {
     case "module-set":
-      return "the device announces another module set";
+      return "the device advertises different YANG modules";
     case "incomplete-observation":
       return "the device could not be read completely";
     case "observation-changed": {
-      if (reason.paths.length === 0) return "the device shows other content than the plan was made on";
+      if (reason.paths.length === 0) return "the running configuration changed since the plan";
       const shown = reason.paths
         .slice(0, SHOWN_PATHS)
         .map((each) => `${each.path} (expected ${textOf(each.expected)}, found ${textOf(each.found)})`)

@@ -112,8 +112,8 @@ export function findingsOf(
 export function refuseFindings(policy: ValidationPolicy, errors: readonly Diagnostic[]): void {
   if (errors.length === 0) return;
   const rules =
-    errors.length === 1 ? "a rule of a device's modules" : `${String(errors.length)} rules of devices' modules`;
-  throw new RefusedError(`this would break ${rules}, which validation policy ${policy.name} does not allow`, errors);
+    errors.length === 1 ? "a YANG constraint" : `${String(errors.length)} YANG constraints`;
+  throw new RefusedError(`this would violate ${rules}, which validation policy ${policy.name} does not allow`, errors);
 }
 
 /** A finding beside the device it is on. */
@@ -125,7 +125,7 @@ export function diagnosticsOf(device: string, findings: readonly ValidationFindi
     places,
     ...(expected === undefined ? {} : { expected }),
     ...(errorAppTag === undefined ? {} : { errorAppTag }),
-    remedy: "change the configuration, or the policy: an exemption names its reason",
+    remedy: "correct the configuration, or add an exemption to the policy",
   }));
 }
 

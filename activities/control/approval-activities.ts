@@ -39,7 +39,7 @@ export function createApprovalActivities(
       const { author, approval: needs = { approvals: 1, author: context.approvalPolicy.author } } = view.plan;
       const { approver } = approve;
       if (needs.author === "may-not-approve" && author === approver)
-        return refuse("author", `${approver} wrote plan ${plan}; another person has to approve it`);
+        return refuse("author", `${approver} is the author of plan ${plan}; another person must approve it`);
       // A repeat finds its record whatever key it was written under: those of earlier versions named no approver.
       const earlier = (await context.store.approvals(plan)).filter((entry) => entry.kind === "approval");
       const own = earlier.find((each) => each.approver === approver);

@@ -17,7 +17,7 @@ export async function checkBase(context: GraphContext, question: BaseQuestion): 
   const { plan, digest, devices, writes } = question;
   const view = await store.plan(plan);
   if (view?.plan.digest !== digest)
-    return { kind: "stale", reasons: [`plan ${plan} has another digest than the one approved`] };
+    return { kind: "stale", reasons: [`the digest of plan ${plan} differs from the approved digest`] };
   const anyDevice = devices[0] ?? (await contentsOf(context, view.plan.contents)).sections[0]?.device;
   const stale = [
     ...(await rekeyStaleness(store, view.opened, anyDevice)),
@@ -52,7 +52,7 @@ async function failedImports(context: GraphContext, devices: readonly string[]):
   for (const id of devices) {
     if ((await context.store.condition({ kind: "device", id }, IMPORTED))?.status !== "false") continue;
     const { name } = await context.device(id);
-    reasons.push(`${name}: its last import failed, our copy may be older than the device; try: tenure import ${name}`);
+    reasons.push(`${name}: the last import failed, so the desired configuration may be out of date. Run: tenure import ${name}`);
   }
   return reasons;
 }

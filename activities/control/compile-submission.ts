@@ -220,7 +220,7 @@ async function targetDevices(
         severity: "error",
         message: `no device ${name}`,
         places: [{ kind: "source", position }],
-        expected: someOf(name, [...all.keys()].sort()) ?? "a device that was added",
+        expected: someOf(name, [...all.keys()].sort()) ?? "a device from tenure device list",
       });
     } else devices.set(name, { record, imported: (await store.desiredDevice(record.id)) === undefined ? "no" : "yes" });
   }
@@ -231,7 +231,7 @@ function refuseNotImported(devices: ReadonlyMap<string, TargetDevice>): void {
   const names = [...devices].flatMap(([name, { imported }]) => (imported === "no" ? [name] : []));
   if (names.length === 0) return;
   throw new RefusedError(
-    `not imported yet: ${names.join(", ")}; without a complete import nobody knows what would change (tenure import ${names.join(" ")})`,
+    `not imported yet: ${names.join(", ")}. Run: tenure import ${names.join(" ")}`,
     [],
     FailureType.notImported,
   );

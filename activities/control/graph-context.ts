@@ -123,7 +123,7 @@ export class GraphContext implements CompileContext {
     const desired = await this.store.desiredDevice(device.id);
     if (desired !== undefined) return desired;
     throw new RefusedError(
-      `${device.name} was never imported; a device without one complete import has no goal. Try: tenure import ${device.name}`,
+      `${device.name} was never imported. Run: tenure import ${device.name}`,
       [],
       FailureType.notImported,
     );

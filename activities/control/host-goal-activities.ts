@@ -60,16 +60,16 @@ export function createHostGoalActivities(
       // A journal that was restored from a backup may know less than the workflow.
       const given = givenApprovals(await store.approvals(plan));
       if (stillNeeded(record.approval ?? { approvals: 1 }, given).approvals > 0)
-        throw new RefusedError(`the journal lacks an approval of plan ${plan}; make the plan again`, []);
+        throw new RefusedError(`no approval of plan ${plan} is recorded; create the plan again`, []);
       const { host } = scope;
       const exported = await exportedGoal(store, host);
       // Also the answer to a repeat.
       if (exported?.digest === record.proposal) return { kind: "exported" };
       if (exported?.digest !== scope.exported) {
-        const now = exported === undefined ? "none is" : `${exported.message}, ${exported.digest} is`;
+        const now = exported === undefined ? "none is exported now" : `${exported.message}, digest ${exported.digest}`;
         return {
           kind: "stale",
-          reason: `host ${host}: another goal file is exported than the plan compares with: ${now}`,
+          reason: `host ${host}: the exported goal file changed since the plan was made: ${now}`,
         };
       }
       await recordExport(store, { host, digest: record.proposal, plan });

@@ -21,7 +21,7 @@ export async function movedGoals(
     const { goalAfter } = JSON.parse(await context.read(section)) as Pick<PlanSection, "goalAfter">;
     if (!(await hasMovedGoal(context, { device, goalAfter }))) continue;
     const { name } = await context.device(device);
-    reasons.push(`what is wanted of ${name} has changed since the plan was made`);
+    reasons.push(`the desired configuration of ${name} has changed since the plan was made`);
   }
   return reasons;
 }

@@ -38,7 +38,7 @@ export function createObservationActivities(
           kind: "failed",
           device,
           code: "EmptyConfiguration",
-          message: `the device has no configuration${scope.scopeReport === undefined ? "" : " in the managed scope"}; if that is right, say --allow-empty`,
+          message: `the device has no configuration${scope.scopeReport === undefined ? "" : " in the managed scope"}; to import it anyway, use --allow-empty`,
           ...scope,
         };
       }
@@ -114,7 +114,7 @@ export function createObservationActivities(
         type: "Reachable",
         status: failure === undefined ? "true" : "false",
         reason: failure?.code ?? "Answered",
-        message: failure?.message ?? "the newest read succeeded",
+        message: failure?.message ?? "the last read succeeded",
         revision: undefined,
         observation: undefined,
         mode: "record",
@@ -130,7 +130,7 @@ export function createObservationActivities(
         reason: inSync === "yes" ? "NoDrift" : "Drift",
         message:
           inSync === "yes"
-            ? "the device shows its desired configuration"
+            ? "the device matches its desired configuration"
             : "the device differs from its desired configuration",
         revision,
         observation,
@@ -287,7 +287,7 @@ async function acceptedDevice(
   const { goalBefore } = JSON.parse(await context.read(section)) as Pick<PlanSection, "goalBefore">;
   if ((await context.goalOf(desired.moduleSet, items.values())) !== goalBefore) {
     throw new RefusedError(
-      `what is wanted of ${desired.name} has changed while the plan was made; make it again`,
+      `the desired configuration of ${desired.name} changed during planning; create the plan again`,
       [],
       FailureType.stale,
     );

@@ -123,7 +123,7 @@ async function earlierGoal(
 function refuseOtherModules({ name, moduleSet }: DeviceRecord, desired: DesiredDevice): void {
   if (moduleSet === desired.moduleSet) return;
   throw new RefusedError(
-    `${name} has other modules than its desired state was written for; see what that means: tenure import ${name} --preview; take it over: tenure import ${name}`,
+    `the YANG modules of ${name} changed since its last import. Review with: tenure import ${name} --preview; then run: tenure import ${name}`,
     [],
   );
 }

@@ -29,7 +29,7 @@ export async function recordSeen(store: GraphStore, device: string, revision: nu
     type: SEEN,
     status: "true",
     reason: "Observed",
-    message: "the device was seen to have all that this revision wants",
+    message: "the device matched the desired configuration of this revision",
     revision,
     observation: undefined,
     mode: "record",

@@ -15,7 +15,7 @@ export function storedDefinition(text: string, name: string): DefinitionDocument
   const found = documents.find((each) => each.kind === "definition" && each.name === name);
   if (found?.kind !== "definition") {
     const why = read.kind === "error" ? read.diagnostics : [];
-    throw new RefusedError(`the stored definition ${name} does not read back`, why);
+    throw new RefusedError(`the stored definition ${name} is invalid. Run: tenure check`, why);
   }
   return found;
 }

@@ -87,6 +87,6 @@ async function compareRead(
     device: { quirks: profile.quirks, memory: await readMemory(store, observed.device) },
   });
   return operations.length === 0 && !findings.some(isUndecided)
-    ? { status: "true", reason: "NoDrift", message: "the device shows its desired configuration" }
+    ? { status: "true", reason: "NoDrift", message: "the device matches its desired configuration" }
     : { status: "false", reason: "Drift", message: "the device differs from its desired configuration" };
 }

@@ -151,7 +151,7 @@ export class DeviceDocuments {
 
   async put(content: string): Promise<string> {
     const [digest] = await this.#owner.putDocuments([content]);
-    if (digest === undefined) throw new RangeError("the owner answered without a digest");
+    if (digest === undefined) throw new RangeError("the Tenure server returned no document digest");
     return digest;
   }
 
@@ -175,7 +175,7 @@ function withSecrets(profile: DeviceProfile, paths: readonly string[]): DevicePr
 
 function contacted(device: DeviceReference, digest: string | undefined): string {
   if (digest !== undefined) return digest;
-  throw new RefusedError(`${device.name} was never contacted`, [], FailureType.notImported);
+  throw new RefusedError(`${device.name} has no YANG modules yet. Run: tenure device set ${device.name}`, [], FailureType.notImported);
 }
 
 export function announcementDigest(connection: DeviceConnection): string {
@@ -186,7 +186,7 @@ export function announcementDigest(connection: DeviceConnection): string {
 export function refuseOtherModules(device: DeviceReference, connection: DeviceConnection): void {
   if (device.announcement === undefined || device.announcement === announcementDigest(connection)) return;
   throw new RefusedError(
-    `${device.name} announces other modules or capabilities than when it was added; read them again with: tenure device set ${device.name}`,
+    `the modules or capabilities that ${device.name} advertises have changed. Run: tenure device set ${device.name}`,
     [],
     FailureType.stale,
   );

@@ -30,7 +30,7 @@ export async function revealer(
   return {
     reveal: (sealed) => {
       const text = clear.get(nameOf(sealed));
-      if (text === undefined) throw new RangeError("a secret that no operation carries");
+      if (text === undefined) throw new RangeError("the secret is not part of any operation");
       return text;
     },
     conceal: (words) => texts.reduce((left, text) => left.replaceAll(text, "(secret)"), words),

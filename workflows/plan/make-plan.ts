@@ -36,13 +36,13 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
   const [silent] = headOf(unreachable);
   if (sections.length === 0 && silent !== undefined)
     throw ApplicationFailure.nonRetryable(
-      `no device of the plan can be read; ${silent.name}: ${silent.message}`,
+      `none of the plan's devices could be read; ${silent.name}: ${silent.message}`,
       FailureType.unreachable,
     );
 
   if (emptyPath !== undefined && input.follows === undefined)
     throw ApplicationFailure.nonRetryable(
-      `nothing stands at ${emptyPath}, neither in desired state nor on a device of the plan; look at: tenure show DEVICE`,
+      `${emptyPath} exists neither in desired state nor on the plan's devices. Run: tenure show DEVICE`,
       FailureType.refused,
     );
 

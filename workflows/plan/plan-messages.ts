@@ -209,7 +209,7 @@ function isUndecided(run: PlanRun): boolean {
 async function startHeld(run: PlanRun, args: ApplyArgs): Promise<MessageAnswer> {
   await settled(run);
   if (run.state !== PlanState.held || isTaken(run))
-    return wrongState(run, "is not held, and only a held plan waits for apply");
+    return wrongState(run, "is not held; plan apply starts only held plans");
   if ((run.window.at ?? 0) > workflowNow())
     return refused("bad-window", `plan ${run.input.plan} is approved only ${windowText(run.window)}`);
   run.waitForDevicesMs = args.waitForDevicesMs ?? run.waitForDevicesMs;

@@ -160,7 +160,7 @@ async function runTransaction(run: PlanRun, input: ApplyTransactionInput): Promi
     return withoutAnswer(input, {
       kind: "partial",
       outcome: "unknown",
-      reason: `its transaction ended without an answer: ${failureWords(error).message}`,
+      reason: `its transaction ended without a result: ${failureWords(error).message}`,
     });
   } finally {
     run.running.delete(transaction);

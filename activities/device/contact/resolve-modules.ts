@@ -178,7 +178,7 @@ function wholeFolderWarning(found: readonly Found[]): string {
 function revisionWarning({ wanted, outline, source }: Found): readonly string[] {
   if (outline === undefined || isWanted(outline, wanted)) return [];
   const field = wanted.revision === undefined ? "version" : "revision";
-  const used = outline[field] ?? "a text without revision";
+  const used = outline[field] ?? "a module without a revision";
   return [`${wanted.name}: ${field} ${wanted[field] ?? ""} is not available; using ${used} from the ${source}.`];
 }
 

@@ -23,7 +23,7 @@ export async function compensate(session: WriteSession): Promise<void> {
   const { operations } = await compensationOf(attempt, running);
   if (operations.length === 0) return;
   if (compensations >= MAX_COMPENSATIONS)
-    throw new StepError("failed", `${compensations} attempts to write the inverse had no effect`);
+    throw new StepError("failed", `${compensations} attempts to undo the change had no effect`);
   const foreign = await foreignEdits(session, running);
   if (foreign !== undefined) throw new StepError("busy", `cannot compensate while ${foreign}`);
   const change = await attempt.change(operations, running);

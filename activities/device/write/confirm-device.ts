@@ -102,6 +102,6 @@ async function finishApplied(
   const says =
     mismatches.length === 0
       ? []
-      : [`somebody else changed ${differencesLine(mismatches)}; kept, and reported as drift`];
+      : [`out-of-band change to ${differencesLine(mismatches)}; kept, and reported as drift`];
   await finish(attempt, { kind: "applied", running, mismatches, says });
 }

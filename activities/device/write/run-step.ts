@@ -45,7 +45,7 @@ async function learnRefusedDeletes(attempt: DeviceAttempt, error: unknown): Prom
   return attempt.services.owner.teach(attempt.device.id, { refusedDeletes: refused }).then(
     () =>
       attempt.describe(
-        `${error.message} (nothing was written; plan again: the new plan leaves ${paths} alone and carries the rest)`,
+        `${error.message} (nothing was written; plan again to apply the rest without deleting ${paths})`,
       ),
     () => undefined,
   );
