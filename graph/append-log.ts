@@ -41,7 +41,7 @@ export async function openAppendLog(options: {
   }
 
   async function appendWhole(bytes: Uint8Array): Promise<void> {
-    if (file === undefined) throw new Error("it is not open");
+    if (file === undefined) throw new Error("the log is not open");
     await writeWhole(file, bytes, size);
     await file.sync();
   }
@@ -53,10 +53,10 @@ export async function openAppendLog(options: {
     },
     async append(bytes) {
       try {
-        if (isClosed) throw new Error("it was closed");
+        if (isClosed) throw new Error("the log is closed");
         if (file === undefined) await cutBack();
       } catch (error) {
-        const message = `${path} could not be brought back after a failed write: ${messageOf(error)}`;
+        const message = `cannot recover ${path} after a failed write: ${messageOf(error)}`;
         throw new StoreError("stopped", message, {}, error);
       }
       try {
@@ -65,7 +65,7 @@ export async function openAppendLog(options: {
         try {
           await cutBack();
         } catch (second) {
-          throw new StoreError("stopped", `cannot write ${path} nor cut it back: ${messageOf(second)}`, {}, error);
+          throw new StoreError("stopped", `cannot write or truncate ${path}: ${messageOf(second)}`, {}, error);
         }
         throw error;
       }

@@ -14,7 +14,7 @@ export function canonicalJson(value: object): string {
   const text = textOf(value);
   // Where it goes wrong is looked for only when it does.
   if (text === undefined) refuseUnfaithful(value, "");
-  if (text === undefined) throw new StoreError("not-canonical", "the value has no JSON form");
+  if (text === undefined) throw new StoreError("not-canonical", "the value cannot be encoded as JSON");
   return text;
 }
 
@@ -118,7 +118,7 @@ function refuseUnfaithful(value: unknown, place: string): void {
     case "boolean":
       return;
     case "string":
-      if (LONE_SURROGATE.test(value)) throw notCanonical(place, "half of a surrogate pair");
+      if (LONE_SURROGATE.test(value)) throw notCanonical(place, "an unpaired Unicode surrogate");
       return;
     case "number":
       if (!Number.isSafeInteger(value)) throw notCanonical(place, `the number ${String(value)}`);
@@ -142,6 +142,6 @@ function refuseUnfaithful(value: unknown, place: string): void {
 function notCanonical(place: string, what: string): StoreError {
   return new StoreError(
     "not-canonical",
-    `${what} at ${place === "" ? "the top" : place} has no faithful canonical form`,
+    `${what} at ${place === "" ? "the top" : place} cannot be encoded as canonical JSON`,
   );
 }

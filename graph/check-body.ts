@@ -51,7 +51,7 @@ function checkItems(writes: DeviceWrites, reasons: string[]): void {
   const paths = [...writes.put.map((put) => put.item.path), ...writes.remove];
   reportTwice(paths, `path on ${writes.device}`, reasons);
   for (const path of paths) {
-    if (!path.startsWith("/") || path === "/") reasons.push(`${path} on ${writes.device} is not the path of an item`);
+    if (!path.startsWith("/") || path === "/") reasons.push(`${path} on ${writes.device} is not a data node path`);
   }
 }
 

@@ -44,11 +44,11 @@ function wordsOf({ secrets, refusedDeletes }: DeviceMemory): Pick<ConditionEntry
   const more = refusedDeletes.length - paths.length;
   const parts = [
     ...(paths.length > 0 ? [`refuses to delete ${paths.join(", ")}${more > 0 ? ` and ${more} more` : ""}`] : []),
-    ...(secrets.length > 0 ? [`shows ${secrets.length} secret(s) in words of its own`] : []),
+    ...(secrets.length > 0 ? [`secrets that it returns encoded: ${secrets.length}`] : []),
   ];
   return {
     status: parts.length > 0 ? "true" : "false",
     reason: paths.length > 0 ? "DeleteRefused" : "SecretsRead",
-    message: parts.join("; ") || "nothing that its profile does not say",
+    message: parts.join("; ") || "no learned behaviour",
   };
 }

@@ -106,7 +106,7 @@ export async function writeWhole(file: OpenFile, bytes: Uint8Array, position: nu
   let written = 0;
   while (written < bytes.byteLength) {
     const count = await file.write(bytes.subarray(written), position + written);
-    if (count <= 0) throw new Error("the file took no more bytes");
+    if (count <= 0) throw new Error("the write to the file was incomplete");
     written += count;
   }
 }

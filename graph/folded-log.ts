@@ -128,7 +128,7 @@ export function* decodeLines(
     record += 1;
     const json = text.slice(65);
     if (digestOf(json) !== text.slice(0, 64)) {
-      const message = `line ${record} of the ${name} does not have its digest`;
+      const message = `line ${record} of the ${name} does not match its digest`;
       throw new StoreError("journal-broken", message, { record, segment: path });
     }
     yield JSON.parse(json);

@@ -10,6 +10,6 @@ export async function refuseWithoutSpace(folder: string, reserveBytes: number): 
   const { bavail, bsize } = await inline(() => statfsSync(folder));
   const free = bavail * bsize;
   if (free >= reserveBytes) return;
-  const message = `only ${free} bytes are free where ${folder} lies; ${reserveBytes} are kept in reserve`;
+  const message = `not enough disk space for ${folder}: ${free} bytes are free, and ${reserveBytes} are reserved`;
   throw new StoreError("no-space", message, { free, reserve: reserveBytes });
 }

@@ -96,7 +96,7 @@ export async function openLadybug(file: string, files: FileOperations, options: 
     },
     read: (statement, parameters) =>
       reads.run(async () => {
-        if (spoilt) throw new Error("the database was spoilt by a checkpoint that failed");
+        if (spoilt) throw new Error("the database is unusable after a failed checkpoint");
         return reader.run(statement, parameters);
       }),
     transaction: (work) =>

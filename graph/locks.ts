@@ -81,7 +81,7 @@ export function createLocks(log: FoldedLog<LockTable, LockEvent>, clock: () => D
 
 function answer(table: LockTable, request: string): LockAnswer {
   const entry = findEntry(table, request);
-  if (entry === undefined) throw new Error(`request ${request} was not taken up`);
+  if (entry === undefined) throw new Error(`lock request ${request} was not registered`);
   if (entry.token !== undefined) return { kind: "granted", token: entry.token };
   const keys = new Set(entry.request.keys);
   const earlier = table.entries.slice(0, table.entries.indexOf(entry));

@@ -47,7 +47,7 @@ export async function acquireOwnerLock(options: {
   heldHere.add(lockFile);
   let database: Database;
   try {
-    database = await watched(standstill, "locking the data folder", lockOrReplace(lockFile, infoFile, files));
+    database = await watched(standstill, "locking the data directory", lockOrReplace(lockFile, infoFile, files));
   } catch (error) {
     heldHere.delete(lockFile);
     throw error;
@@ -111,7 +111,7 @@ async function lockOrReplace(lockFile: string, infoFile: string, files: FileOper
 }
 
 function cannotLock(error: unknown): StoreError {
-  return new StoreError("stopped", `cannot lock the data folder: ${messageOf(error)}`, {}, error);
+  return new StoreError("stopped", `cannot lock the data directory: ${messageOf(error)}`, {}, error);
 }
 
 async function openLocked(lockFile: string): Promise<Database> {
@@ -122,7 +122,7 @@ async function openLocked(lockFile: string): Promise<Database> {
 
 function alreadyOpen(owner: OwnerInfo | undefined, lockFile: string): StoreError {
   const who = owner === undefined ? "another process" : `process ${owner.pid} since ${owner.since}`;
-  const where = owner?.api === undefined ? "" : `; its API answers at ${owner.api}`;
+  const where = owner?.api === undefined ? "" : `; its API is at ${owner.api}`;
   const details = { pid: owner?.pid, since: owner?.since, api: owner?.api, lock: lockFile };
-  return new StoreError("already-open", `the data folder belongs to ${who}${where}`, details);
+  return new StoreError("already-open", `the data directory is in use by ${who}${where}`, details);
 }

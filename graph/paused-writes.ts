@@ -22,10 +22,10 @@ export async function pausedReasons(store: GraphStore, planned: readonly Planned
   if (paused.size > 0)
     for (const each of planned) for (const name of await servedBy(store, each, paused)) services.add(name);
   return [
-    ...devices.map((name) => `${name} is paused, nothing is written to it; try: tenure device resume ${name}`),
+    ...devices.map((name) => `${name} is paused. Run: tenure device resume ${name}`),
     ...[...services]
       .sort()
-      .map((name) => `service ${name} is paused, nothing is written for it; try: tenure service resume ${name}`),
+      .map((name) => `service ${name} is paused. Run: tenure service resume ${name}`),
   ];
 }
 

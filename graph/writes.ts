@@ -143,9 +143,9 @@ export function createWrites(options: WritesOptions): Writes {
   async function catchUp(): Promise<void> {
     if (behind === undefined) return;
     if (performance.now() < behind.again)
-      throw new StoreError("stopped", "the graph could not follow the journal; it is tried again", {}, behind.why);
+      throw new StoreError("stopped", "the graph is behind the journal; the rebuild will be retried", {}, behind.why);
     await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
-    await rebuild("it could not follow the journal");
+    await rebuild("it is behind the journal");
   }
 
   const exclusive: Mutex["run"] = (work) => {
@@ -223,7 +223,7 @@ export function createWrites(options: WritesOptions): Writes {
     });
     const reasons = options.checkBasis(state, basis);
     if (reasons.length > 0) {
-      throw new StoreError("stale-basis", `desired state has moved since this was computed: ${reasons.join("; ")}`, {
+      throw new StoreError("stale-basis", `desired state has changed since this was computed: ${reasons.join("; ")}`, {
         reasons,
       });
     }
@@ -291,7 +291,7 @@ export function createWrites(options: WritesOptions): Writes {
         const present = await reads.plan(plan.plan);
         if (present === undefined) return { kind: "plan", body: { event: "created", plan, state } };
         if (present.plan.digest === plan.digest) return undefined;
-        throw new StoreError("key-conflict", `plan ${plan.plan} stands with another digest`, { plan: plan.plan });
+        throw new StoreError("key-conflict", `plan ${plan.plan} already exists with a different digest`, { plan: plan.plan });
       }),
 
     recordPlanState: (entry) =>
@@ -306,7 +306,7 @@ export function createWrites(options: WritesOptions): Writes {
       once({ kind: "approval", key: approval.key }, async () => {
         const { plan, state } = await planOrRefuse(approval.plan);
         if (plan.digest !== approval.digest) {
-          throw new StoreError("wrong-digest", `plan ${plan.plan} has another digest than the approval`, {
+          throw new StoreError("wrong-digest", `the approval does not match the digest of plan ${plan.plan}`, {
             plan: plan.plan,
           });
         }
@@ -368,7 +368,7 @@ function stateWith(
   const needs = approval ?? ONE_APPROVAL;
   const own = { approver, hold, groups };
   if (!isNeeded(needs, given, own)) {
-    const message = `plan ${plan} does not wait for ${approver}: ${describeProgress(needs, given)}`;
+    const message = `plan ${plan} does not need approval from ${approver}: ${describeProgress(needs, given)}`;
     throw new StoreError("wrong-approver", message, { plan });
   }
   const all = [...given, own];
@@ -414,7 +414,7 @@ function refuseTakenAddress(others: readonly DeviceRecord[], device: DeviceRecor
   const taken = deviceAt(others, device, device.id);
   if (taken === undefined) return;
   const address = `${device.host}:${String(device.port)}`;
-  throw new StoreError("address-taken", `device ${taken.name} has the address ${address} already`, {
+  throw new StoreError("address-taken", `device ${taken.name} already has the address ${address}`, {
     device: taken.id,
   });
 }

@@ -36,7 +36,7 @@ async function runBatches(
     const [answer] = await run(statement.statement, parameters);
     // A creation answers nothing: it fails where a key stands already.
     if (answer !== undefined && answer["met"] !== count)
-      throw new Error(`a statement met ${String(answer["met"])} of ${count} rows: ${statement.statement}`);
+      throw new Error(`a statement matched ${String(answer["met"])} of ${count} rows: ${statement.statement}`);
   }
 }
 

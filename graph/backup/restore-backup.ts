@@ -49,7 +49,7 @@ async function refuseUsed(paths: DataPaths, files: FileOperations): Promise<void
   // A graph without its journal may be all that is left of something.
   const graph = (await files.size(join(paths.graph, "graph.lbug"))) !== undefined;
   if (!journal && !(graph && segments.length === 0)) return;
-  throw new StoreError("not-empty", `${paths.folder} has a ${journal ? "journal" : "graph"} of its own`, {
+  throw new StoreError("not-empty", `${paths.folder} already contains a ${journal ? "journal" : "graph"}`, {
     folder: paths.folder,
   });
 }
@@ -61,13 +61,13 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
   for (const document of backup.documents) {
     const bytes = await files.read(join(source.documents, document.slice(0, 2), document.slice(2)));
     if ((await documents.put(bytes)) !== document) {
-      throw backupBroken(`document ${document} of the backup was changed`, { document });
+      throw backupBroken(`document ${document} of the backup is corrupt`, { document });
     }
   }
   const writer = fileWriter(paths.folder, files);
   for (const { name, sha256 } of backup.secrets) {
     const bytes = await files.read(join(source.secrets, name));
-    if (digestOf(bytes) !== sha256) throw backupBroken(`ciphertext ${name} of the backup was changed`, { file: name });
+    if (digestOf(bytes) !== sha256) throw backupBroken(`ciphertext ${name} of the backup is corrupt`, { file: name });
     await writer.write(join(paths.sealedDocuments, name), bytes);
   }
   for (const file of backup.manifest.settings ?? []) {
@@ -83,7 +83,7 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
   await files.makeFolder(incoming);
   for (const { name, sha256 } of backup.manifest.segments) {
     const bytes = await files.read(join(source.journal, name));
-    if (digestOf(bytes) !== sha256) throw backupBroken(`segment ${name} of the backup was changed`, { file: name });
+    if (digestOf(bytes) !== sha256) throw backupBroken(`segment ${name} of the backup is corrupt`, { file: name });
     await writer.write(join(incoming, name), bytes);
   }
   await writer.finish();

@@ -44,16 +44,16 @@ export async function verifyBackup(folder: string, files: FileOperations): Promi
     const bytes = await readIfThere(files, join(paths.documents, name.slice(0, 2), name.slice(2)));
     if (bytes === undefined) throw backupBroken(`document ${name} is missing from the backup`, { document: name });
     if (digestOf(bytes) !== sha256 || sha256 !== name) {
-      throw backupBroken(`document ${name} of the backup was changed`, { document: name });
+      throw backupBroken(`document ${name} of the backup is corrupt`, { document: name });
     }
   }
   const secrets = await provenList(paths.secretList, manifest.secrets, files);
   for (const [sha256, name] of secrets) {
     // The list says where files go, and a backup may come from anywhere.
-    if (!SECRET.test(name)) throw backupBroken(`${name} is not the name of a ciphertext`, { file: name });
+    if (!SECRET.test(name)) throw backupBroken(`invalid ciphertext name ${name}`, { file: name });
     const bytes = await readIfThere(files, join(paths.secrets, name));
     if (bytes === undefined) throw backupBroken(`ciphertext ${name} is missing from the backup`, { file: name });
-    if (digestOf(bytes) !== sha256) throw backupBroken(`ciphertext ${name} of the backup was changed`, { file: name });
+    if (digestOf(bytes) !== sha256) throw backupBroken(`ciphertext ${name} of the backup is corrupt`, { file: name });
   }
   return {
     folder: root,
@@ -66,7 +66,7 @@ export async function verifyBackup(folder: string, files: FileOperations): Promi
 async function readManifest(path: string, files: FileOperations): Promise<BackupManifest> {
   const bytes = await readIfThere(files, path);
   if (bytes === undefined) {
-    throw backupBroken(`${path} is missing: there is no backup, or one that was not finished`, { file: path });
+    throw backupBroken(`${path} is missing: this is not a complete backup`, { file: path });
   }
   let manifest: Partial<BackupManifest>;
   try {
@@ -75,7 +75,7 @@ async function readManifest(path: string, files: FileOperations): Promise<Backup
     throw backupBroken(`${path} cannot be read`, { file: path }, error);
   }
   if (manifest.format !== "tenure-backup/1")
-    throw backupBroken(`${path} is not of a form that is known`, { file: path });
+    throw backupBroken(`${path} has an unknown format`, { file: path });
   return manifest as BackupManifest;
 }
 
@@ -83,7 +83,7 @@ async function readManifest(path: string, files: FileOperations): Promise<Backup
 async function proveJournal(manifest: BackupManifest, folder: string, files: FileOperations): Promise<void> {
   const segments = manifest.segments.map(({ name }) => segmentOf(folder, Number.parseInt(name, 10)));
   for (const [index, { name }] of manifest.segments.entries())
-    if (segments[index]?.name !== name) throw backupBroken(`${name} is not the name of a segment`, { file: name });
+    if (segments[index]?.name !== name) throw backupBroken(`invalid segment name ${name}`, { file: name });
   for (const { name, path, first } of segments) {
     if ((await files.size(path)) !== undefined) continue;
     throw backupBroken(`segment ${name}, which starts with record ${first}, is missing from the backup`, {
@@ -106,7 +106,7 @@ async function proveJournal(manifest: BackupManifest, folder: string, files: Fil
   for (const [index, { name, bytes, sha256 }] of manifest.segments.entries()) {
     const content = await files.read(segments[index]?.path ?? join(folder, name));
     if (content.byteLength !== bytes || digestOf(content) !== sha256) {
-      throw backupBroken(`segment ${name} of the backup was changed`, { file: name });
+      throw backupBroken(`segment ${name} of the backup is corrupt`, { file: name });
     }
   }
   if (manifest.segments.length > 0 && last !== manifest.records.digest) {
@@ -118,7 +118,7 @@ async function proveJournal(manifest: BackupManifest, folder: string, files: Fil
 async function provenList(path: string, list: FileList, files: FileOperations): ReturnType<typeof readLines> {
   const lines = await readLines(path, files);
   const text = lines.map(([sha256, name]) => `${sha256} ${name}\n`).join("");
-  if (digestOf(text) !== list.sha256) throw backupBroken(`${path} was changed`, { file: path });
+  if (digestOf(text) !== list.sha256) throw backupBroken(`${path} is corrupt`, { file: path });
   return lines;
 }
 

@@ -49,7 +49,7 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
   const root = resolve(folder);
   const paths = backupPaths(root);
   if ((await files.list(root)).length > 0) {
-    throw new StoreError("not-empty", `${root} is not empty: a backup goes into a folder of its own`, { folder: root });
+    throw new StoreError("not-empty", `${root} is not empty; a backup needs an empty directory`, { folder: root });
   }
   await files.makeFolder(root);
   const writer = fileWriter(root, files);

@@ -55,7 +55,7 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
       throw new StoreError("document-missing", `document ${digest} is missing`, { digest });
     }
     if (digestOf(bytes) !== digest) {
-      throw new StoreError("document-damaged", `document ${digest} was changed on the disk`, { digest });
+      throw new StoreError("document-damaged", `document ${digest} is corrupt: its digest does not match`, { digest });
     }
     return bytes;
   }

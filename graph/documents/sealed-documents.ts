@@ -36,7 +36,7 @@ export function fingerprintOfName(name: string): Fingerprint {
 export function openSealedDocuments(folder: string, files: FileOperations): SealedDocuments {
   function placeOf(sealed: Pick<SealedValue, "keyId" | "hmac">): { readonly folder: string; readonly path: string } {
     if (!SAFE.test(sealed.keyId) || !SAFE.test(sealed.hmac)) {
-      throw new StoreError("unknown-document", "a sealed value with a malformed key id or fingerprint");
+      throw new StoreError("unknown-document", "an encrypted value has a malformed key id or fingerprint");
     }
     const inner = join(folder, sealed.keyId);
     return { folder: inner, path: join(inner, sealed.hmac) };

@@ -30,7 +30,7 @@ export class DocumentError extends Error {
 
 export function canonicalText(value: object): string {
   const text = canonicalize(JSON.parse(JSON.stringify(value)));
-  if (text === undefined) throw new DocumentError("document", "has no JSON form");
+  if (text === undefined) throw new DocumentError("document", "cannot be encoded as JSON");
   return text;
 }
 

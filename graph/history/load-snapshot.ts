@@ -43,7 +43,7 @@ export async function loadSnapshot(
   const read = (document: string) => documents.getText(document);
   const manifest = await readFormat<SnapshotManifest>(read, name, "tenure-snapshot/1");
   if (manifest.record !== record || manifest.digest !== digest) {
-    throw new StoreError("journal-broken", `snapshot ${name} is of another state than that of record ${record}`, {
+    throw new StoreError("journal-broken", `snapshot ${name} does not match record ${record}`, {
       record,
     });
   }

@@ -204,7 +204,7 @@ async function deviceDocument(
   for (const row of rows.evidence) {
     const { device: _device, ...found } = await reader.form<Evidence>(row);
     const [revision, index] = String(row["id"]).split("/").map(Number);
-    if (revision === undefined || index === undefined) throw new Error(`${String(row["id"])} is no evidence`);
+    if (revision === undefined || index === undefined) throw new Error(`invalid evidence row ${String(row["id"])}`);
     named.add(revision);
     evidence.push({ ...found, revision, index });
   }

@@ -54,7 +54,7 @@ export async function proveSegments(segments: readonly Segment[], files: FileOpe
       continue;
     }
     if (torn !== undefined) {
-      const message = `journal record ${position.n + 1} in ${torn.segment} is cut off`;
+      const message = `journal record ${position.n + 1} in ${torn.segment} is truncated`;
       throw broken(position.n + 1, torn.segment, message);
     }
     if (segment.first !== position.n + 1) {
@@ -106,7 +106,7 @@ function baseOf(prune: PruneRecord, snapshot: SnapshotRecord | undefined): Journ
   const { last, digest } = prune.body;
   const stands = snapshot?.body.record === last && snapshot.body.digest === digest && snapshot.n > last;
   if (snapshot?.n !== prune.body.snapshot || !stands) {
-    const message = `journal record ${prune.n} drops records without a snapshot that stands for them`;
+    const message = `journal record ${prune.n} prunes records without a snapshot`;
     throw new StoreError("journal-broken", message, { record: prune.n });
   }
   return { prune, snapshot };

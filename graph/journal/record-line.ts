@@ -57,11 +57,11 @@ export function openRecord(line: string, after: ChainPosition, segment: string):
     if (error instanceof StoreError && error.code === "journal-broken") throw error;
     throw broken("is not in canonical form");
   }
-  if (digestOf(canonical) !== digest) throw broken("does not have its digest");
-  if (unsealed["n"] !== n) throw broken(`calls itself record ${String(unsealed["n"])}`);
+  if (digestOf(canonical) !== digest) throw broken("does not match its digest");
+  if (unsealed["n"] !== n) throw broken(`has the record number ${String(unsealed["n"])}`);
   if (unsealed["prev"] !== after.digest) throw broken(`does not follow record ${String(after.n)}`);
   const { time, kind } = unsealed;
-  if (typeof time !== "string" || time < after.time) throw broken("is older than the record before");
+  if (typeof time !== "string" || time < after.time) throw broken("is older than the previous record");
   if (typeof kind !== "string" || !JOURNAL_KINDS.has(kind)) {
     throw new StoreError("journal-newer", `journal record ${n} is of kind ${String(kind)}, unknown to this version`, {
       record: n,

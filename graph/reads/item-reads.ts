@@ -85,7 +85,7 @@ export function createItemReads({ rows, parse, forms }: Reader, { reads, lookAt 
     async changesOf(number) {
       const pruned = await reads.prunedAt();
       if (pruned !== undefined && number > 0 && number <= pruned.revision)
-        refusePruned(`what revision ${number} changed`, pruned);
+        refusePruned(`the changes of revision ${number}`, pruned);
       const view = await reads.revision(number);
       if (view === undefined) throw unknownRevision(number, await reads.currentRevision());
       const changes: ItemChange[] = [];

@@ -50,7 +50,7 @@ const MAX_REVISIONS = 1000;
 export function refusePruned(what: string, { revision, time }: PrunedAt): never {
   throw new StoreError(
     "pruned",
-    `${what} can no longer be told: history was pruned at revision ${revision} (${time})`,
+    `cannot show ${what}: history was pruned at revision ${revision} (${time})`,
     {
       revision,
       time,

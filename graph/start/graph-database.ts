@@ -183,7 +183,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
 /** What the file holds, once it is safe to open; or that nothing worth opening is left, and why. */
 async function inspectFile(file: string, files: FileOperations, report: (event: GraphEvent) => void): Promise<Probe> {
   if (isInterrupted(file) || !existsSync(file)) {
-    const how = isInterrupted(file) ? "a checkpoint was cut short" : "there is no graph file";
+    const how = isInterrupted(file) ? "a checkpoint was interrupted" : "there is no graph file";
     if ((await restoreAside(file, files)) === "restored") {
       report({ kind: "restored", why: how });
     } else {
@@ -215,7 +215,7 @@ async function refuseForeign(meta: GraphMeta, journal: Journal): Promise<void> {
     );
   }
   if ((await journal.digestOf(record)) !== meta.digest) {
-    throw new StoreError("graph-ahead", `record ${record} of the graph is not the one in the journal`, {
+    throw new StoreError("graph-ahead", `record ${record} of the graph differs from the journal`, {
       record,
       last,
     });
@@ -228,7 +228,7 @@ function stopped(error: unknown): StoreError {
 
 function reasonToRebuild(found: Probe, base: number): string {
   if (found.kind === "damaged") return found.how;
-  if (found.meta.model !== MODEL) return `the file is of model ${found.meta.model}`;
+  if (found.meta.model !== MODEL) return `the file has schema version ${found.meta.model}`;
   return found.meta.base === base
     ? `the file ends at record ${found.meta.record}`
     : `history up to record ${base} was pruned`;

@@ -48,7 +48,7 @@ export function createImageItems(): ImageItems {
     addItems(rows) {
       for (const { id, device, path, current } of rows) {
         const key = String(id);
-        if (entries.has(key)) throw new Error(`item ${key} stands already`);
+        if (entries.has(key)) throw new Error(`item ${key} already exists`);
         const item = { id, device, path, current };
         entries.set(key, { item, newest: undefined });
         items.push(item);
@@ -57,7 +57,7 @@ export function createImageItems(): ImageItems {
     addVersions(rows) {
       for (const { id, state, form, valid_from, valid_to, previous } of rows) {
         const entry = entryOf(itemOfVersion(String(id)));
-        if (entry.newest?.id === id) throw new Error(`version ${String(id)} stands already`);
+        if (entry.newest?.id === id) throw new Error(`version ${String(id)} already exists`);
         const version = { id, state, form, valid_from, valid_to, previous };
         entry.newest = version;
         versions.push(version);

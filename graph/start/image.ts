@@ -75,7 +75,7 @@ export function createImage(documents: DocumentStore, base: ImageBase = FROM_FIR
     for (const given of rows) {
       const row: Row = inColumnOrder(given, NODE_COLUMNS[node]);
       const { id } = row;
-      if (id === undefined || known.has(id)) throw new Error(`${node} ${String(id)} stands already`);
+      if (id === undefined || known.has(id)) throw new Error(`${node} ${String(id)} already exists`);
       known.set(id, row);
       if (node === "ServiceVersion") serviceOpen.set(String(row["service"]), String(id));
       if (node === "Definition") definitionOpen.set(String(row["name"]), String(id));

@@ -59,7 +59,7 @@ export async function approvalRefusal(
   const unapproved = (why: string): FenceRefusal => ({ code: "unapproved", message: `plan ${plan} ${why}` });
   const view = await store.plan(plan);
   if (view === undefined) return unapproved("does not exist");
-  if (view.plan.digest !== digest) return unapproved("has another digest than the one approved");
+  if (view.plan.digest !== digest) return unapproved("does not match the approved digest");
   if (view.state !== PlanState.applying) return unapproved(`is ${view.state}, not applying`);
   const approvals = await store.approvals(plan);
   if (stillNeeded(view.plan.approval ?? { approvals: 1 }, givenApprovals(approvals)).approvals > 0)

@@ -24,7 +24,7 @@ export function transactionResult(record: TransactionRecord, abort: Abort = INTE
     .filter((outcome) => (isConfirmed ? outcome.kind !== "applied" : !isUnchanged(outcome)))
     .map(({ device, kind }) => `${devices[device]?.reference.name ?? device} ended ${kind}`);
   if (revisionError !== undefined)
-    problems.unshift(`the devices carry the change, desired state does not: ${revisionError}`);
+    problems.unshift(`the change is on the devices, but was not recorded in desired state: ${revisionError}`);
   const reasons = isConfirmed ? problems : [abort.reason, ...problems];
   const whole = isConfirmed ? "applied" : abort.kind;
   return {
