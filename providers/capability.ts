@@ -209,7 +209,7 @@ export function canFetchModule(connection: DeviceConnection): connection is Devi
 export function capabilityMissing(connection: DeviceConnection, capability: string): ProviderError {
   return new ProviderError({
     code: ProviderErrorCode.CapabilityMissing,
-    message: `${connection.target} does not offer ${capability}`,
+    message: `${connection.target} does not support ${capability}`,
     details: [{ fieldPath: "provider", description: capability }],
   });
 }

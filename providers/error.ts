@@ -45,13 +45,13 @@ const meanings: Readonly<Record<ProviderErrorCode, CodeMeaning>> = {
     retry: "never",
     remedy: "find out why the key changed; accept the new one only if the device was really re-keyed",
   },
-  LockDenied: { retry: "later", remedy: "wait for the owner of the lock, or ask a person to end that session" },
-  DeviceRejected: { retry: "never", remedy: "read the device's own errors and correct the request" },
-  OutcomeUnknown: { retry: "never", remedy: "read the device back before anything else is decided" },
-  ProtocolError: { retry: "never", remedy: "report it to the vendor of the device, or set a quirk of its profile" },
-  LimitExceeded: { retry: "never", remedy: "read less at once, or raise the limit that is named" },
-  CapabilityMissing: { retry: "never", remedy: "enable the capability on the device, or choose another way" },
-  Cancelled: { retry: "never", remedy: "start again if the work is still wanted" },
+  LockDenied: { retry: "later", remedy: "wait until the lock is released, or end the session that holds it" },
+  DeviceRejected: { retry: "never", remedy: "correct the request according to the device's error" },
+  OutcomeUnknown: { retry: "never", remedy: "check the device's configuration with tenure drift before you retry" },
+  ProtocolError: { retry: "never", remedy: "check that the device has the right profile, or report the reply to its vendor" },
+  LimitExceeded: { retry: "never", remedy: "narrow managedModules in the device profile, or raise the limit" },
+  CapabilityMissing: { retry: "never", remedy: "enable the capability on the device, or use another provider" },
+  Cancelled: { retry: "never", remedy: "repeat the command" },
 };
 
 export interface ProviderErrorDetail {

@@ -58,7 +58,7 @@ export function configRead(read: Result<ReadTree>, { target, profile, ...facts }
   const problems = read.diagnostics.slice(0, 3).map(formatDiagnostic).join("; ");
   throw new ProviderError({
     code: ProviderErrorCode.ProtocolError,
-    message: `the ${facts.datastore} configuration of ${target} does not fit the modules it advertises: ${problems}${remedy}`,
+    message: `the ${facts.datastore} configuration of ${target} does not match the modules it advertises: ${problems}${remedy}`,
     details: read.diagnostics
       .slice(0, 50)
       .map((each) => ({ fieldPath: each.places.map(formatPlace).join(", "), description: each.message })),

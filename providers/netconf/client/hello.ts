@@ -59,7 +59,7 @@ export function parseHello(root: XmlElement): HelloResult {
   const text = textOf(id).trim();
   const sessionId = Number(text);
   if (ids.length > 1 || !/^\d{1,10}$/u.test(text) || sessionId < 1 || sessionId > 4_294_967_295) {
-    return malformed(`the hello has the session id "${text}", which is none`);
+    return malformed(`the hello has an invalid session id "${text}"`);
   }
   return { kind: "ok", hello: { kind: "server", capabilities, sessionId } };
 }

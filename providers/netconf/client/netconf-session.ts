@@ -311,7 +311,7 @@ export class NetconfSession {
       this.#receiveReply(root);
     } else {
       this.#fail(
-        this.#error(ProviderErrorCode.ProtocolError, `a server does not send {${root.namespace}}${root.name}`),
+        this.#error(ProviderErrorCode.ProtocolError, `unexpected message {${root.namespace}}${root.name} from the server`),
       );
     }
   }
@@ -329,7 +329,7 @@ export class NetconfSession {
     }
     const framing = negotiateFraming(waiting.ours, hello.capabilities);
     if (framing === undefined) {
-      this.#fail(this.#error(ProviderErrorCode.ProtocolError, "the server offers no base version that we offer"));
+      this.#fail(this.#error(ProviderErrorCode.ProtocolError, "the server advertises no supported NETCONF base version"));
       return;
     }
     if (framing === "chunked") {
@@ -346,7 +346,7 @@ export class NetconfSession {
       const what =
         messageId === undefined
           ? "a reply without message-id"
-          : `a reply to message-id "${messageId}", which nobody waits for`;
+          : `unexpected reply with message-id "${messageId}"`;
       const words = describeReports(findRpcErrors(root));
       this.#fail(this.#error(ProviderErrorCode.ProtocolError, words === "" ? what : `${what}: ${words}`));
       return;
@@ -364,7 +364,7 @@ export class NetconfSession {
     if (expects === "ok" && reports.length === 0 && !saysOk(reply)) {
       throw this.#error(
         effect === RpcEffect.None ? ProviderErrorCode.ProtocolError : ProviderErrorCode.OutcomeUnknown,
-        `the reply to ${body.name} says neither ok nor error`,
+        `the reply to ${body.name} contains neither ok nor rpc-error`,
       );
     }
     return { reply, warnings: reports };
@@ -373,7 +373,7 @@ export class NetconfSession {
   /** Throws when nothing may be sent any more. */
   #checkMaySend(): void {
     if (this.#options.signal?.aborted === true) {
-      throw this.#error(ProviderErrorCode.Cancelled, "the work was cancelled; nothing was sent");
+      throw this.#error(ProviderErrorCode.Cancelled, "the request was cancelled; nothing was sent");
     }
     if (remainingMs(this.#options.deadline) <= 0) {
       throw deadlinePassed(this.target);
@@ -407,7 +407,7 @@ export class NetconfSession {
   }
 
   readonly #onAbort = (): void => {
-    this.#fail(this.#error(ProviderErrorCode.Cancelled, "the work was cancelled"));
+    this.#fail(this.#error(ProviderErrorCode.Cancelled, "the request was cancelled"));
   };
 
   /** Ends the session, once. What waits for an answer learns whether it may have taken effect. */
@@ -439,7 +439,7 @@ export class NetconfSession {
 
   #afterHello(): Established {
     if (this.#established === undefined) {
-      throw new RangeError("the session has not exchanged its hellos");
+      throw new RangeError("the hello exchange is not complete");
     }
     return this.#established;
   }
@@ -468,6 +468,6 @@ function remainingMs(deadline: number | undefined): number {
 function deadlinePassed(target: string): ProviderError {
   return new ProviderError({
     code: ProviderErrorCode.Cancelled,
-    message: `the deadline for work on ${target} has passed; nothing was sent`,
+    message: `the deadline for ${target} has passed; nothing was sent`,
   });
 }

@@ -385,7 +385,7 @@ function requireCapability(session: NetconfSession, { isOffered, capability, use
   if (!isOffered) {
     throw new ProviderError({
       code: ProviderErrorCode.CapabilityMissing,
-      message: `${session.target} does not offer ${capability}, which ${usedBy} needs`,
+      message: `${session.target} does not advertise ${capability}, which ${usedBy} needs`,
       details: [{ fieldPath: "capability", description: capability }],
     });
   }

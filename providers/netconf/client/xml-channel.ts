@@ -63,12 +63,12 @@ export class XmlChannel {
       this.#receive(bytes);
     });
     stream.on("error", (error: Error) => {
-      this.#end(this.#error(ProviderErrorCode.Unreachable, `the stream broke: ${error.message}`));
+      this.#end(this.#error(ProviderErrorCode.Unreachable, `the connection failed: ${error.message}`));
     });
     const atEnd = (): void => {
       const where = this.#decoder.isBetweenMessages
         ? "the peer closed the session"
-        : "the stream ended inside of a message";
+        : "the connection closed in the middle of a message";
       this.#end(this.#error(ProviderErrorCode.Unreachable, where));
     };
     stream.on("end", atEnd);
@@ -85,7 +85,7 @@ export class XmlChannel {
   prepare(root: XmlElement): PreparedMessage {
     const text = formatXml(root);
     if (text.kind === "failed") {
-      throw this.#error(ProviderErrorCode.InvalidArgument, `the message cannot be written: ${text.error.message}`);
+      throw this.#error(ProviderErrorCode.InvalidArgument, `cannot encode the message: ${text.error.message}`);
     }
     const encoded = encodeMessage(text.value, this.#decoder.framing);
     if (encoded.kind === "refused") {
@@ -117,7 +117,7 @@ export class XmlChannel {
           parsed.error.code === XmlErrorCode.LimitExceeded
             ? ProviderErrorCode.LimitExceeded
             : ProviderErrorCode.ProtocolError;
-        this.#end(this.#error(code, `a message cannot be read: ${describeXmlError(parsed.error)}`));
+        this.#end(this.#error(code, `invalid message: ${describeXmlError(parsed.error)}`));
         return;
       }
       this.#options.onMessage(parsed.value);
