@@ -60,7 +60,7 @@ export async function resolveCredentials(
   const privateKey = await keyOf(reference, fields);
   if (privateKey !== undefined)
     return { username, proof: { kind: "private-key", privateKey, ...passphraseOf(fields) } };
-  if (fields.password === undefined) throw new CredentialsError(reference, "neither a password nor a key");
+  if (fields.password === undefined) throw new CredentialsError(reference, "no password or key is set");
   return { username, proof: { kind: "password", password: fields.password } };
 }
 
@@ -98,7 +98,7 @@ async function lookUp(reference: string, environment: NodeJS.ProcessEnv): Promis
       return stringFields(Object.entries(VARIABLES).map(([field, name]) => [field, environment[`${rest}_${name}`]]));
     case "file": {
       const { mode } = await stat(rest).catch(unreadable(reference, "the file"));
-      if ((mode & 0o077) !== 0) throw new CredentialsError(reference, "others may read the file; set its mode to 0600");
+      if ((mode & 0o077) !== 0) throw new CredentialsError(reference, "other users can read the file; set its mode to 0600");
       return parseJson(reference, await readFile(rest, "utf8").catch(unreadable(reference, "the file")));
     }
     case "command": {
@@ -115,7 +115,7 @@ async function lookUp(reference: string, environment: NodeJS.ProcessEnv): Promis
 /** Retryable, because a mounted secret disappears for a moment when it is rotated. */
 function unreadable(reference: string, what: string): (error: unknown) => never {
   return (error) => {
-    const reason = errorCode(error) === "ENOENT" ? "is not there" : "cannot be read";
+    const reason = errorCode(error) === "ENOENT" ? "does not exist" : "cannot be read";
     throw new CredentialsError(reference, `${what} ${reason}`, { retryable: true });
   };
 }

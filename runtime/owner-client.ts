@@ -49,7 +49,7 @@ export function ownerClient(access: () => Promise<ApiAccess | undefined>): Owner
     init: { readonly method: "GET" | "POST" | "PUT"; readonly body?: string | Uint8Array; readonly type?: string },
   ): Promise<Response> {
     const where = await access();
-    if (where === undefined) throw new OwnerError("the owner of the graph does not listen yet", undefined);
+    if (where === undefined) throw new OwnerError("the Tenure server is not listening yet", undefined);
     let response: Response;
     try {
       response = await fetch(`${where.address}/internal/v1${path}`, {
@@ -64,11 +64,11 @@ export function ownerClient(access: () => Promise<ApiAccess | undefined>): Owner
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
     } catch (error) {
-      throw new OwnerError("the owner of the graph does not answer", undefined, error);
+      throw new OwnerError("the Tenure server is unreachable", undefined, error);
     }
     if (!response.ok)
       throw new OwnerError(
-        `the owner of the graph answered ${String(response.status)} to ${path}: ${(await response.text()).slice(0, 300)}`,
+        `the Tenure server returned ${String(response.status)} for ${path}: ${(await response.text()).slice(0, 300)}`,
         response.status,
       );
     return response;

@@ -87,7 +87,7 @@ async function keyFiles(folder: string): Promise<readonly string[]> {
 
 async function readKey(path: string): Promise<Buffer> {
   if (((await stat(path)).mode & 0o077) !== 0)
-    throw new SecretError("key-file", `${path} may be read by others; make its mode 0600`);
+    throw new SecretError("key-file", `other users can read ${path}; set its mode to 0600`);
   const bytes = await readFile(path);
   if (bytes.length !== KEY_BYTES) throw new SecretError("key-file", `${path} does not hold a key of 32 bytes`);
   return bytes;

@@ -64,7 +64,7 @@ export async function openSecretBox(folder: string): Promise<SecretBox> {
   if (isNew) await makeKey(folder);
   const keys = (isNew ? await readKeyRing(folder) : found).keys.map(keyOf);
   const current = keys.at(-1);
-  if (current === undefined) throw new SecretError("key-file", `no key could be made in ${folder}`);
+  if (current === undefined) throw new SecretError("key-file", `cannot create a secrets key in ${folder}`);
   const keyFor = (sealed: Fingerprint, ciphertext: Uint8Array): Key => {
     const id = encryptingKeyId(sealed, ciphertext);
     const key = keys.find((each) => each.id === id);
@@ -86,7 +86,7 @@ export async function openSecretBox(folder: string): Promise<SecretBox> {
       // The fingerprint binds the place too: a ciphertext copied to another path or device does not open there.
       // That of a retired key cannot be computed again; its ciphertext is bound to the fingerprint only.
       if (key.id === sealed.keyId && fingerprint(key, place, text) !== sealed.hmac) {
-        throw new SecretError("not-authentic", `the sealed value was not made for ${place.path}`);
+        throw new SecretError("not-authentic", `the encrypted value does not belong to ${place.path}`);
       }
       return text;
     },
@@ -123,7 +123,7 @@ function decrypt(key: Key, sealed: Fingerprint, ciphertext: Uint8Array): string 
   const bytes = ciphertext.subarray(header.length);
   const bodyStart = NONCE_BYTES + TAG_BYTES;
   if (bytes.length < bodyStart || ciphertext[0] !== header[0])
-    throw new SecretError("not-authentic", "not a ciphertext of ours");
+    throw new SecretError("not-authentic", "unknown ciphertext format");
   try {
     const decipher = createDecipheriv("aes-256-gcm", key.encryption, bytes.subarray(0, NONCE_BYTES), {
       authTagLength: TAG_BYTES,
@@ -132,7 +132,7 @@ function decrypt(key: Key, sealed: Fingerprint, ciphertext: Uint8Array): string 
     decipher.setAuthTag(bytes.subarray(NONCE_BYTES, bodyStart));
     return Buffer.concat([decipher.update(bytes.subarray(bodyStart)), decipher.final()]).toString("utf8");
   } catch {
-    throw new SecretError("not-authentic", "the ciphertext was changed, or belongs to another secret");
+    throw new SecretError("not-authentic", "the ciphertext is corrupt, or belongs to another secret");
   }
 }
 

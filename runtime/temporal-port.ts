@@ -90,7 +90,7 @@ export interface TemporalPort {
 /** The engine cannot be reached. Nothing is known about the request; it may be repeated. */
 export class TemporalUnavailableError extends Error {
   constructor(address: string, cause: unknown) {
-    super(`Temporal at ${address} does not answer`, { cause });
+    super(`Temporal at ${address} is unreachable`, { cause });
     this.name = "TemporalUnavailableError";
   }
 }

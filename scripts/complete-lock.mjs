@@ -24,5 +24,5 @@ if (findings.length === 0) {
   process.exitCode = 1;
 } else {
   writeFileSync(lockPath, `${JSON.stringify(completed, null, 2)}\n`);
-  for (const finding of findings) process.stderr.write(`package-lock.json, mended: ${finding}\n`);
+  for (const finding of findings) process.stderr.write(`package-lock.json, corrected: ${finding}\n`);
 }

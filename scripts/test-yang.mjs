@@ -40,7 +40,7 @@ await runCommand(async () => {
     say("");
     for (const line of table(rows)) say(line);
     const left = setNames.filter((name) => !sets.some((each) => each.name === name));
-    for (const name of left) say(`not tried: ${name}, which this run was told to leave out`);
+    for (const name of left) say(`skipped: ${name} was not selected`);
     totals.skipped += left.length;
     for (const each of sets) await compareYanglint(each);
   } catch (error) {
@@ -172,7 +172,7 @@ async function compareCommandLine(set, theirs) {
     }
     const difference = firstDifference(drawn ?? "", theirs[index].tree ?? "");
     fail(
-      `${set.name}/${name}: the command line of pyang says otherwise than scripts/lib/pyang-trees.py: ` +
+      `${set.name}/${name}: the pyang command and scripts/lib/pyang-trees.py disagree: ` +
         `line ${difference?.line}: "${difference?.ours}", "${difference?.theirs}"`,
     );
   }

@@ -46,7 +46,7 @@ const fileSchema = z.strictObject({
       expiresAfter: durationSetting.optional(),
     })
     .refine(({ author, policy }) => author === undefined || policy === undefined, {
-      error: "the policy file says it; leave this out",
+      error: "remove this setting; the policy file defines it",
       path: ["author"],
     })
     .prefault({}),
@@ -62,7 +62,7 @@ const fileSchema = z.strictObject({
       heartbeatTimeout: z.number().int().min(1).max(600).optional(),
     })
     .refine(({ confirmWindow, reserve }) => reserve === undefined || reserve < confirmWindow, {
-      error: "must be less than confirmWindow, or nothing could ever be prepared in time",
+      error: "must be less than confirmWindow",
       path: ["reserve"],
     })
     .prefault({}),
@@ -160,11 +160,11 @@ async function readPolicyFile<T>(
     text = await readFile(file, "utf8");
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    throw new ConfigError(dataPaths(dataFolder).configFile, `${setting.kind}: policy: it cannot be read: ${reason}`);
+    throw new ConfigError(dataPaths(dataFolder).configFile, `${setting.kind}: cannot read the policy file: ${reason}`);
   }
   const policy = setting.read(file, text);
   if (policy.kind === "ok") return policy.value;
-  throw new ConfigError(file, [`no ${setting.kind} policy`, ...policy.diagnostics.map(formatDiagnostic)].join("\n"));
+  throw new ConfigError(file, [`invalid ${setting.kind} policy`, ...policy.diagnostics.map(formatDiagnostic)].join("\n"));
 }
 
 /** How long a provisional commit stands, and what is kept back of that for confirming, in milliseconds. */

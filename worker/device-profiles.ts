@@ -41,7 +41,7 @@ export async function readGivenProfiles(
   const given = resolveProfiles(files, [...own, ...vendors]);
   if (given.kind === "error") problems.push(...given.diagnostics);
   if (given.kind === "error" || problems.length > 0)
-    throw new ConfigError("device profiles", ["they cannot be used", ...problems.map(formatDiagnostic)].join("\n"));
+    throw new ConfigError("device profiles", ["the files have errors", ...problems.map(formatDiagnostic)].join("\n"));
   const profiles: Record<string, DeviceProfile[]> = {};
   for (const { provider, profile } of [...given.value, ...vendors]) {
     const list = (profiles[provider] ??= []);

@@ -12,7 +12,7 @@ export function endAtStandstill(say: (message: string) => void, limit = LIMIT_MS
     limit,
     report: (call) => {
       const seconds = String(Math.round(limit / 1000));
-      say(`the graph's database did not answer for ${seconds} s (${call}); this process ends`);
+      say(`the graph database did not answer for ${seconds} s (${call}); exiting`);
       process.kill(process.pid, "SIGKILL");
     },
   };

@@ -59,9 +59,9 @@ export async function runReported(work: () => Promise<MaintenanceReport>): Promi
 }
 
 const REMEDIES: Readonly<Record<string, string>> = {
-  "already-open": "stop the Tenure that owns the folder first",
-  "not-empty": "name another folder (TENURE_HOME is the data folder's)",
-  "backup-broken": "name the folder that `tenure backup` wrote, or take another backup",
+  "already-open": "first stop the Tenure server that uses this data directory",
+  "not-empty": "use another directory; TENURE_HOME selects the data directory",
+  "backup-broken": "give a directory written by `tenure backup`, or use another backup",
 };
 
 function errorText(error: unknown): string {

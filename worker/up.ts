@@ -81,7 +81,7 @@ async function superviseWorker(engine: Engine, config: TenureConfig): Promise<nu
     starts.push(now);
     while ((starts[0] ?? now) < now - 60_000) starts.shift();
     if (starts.length > MAX_RESTARTS_A_MINUTE) {
-      say("tenure: the worker ended too often; see its messages above");
+      say("tenure: the worker keeps exiting; see its messages above");
       return 1;
     }
     if (isStopping()) return 0;
@@ -97,7 +97,7 @@ async function superviseWorker(engine: Engine, config: TenureConfig): Promise<nu
     const code = await new Promise<number | null>((resolve) => child.once("exit", resolve));
     if (isStopping()) return 0;
     if (HOPELESS.has(code) || (code === 1 && !state.wasReady)) return 1;
-    say(`tenure: the worker ended (${code === null ? "killed" : `exit ${String(code)}`}); starting it again`);
+    say(`tenure: the worker exited (${code === null ? "killed" : `exit ${String(code)}`}); restarting it`);
   }
 }
 
@@ -111,7 +111,7 @@ function stop(): void {
   asked?.kill("SIGTERM");
   // Whatever it acknowledged is on the disk, so this loses nothing.
   const patience = setTimeout(() => {
-    say("tenure: the worker does not end by itself; ending it");
+    say("tenure: the worker did not stop in time; killing it");
     asked?.kill("SIGKILL");
   }, PATIENCE_MS).unref();
   asked?.once("exit", () => {
@@ -138,7 +138,7 @@ try {
   say(`tenure: Temporal at ${engine.address}${engine.ui === undefined ? "" : `, its web UI at ${engine.ui}`}`);
   void engine.server?.exited.then(() => {
     if (isStopping()) return;
-    say("tenure: the Temporal server ended; stopping. Everything under way goes on at the next `tenure up`");
+    say("tenure: the Temporal server exited; stopping. Interrupted work resumes at the next `tenure up`");
     stop();
   });
   const code = await superviseWorker(engine, config);

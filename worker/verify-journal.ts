@@ -5,13 +5,13 @@ await runMaintenance(async (store) => {
   // Opening has proven the chain of records, and refused a broken one with its number.
   const { torn } = store.opening;
   const { records, snapshot, findings } = await store.verify();
-  const lines = [`records ${records.first} to ${records.last}: each has its digest and its predecessor's`];
+  const lines = [`records ${records.first} to ${records.last}: the digest chain is intact`];
   if (snapshot !== undefined) {
     lines.push(
-      `records up to ${snapshot.record} were pruned at revision ${snapshot.revision}; their snapshot was taken again`,
+      `records up to ${snapshot.record} were pruned at revision ${snapshot.revision}; their snapshot is verified`,
     );
   }
-  if (torn !== undefined) lines.push(`a tail of ${torn.bytes} bytes that was never acknowledged was cut`);
+  if (torn !== undefined) lines.push(`removed an incomplete last record of ${torn.bytes} bytes, which was never acknowledged`);
   lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
   return {
     value: { records, snapshot, torn, findings },

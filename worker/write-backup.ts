@@ -9,7 +9,7 @@ await runMaintenance(async (store) => {
   const keys =
     secretKeys.length === 0
       ? ""
-      : `\nits secrets need the key ${secretKeys.join(", ")}, which is not in it: keep it elsewhere`;
+      : `\nits secrets need the key ${secretKeys.join(", ")}, which is not included; back it up separately`;
   return {
     value: {
       folder: written,

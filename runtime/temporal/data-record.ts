@@ -49,7 +49,7 @@ export async function claimData(dataFile: string): Promise<DataClaim> {
     if (held !== undefined && isRunning(held.owner)) {
       throw new TemporalServerError(
         "data-in-use",
-        `${dataFile} is in use by process ${held.owner.pid}. Stop that one first, or use another data folder.`,
+        `${dataFile} is in use by process ${held.owner.pid}. Stop that process, or use another data directory.`,
       );
     }
     if (held?.server !== undefined) await endProcess(held.server);
@@ -82,6 +82,6 @@ async function endProcess(identity: ProcessIdentity): Promise<void> {
     while (isRunning(identity) && Date.now() < deadline) await new Promise((resolve) => setTimeout(resolve, 50));
   }
   if (isRunning(identity)) {
-    throw new TemporalServerError("data-in-use", `process ${identity.pid} still holds the data and does not end`);
+    throw new TemporalServerError("data-in-use", `process ${identity.pid} still has the data file open and did not exit`);
   }
 }

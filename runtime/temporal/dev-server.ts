@@ -152,7 +152,7 @@ async function waitUntilHealthy(
   const deadline = Date.now() + limitMs;
   let ended: string | undefined;
   void child.exited.then((end) => {
-    ended = end.kind === "exit" ? `it ended with exit code ${end.code}` : `it was ended by ${end.signal}`;
+    ended = end.kind === "exit" ? `it exited with code ${end.code}` : `it was terminated by ${end.signal}`;
   });
   let last = "no attempt was made";
   while (Date.now() < deadline) {

@@ -52,7 +52,7 @@ export function faultyExceptions(exceptions) {
     if (!/^RFC \d{4} section \d+(\.\d+)*$/.test(section ?? "")) faults.push(`${name} names no RFC section`);
     if (!reason) faults.push(`${name} gives no reason`);
     if (exceptions.findIndex((each) => each.set === set && each.module === module) < index)
-      faults.push(`${name} stands twice`);
+      faults.push(`${name} is listed twice`);
     return faults;
   });
 }

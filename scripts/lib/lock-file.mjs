@@ -25,7 +25,7 @@ export function inspectLock(lock) {
       if (holds(packages, path, name)) continue;
       const { os, cpu } = systemOf(name);
       const version = /\d+\.\d+\.\d+\S*/.exec(range)?.[0];
-      if (version === undefined) throw new Error(`${path}: cannot tell a version of ${name} from ${range}`);
+      if (version === undefined) throw new Error(`${path}: cannot determine a version of ${name} from ${range}`);
       packages[`node_modules/${name}`] = {
         // In the order in which npm writes them, so that a later `npm install` leaves the file alone.
         version,
@@ -54,7 +54,7 @@ function holds(packages, path, name) {
 function systemOf(name) {
   const words = name.split(/[-/]/);
   const os = systems.find((system) => words.includes(system)) ?? (words.includes("windows") ? "win32" : undefined);
-  if (os === undefined) throw new Error(`cannot tell from its name for which system ${name} is`);
+  if (os === undefined) throw new Error(`cannot determine the platform of ${name} from its name`);
   const cpu = processors.find((processor) => words.includes(processor));
   return { os: [os], cpu: cpu === undefined ? undefined : [cpu] };
 }

@@ -47,7 +47,7 @@ export async function setUp(parts) {
       if (parts.includes("tests")) await installTemporal("TEST_SERVER");
       await installPythonPackages(parts);
     },
-    { onWait: (pid) => say(`another set-up is at work (process ${pid ?? "unknown"}); waiting for it`) },
+    { onWait: (pid) => say(`another setup is running (process ${pid ?? "unknown"}); waiting for it`) },
   );
 }
 

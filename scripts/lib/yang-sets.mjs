@@ -36,7 +36,7 @@ export async function yangSets({ only, from }) {
     if (set.files.length !== each.files)
       throw new SetupError(
         `${each.package} ${each.version} should hold ${each.files} modules, and ${folder} holds ${set.files.length}.\n` +
-          `- A fetch may have been cut off: remove ${folder}, then run this again.`,
+          `- The download may be incomplete: remove ${folder}, then run this again.`,
       );
     sets.push(set);
   }
@@ -89,7 +89,7 @@ async function unpack(archive, label) {
 async function pyangFolder() {
   const folder = join(root, ".venv", "share", "yang", "modules");
   if (existsSync(folder)) return folder;
-  throw new SetupError(`The modules that pyang brings along are not in ${folder}: is it another version of pyang?`);
+  throw new SetupError(`pyang's bundled modules are not in ${folder}. Check the pyang version.`);
 }
 
 function readSet(name, folder) {

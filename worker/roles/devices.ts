@@ -61,6 +61,6 @@ async function openSecrets({ dataFolder, logger }: RoleContext, { link, secretKe
       `the Tenure server uses secrets key ${secretKey}, not ${secrets.keyId}. Correct TENURE_SECRET_KEYS`,
     );
   if (secrets.key === "made")
-    logger.info({ keyId: secrets.keyId }, "made a key for configuration secrets in the data folder; backups omit it");
+    logger.info({ keyId: secrets.keyId }, "created a secrets key in the data directory; backups do not include it");
   return secrets;
 }
