@@ -111,8 +111,7 @@ export function findingsOf(
 /** Throws Refused with these errors, if there are any. */
 export function refuseFindings(policy: ValidationPolicy, errors: readonly Diagnostic[]): void {
   if (errors.length === 0) return;
-  const rules =
-    errors.length === 1 ? "a YANG constraint" : `${String(errors.length)} YANG constraints`;
+  const rules = errors.length === 1 ? "a YANG constraint" : `${String(errors.length)} YANG constraints`;
   throw new RefusedError(`this would violate ${rules}, which validation policy ${policy.name} does not allow`, errors);
 }
 

@@ -112,5 +112,7 @@ function hostKeyRemedy({ diagnostics }: FailureDetails): string | undefined {
   const presented = diagnostics.find(({ places }) =>
     places.some((place) => place.kind === "field" && place.path === "hostKey.presented"),
   );
-  return presented === undefined ? undefined : `verify the fingerprint on the device, then accept it with: --host-key ${presented.message}`;
+  return presented === undefined
+    ? undefined
+    : `verify the fingerprint on the device, then accept it with: --host-key ${presented.message}`;
 }

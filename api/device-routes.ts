@@ -134,7 +134,11 @@ async function rename(
     );
   }
   if ((await temporal.state(workflowId.addDevice(device.id)))?.kind === "running")
-    throw conflict("busy", `device ${device.name} is busy with device add or device set`, "try again when that command has finished");
+    throw conflict(
+      "busy",
+      `device ${device.name} is busy with device add or device set`,
+      "try again when that command has finished",
+    );
   if (device.name !== name) {
     await store.updateDevice({ id: device.id, set: { name }, actor, key: `${device.id}/name/${randomUUID()}` });
   }

@@ -268,5 +268,9 @@ function completedView(
 ): SubmissionView {
   // A plan that ended is in the journal; a workflow that ended without one only compiled.
   if (proposal !== undefined) return { kind: "compiled", submission: ids.submission, proposal, revision };
-  return { kind: "failed", ...ids, error: { code: "Internal", message: `plan ${ids.plan} ended before it was recorded; repeat the command` } };
+  return {
+    kind: "failed",
+    ...ids,
+    error: { code: "Internal", message: `plan ${ids.plan} ended before it was recorded; repeat the command` },
+  };
 }

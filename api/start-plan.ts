@@ -13,9 +13,7 @@ export async function startPlan(
   const { source, options } = request;
   const accepts = source.kind === "drift" && source.direction === "accept";
   if (accepts && options.unrelated === "allow")
-    throw badRequest(
-      "--direction accept cannot be combined with --allow-unrelated",
-    );
+    throw badRequest("--direction accept cannot be combined with --allow-unrelated");
   if (accepts && options.checks !== undefined)
     throw badRequest("accepting drift writes to no device, so it cannot run health checks");
   if (accepts && options.rollout !== undefined)

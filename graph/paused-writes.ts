@@ -23,9 +23,7 @@ export async function pausedReasons(store: GraphStore, planned: readonly Planned
     for (const each of planned) for (const name of await servedBy(store, each, paused)) services.add(name);
   return [
     ...devices.map((name) => `${name} is paused. Run: tenure device resume ${name}`),
-    ...[...services]
-      .sort()
-      .map((name) => `service ${name} is paused. Run: tenure service resume ${name}`),
+    ...[...services].sort().map((name) => `service ${name} is paused. Run: tenure service resume ${name}`),
   ];
 }
 

@@ -291,7 +291,9 @@ export function createWrites(options: WritesOptions): Writes {
         const present = await reads.plan(plan.plan);
         if (present === undefined) return { kind: "plan", body: { event: "created", plan, state } };
         if (present.plan.digest === plan.digest) return undefined;
-        throw new StoreError("key-conflict", `plan ${plan.plan} already exists with a different digest`, { plan: plan.plan });
+        throw new StoreError("key-conflict", `plan ${plan.plan} already exists with a different digest`, {
+          plan: plan.plan,
+        });
       }),
 
     recordPlanState: (entry) =>

@@ -174,7 +174,7 @@ class Narrowing {
     const makeAncestor = (above: InstancePath): ParentNode => {
       const model = findNode(this.#to, above);
       if (model === undefined || !hasChildren(model))
-        throw new RangeError(`nothing stands at ${formatInstancePath(above)} on either side`);
+        throw new RangeError(`${formatInstancePath(above)} exists in neither configuration`);
       if (model.kind === "container" && !model.schema.presence) return { ...model, children: new Map() };
       const ancestor = smallestNode(model);
       made.push([above, ancestor]);

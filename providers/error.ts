@@ -48,7 +48,10 @@ const meanings: Readonly<Record<ProviderErrorCode, CodeMeaning>> = {
   LockDenied: { retry: "later", remedy: "wait until the lock is released, or end the session that holds it" },
   DeviceRejected: { retry: "never", remedy: "correct the request according to the device's error" },
   OutcomeUnknown: { retry: "never", remedy: "check the device's configuration with tenure drift before you retry" },
-  ProtocolError: { retry: "never", remedy: "check that the device has the right profile, or report the reply to its vendor" },
+  ProtocolError: {
+    retry: "never",
+    remedy: "check that the device has the right profile, or report the reply to its vendor",
+  },
   LimitExceeded: { retry: "never", remedy: "narrow managedModules in the device profile, or raise the limit" },
   CapabilityMissing: { retry: "never", remedy: "enable the capability on the device, or use another provider" },
   Cancelled: { retry: "never", remedy: "repeat the command" },

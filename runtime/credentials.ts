@@ -98,7 +98,8 @@ async function lookUp(reference: string, environment: NodeJS.ProcessEnv): Promis
       return stringFields(Object.entries(VARIABLES).map(([field, name]) => [field, environment[`${rest}_${name}`]]));
     case "file": {
       const { mode } = await stat(rest).catch(unreadable(reference, "the file"));
-      if ((mode & 0o077) !== 0) throw new CredentialsError(reference, "other users can read the file; set its mode to 0600");
+      if ((mode & 0o077) !== 0)
+        throw new CredentialsError(reference, "other users can read the file; set its mode to 0600");
       return parseJson(reference, await readFile(rest, "utf8").catch(unreadable(reference, "the file")));
     }
     case "command": {

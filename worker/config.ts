@@ -164,7 +164,10 @@ async function readPolicyFile<T>(
   }
   const policy = setting.read(file, text);
   if (policy.kind === "ok") return policy.value;
-  throw new ConfigError(file, [`invalid ${setting.kind} policy`, ...policy.diagnostics.map(formatDiagnostic)].join("\n"));
+  throw new ConfigError(
+    file,
+    [`invalid ${setting.kind} policy`, ...policy.diagnostics.map(formatDiagnostic)].join("\n"),
+  );
 }
 
 /** How long a provisional commit stands, and what is kept back of that for confirming, in milliseconds. */

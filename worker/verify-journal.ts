@@ -11,7 +11,8 @@ await runMaintenance(async (store) => {
       `records up to ${snapshot.record} were pruned at revision ${snapshot.revision}; their snapshot is verified`,
     );
   }
-  if (torn !== undefined) lines.push(`removed an incomplete last record of ${torn.bytes} bytes, which was never acknowledged`);
+  if (torn !== undefined)
+    lines.push(`removed an incomplete last record of ${torn.bytes} bytes, which was never acknowledged`);
   lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
   return {
     value: { records, snapshot, torn, findings },

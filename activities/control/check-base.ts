@@ -52,7 +52,9 @@ async function failedImports(context: GraphContext, devices: readonly string[]):
   for (const id of devices) {
     if ((await context.store.condition({ kind: "device", id }, IMPORTED))?.status !== "false") continue;
     const { name } = await context.device(id);
-    reasons.push(`${name}: the last import failed, so the desired configuration may be out of date. Run: tenure import ${name}`);
+    reasons.push(
+      `${name}: the last import failed, so the desired configuration may be out of date. Run: tenure import ${name}`,
+    );
   }
   return reasons;
 }

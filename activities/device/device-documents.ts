@@ -175,7 +175,11 @@ function withSecrets(profile: DeviceProfile, paths: readonly string[]): DevicePr
 
 function contacted(device: DeviceReference, digest: string | undefined): string {
   if (digest !== undefined) return digest;
-  throw new RefusedError(`${device.name} has no YANG modules yet. Run: tenure device set ${device.name}`, [], FailureType.notImported);
+  throw new RefusedError(
+    `${device.name} has no YANG modules yet. Run: tenure device set ${device.name}`,
+    [],
+    FailureType.notImported,
+  );
 }
 
 export function announcementDigest(connection: DeviceConnection): string {

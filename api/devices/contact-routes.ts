@@ -133,6 +133,10 @@ async function startContact(
   const input = { ...contact, submission: newRunId("contact"), actor };
   const answer = await temporal.start({ workflow: "addDevice", id: run, input, reuse: "after-close" });
   if (answer.kind === "already-started")
-    throw conflict("busy", `device ${name} is busy with device add or device set`, "try again when that command has finished");
+    throw conflict(
+      "busy",
+      `device ${name} is busy with device add or device set`,
+      "try again when that command has finished",
+    );
   return { run, device, name };
 }

@@ -74,8 +74,7 @@ async function readManifest(path: string, files: FileOperations): Promise<Backup
   } catch (error) {
     throw backupBroken(`${path} cannot be read`, { file: path }, error);
   }
-  if (manifest.format !== "tenure-backup/1")
-    throw backupBroken(`${path} has an unknown format`, { file: path });
+  if (manifest.format !== "tenure-backup/1") throw backupBroken(`${path} has an unknown format`, { file: path });
   return manifest as BackupManifest;
 }
 

@@ -48,14 +48,10 @@ const MAX_REVISIONS = 1000;
 
 /** Refuses what lies before the oldest revision that can still be told. */
 export function refusePruned(what: string, { revision, time }: PrunedAt): never {
-  throw new StoreError(
-    "pruned",
-    `cannot show ${what}: history was pruned at revision ${revision} (${time})`,
-    {
-      revision,
-      time,
-    },
-  );
+  throw new StoreError("pruned", `cannot show ${what}: history was pruned at revision ${revision} (${time})`, {
+    revision,
+    time,
+  });
 }
 
 export function createTimeline({ rows, parse, catalog }: Reader): Timeline {

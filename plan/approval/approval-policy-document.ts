@@ -10,23 +10,23 @@ import { IMPACT_CLASSES } from "../operation.ts";
 
 const name = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,62}$/, "lower-case letters, digits and hyphens, at most 63, a letter first");
+  .regex(/^[a-z][a-z0-9-]{0,62}$/, "up to 63 lower-case letters, digits and hyphens, starting with a letter");
 const count = z.int().min(1).max(100);
 const people = z
   .array(z.string().min(1))
   .min(1)
-  .refine((each) => new Set(each).size === each.length, "somebody stands here twice");
+  .refine((each) => new Set(each).size === each.length, "a name is listed twice");
 
 const policySchema = z
   .strictObject({
     kind: z.literal("approval-policy"),
     name,
     description: z.string().optional(),
-    groups: z.record(name, people).default({}).describe("People, by the name of their group."),
+    groups: z.record(name, people).default({}).describe("User names by group."),
     author: z
       .enum(["may-approve", "may-not-approve"])
       .default("may-not-approve")
-      .describe("Whether who made a plan may be among those who approve it."),
+      .describe("Whether the author of a plan may approve it."),
     rules: z
       .array(
         z
@@ -48,26 +48,24 @@ const policySchema = z
               .min(1)
               .optional()
               .describe(
-                "Plans for one of these devices; * stands for any characters. With impact: for its operations.",
+                "Plans for one of these devices; * matches any text. With impact, only operations on these devices count.",
               ),
-            approvals: count.optional().describe("So many people have to approve."),
-            groups: z.record(name, count).optional().describe("Of each group so many of them."),
+            approvals: count.optional().describe("Number of approvals required."),
+            groups: z.record(name, count).optional().describe("Number of approvals required from each group."),
             author: z
               .literal("may-not-approve")
               .optional()
-              .describe("Not even where the policy lets the author approve."),
+              .describe("Excludes the author, even if the policy lets authors approve."),
           })
           .refine(
             ({ approvals, groups, author }) => (approvals ?? groups ?? author) !== undefined,
-            "a rule asks for approvals, groups or author",
+            "a rule must set approvals, groups or author",
           ),
       )
       .default([])
-      .describe(
-        "All rules that apply to a plan count, of each what it asks for most strictly. Without any, one person approves.",
-      ),
+      .describe("The strictest requirements of all matching rules apply. If none matches, one approval is required."),
   })
-  .describe("Who has to approve a plan, and how many.");
+  .describe("The approvals that plans require.");
 
 /**
  * Reads a policy from the text of its file. Errors: those of `readYaml`, and `policy-field` with the place of every field that is wrong, rules
@@ -128,7 +126,7 @@ function unmeetable(policy: ApprovalPolicy): readonly Problem[] {
       const together = stillNeeded(strictest([rule]), everybody).approvals > 0 ? "" : " with the rules before it";
       found.set(index, {
         field: ["rules", index, "groups"],
-        message: `nobody could ever approve this${together}: the groups lack ${who}, and each person counts once`,
+        message: `this rule cannot be satisfied${together}: the groups lack ${who}, and each person counts once`,
       });
       break;
     }

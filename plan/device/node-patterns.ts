@@ -26,13 +26,13 @@ export function parseNodePattern(text: string): PathResult<NodePattern> {
   for (const [step, { at, qualifier, name, predicate }] of spelled.value.segments.entries()) {
     module = qualifier ?? module;
     if (module === undefined) {
-      const message = `${name} needs the name of its module`;
+      const message = `${name} needs a module prefix`;
       return readProblem(text, at, { code: "path-needs-module", message, expected: `/module:${name}` });
     }
     schemaPath += `/${module}:${name}`;
     if (predicate === undefined) continue;
     if (predicate.kind !== "keys") {
-      const message = "a profile names entries by keys";
+      const message = "a profile must identify list entries by their keys";
       return readProblem(text, predicate.at, { code: "path-position", message, expected: "[key='value']" });
     }
     for (const key of predicate.keys) keys.push({ step, name: key.name, value: key.value });
@@ -48,7 +48,7 @@ export class NodePatterns {
   constructor(texts: readonly string[]) {
     for (const text of texts) {
       const parsed = parseNodePattern(text);
-      if (parsed.kind === "error") throw new RangeError(`${text} is no node pattern`);
+      if (parsed.kind === "error") throw new RangeError(`invalid node pattern ${text}`);
       const { schemaPath } = parsed.value;
       const known = this.#patterns.get(schemaPath);
       if (known === undefined) this.#patterns.set(schemaPath, [parsed.value]);

@@ -19,7 +19,7 @@ const NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
 const KEY = `\\[${NAME}=('([^']|'')*'|"([^"]|"")*")\\]`;
 const name = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,62}$/, "lower-case letters, digits and hyphens, at most 63, a letter first");
+  .regex(/^[a-z][a-z0-9-]{0,62}$/, "up to 63 lower-case letters, digits and hyphens, starting with a letter");
 const schemaPath = z
   .string()
   .regex(new RegExp(`^/${NAME}:${NAME}(/(${NAME}:)?${NAME})*$`), "/module:name/name, a module only where it changes")
@@ -51,9 +51,7 @@ const secretRule = z
       .regex(/^([\w.*-]+:)?[\w.*-]+(\/([\w.*-]+:)?[\w.*-]+)*$/, "name or parent/name; * matches any text")
       .exactOptional()
       .describe("In place of a path: all string and binary leafs whose schema path ends in these steps."),
-    returned: z
-      .enum(SECRET_RETURNS)
-      .describe("How the device shows the secret once it was written; clear: not a secret."),
+    returned: z.enum(SECRET_RETURNS).describe("How the device returns a stored secret; clear: not a secret."),
   })
   .transform(({ returned, ...selector }, context): SecretRule => {
     if (Object.keys(selector).length === 1) return { ...selector, returned } as SecretRule;
@@ -70,24 +68,24 @@ const quirks = z.object({
     .array(
       z.strictObject({
         path: schemaPath,
-        names: z.record(z.string(), word).exactOptional().describe("Symbolic names and the texts they stand for."),
+        names: z.record(z.string(), word).exactOptional().describe("Symbolic names and their values."),
         letterCase: z.enum(["ignore"]).exactOptional(),
         whitespace: z
           .enum(["final-newline", "ends", "runs"])
           .exactOptional()
-          .describe("What does not count: newlines at the end, blanks at both ends, how many stand between words."),
+          .describe("White space to ignore: trailing newlines, outer spaces, or repeated spaces."),
       }),
     )
     .exactOptional()
-    .describe("Leafs that the device shows with another text that means the same."),
-  deviceMade: patterns("Nodes that the device makes by itself."),
-  undeletable: patterns("Nodes that the device does not let go."),
-  reserved: patterns("Nodes that are the device's own business: neither taken from it nor sent."),
-  prunedWhenEmpty: patterns("Lists and containers that vanish with their last child and cannot stand empty."),
+    .describe("Leafs whose values the device normalises."),
+  deviceMade: patterns("Nodes that the device creates automatically."),
+  undeletable: patterns("Nodes that the device cannot delete."),
+  reserved: patterns("Nodes reserved by the device: never imported or sent."),
+  prunedWhenEmpty: patterns("Lists and containers that the device deletes with their last child."),
   softReferences: z
     .array(z.strictObject({ from: schemaPath, to: schemaPath }))
     .exactOptional()
-    .describe("Leafs whose values name others, although the schema does not say so."),
+    .describe("Leafs that refer to other nodes without a leafref."),
   sessionReset: z.array(schemaPath).exactOptional().describe("Nodes whose change resets sessions."),
   exemptions: z
     .array(exemptionSchema)
@@ -100,7 +98,7 @@ const settings = z.object({
   ...discoveryRules.shape,
   ...readRules.shape,
   ...writeRules.shape,
-  options: z.record(z.string(), z.unknown()).exactOptional().describe("Settings that only this provider has."),
+  options: z.record(z.string(), z.unknown()).exactOptional().describe("Provider-specific settings."),
   managementPaths: z
     .array(z.string().regex(/^\//, "an instance path"))
     .exactOptional()
@@ -117,12 +115,12 @@ const fileSchema = z
     name,
     description: z.string().exactOptional().describe("For people."),
     provider: name.default("netconf"),
-    extends: name.exactOptional().describe("The profile that says the rest; by default the provider's general one."),
+    extends: name.exactOptional().describe("The base profile. Default: the provider's generic profile."),
     announces: z
       .array(z.string().min(1))
       .default([])
       .describe(
-        "Texts, such as a capability or module=NAME; a device that announces one gets this profile. The longest text wins.",
+        "Capabilities or module=NAME strings that select this profile when a device advertises them. The longest match wins.",
       ),
     modulePrefixes: z
       .array(z.string().regex(new RegExp(`^${NAME}$`), "the start of a module name"))
@@ -131,7 +129,7 @@ const fileSchema = z
     ...settings.shape,
     ...quirks.shape,
   })
-  .describe("A device profile: what is peculiar to one kind of device. Lists add to those of the profile below.");
+  .describe("The behaviour of one device family. Lists extend those of the base profile.");
 
 export interface ProfileFile {
   readonly name: string;
@@ -157,7 +155,7 @@ export function readProfileFile(source: string, text: string): Result<ProfileFil
   if (documents.kind === "error") return documents;
   const [document, second] = documents.value;
   if (document === undefined || second !== undefined)
-    return failure([profileProblem("a profile file holds one document", second?.position)]);
+    return failure([profileProblem("a profile file must contain exactly one document", second?.position)]);
   const read = fileSchema.safeParse(jsonData(document));
   if (!read.success)
     return failure(
@@ -230,7 +228,7 @@ interface Kinds {
   readonly has: (node: DataSchemaNode) => boolean;
 }
 const ANY: Kinds = { words: "a node", has: () => true };
-const LEAF: Kinds = { words: "a leaf that is no key", has: (node) => node.kind === "leaf" && !node.isKey };
+const LEAF: Kinds = { words: "a non-key leaf", has: (node) => node.kind === "leaf" && !node.isKey };
 const VALUES: Kinds = { words: "a leaf or leaf-list", has: ({ kind }) => kind === "leaf" || kind === "leaf-list" };
 const PARENT: Kinds = { words: "a list or container", has: isParentSchema };
 
@@ -255,7 +253,7 @@ function problemOf({ schemaPath: path, keys }: NodePattern, schema: Schema, kind
 function patternOf(text: string): NodePattern {
   const parsed = parseNodePattern(text);
   if (parsed.kind === "ok") return parsed.value;
-  throw new RangeError(`${text} is no node pattern`);
+  throw new RangeError(`invalid node pattern ${text}`);
 }
 
 /** With the module at every step. */

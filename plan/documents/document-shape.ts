@@ -50,7 +50,7 @@ export const count: Shape = {
   schema: { type: "integer", minimum: 0, maximum: Number.MAX_SAFE_INTEGER },
   check: (value, path, problems) => {
     if (typeof value !== "number" || !Number.isSafeInteger(value) || value < 0)
-      wrong(path, "a whole number from 0", problems);
+      wrong(path, "a non-negative integer", problems);
   },
 };
 

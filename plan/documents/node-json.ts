@@ -24,7 +24,7 @@ export function nodeToJson(node: DataNode): PlainJson {
     { schema: NO_SCHEMA, roots },
     { dialect: "tenure", order: "canonical", defaults: "write" },
   );
-  if (written.kind === "error") throw new RangeError(`${node.schema.schemaPath} has no form in documents`);
+  if (written.kind === "error") throw new RangeError(`${node.schema.schemaPath} cannot be encoded in a plan document`);
   const value = written.value.members[0]?.value;
   if (value === undefined) return {};
   const isMember = node.kind === "entry" || node.kind === "leaf-list-entry";
@@ -50,7 +50,7 @@ export function nodeFromJson(schema: Schema, path: InstancePath, json: PlainJson
   const diagnostic: Diagnostic = {
     code: "operation-form",
     severity: "error",
-    message: "the value is not the one of the node that the path names",
+    message: "the value does not match the node at the path",
     places: [{ kind: "instance", path: formatInstancePath(path) }],
   };
   return failure([diagnostic]);

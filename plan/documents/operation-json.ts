@@ -136,7 +136,7 @@ export function operationFromDocument(schema: Schema, document: OperationDocumen
       if (insert === undefined) break;
       return ok({ op: "move", ...base, insert });
   }
-  return failure([problem("operation-form", document.path, `the ${document.op} lacks what it needs`)]);
+  return failure([problem("operation-form", document.path, `the ${document.op} operation lacks a required field`)]);
 }
 
 /** All operations of a section, or every problem with them. */
@@ -181,7 +181,7 @@ function readPath(schema: Schema, text: string, problems: Diagnostic[]): Instanc
   const detail =
     parsed.kind === "error"
       ? parsed.diagnostics.map(({ message }) => message).join("; ")
-      : "an operation is about a node";
+      : "an operation needs the path of a node";
   problems.push(problem("operation-path", text, detail));
   return undefined;
 }

@@ -16,6 +16,6 @@ export function toPlainJson(json: JsonValue): PlainJson {
 /** To the codecs' form. */
 export function fromPlainJson(json: PlainJson): JsonValue {
   const parsed = parseJson(JSON.stringify(json), { source: "document" });
-  if (parsed.kind === "error") throw new RangeError("a plan document holds a value that is no JSON");
+  if (parsed.kind === "error") throw new RangeError("a plan document contains invalid JSON");
   return parsed.value;
 }

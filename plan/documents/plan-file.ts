@@ -25,7 +25,7 @@ export interface PlanFile {
 /** What the file's own digest is of: all but that, in canonical writing (RFC 8785). */
 export function provenPart({ sha256: _own, ...rest }: Omit<PlanFile, "sha256"> & { readonly sha256?: string }): string {
   const canonical = serialize(rest);
-  if (canonical === undefined) throw new RangeError("a plan file has a JSON form");
+  if (canonical === undefined) throw new RangeError("the plan file cannot be encoded as JSON");
   return canonical;
 }
 
@@ -35,7 +35,7 @@ export function parsePlanFile(content: string): Result<PlanFile> {
   try {
     value = JSON.parse(content);
   } catch {
-    return failure([{ code: "document-syntax", severity: "error", message: "this is no JSON", places: [] }]);
+    return failure([{ code: "document-syntax", severity: "error", message: "the file is not valid JSON", places: [] }]);
   }
   return readShape<PlanFile>(planFileShape, value);
 }
@@ -43,9 +43,9 @@ export function parsePlanFile(content: string): Result<PlanFile> {
 export const planFileShape = objectOf({
   format: oneOf([planFileFormat]),
   plan: text,
-  digest: described(digest, "Of the header: what an approval of the plan binds."),
+  digest: described(digest, "Digest of the header; an approval applies to this digest."),
   author: text,
   opened: described(text, "When the plan was made."),
   documents: described(recordOf(text), "The header and every section, as canonical texts by their digests."),
-  sha256: described(digest, "Of the canonical writing (RFC 8785) of all other members."),
+  sha256: described(digest, "Digest of the canonical JSON (RFC 8785) of all other members."),
 });

@@ -24,7 +24,7 @@ export const planJsonSchemas: Readonly<Record<"plan-header" | "plan-section" | "
   "plan-file": {
     $schema: dialect,
     title: `Saved plan (${planFileFormat})`,
-    description: "What `tenure plan show PLAN --out FILE` writes.",
+    description: "The file that `tenure plan show PLAN --out FILE` writes.",
     ...planFileShape.schema,
   },
 };

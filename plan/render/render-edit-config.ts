@@ -154,7 +154,7 @@ class Renderer {
 
   #movedValue(schema: LeafListSchema, path: InstancePath): XmlElement {
     const last = path.at(-1);
-    if (last?.kind !== "leaf-list-entry") throw new RangeError(`only a value of ${schema.schemaPath} can move`);
+    if (last?.kind !== "leaf-list-entry") throw new RangeError(`only an entry of ${schema.schemaPath} can be moved`);
     return valueToXml(this.#schema, schema, canonicalValue(this.#schema, schema, last.value));
   }
 
@@ -191,14 +191,13 @@ class Renderer {
     } else if (schema.kind === "list" && anchor?.kind === "entry") {
       text = this.#keyPredicates(schema, anchor.keys, scope);
     } else {
-      throw new RangeError(`an anchor in ${schema.schemaPath} is an entry of it`);
+      throw new RangeError(`the anchor must be an entry of ${schema.schemaPath}`);
     }
     if (text !== undefined) return [where, yangAttribute(schema.kind === "list" ? "key" : "value", text)];
     this.#errors.push({
       code: "anchor-not-expressible",
       severity: "error",
-      message:
-        "the anchor has no form as XPath literals: both kinds of quotes in a key, or prefixes that exclude each other",
+      message: "the anchor cannot be written in XPath: a key contains both kinds of quotes, or prefixes conflict",
       places: [{ kind: "instance", path: formatInstancePath(insert.anchor) }],
     });
     return [where];

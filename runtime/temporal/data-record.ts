@@ -82,6 +82,9 @@ async function endProcess(identity: ProcessIdentity): Promise<void> {
     while (isRunning(identity) && Date.now() < deadline) await new Promise((resolve) => setTimeout(resolve, 50));
   }
   if (isRunning(identity)) {
-    throw new TemporalServerError("data-in-use", `process ${identity.pid} still has the data file open and did not exit`);
+    throw new TemporalServerError(
+      "data-in-use",
+      `process ${identity.pid} still has the data file open and did not exit`,
+    );
   }
 }

@@ -81,7 +81,7 @@ const environment = new Environment({
   })
   .registerFunction(`${JOIN}(Purse, list<dyn>, string): string`, (purse: Purse, list: unknown, separator: string) => {
     if (!Array.isArray(list) || !list.every((each) => typeof each === "string"))
-      throw new TypeError("join() takes a list of texts");
+      throw new TypeError("join() takes a list of strings");
     // The separator is written once for each item.
     for (let times = 0; times < list.length; times += 1) purse.budget.pay(separator);
     return list.join(separator);
@@ -149,7 +149,7 @@ function outcomeOf(run: () => unknown, budget: CompileBudget): CelOutcome {
   const limit = String(SERVICE_LIMITS.expressionCost);
   return {
     kind: "problem",
-    problem: { kind: "limit", message: `the expressions of this submission look at more than ${limit} values` },
+    problem: { kind: "limit", message: `the expressions of this submission process more than ${limit} values` },
   };
 }
 
@@ -174,7 +174,7 @@ function firstUnknownName(ast: ASTNode, names: KnownNames): CelProblem | undefin
     case "id":
       return variables.has(ast.args) || TYPES.has(ast.args)
         ? undefined
-        : unknown(`there is no ${ast.args}`, [...variables]);
+        : unknown(`unknown variable ${ast.args}`, [...variables]);
     case ".":
     case "[]": {
       const [of, member] = ast.args;
@@ -191,16 +191,20 @@ function firstUnknownName(ast: ASTNode, names: KnownNames): CelProblem | undefin
     }
     case "call": {
       const [name, args] = ast.args;
-      if (!FUNCTIONS.has(name)) return unknown(`there is no function ${name}`, [...FUNCTIONS]);
+      if (!FUNCTIONS.has(name)) return unknown(`unknown function ${name}`, [...FUNCTIONS]);
       return firstOf(args, names);
     }
     case "rcall": {
       const [name, receiver, args] = ast.args;
-      if (!METHODS.has(name)) return unknown(`there is no function .${name}`, [...METHODS]);
+      if (!METHODS.has(name)) return unknown(`unknown function .${name}`, [...METHODS]);
       const [variable, ...rest] = args;
       if (!LOOPS.has(name) || variable?.op !== "id") return firstOf([receiver, ...args], names);
       if (["params", "device"].includes(variable.args) || variable.args.startsWith("__"))
-        return { kind: "name", message: `${variable.args} is no name for a variable`, expected: "another name" };
+        return {
+          kind: "name",
+          message: `${variable.args} is reserved and cannot be a variable name`,
+          expected: "another name",
+        };
       const inside = { ...names, variables: new Set([...variables, variable.args]) };
       return firstUnknownName(receiver, names) ?? firstOf(rest, inside);
     }
@@ -218,7 +222,7 @@ function firstOf(nodes: readonly ASTNode[], names: KnownNames): CelProblem | und
 }
 
 function unknown(message: string, known: readonly string[]): CelProblem {
-  return { kind: "name", message, expected: [...known].sort().join(", ") || "no name at all" };
+  return { kind: "name", message, expected: [...known].sort().join(", ") || "no names are defined" };
 }
 
 function partsOf(ast: ASTNode): readonly ASTNode[] {
@@ -282,7 +286,7 @@ function metered(ast: ASTNode): string {
       return `-(${metered(ast.args)})`;
     case ".?":
     case "[?]":
-      throw new Error("optional access is not part of the language here");
+      throw new Error("optional access is not supported; use has(..)");
     default:
       return `(${paid(ast.args[0])} ${ast.op} ${paid(ast.args[1])})`;
   }

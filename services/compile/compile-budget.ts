@@ -59,7 +59,7 @@ export class CompileBudget {
 
 export class BudgetSpentError extends Error {
   constructor() {
-    super("the expressions cost too much");
+    super("the expression cost limit is exceeded");
     this.name = "BudgetSpentError";
   }
 }

@@ -71,7 +71,7 @@ function compileRule(rule: Rule, parameters: KnownNames["parameters"], errors: D
   // Which node a key value belongs to is for the schema of a device to say.
   const literals = [...rule.path.matchAll(/'((?:[^']|'')*)'|"((?:[^"]|"")*)"/g)];
   if (/\$\{/.test(literals.reduce((text, [literal]) => text.replace(literal, () => ""), rule.path))) {
-    const message = `\`${rule.path}\`: an expression may fill a quoted key value, never the structure of a path`;
+    const message = `\`${rule.path}\`: in a path, expressions are allowed only inside quoted key values`;
     errors.push(ruleProblem("rule-path-structure", message, rule.pathPosition, "[key='${..}']"));
   } else
     for (const [, single, double = ""] of literals)

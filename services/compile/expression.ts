@@ -77,7 +77,8 @@ export function readTemplate(text: string, position: SourcePosition, names: Know
       at += 2;
     } else if (text.startsWith("${", at)) {
       const end = endOfExpression(text, at + 2);
-      if (end === undefined) return failure([problem("template-syntax", `\`${text}\` has an open \`\${\``, position)]);
+      if (end === undefined)
+        return failure([problem("template-syntax", `\`${text}\` has an unclosed \`\${\``, position)]);
       if (plain !== "") parts.push(plain);
       plain = "";
       const read = readExpression(text.slice(at + 2, end), position, names);
@@ -131,7 +132,9 @@ export function fill(template: Template, scope: Scope, budget: CompileBudget): R
     if (value.kind === "error") return value;
     const spelled = scalarText(value.value);
     if (spelled === undefined)
-      return failure([problem("expression-value", `\`${part.text}\` gives no text, number or boolean`, part.position)]);
+      return failure([
+        problem("expression-value", `\`${part.text}\` must be a string, number or boolean`, part.position),
+      ]);
     text += spelled;
   }
   return checkedLength(text, template.position);
@@ -139,7 +142,7 @@ export function fill(template: Template, scope: Scope, budget: CompileBudget): R
 
 export function checkedLength(text: string, position: SourcePosition): Read<string> {
   if (text.length <= SERVICE_LIMITS.textLength) return ok(text) as Read<string>;
-  const message = `a text of ${String(text.length)} characters; the limit is ${String(SERVICE_LIMITS.textLength)}`;
+  const message = `a string of ${String(text.length)} characters; the limit is ${String(SERVICE_LIMITS.textLength)}`;
   return failure([problem("expression-limit", message, position)]);
 }
 

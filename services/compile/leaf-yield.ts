@@ -22,7 +22,9 @@ export function leafYield(
   const last = made.path.at(-1);
   if (last?.kind === "leaf-list-entry") {
     if (data === undefined) return withLiteral(made, schema, scalarAt(last.value, made.writer), target);
-    return failure([ruleProblem("rule-value-not-taken", `${made.text} has its value in its path`, data.position)]);
+    return failure([
+      ruleProblem("rule-value-not-taken", `${made.text} takes no value, because the path contains it`, data.position),
+    ]);
   }
   if (schema.kind === "leaf" && meansEmpty(schema, data))
     return withLiteral(made, schema, scalarAt("", made.writer), target);

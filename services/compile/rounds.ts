@@ -32,7 +32,12 @@ export function compileRounds(
     const list = read(loop);
     if (rule.for.slice(0, depth).some((outer) => outer.variable === variable))
       errors.push(
-        ruleProblem("rule-for", `the variable ${variable} stands twice`, position, "a name of its own for each"),
+        ruleProblem(
+          "rule-for",
+          `the loop variable ${variable} is declared twice`,
+          position,
+          "a different name for each loop",
+        ),
       );
     variables.add(variable);
     return list === undefined ? [] : [{ variable, list }];
@@ -73,7 +78,7 @@ export class RoundRunner {
     else if (Array.isArray(list.value)) {
       for (const item of list.value as readonly unknown[])
         yield* this.scopes(rounds, depth + 1, { ...scope, variables: { ...scope.variables, [loop.variable]: item } });
-    } else yield failure([ruleProblem("rule-for", `\`${loop.list.text}\` gives no list`, loop.list.position)]);
+    } else yield failure([ruleProblem("rule-for", `\`${loop.list.text}\` must be a list`, loop.list.position)]);
   }
 
   /** Counts yielded nodes. Returns the error if they exceed a limit. */
@@ -83,8 +88,8 @@ export class RoundRunner {
     if (!isMany && this.#budget.takeItem(nodes)) return undefined;
     this.#isOver = true;
     const [what, limit] = isMany
-      ? ["one instance yields more items on a device", SERVICE_LIMITS.items]
-      : ["the submission yields more items", SERVICE_LIMITS.submissionItems];
+      ? ["one instance yields more data nodes on a device", SERVICE_LIMITS.items]
+      : ["the submission yields more data nodes", SERVICE_LIMITS.submissionItems];
     return failure([ruleProblem("rule-limit", `${what} than ${String(limit)}`, position)]);
   }
 
@@ -93,6 +98,6 @@ export class RoundRunner {
     const value = evaluate(when, scope, this.#budget);
     if (value.kind === "error") return value;
     if (typeof value.value === "boolean") return ok(value.value);
-    return failure([ruleProblem("rule-when", `\`${when.text}\` gives no boolean`, when.position)]);
+    return failure([ruleProblem("rule-when", `\`${when.text}\` must be a boolean`, when.position)]);
   }
 }

@@ -12,7 +12,7 @@ import { FAMILIES, KINDS } from "../../resources/families.ts";
 const integer = z.bigint();
 const name = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,62}$/, "lower-case letters, digits and hyphens, at most 63, a letter first");
+  .regex(/^[a-z][a-z0-9-]{0,62}$/, "up to 63 lower-case letters, digits and hyphens, starting with a letter");
 const version = z.union([z.string().min(1).max(40), integer.transform(String)]);
 const description = z.string().optional().describe("For people.");
 const key = z.union([z.string(), integer, z.boolean()]);
@@ -35,14 +35,14 @@ const insert = z.union(
 
 /** A variable may not hide what every expression sees, nor begin as our own names do. */
 export const LOOP = /^\s*((?!(?:params|device)\b|__)[A-Za-z_][A-Za-z0-9_]*)\s+in\s+(\S[\s\S]*)$/;
-const loop = z.string().regex(LOOP, "NAME in EXPRESSION, another name than params and device");
+const loop = z.string().regex(LOOP, "NAME in EXPRESSION, where NAME is not params or device");
 
 const rule = z.strictObject({
   path: z
     .string()
     .min(1)
     .max(SERVICE_LIMITS.textLength)
-    .describe("Instance path of the item; `${..}` in quoted key values only, `$$` is one dollar sign."),
+    .describe("Path of the data node. `${..}` is allowed only in quoted key values; `$$` is one dollar sign."),
   value: value
     .optional()
     .describe(
@@ -50,20 +50,26 @@ const rule = z.strictObject({
     ),
   absent: z.boolean().optional().describe("Nothing may exist at or below the path."),
   insert: insert.optional().describe("Position in a user-ordered list or leaf-list."),
-  relation: z.enum(["owns", "depends"]).default("owns").describe("Own the item, or only need it."),
+  relation: z
+    .enum(["owns", "depends"])
+    .default("owns")
+    .describe("Whether the service owns the node or only depends on it."),
   for: z
     .union(
       [loop, z.array(loop).min(1).max(SERVICE_LIMITS.loops)],
-      `NAME in EXPRESSION, another name than params and device, or up to ${String(SERVICE_LIMITS.loops)} of them`,
+      `NAME in EXPRESSION, where NAME is not params or device, or a list of up to ${String(SERVICE_LIMITS.loops)} such loops`,
     )
     .optional()
-    .describe("Yield once for each item of a list; several lists go one in the other."),
-  when: z.string().min(1).optional().describe("Yield only where this expression is true."),
+    .describe("Repeat the rule for each element of a list. Several loops are nested."),
+  when: z.string().min(1).optional().describe("Apply the rule only if this expression is true."),
   scope: z
     .enum(["node", "subtree"])
     .optional()
-    .describe("Does an entry go with children that nobody owns? By default if the service made it (subtree)."),
-  onRemove: z.enum(["delete", "keep"]).default("delete").describe("What becomes of the item when nobody needs it."),
+    .describe("subtree: removal also deletes unowned children. The default if the service created the entry."),
+  onRemove: z
+    .enum(["delete", "keep"])
+    .default("delete")
+    .describe("Whether to delete the node when no service uses it."),
 });
 
 const family = z.enum(FAMILIES.map((each) => each.name));
@@ -98,14 +104,9 @@ export const definitionSchema = z
       .record(z.string(), z.unknown())
       .default({ type: "object" })
       .describe(
-        "JSON Schema (2020-12) of the parameters. With `properties` and without a word on others, there are no others.",
+        "JSON Schema (2020-12) of the parameters. With `properties`, additional properties are refused by default.",
       ),
-    rules: z
-      .array(rule)
-      .min(1)
-      .max(SERVICE_LIMITS.rules)
-      .optional()
-      .describe("What an instance yields on each of its targets."),
+    rules: z.array(rule).min(1).max(SERVICE_LIMITS.rules).optional().describe("The rules to apply on each target."),
     resources: z
       .array(resourceRule)
       .min(1)
@@ -123,19 +124,19 @@ export const definitionSchema = z
     error: "a definition needs rules or resources",
   })
   .meta({ anyOf: ["rules", "resources"].map((field) => ({ properties: { [field]: true }, required: [field] })) })
-  .describe("A service definition: rules that yield the items an instance owns and depends on.");
+  .describe("A service definition: rules for the data nodes that an instance owns or depends on.");
 
 export const instanceSchema = z
   .strictObject({
     kind: z.literal("service"),
     name,
     definition: name.describe("Name of the definition."),
-    version: version.optional().describe("The version of the definition; without it the newest there is."),
+    version: version.optional().describe("Version of the definition. Default: the newest."),
     description,
     parameters: z.record(z.string(), z.unknown()).default({}),
     targets: targetsSchema,
   })
-  .describe("A service instance: a definition, its parameters and the devices it is on.");
+  .describe("A service instance: a definition, its parameters and its target devices.");
 
 /** What a document holds besides its own fields: canonical JSON has no form for nothing and for fractions. */
 function dataSchema(integers: object): object {

@@ -119,7 +119,7 @@ export function readServiceDocuments(source: string, text: string): Result<reado
   for (const value of read.value) {
     const kind = value.kind === "map" ? value.entries.find((entry) => entry.key === "kind") : undefined;
     if (kind?.value.kind !== "scalar") {
-      errors.push(problem("document-kind", "a document says its `kind`", value.position, "kind: definition | service"));
+      errors.push(problem("document-kind", "the document has no `kind`", value.position, "kind: definition | service"));
       continue;
     }
     warnings.push(...jinjaWarnings(value));
@@ -164,7 +164,7 @@ export function readSubmission(files: readonly { readonly name: string; readonly
     characters += file.text.length;
     if (characters > SERVICE_LIMITS.characters) {
       const start = { source: file.name, line: 1, column: 1 };
-      return failure([tooMuch("more characters in one submission", SERVICE_LIMITS.characters, start)]);
+      return failure([tooMuch("the submission has too many characters", SERVICE_LIMITS.characters, start)]);
     }
     const read = readServiceDocuments(file.name, file.text);
     if (read.kind === "ok") {
@@ -197,7 +197,7 @@ function duplicatesIn(documents: readonly ServiceDocument[]): readonly Diagnosti
     if (earlier === undefined) seen.set(key, document);
     else
       found.push({
-        ...problem("document-duplicate-name", `${key} stands twice in one submission`, document.position),
+        ...problem("document-duplicate-name", `${key} is defined twice in one submission`, document.position),
         places: [
           { kind: "source", position: document.position },
           { kind: "source", position: earlier.position },
@@ -247,7 +247,7 @@ function refusedValues(value: PositionedValue): readonly Diagnostic[] {
         return [
           problem(
             "document-value",
-            "a field without a value",
+            "the field has no value",
             value.position,
             'a value, "" for the empty string, or no field; a rule deletes a node with absent: true',
           ),
@@ -256,7 +256,7 @@ function refusedValues(value: PositionedValue): readonly Diagnostic[] {
         return [
           problem(
             "document-value",
-            "a number with a fraction or an exponent loses digits",
+            "an unquoted fraction or exponent may lose digits",
             value.position,
             "the number in quotes",
           ),
@@ -268,8 +268,8 @@ function refusedValues(value: PositionedValue): readonly Diagnostic[] {
 
 function refusedText(text: string, position: SourcePosition): readonly Diagnostic[] {
   if (text.length > SERVICE_LIMITS.textLength)
-    return [tooMuch(`a text of ${String(text.length)} characters`, SERVICE_LIMITS.textLength, position)];
-  return /\p{Surrogate}/u.test(text) ? [problem("document-value", "half of a surrogate pair", position)] : [];
+    return [tooMuch(`a string of ${String(text.length)} characters`, SERVICE_LIMITS.textLength, position)];
+  return /\p{Surrogate}/u.test(text) ? [problem("document-value", "an unpaired Unicode surrogate", position)] : [];
 }
 
 function tooMuch(what: string, limit: number, position: SourcePosition): Diagnostic {
@@ -290,9 +290,9 @@ function roundedIntegers(value: PositionedValue | undefined): readonly Diagnosti
         ? [
             problem(
               "document-value",
-              "a JSON Schema holds no integer beyond 2^53",
+              "a JSON Schema cannot contain an integer above 2^53",
               value.position,
-              "no bound: the device's type has it",
+              "no limit here; the YANG type enforces its own range",
             ),
           ]
         : [];

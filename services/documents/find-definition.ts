@@ -55,7 +55,7 @@ function unknownName(instance: InstanceDocument, { given, stored }: DefinitionSo
     message: `there is no definition ${name}`,
     places: [{ kind: "source", position: instance.definitionPosition }],
     expected: someOf(name, names) ?? "a definition in the same submission",
-    remedy: "put the definition along",
+    remedy: "include the definition in the same put",
   };
 }
 
@@ -67,17 +67,17 @@ function unknownVersion(
   const { name, version = "" } = instance.definition;
   const all = [...given, ...stored, ...services.map((service) => service.definition)];
   const versions = [...new Set(all.filter((each) => each.name === name).map((each) => each.version))].sort();
-  const there = versions.length === 0 ? "it is not known at all" : `there is ${versions.join(", ")}`;
+  const there = versions.length === 0 ? "the definition is unknown" : `available: ${versions.join(", ")}`;
   return {
     code: "unknown-definition" satisfies FindDefinitionDiagnosticCode,
     severity: "error",
     message:
       found === "several"
-        ? `version ${version} of definition ${name} stands with several texts`
-        : `definition ${name} in version ${version} is wanted, and ${there}`,
+        ? `several different documents have version ${version} of definition ${name}`
+        : `version ${version} of definition ${name} was not found; ${there}`,
     places: [{ kind: "source", position: instance.versionPosition }],
     ...(versions.length === 0 ? {} : { expected: versions.join(", ") }),
-    remedy: `put definition ${name} of version ${version} along`,
+    remedy: `include version ${version} of definition ${name} in the same put`,
   };
 }
 

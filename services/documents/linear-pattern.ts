@@ -27,12 +27,12 @@ export function linearPattern(pattern: string): LinearPattern {
   if (body.kind === "error") return body;
   const anchored = start > 0 || end < pattern.length;
   if (anchored && body.hasTopChoice)
-    return { kind: "error", reason: "`^` or `$` beside a choice: put the choice in parentheses" };
+    return { kind: "error", reason: "put alternatives in parentheses when you use `^` or `$`" };
   const whole = `${start > 0 ? "" : ANYTHING}(${body.text})${end < pattern.length ? "" : ANYTHING}`;
   const wrong = checkXsdPattern(whole);
   const test = wrong === undefined ? patternMatcher(whole) : undefined;
   return test === undefined
-    ? { kind: "error", reason: wrong?.reason ?? "it cannot be read" }
+    ? { kind: "error", reason: wrong?.reason ?? "invalid regular expression" }
     : { kind: "pattern", test };
 }
 
@@ -58,7 +58,7 @@ function translate(pattern: string): Translated {
       const escaped = pattern[at] ?? "";
       const set = CLASSES.get(escaped.toLowerCase());
       if (set !== undefined && escaped !== escaped.toLowerCase()) {
-        if (inClass) return { kind: "error", reason: `\\${escaped} within a class` };
+        if (inClass) return { kind: "error", reason: `\\${escaped} is not supported in a character class` };
         text += `[^${set}]`;
       } else if (set !== undefined) {
         text += inClass ? set : `[${set}]`;
@@ -67,7 +67,7 @@ function translate(pattern: string): Translated {
           text += "\\-";
           at += 1;
         }
-      } else if (/[bB0-9kux]/.test(escaped)) return { kind: "error", reason: `\\${escaped} is not taken` };
+      } else if (/[bB0-9kux]/.test(escaped)) return { kind: "error", reason: `\\${escaped} is not supported` };
       else text += `\\${escaped}`;
     } else if (inClass) {
       if (character === "]") inClass = false;
@@ -77,12 +77,13 @@ function translate(pattern: string): Translated {
       text += pattern[at + 1] === "^" ? "[^" : "[";
       if (pattern[at + 1] === "^") at += 1;
     } else if (character === "^" || character === "$") {
-      return { kind: "error", reason: `\`${character}\` stands at the ends only` };
+      return { kind: "error", reason: `\`${character}\` is allowed only at the start or end` };
     } else if (character === "(") {
       depth += 1;
       text += "(";
       if (pattern.startsWith("(?:", at)) at += 2;
-      else if (pattern[at + 1] === "?") return { kind: "error", reason: "look-around and named groups are not taken" };
+      else if (pattern[at + 1] === "?")
+        return { kind: "error", reason: "look-around and named groups are not supported" };
     } else {
       if (character === ")") depth -= 1;
       if (character === "|" && depth === 0) hasTopChoice = true;

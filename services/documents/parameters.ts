@@ -76,7 +76,7 @@ function compileSchema(definition: DefinitionDocument): Result<ValidateFunction>
     return failure([
       problem(
         "definition-schema",
-        `the parameters of definition ${definition.name} are no JSON Schema: ${message}`,
+        `the parameters of definition ${definition.name} are not a valid JSON Schema: ${message}`,
         definition.parametersPosition,
       ),
     ]);
@@ -122,7 +122,7 @@ function parameterProblem(error: ErrorObject, definition: DefinitionDocument, in
   return {
     ...problem(
       "parameter",
-      `${where} ${isUnknown ? "is no parameter" : (error.message ?? "is not right")}`,
+      `${where} ${isUnknown ? "is not a known parameter" : (error.message ?? "is invalid")}`,
       position ?? instance.position,
     ),
     ...(expected === undefined ? {} : { expected }),

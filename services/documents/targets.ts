@@ -30,7 +30,8 @@ const targetList = z
   .superRefine((targets, context) => {
     const seen = new Set<string>();
     for (const [index, each] of targets.entries()) {
-      if (seen.has(each)) context.addIssue({ code: "custom", path: [index], message: `${each} is a target twice` });
+      if (seen.has(each))
+        context.addIssue({ code: "custom", path: [index], message: `target ${each} is listed twice` });
       seen.add(each);
     }
   });

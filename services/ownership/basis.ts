@@ -97,36 +97,34 @@ export function checkBasis(state: DesiredState, basis: RevisionBasis): readonly 
   for (const each of basis.devices) {
     const device = state.devices.get(each.device);
     if (device === undefined) {
-      reasons.push(`device ${each.device} is gone`);
+      reasons.push(`device ${each.device} was removed`);
       continue;
     }
-    if (device.moduleSet !== each.moduleSet) reasons.push(`${device.name} now has another module set`);
+    if (device.moduleSet !== each.moduleSet) reasons.push(`the YANG modules of ${device.name} changed`);
     for (const { path, fingerprint } of each.touched) {
       if (pathFingerprint(device, path) !== fingerprint)
-        reasons.push(
-          `${device.name} ${path}: it, or something in it, changed since the proposal: a value, an owner or a dependant`,
-        );
+        reasons.push(`${device.name} ${path}: its configuration, owners or dependants changed since the plan was made`);
     }
     const pointing = referring(device, each.references ?? []);
     for (const reference of each.references ?? []) {
       const known = new Set(reference.known);
       for (const path of pointing.get(watchText(reference)) ?? []) {
-        if (!known.has(path)) reasons.push(`${device.name} ${path}: it points at what the proposal removes`);
+        if (!known.has(path)) reasons.push(`${device.name} ${path}: now refers to a node that the plan deletes`);
       }
     }
     for (const { path, retained } of each.stands ?? []) {
-      if (!device.items.has(path)) reasons.push(`${device.name} ${path}: it went since the proposal, which needs it`);
+      if (!device.items.has(path)) reasons.push(`${device.name} ${path}: required by the plan, but deleted since`);
       else if (isRetained(device, path) !== retained)
-        reasons.push(`${device.name} ${path}: its last owner came or went since the proposal`);
+        reasons.push(`${device.name} ${path}: its ownership changed since the plan was made`);
     }
   }
   for (const each of basis.services) {
     if (state.services.get(each.name)?.revision !== each.revision)
-      reasons.push(`service ${each.name} was changed since the proposal`);
+      reasons.push(`service ${each.name} was changed since the plan was made`);
   }
   for (const each of basis.definitions) {
     if (state.definitions.get(each.name)?.document !== each.document)
-      reasons.push(`definition ${each.name} was changed since the proposal`);
+      reasons.push(`definition ${each.name} was changed since the plan was made`);
   }
   return reasons;
 }

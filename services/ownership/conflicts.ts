@@ -99,9 +99,9 @@ function distinct(said: readonly Claim[]): readonly Claim[] {
 const WORDS: Readonly<Record<Matter, { readonly verb: string; readonly gets: string }>> = {
   value: { verb: "writes", gets: "gets different values" },
   case: { verb: "writes", gets: "gets different cases" },
-  required: { verb: "needs", gets: "is needed with different values" },
+  required: { verb: "needs", gets: "is required with different values" },
   presence: { verb: "requires it", gets: "is both present and absent" },
-  link: { verb: "says", gets: "is said in two ways" },
+  link: { verb: "says", gets: "has conflicting settings" },
 };
 
 function conflict({ matter, on, said }: Claims): Diagnostic {
@@ -122,12 +122,12 @@ function conflict({ matter, on, said }: Claims): Diagnostic {
 
 /** What a submission without the conflict would look like. */
 function resolution(matter: Matter, [first = "", ...others]: readonly string[]): string {
-  if (others.length === 0) return `take one of the rules of ${first} out, or tell them apart with \`when\``;
+  if (others.length === 0) return `remove one of the rules of ${first}, or make them exclusive with \`when\``;
   const names = others.join(" and ");
   if (matter === "presence") return `change the rule of ${first}, or that of ${names}`;
   return matter === "case"
-    ? `let ${first} and ${names} agree on one case, or submit them one after the other: the case that comes last ends the other`
-    : `let ${first} own it and ${names} depend on it (relation: depends), give all of them the same value, or submit them one after the other: the value that comes last stands`;
+    ? `use the same case in ${first} and ${names}, or submit them separately; the later case then replaces the earlier`
+    : `let ${first} own it and ${names} depend on it (relation: depends), use the same value, or submit them separately; the later value then overrides the earlier`;
 }
 
 function placesOf(by: SubmittedYield): readonly DiagnosticPlace[] {

@@ -143,10 +143,10 @@ function diagnosticOf(trail: readonly Wait[], { name, places, instance }: Tellin
   return {
     code: "dependency-cycle" satisfies DependencyDiagnosticCode,
     severity: "error",
-    message: `services depend on each other in a circle: ${[...steps, back].join(" -> ")}`,
+    message: `dependency cycle between services: ${[...steps, back].join(" -> ")}`,
     places: said.length > 0 ? said : [instance],
-    expected: "items that nobody owns, or whose owners can be put first",
-    remedy: `take one of these \`depends\` rules out, or let ${last?.service ?? ""} own ${last?.path ?? ""} as well`,
+    expected: "dependencies without a cycle",
+    remedy: `remove one of these \`depends\` rules, or let ${last?.service ?? ""} own ${last?.path ?? ""} as well`,
   };
 }
 

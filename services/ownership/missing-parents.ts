@@ -41,9 +41,8 @@ export function missingParents(
             severity: "error",
             message: `${deviceName} ${depends.text} is not in desired state: ${depends.service} depends on it, and sets ${within.text} in it`,
             places: [depends.writer, within.writer, instance].map((position) => ({ kind: "source", position })),
-            expected: others.length === 0 ? "one that is there" : `one that is there: ${others.join(", ")}`,
-            remedy:
-              "correct the name; import it, if the device has it; or let a rule own it (relation: owns), which creates it",
+            expected: others.length === 0 ? "an existing node" : `an existing entry: ${others.join(", ")}`,
+            remedy: "correct the name, import the device if it has the node, or create the node with relation: owns",
           },
         ];
       }),

@@ -328,7 +328,7 @@ function unknownServices(state: DesiredState, changes: readonly Change[]): reado
       severity: "error" as const,
       message: `no service instance ${change.name}`,
       places: [{ kind: "field" as const, path: change.name }],
-      expected: [...state.services.keys()].sort().slice(0, 12).join(", ") || "none is there",
+      expected: [...state.services.keys()].sort().slice(0, 12).join(", ") || "an existing service",
     }));
 }
 

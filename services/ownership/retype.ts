@@ -78,7 +78,7 @@ class Typing {
     const place = this.place(item.path);
     if (place?.schema === undefined) return item;
     const { schema } = place;
-    if (!schema.config) this.#problem("retype-state", "the schema has state here now, not configuration", item.path);
+    if (!schema.config) this.#problem("retype-state", "the node is now state data, not configuration", item.path);
     const path = formatInstancePath(place.path);
     switch (item.kind) {
       case "container":
@@ -120,7 +120,11 @@ class Typing {
   link(link: ServiceLink): ServiceLink {
     const place = this.place(link.path);
     if (place?.schema === undefined) {
-      this.#problem("retype-link", `service ${link.service} ${link.relation} what the schema no longer has`, link.path);
+      this.#problem(
+        "retype-link",
+        `service ${link.service} uses a node (${link.relation}) that is no longer in the schema`,
+        link.path,
+      );
       return link;
     }
     const type = typeOf(place.schema);

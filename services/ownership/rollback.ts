@@ -191,7 +191,7 @@ function unreachable(change: InstanceChange, request: RollbackRequest): readonly
         severity: "error",
         message: `service ${change.name} of revision ${String(then.revision)} targets ${removed.map(name).join(", ")}, which was removed since`,
         places,
-        remedy: "put the instance with the targets that are left, or roll back single devices with --device",
+        remedy: "put the instance with its remaining targets, or roll back single devices with --device",
       },
     ];
   }
@@ -201,9 +201,9 @@ function unreachable(change: InstanceChange, request: RollbackRequest): readonly
     {
       code: "rollback-outside",
       severity: "error",
-      message: `service ${change.name} differs from revision ${String(then.revision)} and also reaches ${outside.map(name).join(", ")}`,
+      message: `service ${change.name} differs from revision ${String(then.revision)} and also targets ${outside.map(name).join(", ")}`,
       places,
-      expected: "all devices of an instance that differs",
+      expected: "all targets of a changed service",
       remedy: `add ${outside.map((id) => `--device ${name(id)}`).join(" ")}`,
     },
   ];

@@ -46,7 +46,7 @@ test("a killed worker is replaced, and the first contact that it was in goes on"
     return now.pid === first.pid ? undefined : now;
   });
   expect(second.temporal.address, "the engine lives on").toBe(first.temporal.address);
-  expect(said).toContain("the worker ended (killed); starting it again");
+  expect(said).toContain("the worker exited (killed); restarting it");
 
   device.setFaults([]);
   const view = await eventually("the end of the first contact", async () => {

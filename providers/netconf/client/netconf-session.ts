@@ -311,7 +311,10 @@ export class NetconfSession {
       this.#receiveReply(root);
     } else {
       this.#fail(
-        this.#error(ProviderErrorCode.ProtocolError, `unexpected message {${root.namespace}}${root.name} from the server`),
+        this.#error(
+          ProviderErrorCode.ProtocolError,
+          `unexpected message {${root.namespace}}${root.name} from the server`,
+        ),
       );
     }
   }
@@ -329,7 +332,9 @@ export class NetconfSession {
     }
     const framing = negotiateFraming(waiting.ours, hello.capabilities);
     if (framing === undefined) {
-      this.#fail(this.#error(ProviderErrorCode.ProtocolError, "the server advertises no supported NETCONF base version"));
+      this.#fail(
+        this.#error(ProviderErrorCode.ProtocolError, "the server advertises no supported NETCONF base version"),
+      );
       return;
     }
     if (framing === "chunked") {
@@ -344,9 +349,7 @@ export class NetconfSession {
     const pending = messageId === undefined ? undefined : this.#pending.get(messageId);
     if (messageId === undefined || pending === undefined) {
       const what =
-        messageId === undefined
-          ? "a reply without message-id"
-          : `unexpected reply with message-id "${messageId}"`;
+        messageId === undefined ? "a reply without message-id" : `unexpected reply with message-id "${messageId}"`;
       const words = describeReports(findRpcErrors(root));
       this.#fail(this.#error(ProviderErrorCode.ProtocolError, words === "" ? what : `${what}: ${words}`));
       return;

@@ -146,7 +146,7 @@ test("a put that reads a definition while a newer one is committed is stale, and
   );
   await expect(store.commitRevision(commit(proposal.body, "put n"))).rejects.toMatchObject({
     code: "stale-basis",
-    details: { reasons: ["definition name was changed since the proposal"] },
+    details: { reasons: ["definition name was changed since the plan was made"] },
   });
 });
 

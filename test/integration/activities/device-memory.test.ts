@@ -52,7 +52,7 @@ test("a device worker teaches through the owner; the same lesson twice is one re
   expect(await api.store.conditions()).toEqual(first);
   expect(await readMemory(api.store, "d1")).toEqual(taught);
   expect(first).toMatchObject([
-    { type: "Taught", message: "refuses to delete /a:model; shows 1 secret(s) in words of its own" },
+    { type: "Taught", message: "refuses to delete /a:model; secrets that it returns encoded: 1" },
   ]);
   await owner.teach("d1", { gone: ["/a:model"] });
   expect(await readMemory(api.store, "d1")).toEqual({ ...taught, refusedDeletes: [] });

@@ -113,7 +113,7 @@ const PUT = (service: string, path = mtuPath("eth0")): PlannedOperation => ({
 const DRIFT = (path: string): PlannedOperation => ({ device: "d1", path, cause: { kind: "drift" } });
 const SERVICE_A = {
   kind: "paused",
-  reasons: ["service a is paused, nothing is written for it; try: tenure service resume a"],
+  reasons: ["service a is paused. Run: tenure service resume a"],
 };
 
 describe("a paused device", () => {
@@ -121,7 +121,7 @@ describe("a paused device", () => {
     await store.updateDevice({ id: "d1", set: { state: "paused" }, actor: "t", key: "pause" });
     expect(await verdictOn([PUT("b")])).toEqual({
       kind: "paused",
-      reasons: ["name-d1 is paused, nothing is written to it; try: tenure device resume name-d1"],
+      reasons: ["name-d1 is paused. Run: tenure device resume name-d1"],
     });
     const elsewhere = { ...DRIFT(mtuPath("eth0")), device: "d2" };
     expect(await verdictOn([elsewhere])).toEqual({ kind: "valid" });

@@ -145,7 +145,7 @@ describe("with an approval policy", () => {
     expect(await owner.approve(policy, "mallory")).toMatchObject({
       kind: "refused",
       code: "wrong-approver",
-      message: "plan p-1 does not wait for mallory: 2 approvals: 1 of group core, 1 of group security",
+      message: "plan p-1 does not need approval from mallory: 2 approvals: 1 of group core, 1 of group security",
     });
     const counted = {
       kind: "counted",

@@ -398,7 +398,7 @@ describe("plans", () => {
     api.temporal.answer = () => ({ kind: "rejected", code: "wrong-digest", message: "another digest" });
     const refused = await api.cli("plan", "approve", PLAN, "--digest", sha256("x"));
     expect(refused).toMatchObject({ code: 1, out: "" });
-    expect(refused.err).toBe(`error: another digest\ntry: read what you approve: tenure plan show ${PLAN}\n`);
+    expect(refused.err).toBe(`error: another digest\ntry: review the plan and its digest: tenure plan show ${PLAN}\n`);
   });
 
   test("a plan that needs several people says who has approved and who is still needed, wherever it is shown", async () => {

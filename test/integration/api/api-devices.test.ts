@@ -120,7 +120,7 @@ describe("adding", () => {
     const add = (address: string) => api.post("/v1/devices", { name: "r2", address, credentials: "env:R1" });
     expect(await add("192.0.2.1")).toMatchObject({
       status: 409,
-      body: { code: "address-taken", message: "device r1 has the address 192.0.2.1:830 already" },
+      body: { code: "address-taken", message: "device r1 already has the address 192.0.2.1:830" },
     });
     expect((await add("192.0.2.1:831")).status).toBe(202);
     expect((await api.post("/v1/devices/r1/settings", { address: "192.0.2.1" })).status).toBe(202);

@@ -191,7 +191,7 @@ describe("times", () => {
     expect((await api.get(`/v1/devices/r1/config?${query({ at: first })}`)).text).toBe(renderGoal(labTree(BEFORE)));
     expect(await api.get(`/v1/devices/r1/config?${query({ at: "2000-01-01T00:00:00Z" })}`)).toMatchObject({
       status: 409,
-      body: { code: "NotImported", message: expect.stringContaining("no revision yet") as string },
+      body: { code: "NotImported", message: expect.stringContaining("no revision exists yet") as string },
     });
   });
 

@@ -33,7 +33,7 @@ describe("one owner a data folder", () => {
     // And the other way round: a process meets this one.
     const second = startOwner(folder);
     expect(await second.ended).toBe("1");
-    expect(second.errors()).toContain(`belongs to process ${process.pid}`);
+    expect(second.errors()).toContain(`is in use by process ${process.pid}`);
     await store.close();
     const third = startOwner(folder);
     await third.line((line) => line.startsWith("open"));

@@ -20,7 +20,7 @@ test("the owner says which call it was and ends; nothing acknowledged is lost", 
   const owner = startGraphChild("graph-standstill-program.ts", [folder]);
   expect(await owner.ended).toBe("SIGKILL");
   expect(owner.lines).toEqual(["acknowledged d1"]);
-  expect(owner.errors()).toMatch(/^the graph's database did not answer for 0 s \(.+\); this process ends$/);
+  expect(owner.errors()).toMatch(/^the graph database did not answer for 0 s \(.+\); exiting$/);
   const next = await openStore({ dataFolder: folder });
   expect(await next.device("d1")).toMatchObject({ id: "d1" });
   expect(await next.check()).toEqual([]);

@@ -57,7 +57,7 @@ describe.concurrent("definitions", () => {
 
     await site.submitted(await site.api.post("/services/versions-b/removal", { mode: "record" }));
     expect(await diagnostics(instance("versions-c", pinned))).toEqual([
-      ["unknown-definition", "services.yaml:5:10", "definition versions in version 1 is wanted, and there is 2"],
+      ["unknown-definition", "services.yaml:5:10", "version 1 of definition versions was not found; available: 2"],
     ]);
   });
 
@@ -71,7 +71,7 @@ describe.concurrent("definitions", () => {
       ["expression-name", "services.yaml:6:11", "`params.prot`: the definition has no parameter prot"],
       ["unknown-definition", "services.yaml:11:13", "there is no definition nowhere"],
       ["unknown-device", "services.yaml:18:11", "no device knwon"],
-      ["parameter", "services.yaml:19:14", "parameters.prot is no parameter"],
+      ["parameter", "services.yaml:19:14", "parameters.prot is not a known parameter"],
     ]);
     expect(await site.refusal(site.service("known-b"))).toMatchObject({ code: "unknown-service" });
     expect(await site.refusal(site.api.get("/definitions/known"))).toMatchObject({ code: "unknown-definition" });

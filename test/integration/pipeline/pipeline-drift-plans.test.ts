@@ -111,7 +111,9 @@ describe.concurrent("a plan for one path", () => {
       expect([code, out]).toEqual([exit, ""]);
       return JSON.parse(err) as ApiErrorBody;
     };
-    expect((await refused(1, "--path", mtuPath().replace("eth0", "etho"))).message).toContain("nothing stands at");
+    expect((await refused(1, "--path", mtuPath().replace("eth0", "etho"))).message).toContain(
+      "exists neither in desired state",
+    );
     expect((await refused(1, "--path", "/tenure-demo-interfaces:interfaces/interfaze")).message).toContain("interfaze");
     expect((await refused(2, "--direction", "accept", "--allow-unrelated")).message).toContain("--allow-unrelated");
     expect(writesTo(r1)).toEqual([]);

@@ -45,7 +45,7 @@ test("a host may fetch what was approved for it, and nothing before", async () =
   const plan = await put("studio", first);
   expect(plan).toMatchObject({ direction: "export", state: "waiting", waitsFor: "1 approval" });
   expect(await as("studio", "site", "export", "studio")).toMatchObject({ code: 1, out: "" });
-  expect((await approve("alice", plan)).err).toContain("another person has to approve it");
+  expect((await approve("alice", plan)).err).toContain("another person must approve it");
   expect(await approve("bob", plan)).toMatchObject({ code: 0 });
 
   expect(await as("studio", "site", "export", "studio")).toMatchObject({ code: 0, out: first });

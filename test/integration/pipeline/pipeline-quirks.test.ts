@@ -137,7 +137,7 @@ rules:
 
   const refused = await site.apply(await site.removeService("login"));
   expect(refused).toMatchObject({ state: "aborted", outcomes: [{ kind: "not-applied" }] });
-  expect(refused.reason).toContain(`the new plan leaves ${path} alone`);
+  expect(refused.reason).toContain(`apply the rest without deleting ${path}`);
   expect(writesTo(device)).not.toContain("commit");
   expect(await site.service("login")).toMatchObject({ name: "login" });
 

@@ -336,7 +336,7 @@ describe.concurrent("the pipeline", () => {
     const [r1] = await site.imported(["p1"]);
     const text = mtuService({ name: "waits", definition: "mtu-p", mtu: 9000, targets: ["p1"] });
     await site.api.post("/devices/p1/pause");
-    const paused = "p1 is paused, nothing is written to it; try: tenure device resume p1";
+    const paused = "p1 is paused. Run: tenure device resume p1";
     const early = await site.put(text);
     // Who reads the plan need not find out by applying it.
     expect(await site.plan(early.plan)).toMatchObject({ remarks: [paused] });
@@ -351,7 +351,7 @@ describe.concurrent("the pipeline", () => {
     const more = mtuService({ name: "waits", definition: "mtu-p", mtu: 4000, targets: ["p1"] });
     expect(await site.apply(await site.put(more))).toMatchObject({
       state: "aborted",
-      reason: "service waits is paused, nothing is written for it; try: tenure service resume waits",
+      reason: "service waits is paused. Run: tenure service resume waits",
     });
     const other = mtuService({ name: "goes-on", definition: "mtu-q", port: "eth1", mtu: 1400, targets: ["p1"] });
     expect(await site.apply(await site.put(other))).toMatchObject({ state: "applied" });

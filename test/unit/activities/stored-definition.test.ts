@@ -22,7 +22,7 @@ test("a text whose members JavaScript would put into another order is read as it
 
 test("what is no definition of that name does not read back", () => {
   expect(() => storedDefinition('{"kind":"definition","name":"a","rules":[],"version":"1"}', "b")).toThrow(
-    "does not read back",
+    "is invalid",
   );
-  expect(() => storedDefinition("{}", "b")).toThrow("does not read back");
+  expect(() => storedDefinition("{}", "b")).toThrow("is invalid");
 });

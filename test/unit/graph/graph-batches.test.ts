@@ -174,10 +174,10 @@ describe("items in the image of a rebuild", () => {
     items.addVersions([version(1, 0)]);
     expect(() => {
       items.addItems([item]);
-    }).toThrow(/stands already/);
+    }).toThrow(/already exists/);
     expect(() => {
       items.addVersions([version(1, 0)]);
-    }).toThrow(/stands already/);
+    }).toThrow(/already exists/);
     expect(() => {
       items.endVersions([{ id: "i@7", valid_to: 8 }]);
     }).toThrow(/not the newest/);

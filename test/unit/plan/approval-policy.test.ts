@@ -189,7 +189,7 @@ rules:
       expect.stringMatching(/^policy\.yaml:6:9, \/author: /),
       expect.stringMatching(/^policy\.yaml:8:16, \/rules\/0\/impact\/0: /),
       expect.stringMatching(/^policy\.yaml:8:35, \/rules\/0\/approvals: /),
-      expect.stringMatching(/^policy\.yaml:9:5, \/rules\/1: a rule asks for approvals, groups or author/),
+      expect.stringMatching(/^policy\.yaml:9:5, \/rules\/1: a rule must set approvals, groups or author/),
       expect.stringMatching(/^policy\.yaml:10:5, \/rules\/2: .*reviewers/),
     ]);
   });
@@ -204,7 +204,7 @@ rules:
 
   it("refuses what its groups can never meet, at the rule that makes it so", () => {
     expect(errors("rules:\n  - { groups: { security: 3 } }")).toEqual([
-      "policy.yaml:7:7, /rules/0/groups: nobody could ever approve this: the groups lack 1 of group security, and each person counts once",
+      "policy.yaml:7:7, /rules/0/groups: this rule cannot be satisfied: the groups lack 1 of group security, and each person counts once",
     ]);
     const four = "rules:\n  - { groups: { core: 3 } }\n  - { impact: [delete], groups: { security: 2 } }";
     expect(errors(four)).toEqual([

@@ -189,7 +189,7 @@ describe("hellos", () => {
       await peer.gone;
     });
     const session = await open(server);
-    expect((await session.ended).message).toContain("does not send {}x");
+    expect((await session.ended).message).toContain("unexpected message {}x");
   });
 
   it.each([

@@ -66,7 +66,7 @@ describe("which definition an instance means", () => {
     const standing = [state("1", "first", "a"), state("1", "second", "b")];
     expect(found(instance("1", "b"), { stored: "3", standing })).toBe("second");
     expect(found(instance("1", "c"), { stored: "3", standing })).toBe(
-      "unknown-definition | i.yaml:5:10 | version 1 of definition mtu stands with several texts | expected 1, 3",
+      "unknown-definition | i.yaml:5:10 | several different documents have version 1 of definition mtu | expected 1, 3",
     );
   });
 
@@ -78,7 +78,7 @@ describe("which definition an instance means", () => {
       "unknown-definition | i.yaml:3:13 | there is no definition mut | expected mtu",
     );
     expect(found(instance("1"), { given: definition("2"), stored: "3" })).toBe(
-      "unknown-definition | i.yaml:5:10 | definition mtu in version 1 is wanted, and there is 2, 3 | expected 2, 3",
+      "unknown-definition | i.yaml:5:10 | version 1 of definition mtu was not found; available: 2, 3 | expected 2, 3",
     );
   });
 

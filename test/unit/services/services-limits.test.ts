@@ -104,7 +104,7 @@ describe("what rules yield", () => {
   test("items of one instance on a device", () => {
     const limit = String(SERVICE_LIMITS.items);
     expect(told(compile(rule, list))).toEqual([
-      `rule-limit t.yaml:6:11 one instance yields more items on a device than ${limit} `,
+      `rule-limit t.yaml:6:11 one instance yields more data nodes on a device than ${limit} `,
     ]);
   });
 

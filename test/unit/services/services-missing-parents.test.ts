@@ -25,7 +25,7 @@ describe("a service that depends on an interface and sets something in it", () =
   test("is refused where there is none of that name, and told which there are", () => {
     expect(refusal(story(), uplink("a", "e9"))).toEqual([
       `parent-missing: r1 ${at.interface("e9")} is not in desired state: a depends on it, and sets ${at.mtu("e9")} in it; ` +
-        "one that is there: interface[name='e1'], interface[name='e2']",
+        "an existing entry: interface[name='e1'], interface[name='e2']",
     ]);
     expect(refusal(story(), uplink("a", "e1"))).toEqual([]);
   });

@@ -92,7 +92,7 @@ describe("rule 3: nobody wins inside one submission", () => {
       expect.stringMatching(/^d\.yaml:5:/),
       expect.stringMatching(/^d\.yaml:6:/),
     ]);
-    expect(conflict?.remedy).toContain("take one of the rules of a out");
+    expect(conflict?.remedy).toContain("remove one of the rules of a");
   });
 
   test("two rules of one instance that say two things about its link to one item are refused", () => {
@@ -106,7 +106,7 @@ describe("rule 3: nobody wins inside one submission", () => {
         "scope of r1",
       ],
       [[entry, { ...entry, onRemove: "keep" }], "onRemove of r1"],
-      [[needs(mtu, "9000"), needs(mtu, "1500")], "is needed with different values"],
+      [[needs(mtu, "9000"), needs(mtu, "1500")], "is required with different values"],
     ] as const) {
       const diagnostics = refusedFor(withInterface().propose({ name: "a", rules }));
       expect(diagnostics.map((each) => each.message)).toEqual([expect.stringContaining(words)]);
@@ -145,7 +145,7 @@ describe("rule 3: nobody wins inside one submission", () => {
     );
     expect(conflict?.message).toMatch(/r1 .*interface\[name='e1'\] choice net:mode gets different cases/);
     expect(conflict?.places).toHaveLength(6);
-    expect(conflict?.remedy).toContain("let a and b agree on one case");
+    expect(conflict?.remedy).toContain("use the same case in a and b");
   });
 
   test("to need what the other case ends is no conflict but a note", () => {

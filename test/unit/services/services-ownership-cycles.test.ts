@@ -27,7 +27,7 @@ describe("a cycle of dependencies", () => {
       ),
     );
     expect(diagnostics.map((each) => each.message)).toEqual([
-      `services depend on each other in a circle: a -> r1 ${description} -> b -> r1 ${mtu} -> a`,
+      `dependency cycle between services: a -> r1 ${description} -> b -> r1 ${mtu} -> a`,
     ]);
     expect(diagnostics[0]?.places.map(formatPlace)).toEqual([
       expect.stringMatching(/^story\.yaml:1:\d+$/),
