@@ -208,7 +208,9 @@ rules:
     ]);
     const four = "rules:\n  - { groups: { core: 3 } }\n  - { impact: [delete], groups: { security: 2 } }";
     expect(errors(four)).toEqual([
-      expect.stringMatching(/^policy\.yaml:8:\d+, .*this with the rules before it: the groups lack 1 of/),
+      expect.stringMatching(
+        /^policy\.yaml:8:\d+, .*cannot be satisfied with the rules before it: the groups lack 1 of/,
+      ),
     ]);
     // No plan has both directions.
     const apart = four

@@ -127,7 +127,7 @@ describe("check files and options", () => {
   it.each([
     ["check: ospf", "expected check: interfaces"],
     ["{check: bgp, settle: 30}", "expected a duration"],
-    ["{check: path, path: /a, condition: valeu == 1}", "there is no valeu"],
+    ["{check: path, path: /a, condition: valeu == 1}", "unknown variable valeu"],
   ])("locate the error in %s", (check, message) => {
     expect(errors(readCheckFile("c.yaml", `checks:\n  - ${check}`))).toMatch(new RegExp(`c.yaml:2:.*${message}`, "su"));
   });
