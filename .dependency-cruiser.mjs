@@ -82,7 +82,7 @@ export default {
     row("proto", [], "proto/ is generated and stands alone."),
     row(
       "runtime",
-      folders(["contract", "model"]),
+      [...folders(["contract", "model"]), "^codec/input/decode-file\\.ts$"],
       "runtime/ is machine matters that every process shares; it knows contract/, and model/ for the schema cache.",
     ),
     row(
@@ -132,9 +132,9 @@ export default {
       "activities",
       [
         ...folders([...pureBesidesWorkflows, "graph", "runtime"]),
-        "^providers/(capability|read|write|error|registry)\\.ts$",
+        "^providers/(capability|read|read-state|write|error|registry)\\.ts$",
       ],
-      "Activities see providers through providers/{capability,read,write,error,registry}.ts only; worker/ chooses the providers.",
+      "Activities see providers through providers/{capability,read,read-state,write,error,registry}.ts only; worker/ chooses the providers.",
     ),
     {
       name: "devices-compare-by-profile",

@@ -10,8 +10,12 @@ interface TextEncoder {
 declare var TextEncoder: { new (): TextEncoder };
 
 interface TextDecoder {
-  decode(input?: Uint8Array): string;
+  decode(input?: Uint8Array, options?: { readonly stream?: boolean }): string;
 }
 declare var TextDecoder: {
-  new (label?: "utf-8", options?: { readonly fatal?: boolean; readonly ignoreBOM?: boolean }): TextDecoder;
+  /** The sandbox has only UTF-8. The others are for files, which workflows never read. */
+  new (
+    label?: "utf-8" | "utf-16le" | "utf-16be" | "windows-1252",
+    options?: { readonly fatal?: boolean; readonly ignoreBOM?: boolean },
+  ): TextDecoder;
 };

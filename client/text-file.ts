@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
-import { decodeText } from "../codec/decode-text.ts";
+import { type FileDecoding, decodeFile } from "../codec/input/decode-file.ts";
 import { CliError } from "./cli-error.ts";
 
 export interface TextFile {
@@ -13,9 +13,9 @@ export interface TextFile {
  * A text that a person named; `-` is standard input. A byte order mark is dropped. Throws `unreadable` where there is no
  * such file, and `not-utf8` with the place of the first octet that is none: nothing is ever replaced.
  */
-export async function readTextFile(path: string): Promise<TextFile> {
+export async function readTextFile(path: string, decoding?: FileDecoding): Promise<TextFile> {
   const { name, bytes } = await readFileBytes(path);
-  return { name, text: textOf(bytes, name) };
+  return { name, text: textOf(bytes, name, decoding) };
 }
 
 /** For files that options name; does not read standard input. */
@@ -64,12 +64,12 @@ export function unreadable(path: string, error: unknown): CliError {
   return new CliError({ code: "unreadable", message: `${path} cannot be read: ${reason}` }, error);
 }
 
-function textOf(bytes: Uint8Array, name: string): string {
-  const text = decodeText(bytes, name);
+export function textOf(bytes: Uint8Array, name: string, decoding?: FileDecoding): string {
+  const text = decodeFile(bytes, name, decoding);
   if (text.kind === "ok") return text.value;
   const { diagnostics } = text;
   if (diagnostics[0]?.code === "not-utf8")
-    throw new CliError({ code: "not-utf8", message: `${name} is not UTF-8`, diagnostics });
+    throw new CliError({ code: "not-utf8", message: `${name} is not UTF-8 or UTF-16 text`, diagnostics });
   throw new CliError({ code: "unreadable", message: `${name} cannot be read`, diagnostics });
 }
 

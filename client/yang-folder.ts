@@ -1,9 +1,8 @@
-import { isUtf8 } from "node:buffer";
-import { readFile } from "node:fs/promises";
 import { relative } from "node:path";
+import { decodeFile } from "../codec/input/decode-file.ts";
 import type { YangSource } from "../model/yang/compile-yang.ts";
 import { usageError } from "./cli-error.ts";
-import { readTextFile, unreadable } from "./text-file.ts";
+import { readFileBytes, readTextFile } from "./text-file.ts";
 import { type Mode, listFiles } from "./list-files.ts";
 
 export interface YangFile {
@@ -43,12 +42,8 @@ export async function readYangFolder(folder: string, mode: Mode = "tolerant"): P
 
 const FILES_AT_ONCE = 64;
 
-/** Published modules have Latin-1 octets in descriptions, and Windows tools save UTF-16 with a byte order mark. */
+/** Published modules have Latin-1 in descriptions. A file that is not text costs only its own module. */
 async function readAnyEncoding(path: string): Promise<string> {
-  const bytes = await readFile(path).catch((error: unknown) => {
-    throw unreadable(path, error);
-  });
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder("utf-16be").decode(bytes);
-  return bytes.toString(isUtf8(bytes) ? "utf8" : "latin1").replace(/^(\uFEFF|\xEF\xBB\xBF)/, "");
+  const text = decodeFile((await readFileBytes(path)).bytes, path, { fallback: "windows-1252" });
+  return text.kind === "ok" ? text.value : "";
 }

@@ -3,9 +3,10 @@
  * moment of use; they live in memory only and never enter a record, a payload, a log or an error.
  */
 import { execFile } from "node:child_process";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { promisify } from "node:util";
 import { errorCode } from "./durable-folder.ts";
+import { readUserFile } from "./user-file.ts";
 
 export interface SshLogin {
   readonly username: string;
@@ -100,7 +101,7 @@ async function lookUp(reference: string, environment: NodeJS.ProcessEnv): Promis
       const { mode } = await stat(rest).catch(unreadable(reference, "the file"));
       if ((mode & 0o077) !== 0)
         throw new CredentialsError(reference, "other users can read the file; set its mode to 0600");
-      return parseJson(reference, await readFile(rest, "utf8").catch(unreadable(reference, "the file")));
+      return parseJson(reference, await readUserFile(rest).catch(unreadable(reference, "the file")));
     }
     case "command": {
       const { stdout } = await promisify(execFile)(rest, [], { timeout: COMMAND_TIMEOUT_MS }).catch(() => {
@@ -149,7 +150,7 @@ function requireUsername(reference: string, { username = "" }: Fields): string {
 
 async function keyOf(reference: string, { key, keyFile }: Fields): Promise<string | undefined> {
   if (key !== undefined || keyFile === undefined) return key;
-  return readFile(keyFile, "utf8").catch(unreadable(reference, "the key file"));
+  return readUserFile(keyFile).catch(unreadable(reference, "the key file"));
 }
 
 function passphraseOf({ passphrase }: Fields): { readonly passphrase?: string } {

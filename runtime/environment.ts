@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { errorMessage } from "./error-message.ts";
+import { userText } from "./user-file.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -14,7 +15,7 @@ export function secretVariable(name: string, env: Environment = process.env): st
   if (file === undefined) return variable(name, env);
   if (variable(name, env) !== undefined) throw new Error(`set either ${name} or ${name}_FILE, not both`);
   try {
-    return readFileSync(file, "utf8").trim();
+    return userText(readFileSync(file), file).trim();
   } catch (cause) {
     throw new Error(`cannot read ${name}_FILE: ${errorMessage(cause)}`, { cause });
   }

@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { readFile, stat } from "node:fs/promises";
 import { promisify } from "node:util";
 import { errorCode } from "./durable-folder.ts";
+import { userText } from "./user-file.ts";
 
 export type ResolvedSecret = { readonly text: string } | { readonly problem: string };
 
@@ -48,7 +49,7 @@ async function fromFile(path: string): Promise<ResolvedSecret> {
 
 function decoded(bytes: Uint8Array): ResolvedSecret {
   try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes).replace(/\r?\n$/, "");
+    const text = userText(bytes, "").replace(/\r?\n$/, "");
     return text === "" ? { problem: "the secret is empty" } : { text };
   } catch {
     return { problem: "the secret is not UTF-8" };

@@ -1,5 +1,5 @@
 /** What a worker process is told: by arguments first, then by environment, then by `config.yaml` of the data folder. */
-import { lstat, readFile } from "node:fs/promises";
+import { lstat } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -14,6 +14,7 @@ import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
 import { webhooksSchema } from "../api/webhooks/settings.ts";
 import { authSchema } from "../runtime/auth-settings.ts";
 import { durationSetting } from "../runtime/setting-schemas.ts";
+import { readUserFile } from "../runtime/user-file.ts";
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
 const fileSchema = z.strictObject({
@@ -101,7 +102,7 @@ export async function readConfig(dataFolder: string): Promise<TenureConfig> {
 /** Only an absent file means defaults: ignoring an unreadable one would switch its approval policy off. */
 async function readSettings(file: string): Promise<unknown> {
   try {
-    return (await exists(file)) ? parse(await readFile(file, "utf8")) : undefined;
+    return (await exists(file)) ? parse(await readUserFile(file), { merge: true }) : undefined;
   } catch (error) {
     throw new ConfigError(file, `cannot read the settings: ${error instanceof Error ? error.message : String(error)}`);
   }
@@ -157,7 +158,7 @@ async function readPolicyFile<T>(
   const file = resolve(dataFolder, setting.file);
   let text: string;
   try {
-    text = await readFile(file, "utf8");
+    text = await readUserFile(file);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     throw new ConfigError(dataPaths(dataFolder).configFile, `${setting.kind}: cannot read the policy file: ${reason}`);

@@ -2,7 +2,7 @@
  * Device profile files: those in `profiles/` of the data directory, those that `config.yaml` names, and the built-in ones.
  * Read at the start of the process that owns the graph, which hands them to device workers as documents.
  */
-import { readFile, readdir } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { z } from "zod";
 import type { GivenProfiles } from "../activities/device-knowledge.ts";
@@ -16,6 +16,7 @@ import { readBuiltInProfiles } from "../runtime/built-in-profiles.ts";
 import { errorCode } from "../runtime/durable-folder.ts";
 import { dataPaths } from "../runtime/paths.ts";
 import { ConfigError, type TenureConfig } from "./config.ts";
+import { readUserFile } from "../runtime/user-file.ts";
 
 /**
  * Throws `ConfigError` with file:line:column of everything that is wrong in any of them: a device must not be written to by less than somebody
@@ -65,7 +66,7 @@ async function profileFiles(
 
 async function textOf(dataFolder: string, file: string): Promise<string> {
   try {
-    return await readFile(file, "utf8");
+    return await readUserFile(file);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     throw new ConfigError(dataPaths(dataFolder).configFile, `profiles: ${file} cannot be read: ${reason}`);

@@ -1,4 +1,6 @@
 /** Data from a file, whatever of the usual shapes it has. */
+import { gnmicDocument, isGnmicOutput } from "../../codec/input/gnmic-output.ts";
+import { savedXml } from "../../codec/input/saved-session.ts";
 import { dataFromJson, dataFromJsonText } from "../../codec/json/data-from-json.ts";
 import { memberOf } from "../../codec/json/json-value.ts";
 import { parseJson } from "../../codec/json/parse-json.ts";
@@ -8,7 +10,7 @@ import type { Diagnostic, Result } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { ReadScope, ReadTree } from "../../codec/data-scope.ts";
 import type { DeviceProfile } from "./device-profile.ts";
-import { deviceReadOptions } from "./managed-scope.ts";
+import { deviceReadOptions, managedRoots } from "./managed-scope.ts";
 
 interface TextFile {
   readonly name: string;
@@ -20,7 +22,7 @@ interface TextFile {
  * content.
  */
 export function readDataOrGoal(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
-  if (options.format !== "json" || RESTCONF_DATA.test(file.text) || GNMIC_OUTPUT.test(file.text))
+  if (options.format !== "json" || RESTCONF_DATA.test(file.text) || isGnmicOutput(file.text))
     return readData(schema, file, options);
   const goal = dataFromJsonText(schema, file.text, { ...readingOf(file, options), dialect: "tenure" });
   const unread = ({ unmanaged = [] }: ReadTree): number => unmanaged.length;
@@ -35,43 +37,41 @@ export function readDataOrGoal(schema: Schema, file: TextFile, options: FileRead
  * Reads a file. A leaf without a tag that makes it a default is one that was set, unless `defaultsMode` says otherwise.
  * - XML: one top-level node, or several one after another as `yanglint` writes them, or what NETCONF and RESTCONF put
  *   around data.
- * - JSON: RFC 7951, or the datastore resource of RESTCONF (`ietf-restconf:data`).
+ * - JSON: RFC 7951, or the datastore resource of RESTCONF (`ietf-restconf:data`), or the output of `gnmic get`.
  * An empty configuration is `<data/>` or `<config/>` of NETCONF, or `{}`, never an empty file.
  * Errors: those of the readers, each with its place in the file.
  */
 export function readData(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
   const { text } = file;
   const reading = readingOf(file, options);
-  if (options.format === "json") {
-    if (GNMIC_OUTPUT.test(text)) return refuseGnmicOutput(file);
-    return RESTCONF_DATA.test(text) ? readRestconfJson(schema, text, reading) : dataFromJsonText(schema, text, reading);
+  if (options.format === "xml") {
+    const xml = savedXml(text, file.name);
+    return xml.kind === "ok" ? readXmlNodes(schema, xml.value, reading) : xml;
   }
+  if (isGnmicOutput(text)) {
+    const json = gnmicDocument(schema, text, {
+      ...reading,
+      roots: options.profile ? managedRoots(schema, options.profile) : [],
+    });
+    return json.kind === "ok"
+      ? dataFromJson(schema, json.value, { ...reading, quirks: ["stringly", "loose-identity"] })
+      : json;
+  }
+  return RESTCONF_DATA.test(text) ? readRestconfJson(schema, text, reading) : dataFromJsonText(schema, text, reading);
+}
+
+function readXmlNodes(schema: Schema, text: string, reading: Reading): Result<ReadTree> {
   const document = dataFromXmlText(schema, text, reading);
   // A file without any element is no empty configuration but a reading that went wrong.
   if (!/<[^?!]/.test(text)) return document;
   if (document.kind === "ok" || document.diagnostics[0]?.code !== "xml-syntax") return document;
   // More than one element at the top is no XML document, but a usual data file: tried before it is refused.
-  const several = dataFromXmlText(schema, WRAP_START + withoutDeclaration(text) + WRAP_END, reading);
+  const several = dataFromXmlText(schema, WRAP_START + text + WRAP_END, reading);
   if (several.kind === "ok") return several;
   return several.diagnostics[0]?.code === "xml-syntax" ? document : unshifted(several.diagnostics);
 }
 
 const RESTCONF_DATA = /^\s*\{\s*"ietf-restconf:data"/;
-
-/** A notification, alone or in an array. RFC 7951 data never starts with an unqualified name. */
-const GNMIC_OUTPUT = /^\s*(?:\[\s*)?\{\s*"(?:source|timestamp|time|prefix|updates)"(?=\s*:)(?:[^]*?"(?:Path|values)")/;
-
-function refuseGnmicOutput({ name }: TextFile): Result<never> {
-  const diagnostic: Diagnostic = {
-    code: "wrong-json-type",
-    severity: "error",
-    message: "this is gnmic output (gNMI notifications), not configuration data",
-    places: [{ kind: "source", position: { source: name, line: 1, column: 1 } }],
-    expected: 'RFC 7951 data from the root: {"MODULE:NODE": ...}',
-    remedy: "get the path / in JSON_IETF encoding and extract its value: jq '.[0].updates[0].values[]'",
-  };
-  return { kind: "error", diagnostics: [diagnostic] };
-}
 
 export type FileReading = Pick<ReadDataOptions, "nodes"> &
   Partial<Pick<ReadDataOptions, "defaultsMode">> & {
@@ -108,11 +108,6 @@ function readRestconfJson(schema: Schema, text: string, reading: Reading): Resul
 
 const WRAP_START = '<nc:data xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0">';
 const WRAP_END = "</nc:data>";
-
-/** A declaration may stand at the very beginning only; blanks in its place keep every column. */
-function withoutDeclaration(text: string): string {
-  return text.replace(/^<\?xml[ \t\r\n][^>]*\?>/, (declaration) => declaration.replace(/[^\r\n]/g, " "));
-}
 
 function unshifted(diagnostics: readonly Diagnostic[]): Result<never> {
   const moved = diagnostics.map((each) => ({

@@ -5,8 +5,9 @@ import type { CapabilityResponse, Model } from "../../proto/gnmi.ts";
 import type { AdvertisedModule, ModuleList } from "../capability.ts";
 import { ProviderErrorCode, isProviderError } from "../error.ts";
 import { deviceText } from "../transport/device-text.ts";
-import { localName } from "./decode/node-names.ts";
-import { MalformedReply, jsonOf, typedValueOf } from "./decode/update-value.ts";
+import { localName } from "../../codec/gnmi/node-names.ts";
+import { MalformedReply } from "../../codec/gnmi/malformed-reply.ts";
+import { jsonOf, typedValueOf } from "./decode/update-value.ts";
 import { type GnmiSession, readEncoding, requestPath } from "./gnmi-session.ts";
 
 export function announcementOf({

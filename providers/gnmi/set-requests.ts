@@ -10,7 +10,7 @@ import { type GnmiSetRequest, type GnmiUpdate, renderGnmiSet } from "../../plan/
 import type { SetRequest, Update } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { Change } from "../write.ts";
-import { localName } from "./decode/node-names.ts";
+import { localName } from "../../codec/gnmi/node-names.ts";
 import { type GnmiSession, pathStyle, requestPath, writeEncoding } from "./gnmi-session.ts";
 
 export interface SetRequests {

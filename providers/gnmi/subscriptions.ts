@@ -8,7 +8,7 @@ import type { ConfigRead } from "../read.ts";
 import type { ConfigEvent } from "../subscribe.ts";
 import { fromWirePath } from "./client/wire-path.ts";
 import { ConfigCollector } from "./decode/config-collector.ts";
-import { NodeNames } from "./decode/node-names.ts";
+import { NodeNames } from "../../codec/gnmi/node-names.ts";
 import { type GnmiSession, readEncoding, selectionPath } from "./gnmi-session.ts";
 
 export async function readBySubscription(session: GnmiSession, schema: Schema): Promise<ConfigRead> {

@@ -2,7 +2,6 @@
  * From a definition and an instance to what it yields on one target device: items to own or to depend on, typed
  * against the device's schema. Unknown path, wrong type, missing key, not writable: an error with the line that says it.
  */
-import { keyReader } from "../../codec/path/key-text.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import { type Diagnostic, type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import type { InstancePath, PathSegment } from "../../model/path.ts";
@@ -13,6 +12,7 @@ import { CompileBudget } from "./compile-budget.ts";
 import { type CompiledRule, compileDefinition } from "./compile-definition.ts";
 import { withPlacement } from "./entry-keys.ts";
 import { type Scope, deviceVariables, fill } from "./expression.ts";
+import { readAsTyped } from "./leaf-yield.ts";
 import { type NodePlace, type YieldContext, absentYield, nodeYields } from "./node-yields.ts";
 import { RoundRunner } from "./rounds.ts";
 import { atRule, ruleProblem } from "./rule-problem.ts";
@@ -131,10 +131,8 @@ function filledPath(
     }),
   );
   if (filled.kind === "error") return filled;
-  const canonical = canonicalisePath(
-    target.schema,
-    filled.value,
-    keyReader(target.schema, { kind: "modules-or-alone" }),
+  const canonical = canonicalisePath(target.schema, filled.value, (leaf, text) =>
+    readAsTyped(target.schema, leaf, text),
   );
   return canonical.kind === "ok" ? canonical : atRule("rule-key", rule.path, rule.pathPosition, canonical.diagnostics);
 }

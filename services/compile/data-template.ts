@@ -9,9 +9,11 @@ import {
   type Template,
   checkedLength,
   evaluate,
+  evaluateAsTyped,
   fill,
   readTemplate,
   scalarText,
+  spellingOf,
 } from "./expression.ts";
 import { ruleProblem } from "./rule-problem.ts";
 
@@ -55,7 +57,7 @@ function stringTemplate(template: Template): DataTemplate {
     // A list may hold one large value many times.
     if (typeof value.value === "object" && !budget.tryPay(value.value))
       return failure([ruleProblem("rule-limit", `the value of \`${only.text}\` is too large`, only.position)]);
-    return positioned(value.value, only);
+    return positioned(value.value, only, evaluateAsTyped(only, scope, budget));
   };
 }
 
@@ -63,13 +65,18 @@ export function scalarAt(value: string | bigint | boolean, position: SourcePosit
   return { kind: "scalar", position, value };
 }
 
-function positioned(value: unknown, expression: Expression): Result<PositionedValue> {
+function positioned(value: unknown, expression: Expression, asTyped: unknown): Result<PositionedValue> {
   const { position } = expression;
-  if (typeof value === "bigint" || typeof value === "boolean") return ok(scalarAt(value, position));
+  const typedAt = (key: string | number): unknown =>
+    typeof asTyped === "object" && asTyped !== null ? Reflect.get(asTyped, key) : undefined;
+  if (typeof value === "bigint" || typeof value === "boolean") {
+    const written = spellingOf(String(value), asTyped);
+    return ok(written === String(value) ? scalarAt(value, position) : { kind: "scalar", position, value, written });
+  }
   const text = scalarText(value);
   if (text !== undefined) return mapOk(checkedLength(text, position), () => scalarAt(text, position));
   if (Array.isArray(value))
-    return mapOk(allOk(value.map((item) => positioned(item, expression))), (items) => ({
+    return mapOk(allOk(value.map((item, index) => positioned(item, expression, typedAt(index)))), (items) => ({
       kind: "sequence",
       position,
       items,
@@ -79,7 +86,7 @@ function positioned(value: unknown, expression: Expression): Result<PositionedVa
     return failure([ruleProblem("expression-value", message, position)]);
   }
   const members = Object.entries(value).map(([key, member]) =>
-    mapOk(positioned(member, expression), (each) => ({ key, position, value: each })),
+    mapOk(positioned(member, expression, typedAt(key)), (each) => ({ key, position, value: each })),
   );
   return mapOk(allOk(members), (entries) => ({ kind: "map", position, entries }));
 }

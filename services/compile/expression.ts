@@ -3,6 +3,7 @@
  * and never becomes part of a path's structure.
  */
 import { UnsignedInt } from "@marcbachmann/cel-js/evaluator";
+import { usualSpelling } from "../../codec/yaml/positioned-value.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { type CelProblem, type CelProgram, type KnownNames, readCel } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
@@ -29,6 +30,8 @@ export interface Scope {
   /** Name of the target device. */
   readonly device: string;
   readonly variables: Readonly<Record<string, unknown>>;
+  /** The same with strings for spellings such as `0x8100`. Absent if there are none. */
+  readonly asTyped?: Scope | undefined;
 }
 
 /** Names that every expression sees. A loop variable may hide `vars` and `labels`. */
@@ -135,9 +138,19 @@ export function fill(template: Template, scope: Scope, budget: CompileBudget): R
       return failure([
         problem("expression-value", `\`${part.text}\` must be a string, number or boolean`, part.position),
       ]);
-    text += spelled;
+    text += typeof value.value === "string" ? spelled : spellingOf(spelled, evaluateAsTyped(part, scope, budget));
   }
   return checkedLength(text, template.position);
+}
+
+/** CEL values have no spelling, so a second evaluation finds that of a parameter which the expression only passes on. */
+export function evaluateAsTyped(expression: Expression, { asTyped }: Scope, budget: CompileBudget): unknown {
+  const result = asTyped && evaluate(expression, asTyped, budget);
+  return result?.kind === "ok" ? result.value : undefined;
+}
+
+export function spellingOf(text: string, asTyped: unknown): string {
+  return typeof asTyped === "string" && usualSpelling(asTyped) === text ? asTyped : text;
 }
 
 export function checkedLength(text: string, position: SourcePosition): Read<string> {

@@ -1,9 +1,9 @@
 /** Types the value of a leaf, or of one entry of a leaf-list. */
 import { keyReader } from "../../codec/path/key-text.ts";
-import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import { type PositionedValue, usualSpelling } from "../../codec/yaml/positioned-value.ts";
 import { type Result, type SourcePosition, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { formatInstancePath } from "../../model/path.ts";
-import type { LeafListSchema, LeafSchema } from "../../model/schema.ts";
+import type { LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
 import type { PlainValue } from "../../model/value.ts";
 import { describeType, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { scalarAt } from "./data-template.ts";
@@ -44,7 +44,8 @@ export function leafYield(
 function meansEmpty(schema: LeafSchema, data: PositionedValue | undefined): boolean {
   const only = data?.kind === "sequence" && data.items.length === 1 ? data.items[0] : data;
   const isMark =
-    only === undefined || (only.kind === "scalar" && (only.value === null || String(only.value) === "true"));
+    only === undefined ||
+    (only.kind === "scalar" && (only.value === null || usualSpelling(String(only.value)) === "true"));
   return isMark && simpleTypesOf(schema.type).every((type) => type.kind === "empty");
 }
 
@@ -73,11 +74,20 @@ export function typedValue(
   }
   if (data.value === null) return invalid("the value is missing");
   if (typeof data.value === "number") return invalid("an unquoted fraction may lose digits", "the number in quotes");
-  const read = keyReader(target.schema, { kind: "modules-or-alone" })(leaf, String(data.value));
+  const read = readAsTyped(target.schema, leaf, data.written ?? String(data.value));
   if (read.kind === "ok") return read;
   return target.isSecret(leaf)
     ? invalid("invalid secret")
     : atRule("rule-value", subject, data.position, read.diagnostics);
+}
+
+/** A type that accepts `0x8100` or `True` gets that text. Others get the number or boolean that it means in YAML. */
+export function readAsTyped(schema: Schema, leaf: Leaf, text: string): Result<PlainValue> {
+  const read = keyReader(schema, { kind: "modules-or-alone" });
+  const typed = read(leaf, text);
+  if (typed.kind === "ok" || usualSpelling(text) === text) return typed;
+  const meant = read(leaf, usualSpelling(text));
+  return meant.kind === "ok" && meant.value.type === "string" ? typed : meant;
 }
 
 export function secretProblem(schema: Leaf, position: SourcePosition): Result<never> {

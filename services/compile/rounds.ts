@@ -1,10 +1,11 @@
 /** The `for` and `when` of a rule. A round is one combination of loop values for which `when` is true. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import type { Rule } from "../documents/documents.ts";
+import { parametersAsTyped } from "../documents/parameters.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import type { KnownNames } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
-import { type Expression, GLOBAL_NAMES, type Scope, evaluate, readExpression } from "./expression.ts";
+import { type Expression, GLOBAL_NAMES, type Scope, evaluate, evaluateAsTyped, readExpression } from "./expression.ts";
 import { ruleProblem } from "./rule-problem.ts";
 
 export interface Rounds extends Pick<Rule, "position"> {
@@ -58,7 +59,8 @@ export class RoundRunner {
   #isOver = false;
 
   constructor(base: Scope, budget: CompileBudget) {
-    this.#base = base;
+    const params = parametersAsTyped(base.params);
+    this.#base = params === undefined ? base : { ...base, asTyped: { ...base, params } };
     this.#budget = budget;
   }
 
@@ -76,8 +78,12 @@ export class RoundRunner {
     this.#isOver = this.#budget.spent;
     if (list.kind === "error") yield list;
     else if (Array.isArray(list.value)) {
-      for (const item of list.value as readonly unknown[])
-        yield* this.scopes(rounds, depth + 1, { ...scope, variables: { ...scope.variables, [loop.variable]: item } });
+      const typed = evaluateAsTyped(loop.list, scope, this.#budget);
+      for (const [index, item] of (list.value as readonly unknown[]).entries()) {
+        const asTyped =
+          scope.asTyped && withVariable(scope.asTyped, loop.variable, Array.isArray(typed) ? typed[index] : item);
+        yield* this.scopes(rounds, depth + 1, { ...withVariable(scope, loop.variable, item), asTyped });
+      }
     } else yield failure([ruleProblem("rule-for", `\`${loop.list.text}\` must be a list`, loop.list.position)]);
   }
 
@@ -100,4 +106,8 @@ export class RoundRunner {
     if (typeof value.value === "boolean") return ok(value.value);
     return failure([ruleProblem("rule-when", `\`${when.text}\` must be a boolean`, when.position)]);
   }
+}
+
+function withVariable(scope: Scope, name: string, value: unknown): Scope {
+  return { ...scope, variables: { ...scope.variables, [name]: value } };
 }

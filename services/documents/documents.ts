@@ -18,7 +18,7 @@ import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
 import { definitionSchema, instanceSchema, providerConfigSchema, resourceSchema } from "./document-schema.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { type Target, readTargets } from "./targets.ts";
-import { type RuleInsert, type RuleValue, ruleInsert, ruleValue } from "./rule-fields.ts";
+import { type RuleInsert, type RuleValue, ruleInsert, ruleValue, withValuesAsTyped } from "./rule-fields.ts";
 import { fieldHint, jinjaWarnings } from "./common-mistakes.ts";
 import { KINDS } from "../../resources/families.ts";
 import {
@@ -134,7 +134,7 @@ export function readServiceDocuments(source: string, text: string): Result<reado
 }
 
 function documentOf(kind: string, value: PositionedValue): Result<ServiceDocument> {
-  if (kind === "definition") return definitionOf(value);
+  if (kind === "definition") return definitionOf(withValuesAsTyped(value));
   if (kind === "service") return instanceOf(value);
   if (kind === "providerConfig") {
     const config = providerConfigSchema.safeParse(plainData(value));

@@ -2,7 +2,8 @@
 import { type ErrorObject, type ValidateFunction } from "ajv";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { fieldOfSchemaError } from "../../codec/yaml/document-fields.ts";
-import { roundedData } from "../../codec/yaml/read-yaml.ts";
+import { asTyped } from "../../codec/yaml/positioned-value.ts";
+import { plainData, roundedData } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import type { DefinitionDocument, InstanceDocument } from "./documents.ts";
 import { linearPattern } from "./linear-pattern.ts";
@@ -94,7 +95,18 @@ export function checkParameters(definition: DefinitionDocument, instance: Instan
   const data: unknown = instance.parametersSource === undefined ? {} : roundedData(instance.parametersSource);
   if (!schema.value(data))
     return failure((schema.value.errors ?? []).map((error) => parameterProblem(error, definition, instance)));
-  return ok(restoreIntegers(data, instance.parameters));
+  const parameters = restoreIntegers(data, instance.parameters);
+  const typed = instance.parametersSource && asTyped(instance.parametersSource);
+  if (typed !== undefined && typed !== instance.parametersSource && parameters instanceof Object)
+    spellings.set(parameters, restoreIntegers(data, plainData(typed)));
+  return ok(parameters);
+}
+
+const spellings = new WeakMap<object, unknown>();
+
+/** A result of `checkParameters` with strings for spellings such as `0x8100`. Undefined if it has none. */
+export function parametersAsTyped(parameters: unknown): unknown {
+  return parameters instanceof Object ? spellings.get(parameters) : undefined;
 }
 
 /** The schema check needs numbers; expressions need exact integers. What the person wrote wins over the copy. */
@@ -110,7 +122,7 @@ function restoreIntegers(checked: unknown, written: unknown): unknown {
       Object.entries(checked).map(([key, value]) => [key, restoreIntegers(value, source[key])]),
     );
   }
-  if (typeof written === "bigint") return written;
+  if (typeof written === "bigint" || typeof written === "string") return written;
   return typeof checked === "number" && Number.isSafeInteger(checked) ? BigInt(checked) : checked;
 }
 

@@ -1,5 +1,5 @@
 /** The `value` and `insert` of a rule, read from a document that matches its schema. */
-import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import { type PositionedValue, asTyped } from "../../codec/yaml/positioned-value.ts";
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { Placement } from "../desired-state.ts";
 
@@ -31,4 +31,15 @@ export function ruleInsert(data: PositionedValue | undefined): RuleInsert | unde
   if (data?.kind === "scalar") return { where: data.value === "first" ? "first" : "last", position: data.position };
   const entry = data?.kind === "map" ? data.entries[0] : undefined;
   return entry && { where: entry.key === "before" ? "before" : "after", anchor: entry.value, position: entry.position };
+}
+
+/** A definition is stored as JSON, in which only a string keeps a spelling such as `0x8100`. */
+export function withValuesAsTyped(data: PositionedValue): PositionedValue {
+  if (data.kind === "scalar") return data;
+  if (data.kind === "sequence") return { ...data, items: data.items.map(withValuesAsTyped) };
+  const entries = data.entries.map((entry) => {
+    if (entry.key === "rules") return { ...entry, value: withValuesAsTyped(entry.value) };
+    return entry.key === "value" || entry.key === "insert" ? { ...entry, value: asTyped(entry.value) } : entry;
+  });
+  return { ...data, entries };
 }

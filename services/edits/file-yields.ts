@@ -1,4 +1,5 @@
 /** Reads the configuration file of `tenure load`. */
+import { looksLikeXml } from "../../codec/input/saved-session.ts";
 import { itemsOf } from "../../codec/items.ts";
 import { readYamlDocument, type PositionedEntry } from "../../codec/yaml/read-yaml.ts";
 import { type Result, allOk, failure, ok } from "../../model/diagnostic.ts";
@@ -25,7 +26,7 @@ type Yields = Result<readonly Yield[]>;
 const FINGERPRINT = /^secret [^\s:]+:[0-9a-f]{12}$/u;
 
 export function fileYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
-  const isYaml = /\.ya?ml$/iu.test(file.name) || !/^\s*[<{[]/u.test(file.text);
+  const isYaml = /\.ya?ml$/iu.test(file.name) || !(looksLikeXml(file.text) || /^\s*[{[]/u.test(file.text));
   const yields = isYaml ? yamlYields(file, base, target) : treeYields(file, base, target);
   return yields.kind === "ok" ? allOk(yields.value.map((each) => withStoredSecret(each, target))) : yields;
 }
@@ -57,12 +58,25 @@ function withModule(member: PositionedEntry, { schema, desired }: EditTarget): P
 function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
   const profile = { ...target.profile, unknownNodes: "error", invalidValues: "error" } as const;
   const tree = readDataOrGoal(target.schema, file, {
-    format: /^\s*</u.test(file.text) ? "xml" : "json",
+    format: looksLikeXml(file.text) ? "xml" : "json",
     nodes: "config",
     profile,
   });
   if (tree.kind === "error") return tree;
-  const { unmanaged = [] } = tree.value;
+  const { unmanaged = [], readWarnings = [] } = tree.value;
+  // Ignoring `operation="delete"` would create the node.
+  const edit = readWarnings.find(
+    ({ code, message }) => code === "attribute-ignored" && /\b(?:operation|insert|tags) /u.test(message),
+  );
+  if (edit !== undefined)
+    return failure([
+      ruleProblem(
+        "rule-value",
+        `${edit.path} has an edit attribute, which load does not apply`,
+        base.writer,
+        "plain configuration; use --replace or tenure delete",
+      ),
+    ]);
   if (unmanaged.length > 0)
     return failure(
       unmanaged.map(({ path, message }) =>

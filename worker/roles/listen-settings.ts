@@ -1,11 +1,11 @@
 /** Where the API listens: the TENURE_API_* variables, then `api` in `config.yaml`. */
 import { X509Certificate, createPrivateKey } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import type { ListenSettings } from "../../api/deployment/network-listener.ts";
 import { type Environment, portVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import type { TenureConfig } from "../config.ts";
+import { readUserFile } from "../../runtime/user-file.ts";
 
 const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/u;
 
@@ -33,7 +33,7 @@ async function readKeyPair(certFile: string | undefined, keyFile: string | undef
   if (certFile === undefined || keyFile === undefined)
     throw new Error("Set both TENURE_API_TLS_CERT and TENURE_API_TLS_KEY.");
   try {
-    const pair = { cert: await readFile(certFile, "utf8"), key: await readFile(keyFile, "utf8") };
+    const pair = { cert: await readUserFile(certFile), key: await readUserFile(keyFile) };
     if (!new X509Certificate(pair.cert).checkPrivateKey(createPrivateKey(pair.key)))
       throw new Error("the key does not belong to the certificate");
     return pair;

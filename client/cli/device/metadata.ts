@@ -1,5 +1,6 @@
 /** The options that set and remove labels and variables. */
 import type { Option } from "commander";
+import { asTyped } from "../../../codec/yaml/positioned-value.ts";
 import { type PositionedValue, jsonData, readYamlDocument } from "../../../codec/yaml/read-yaml.ts";
 import type { MetadataChange, Variable, Variables } from "../../../model/device-metadata.ts";
 import { CliError, usageError } from "../../cli-error.ts";
@@ -63,5 +64,5 @@ function oneDocument(source: string, text: string): PositionedValue {
   const read = readYamlDocument(source, text);
   if (read.kind === "error")
     throw new CliError({ code: "usage", message: `invalid YAML in ${source}`, diagnostics: read.diagnostics });
-  return read.value;
+  return asTyped(read.value, ({ value }) => typeof value !== "boolean");
 }

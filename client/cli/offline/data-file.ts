@@ -1,4 +1,5 @@
 /** The format and the errors of a data file on the command line. */
+import { looksLikeXml } from "../../../codec/input/saved-session.ts";
 import type { ReadTree } from "../../../codec/data-scope.ts";
 import type { Result } from "../../../model/diagnostic.ts";
 import { withProfileHints } from "./device-profile.ts";
@@ -11,7 +12,7 @@ export type DataFormat = (typeof DATA_FORMATS)[number];
 /** By the first character, which settles it for both; by the name of an empty file. */
 export function formatOfFile({ name, text }: TextFile): DataFormat {
   const first = /[^ \t\r\n]/.exec(text)?.[0];
-  if (first === "<") return "xml";
+  if (looksLikeXml(text)) return "xml";
   if (first === "{" || first === "[") return "json";
   if (name.endsWith(".xml")) return "xml";
   if (name.endsWith(".json")) return "json";
@@ -25,11 +26,12 @@ export const TOLERANT_READ =
 export async function fitting(result: Result<ReadTree>, { name }: TextFile, remedy?: string): Promise<ReadTree> {
   const read = await withProfileHints(result);
   if (read.kind === "ok") return read.value;
-  const message = `${name} does not fit the modules`;
+  const isAboutData = read.diagnostics.some(({ places }) => places.some(({ kind }) => kind === "instance"));
+  const message = isAboutData ? `${name} does not fit the modules` : `cannot read ${name}`;
   throw new CliError({
     code: "invalid-data",
     message,
     diagnostics: read.diagnostics,
-    ...(remedy === undefined ? {} : { remedy }),
+    ...(remedy === undefined || !isAboutData ? {} : { remedy }),
   });
 }

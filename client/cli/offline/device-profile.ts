@@ -2,13 +2,15 @@
 import type { Option } from "commander";
 import type { ReadTree } from "../../../codec/data-scope.ts";
 import { decodeLossy } from "../../../codec/decode-text.ts";
-import { repairXml } from "../../../codec/xml/repair-xml.ts";
+import { utf16Order } from "../../../codec/input/decode-file.ts";
+import { looksLikeXml } from "../../../codec/input/saved-session.ts";
+import { repairXmlText } from "../../../codec/xml/repair-xml.ts";
 import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
 import { matchesWildcard } from "../../../model/wildcard.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { profileCatalog } from "../../../plan/device/profile-catalog.ts";
 import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
-import { type TextFile, readFileBytes, readTextFile } from "../../text-file.ts";
+import { type TextFile, readFileBytes, readTextFile, textOf } from "../../text-file.ts";
 import { option } from "../verb.ts";
 import { loadProfile } from "./profile-file.ts";
 
@@ -26,8 +28,8 @@ export async function chosenProfile({ profile }: ProfileOptions): Promise<Device
 export async function readDeviceFile(path: string, profile: DeviceProfile | undefined): Promise<TextFile> {
   if (profile === undefined) return readTextFile(path);
   const { name, bytes } = await readFileBytes(path);
-  const text = decodeLossy(bytes);
-  return { name, text: /^\s*</.test(text) ? repairXml(bytes) : text };
+  const text = utf16Order(bytes) === undefined ? decodeLossy(bytes) : textOf(bytes, name);
+  return { name, text: looksLikeXml(text) ? repairXmlText(text) : text };
 }
 
 /** The unmanaged nodes and warnings of a tolerant read. */

@@ -14,9 +14,10 @@ import { deviceText } from "../../transport/device-text.ts";
 import { MAX_REPLY_BYTES, configTooLarge } from "../../transport/limits.ts";
 import { fromWirePath } from "../client/wire-path.ts";
 import { type GnmiOptions, gnmiOptionsOf } from "../gnmi-options.ts";
-import { MergedDocument } from "./merged-document.ts";
-import { type NameHints, NodeNames } from "./node-names.ts";
-import { MalformedReply, jsonBytesOf, typedValueOf } from "./update-value.ts";
+import { MergedDocument } from "../../../codec/gnmi/merged-document.ts";
+import { type NameHints, NodeNames } from "../../../codec/gnmi/node-names.ts";
+import { MalformedReply } from "../../../codec/gnmi/malformed-reply.ts";
+import { jsonBytesOf, jsonOf, typedValueOf } from "./update-value.ts";
 
 interface Received {
   readonly path: GnmiPath;
@@ -137,7 +138,7 @@ export class ConfigCollector {
 
   #merge({ path, hints, value }: Received): void {
     if (value === undefined) this.#document.delete(path, hints);
-    else this.#document.update(path, value, hints);
+    else this.#document.update(path, () => jsonOf(value), { ...hints, isIetf: value.jsonIetfVal !== undefined });
   }
 
   #read(json: JsonValue | string): ConfigRead {

@@ -1,11 +1,9 @@
 /** The value of a gNMI Update as JSON. */
+import { MalformedReply } from "../../../codec/gnmi/malformed-reply.ts";
 import { decodeLossy } from "../../../codec/decode-text.ts";
 import { type JsonValue, jsonString } from "../../../codec/json/json-value.ts";
 import { parseJson } from "../../../codec/json/parse-json.ts";
 import type { TypedValue, Update } from "../../../proto/gnmi.ts";
-
-/** A reply that cannot be interpreted. The message quotes no value, since values may be secret. */
-export class MalformedReply extends Error {}
 
 /** Undefined if the update has no value or an empty text, which servers send for a path without data. */
 export function typedValueOf({ val, value: legacy }: Update): TypedValue | undefined {

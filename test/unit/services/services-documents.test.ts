@@ -38,19 +38,22 @@ describe("YAML", () => {
     ]);
   });
 
-  test("aliases are refused even where they would resolve", () => {
-    expect(yaml("a: &x [1]\nb: *x\n")).toEqual(["yaml-alias 2:4"]);
-    expect(yaml("a: &x {b: 1}\nc:\n  <<: *x\n")).toEqual(["yaml-alias 3:7"]);
+  test("aliases and merge keys are resolved within limits", () => {
+    expect(data("a: &x {b: x, c: x}\nd: {c: own, <<: [*x, {b: y, e: y}]}\n")).toMatchObject({
+      d: { b: "x", c: "own", e: "y" },
+    });
+    expect(yaml("a: &x [*x]\n")).toEqual(["yaml-alias 1:8"]);
+    expect(yaml("a: &x [1]\nc:\n  <<: *x\n")).toEqual(["yaml-alias 3:3"]);
     // Each level ten times the one before: nothing is made of it.
     const bomb = Array.from(
       { length: 9 },
       (_, nth) => `l${String(nth + 1)}: &l${String(nth + 1)} [${`*l${String(nth)},`.repeat(10)}]`,
     );
-    expect(yaml(["l0: &l0 [x]", ...bomb].join("\n"))).toHaveLength(90);
+    expect(yaml(["l0: &l0 [x]", ...bomb].join("\n"))).toEqual([expect.stringMatching(/^yaml-limit/u)]);
   });
 
   test("words of YAML 1.1 are text, and its directive is refused", () => {
-    expect(data("a: yes\nb: on\n<<: x\n")).toEqual({ a: "yes", b: "on", "<<": "x" });
+    expect(data("a: yes\nb: on\n'<<': x\n")).toEqual({ a: "yes", b: "on", "<<": "x" });
     expect(yaml("%YAML 1.1\n---\na: yes\n")).toHaveLength(1);
     expect(yaml("%YAML 1.1\n---\na: yes\n")[0]).toMatch(/^yaml-version/);
   });

@@ -1,10 +1,10 @@
 /** Brings scalars, plain JSON and path keys into the form of RFC 7951. An invalid value is left for the reader to report. */
-import { valueToJson } from "../../../codec/json/data-to-json.ts";
-import { type JsonValue, formatJson, jsonString } from "../../../codec/json/json-value.ts";
-import { JsonValueReader } from "../../../codec/json/value-from-json.ts";
-import { type ReadKey, keyReader } from "../../../codec/path/key-text.ts";
-import type { LeafListSchema, LeafSchema, Schema } from "../../../model/schema.ts";
-import { simpleTypesOf } from "../../../model/values/canonical-value.ts";
+import { valueToJson } from "../json/data-to-json.ts";
+import { type JsonValue, formatJson, jsonString } from "../json/json-value.ts";
+import { JsonValueReader } from "../json/value-from-json.ts";
+import { type ReadKey, keyReader } from "../path/key-text.ts";
+import type { LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
+import { simpleTypesOf } from "../../model/values/canonical-value.ts";
 
 const EMPTY: JsonValue = { kind: "array", items: [{ kind: "null" }] };
 

@@ -1,13 +1,13 @@
 /** Resolves the names in paths and JSON members. Servers qualify them by module, by YANG prefix or not at all. */
-import type { GnmiPath } from "../../../codec/path/gnmi-path-text.ts";
+import type { GnmiPath } from "../path/gnmi-path-text.ts";
 import {
   type DataSchemaNode,
   type ParentSchemaNode,
   type Schema,
   childSchemas,
   isParentSchema,
-} from "../../../model/schema.ts";
-import { MalformedReply } from "./update-value.ts";
+} from "../../model/schema.ts";
+import { MalformedReply } from "./malformed-reply.ts";
 
 /** Hints for an unqualified name that several modules define. */
 export interface NameHints {

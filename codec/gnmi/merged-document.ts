@@ -2,9 +2,9 @@
  * Merges gNMI updates of any granularity into one RFC 7951 document. Nodes that the schema lacks and values of the
  * wrong type are kept, so that the data reader reports them as it does for every protocol.
  */
-import { type JsonMember, type JsonObject, type JsonValue, jsonObject } from "../../../codec/json/json-value.ts";
-import type { GnmiPath, GnmiPathElem } from "../../../codec/path/gnmi-path-text.ts";
-import { type GnmiKeyOptions, unquoted } from "../../../codec/path/gnmi-path.ts";
+import { type JsonMember, type JsonObject, type JsonValue, jsonObject } from "../json/json-value.ts";
+import type { GnmiPath, GnmiPathElem } from "../path/gnmi-path-text.ts";
+import { type GnmiKeyOptions, unquoted } from "../path/gnmi-path.ts";
 import {
   type DataSchemaNode,
   type LeafListSchema,
@@ -13,12 +13,11 @@ import {
   type ParentSchemaNode,
   type Schema,
   isParentSchema,
-} from "../../../model/schema.ts";
-import type { ReadWarning } from "../../../model/unmanaged.ts";
-import type { TypedValue } from "../../../proto/gnmi.ts";
+} from "../../model/schema.ts";
+import type { ReadWarning } from "../../model/unmanaged.ts";
 import { LeafValues } from "./leaf-values.ts";
 import { type NameHints, type NodeNames, localName } from "./node-names.ts";
-import { MalformedReply, jsonOf } from "./update-value.ts";
+import { MalformedReply } from "./malformed-reply.ts";
 
 /** The children of a container or entry by node id, or the entries of a list by their keys. */
 interface Branch {
@@ -65,9 +64,9 @@ export class MergedDocument {
     return [...this.#warnings.values()];
   }
 
-  /** Throws MalformedReply. */
-  update({ elem }: GnmiPath, value: TypedValue, hints: NameHints): void {
-    const nodes = this.#names.along({ elem }, hints);
+  /** `decode` is not called for a node that is dropped. Throws MalformedReply. */
+  update({ elem }: GnmiPath, decode: () => JsonValue, source: Source): void {
+    const nodes = this.#names.along({ elem }, source);
     // State must not create the list entries above it.
     if (this.#options.nodes === "config" && nodes.some(({ config }) => !config)) return;
     const unknown = elem[nodes.length];
@@ -75,9 +74,8 @@ export class MergedDocument {
       this.#open(nodes, elem).parts.set(unknown.name, jsonObject([]));
       return;
     }
-    const source = { ...hints, isIetf: value.jsonIetfVal !== undefined };
     const node = nodes.at(-1);
-    const json = node === undefined ? jsonOf(value) : this.#unwrap(node, jsonOf(value));
+    const json = node === undefined ? decode() : this.#unwrap(node, decode());
     if (node === undefined || node.kind === "container" || (node.kind === "list" && this.#keysIn(node, elem.at(-1)))) {
       this.#mergeMembers(this.#open(nodes, elem), node, soleObject(json, node), source);
     } else {

@@ -1,0 +1,21 @@
+import { type Result, failure } from "../../model/diagnostic.ts";
+
+export type InputDiagnosticCode = "saved-session" | "error-reply" | "several-devices" | "gnmic-output";
+
+/** A problem with a file as a whole. */
+export function inputProblem(
+  code: InputDiagnosticCode,
+  source: string,
+  message: string,
+  remedy: string,
+): Result<never> {
+  return failure([
+    {
+      code,
+      severity: "error",
+      message,
+      remedy,
+      places: [{ kind: "source", position: { source, line: 1, column: 1 } }],
+    },
+  ]);
+}

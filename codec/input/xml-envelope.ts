@@ -1,0 +1,100 @@
+/** The elements that protocols and tools put around data. No YANG node can be one, since each has its module's namespace. */
+import type { Result } from "../../model/diagnostic.ts";
+import type { Schema } from "../../model/schema.ts";
+import { netconfBaseNamespace as base } from "../netconf/namespaces.ts";
+import type { XmlDataReader } from "../xml/data-from-xml.ts";
+import type { XmlElementStart, XmlHandler } from "../xml/read-xml.ts";
+import { inputProblem } from "./input-problem.ts";
+
+const NSO = "http://tail-f.com/ns/ncs";
+
+/** RFC 6241 sections 7.1 and 7.2, RFC 8526 section 3.1, RFC 8040 section 3.3, ConfD and NSO. */
+const DATA_ENVELOPES: ReadonlySet<string> = new Set([
+  `${base} data`,
+  `${base} config`,
+  "urn:ietf:params:xml:ns:yang:ietf-netconf-nmda data",
+  "urn:ietf:params:xml:ns:yang:ietf-restconf data",
+  "http://tail-f.com/ns/config/1.0 config",
+  `${NSO} config`,
+]);
+
+/** Passes on what is inside the envelopes. */
+export class EnvelopeReader implements XmlHandler {
+  hasData = false;
+  readonly #data: XmlDataReader;
+  readonly #schema: Schema;
+  readonly #likeBase: readonly string[];
+  readonly #envelopes: string[] = [];
+  /** Open elements of a subtree that is not data: an rpc-error, or NSO's settings of a device. */
+  readonly #skipped: string[] = [];
+  readonly #errors: Map<string, string>[] = [];
+  #devices = 0;
+
+  constructor(data: XmlDataReader, schema: Schema, dialectNamespaces: readonly string[]) {
+    this.#data = data;
+    this.#schema = schema;
+    this.#likeBase = ["", ...dialectNamespaces];
+  }
+
+  open(start: XmlElementStart, end: number): void {
+    if (this.#skipped.length > 0) this.#skipped.push(start.name);
+    else if (!this.#data.isAtTop || this.#isData(start)) {
+      this.hasData = true;
+      this.#data.open(start, end);
+    }
+  }
+
+  text(value: string): void {
+    const [outer, field] = this.#skipped;
+    if (outer === undefined) this.#data.text(value);
+    else if (outer === "rpc-error" && field !== undefined) this.#errors.at(-1)?.set(field, value.trim());
+  }
+
+  close(): void {
+    if (this.#skipped.pop() !== undefined) return;
+    if (this.#data.isAtTop) this.#envelopes.pop();
+    else this.#data.close();
+  }
+
+  /** Why the document is not the configuration of one device, whatever data it has. */
+  refusal(source: string): Result<never> | undefined {
+    const error = this.#errors.find((each) => each.get("error-severity") !== "warning");
+    if (error !== undefined) {
+      const said = JSON.stringify(
+        ["error-tag", "error-message"]
+          .flatMap((field) => error.get(field) ?? [])
+          .join(": ")
+          .slice(0, 500),
+      );
+      return inputProblem(
+        "error-reply",
+        source,
+        `the device answered with an error: ${said}`,
+        "correct the cause and save the reply again",
+      );
+    }
+    return this.#devices > 1
+      ? inputProblem(
+          "several-devices",
+          source,
+          `the NSO export has ${String(this.#devices)} devices`,
+          "export one device",
+        )
+      : undefined;
+  }
+
+  /** Otherwise the element is entered as an envelope, or skipped. */
+  #isData({ namespace, name }: XmlElementStart): boolean {
+    if (namespace === NSO && this.#schema.namespaces.has(NSO)) return true;
+    const id = `${this.#likeBase.includes(namespace) ? base : namespace} ${name}`;
+    const inNso = ["devices", "device"].includes(this.#envelopes.at(-1) ?? "");
+    if (id === `${base} rpc-error`) this.#errors.push(new Map());
+    if (id === `${NSO} device`) this.#devices += 1;
+    if (DATA_ENVELOPES.has(id) || [`${base} rpc-reply`, `${NSO} devices`, `${NSO} device`].includes(id)) {
+      this.hasData = DATA_ENVELOPES.has(id);
+      this.#envelopes.push(name);
+    } else if (inNso || id === `${base} rpc-error` || id === `${base} ok`) this.#skipped.push(name);
+    else return true;
+    return false;
+  }
+}
