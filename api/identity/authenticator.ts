@@ -27,7 +27,7 @@ export class Authenticator {
   constructor(users: UserDirectory, settings: AuthSettings, { token, workerToken }: ServerTokens) {
     this.#users = users;
     this.#settings = settings;
-    this.#serverTokens.set(digestOf(token), { kind: "local" });
+    if (token) this.#serverTokens.set(digestOf(token), { kind: "local" });
     if (workerToken) this.#serverTokens.set(digestOf(workerToken), { kind: "worker" });
   }
 
