@@ -55,6 +55,7 @@ const configSchema = frontEndOptionsSchema.extend({
       confirmedCommit: z.enum(["1.1", "1.0", "none"]).exactOptional(),
       validate: z.enum(["1.1", "1.0", "none"]).exactOptional(),
       rollbackOnError: offered,
+      notifications: offered,
       withDefaults: z
         .strictObject({
           basicMode: z.enum(withDefaultsModes),

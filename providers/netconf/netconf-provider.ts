@@ -1,4 +1,5 @@
-/** The NETCONF provider. Each connection is one session that lives no longer than one activity attempt. */
+/** The NETCONF provider. Each connection is one session. */
+import { EventEmitter } from "node:events";
 import type { ConnectRequest, DeviceConnection, FetchModule, ListModules, Provider } from "../capability.ts";
 import type { WriteConfig } from "../write.ts";
 import type { ReadConfig } from "../read.ts";
@@ -10,6 +11,8 @@ import { openSession } from "./open-session.ts";
 import { netconfProfiles } from "./profiles.ts";
 import { readDatastore } from "./read-datastore.ts";
 import { readState } from "./read-state.ts";
+import type { WatchConfig } from "../subscribe.ts";
+import { watchConfig } from "./watch-config.ts";
 
 export const netconfProvider: Provider = {
   name: "netconf",
@@ -22,10 +25,17 @@ export function register(registry: ProviderRegistry): void {
   registry.register(netconfProvider);
 }
 
-type NetconfConnection = DeviceConnection & ListModules & FetchModule & ReadConfig & ReadState & WriteConfig;
+type NetconfConnection = DeviceConnection &
+  ListModules &
+  FetchModule &
+  ReadConfig &
+  ReadState &
+  WriteConfig &
+  WatchConfig;
 
 async function connectNetconf(request: ConnectRequest): Promise<NetconfConnection> {
-  const session = await openSession(request);
+  const notifications = new EventEmitter();
+  const session = await openSession(request, { onNotification: (message) => notifications.emit("message", message) });
   const { capabilities } = session;
   return {
     target: session.target,
@@ -36,6 +46,7 @@ async function connectNetconf(request: ConnectRequest): Promise<NetconfConnectio
     ...netconfDiscovery(session, request.profile),
     writer: (profile) => netconfWriter(session, profile),
     readState: (schema, path) => readState(session, request.profile, schema, path),
+    watchConfig: () => watchConfig(session, notifications),
     readConfig: (schema) => readDatastore(session, request.profile, "running", schema),
   };
 }

@@ -10,14 +10,17 @@ import {
   startNetconfSession,
 } from "./client/netconf-session.ts";
 
-export function openSession({
-  endpoint,
-  credentials,
-  profile,
-  signal,
-  deadline,
-}: ConnectRequest): Promise<NetconfSession> {
-  const options = { lineFeedAfterHello: profile.lineFeedAfterHello, timeouts: profile.timeouts, signal, deadline };
+export function openSession(
+  { endpoint, credentials, profile, signal, deadline }: ConnectRequest,
+  listeners: Pick<SessionOptions, "onNotification"> = {},
+): Promise<NetconfSession> {
+  const options = {
+    lineFeedAfterHello: profile.lineFeedAfterHello,
+    timeouts: profile.timeouts,
+    signal,
+    deadline,
+    ...listeners,
+  };
   if (endpoint.kind === "tls") return openOverTls(endpoint, options);
   return openNetconfSession({ ...options, ssh: { ...endpoint, credentials } });
 }

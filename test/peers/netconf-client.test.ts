@@ -1,5 +1,5 @@
 /** The product's own NETCONF client against a server that nobody here wrote. */
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import {
   childElements,
   findChild,
@@ -30,6 +30,8 @@ import { netconfDiscovery } from "../../providers/netconf/discovery.ts";
 import { servedModules } from "../support/served-modules.ts";
 import { describeNetconfd } from "../support/netconfd-suite.ts";
 import { type NetconfdPeer, startNetconfd } from "../support/netconfd.ts";
+import { netconfProvider } from "../../providers/netconf/netconf-provider.ts";
+import type { WatchConfig } from "../../providers/subscribe.ts";
 
 const base = "urn:ietf:params:xml:ns:netconf:base:1.0";
 const interfacesNamespace = "urn:ietf:params:xml:ns:yang:ietf-interfaces";
@@ -82,6 +84,36 @@ describeNetconfd("the client against netconfd", () => {
       },
     });
   }
+
+  it("reports a commit and a rollback to a subscriber, and the end of its session", async () => {
+    const own = await startNetconfd();
+    onTestFinished(() => own.stop());
+    const connection = await netconfProvider.connect({
+      endpoint: {
+        kind: "ssh",
+        host: own.host,
+        port: own.port,
+        hostKey: { kind: "pinned", sha256: own.hostKeyFingerprint },
+      },
+      credentials: { username: own.user, proof: { kind: "private-key", privateKey: own.privateKey } },
+      profile: netconfProvider.profiles[0],
+      signal: new AbortController().signal,
+      deadline: Infinity,
+    });
+    const events = (connection as unknown as WatchConfig).watchConfig(undefined as never)[Symbol.asyncIterator]();
+    const next = async () => (await events.next()).value;
+    expect(await next()).toEqual({ kind: "subscribed" });
+
+    const writer = await open(own.hostKeyFingerprint, own);
+    await editConfig(writer, { target: "candidate", config: interfaceEdit("merge") });
+    await confirmedCommit(writer, { timeoutSeconds: 600 });
+    expect(await next()).toMatchObject({ kind: "changed", paths: [expect.stringContaining("interfaces")] });
+    await writer.close();
+    expect(await next()).toMatchObject({ kind: "changed" });
+
+    await own.stop();
+    await expect(next().then(next).then(next)).rejects.toMatchObject({ code: "Unreachable" });
+  });
 
   it("opens with chunked framing and fetches every announced module", async () => {
     const session = await open();

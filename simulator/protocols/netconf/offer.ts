@@ -37,6 +37,8 @@ export interface DeviceOffer {
   readonly monitoring: Offered;
   /** The YANG library of RFC 7895 (`offered`; `as-module` without its capability) or of RFC 8525 (`1.1`). */
   readonly yangLibrary: Offered | "as-module" | "1.1";
+  /** `:notification` and `:interleave` (RFC 5277). Default: none. */
+  readonly notifications?: Offered;
   readonly dialect: Dialect;
 }
 
@@ -82,6 +84,7 @@ function protocolUris(offer: DeviceOffer): readonly string[] {
   if (offer.rollbackOnError === "offered") uris.push(`${standard}rollback-on-error:1.0`);
   if (offer.validate !== "none") uris.push(`${standard}validate:${offer.validate}`);
   if (offer.startup === "offered" || offer.startup === "copy-only") uris.push(`${standard}startup:1.0`);
+  if (offer.notifications === "offered") uris.push(`${standard}notification:1.0`, `${standard}interleave:1.0`);
   const { basicMode, alsoSupported, capability } = offer.withDefaults;
   if (capability === "offered") {
     const also = alsoSupported.length === 0 ? "" : `&also-supported=${alsoSupported.join(",")}`;

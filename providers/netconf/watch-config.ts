@@ -1,0 +1,49 @@
+/** Configuration changes from the NETCONF event stream (RFC 5277, RFC 6470). */
+import { type EventEmitter, on } from "node:events";
+import { notificationNamespace } from "../../codec/netconf/namespaces.ts";
+import { type XmlElement, childElements, textOf, xmlElement } from "../../codec/xml/xml-element.ts";
+import { ProviderError, ProviderErrorCode } from "../error.ts";
+import type { ConfigEvent } from "../subscribe.ts";
+import type { NetconfSession } from "./client/netconf-session.ts";
+import { RpcEffect } from "./client/rejection.ts";
+
+const CAPABILITY = "urn:ietf:params:netconf:capability:notification:";
+
+/** `source` emits the session's notifications as `message`. */
+export async function* watchConfig(session: NetconfSession, source: EventEmitter): AsyncGenerator<ConfigEvent> {
+  if (![...session.capabilities.uris].some((uri) => uri.startsWith(CAPABILITY)))
+    throw new ProviderError({
+      code: ProviderErrorCode.CapabilityMissing,
+      message: `${session.target} does not advertise the :notification capability`,
+    });
+  const messages = on(source, "message") as AsyncIterable<[XmlElement | ProviderError]>;
+  void session.ended.then((error) => source.emit("message", error));
+  // No filter: it is one less thing for a device to refuse, and the stream is quiet.
+  const body = xmlElement({ namespace: notificationNamespace, name: "create-subscription" });
+  await session.request({ body, effect: RpcEffect.None, expects: "data" });
+  yield { kind: "subscribed" };
+  for await (const [message] of messages) {
+    if (message instanceof ProviderError) throw message;
+    if (named(message, "notificationComplete").length > 0) break;
+    const change = configChange(message);
+    if (change !== undefined) yield change;
+  }
+  throw new ProviderError({ code: ProviderErrorCode.Unreachable, message: `${session.target} ended the subscription` });
+}
+
+/** Elements are matched by name alone: a needless check costs less than a missed change. */
+export function configChange(notification: XmlElement): ConfigEvent | undefined {
+  const [change] = named(notification, "netconf-config-change");
+  if (change !== undefined && !["startup", "candidate"].includes(texts(change, "datastore")[0] ?? "running"))
+    return { kind: "changed", paths: named(change, "edit").flatMap((edit) => texts(edit, "target")) };
+  const events = named(notification, "netconf-confirmed-commit").flatMap((commit) => texts(commit, "confirm-event"));
+  return events.includes("cancel") || events.includes("timeout") ? { kind: "changed", paths: [] } : undefined;
+}
+
+function named(parent: XmlElement, name: string): readonly XmlElement[] {
+  return childElements(parent).filter((child) => child.name === name);
+}
+
+function texts(parent: XmlElement, name: string): readonly string[] {
+  return named(parent, name).map((child) => textOf(child).trim());
+}
