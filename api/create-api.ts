@@ -37,6 +37,8 @@ import { addIdentity } from "./identity/add-identity.ts";
 import type { WebhookQueue } from "./webhooks/webhook-queue.ts";
 import { addWebhookRoutes } from "./webhooks/webhook-routes.ts";
 import { addEditRoutes } from "./changes/edit-routes.ts";
+import { addWatchRoutes } from "./drift-watch/watch-routes.ts";
+import type { WatchService } from "./drift-watch/watch-service.ts";
 
 export interface ApiOptions extends DeploymentOptions {
   readonly store: GraphStore;
@@ -47,6 +49,7 @@ export interface ApiOptions extends DeploymentOptions {
   readonly workerToken?: string | undefined;
   readonly auth?: AuthSettings;
   readonly webhooks?: readonly WebhookQueue[];
+  readonly watches?: WatchService;
   readonly logger: Logger;
   readonly version: string;
   /** Default `DEFAULT_TIMING`. */
@@ -135,6 +138,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addStatusRoutes(app, context);
   addDeviceRoutes(app, context);
   addRunRoutes(app, context);
+  addWatchRoutes(app, store, options.watches);
   addServiceRoutes(app, context);
   addEditRoutes(app, context);
   addRollbackRoutes(app, context);

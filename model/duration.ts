@@ -10,3 +10,10 @@ export function parseDuration(text: string): number | undefined {
   for (const [, amount, unit = ""] of text.matchAll(/(\d+)([dhms])/gu)) total += Number(amount) * (UNIT_MS[unit] ?? 0);
   return total > 0 && total <= MAX_DURATION_MS ? total : undefined;
 }
+
+export function durationText(seconds: number): string {
+  const parts = { h: Math.floor(seconds / 3600), m: Math.floor(seconds / 60) % 60, s: seconds % 60 };
+  return Object.entries(parts)
+    .map(([unit, amount]) => (amount === 0 ? "" : `${String(amount)}${unit}`))
+    .join("");
+}

@@ -5,11 +5,18 @@
 import type { Claim, DeviceFacts, FenceQuestion, JobAnswer } from "../contract/transaction-record.ts";
 import type { Lesson } from "../contract/documents.ts";
 import type { ApiAccess } from "./api-access.ts";
+import { type Assignment, SUBSCRIPTIONS_PATH, type WorkerReport } from "../contract/api/drift-watch.ts";
+import type { DeviceReference } from "../contract/device-reference.ts";
 
 export interface SealedName {
   readonly keyId: string;
   readonly hmac: string;
   readonly type: string;
+}
+
+export interface SubscriptionClient {
+  reportSubscriptions(report: WorkerReport): Promise<Assignment>;
+  deviceReference(device: string): Promise<DeviceReference>;
 }
 
 export interface OwnerClient {
@@ -43,7 +50,7 @@ const TIMEOUT_MS = 20_000;
 const exactly = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** `access` is asked at each call: after a restart the owner has another port and token. */
-export function ownerClient(access: () => Promise<ApiAccess | undefined>): OwnerClient {
+export function ownerClient(access: () => Promise<ApiAccess | undefined>): OwnerClient & SubscriptionClient {
   async function call(
     path: string,
     init: { readonly method: "GET" | "POST" | "PUT"; readonly body?: string | Uint8Array; readonly type?: string },
@@ -86,6 +93,9 @@ export function ownerClient(access: () => Promise<ApiAccess | undefined>): Owner
       const response = await call("/documents", { method: "POST", body: JSON.stringify({ contents }) });
       return ((await response.json()) as { readonly digests: readonly string[] }).digests;
     },
+    reportSubscriptions: (report) => post(SUBSCRIPTIONS_PATH, report),
+    deviceReference: async (device) =>
+      (await (await call(`${SUBSCRIPTIONS_PATH}/${device}`, { method: "GET" })).json()) as DeviceReference,
     claim: (device) => post("/claims", device),
     fence: (question) => post("/fence", question),
     report: (claim, facts) => post("/reports", { ...claim, facts }),

@@ -18,6 +18,7 @@ export interface DataPaths {
   readonly access: string;
   readonly secretKeys: string;
   readonly configFile: string;
+  readonly driftWatches: string;
   /** Device profiles that a person wrote. */
   readonly profiles: string;
 }
@@ -53,6 +54,7 @@ export function dataPaths(folder: string): DataPaths {
     access: join(folder, "access"),
     secretKeys: join(folder, "secret-keys"),
     configFile: join(folder, "config.yaml"),
+    driftWatches: join(folder, "drift-watches.json"),
     profiles: join(folder, "profiles"),
   };
 }

@@ -10,6 +10,7 @@ import type { CheckDriftInput, ImportDevicesInput } from "../contract/workflows/
 import type { ReadStateInput } from "../contract/workflows/state.ts";
 import type { AddDeviceInput } from "../contract/workflows/inventory.ts";
 import type { RecoverTransactionInput, SaveDeviceInput } from "../contract/workflows/transaction.ts";
+import type { WatchDriftInput } from "../contract/workflows/drift-watch.ts";
 
 interface WorkflowInputs {
   readonly recoverTransaction: RecoverTransactionInput;
@@ -19,6 +20,7 @@ interface WorkflowInputs {
   readonly importDevices: ImportDevicesInput;
   readonly readState: ReadStateInput;
   readonly checkDrift: CheckDriftInput;
+  readonly watchDrift: WatchDriftInput;
   readonly changeService: ChangeServiceInput;
   readonly planAndApply: PlanAndApplyInput;
 }

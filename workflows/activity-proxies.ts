@@ -12,6 +12,7 @@ import type { DeviceReference } from "../contract/device-reference.ts";
 import { FailureType } from "../contract/failure.ts";
 import { TaskQueue, siteQueue } from "../contract/task-queue.ts";
 import type { TransactionTiming } from "../contract/workflows/transaction.ts";
+import type { WatchActivities } from "../contract/workflows/drift-watch.ts";
 
 const TERMINAL: string[] = [
   FailureType.refused,
@@ -83,6 +84,7 @@ const lockWait: ActivityOptions = {
 };
 
 export const graph = proxyActivities<GraphActivities>(control);
+export const watchControl = proxyActivities<WatchActivities>(control);
 export const locks = proxyActivities<LockActivities>(control);
 
 /** The wait for a grant, named in Temporal's UI by what it waits for. */

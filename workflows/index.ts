@@ -10,3 +10,4 @@ export { recoverTransaction } from "./transaction/recover-transaction.ts";
 export { saveDevice } from "./transaction/save-device.ts";
 export { readDevices } from "./read/read-devices.ts";
 export { rollOut } from "./rollout/roll-out.ts";
+export { watchDrift } from "./watch-drift.ts";

@@ -18,7 +18,7 @@ export interface PlanJob {
   readonly paths: readonly string[];
 }
 export type ImportJob = Omit<ImportDevicesInput, "devices"> & { readonly kind: "import" };
-export type DriftJob = Omit<CheckDriftInput, "devices"> & { readonly kind: "drift" };
+export type DriftJob = Omit<CheckDriftInput, "devices"> & { readonly kind: "drift"; readonly isWatch?: true };
 export type StateJob = Omit<ReadStateInput, "devices"> & { readonly kind: "state" };
 export type ReadJob = PlanJob | StateJob | ImportJob | DriftJob;
 

@@ -44,12 +44,13 @@ export async function readSettingsFile(
 }
 
 async function settingsNames(
-  { folder, configFile, profiles }: DataPaths,
+  { folder, configFile, driftWatches, profiles }: DataPaths,
   files: FileOperations,
 ): Promise<ReadonlySet<string>> {
   const config = parseDocument(new TextDecoder().decode(await readIfThere(files, configFile)));
   const paths = [
     configFile,
+    driftWatches,
     ...referencedFiles.parse(config.toJS()).map((path) => resolve(folder, path)),
     ...(await files.list(profiles))
       .filter((name) => /\.(ya?ml|json)$/iu.test(name))

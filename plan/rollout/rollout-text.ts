@@ -1,6 +1,7 @@
 import { deviceRanges } from "../review/device-ranges.ts";
 import { counted } from "../text/value-text.ts";
 import type { Rollout, RolloutCounts } from "./rollout.ts";
+import { durationText } from "../../model/duration.ts";
 
 /** The terms that an approver agrees to, then a line for each batch. */
 export function rolloutLines(rollout: Rollout | undefined): readonly string[] {
@@ -25,11 +26,4 @@ export function rolloutLines(rollout: Rollout | undefined): readonly string[] {
 export function countsText({ devices, applied, failed, batch, batches }: RolloutCounts): string {
   const place = batches === 1 ? "" : `batch ${String(batch)} of ${String(batches)}, `;
   return `${place}${String(applied)} of ${counted(devices, "device")} applied, ${String(failed)} failed`;
-}
-
-function durationText(seconds: number): string {
-  const parts = { h: Math.floor(seconds / 3600), m: Math.floor(seconds / 60) % 60, s: seconds % 60 };
-  return Object.entries(parts)
-    .map(([unit, amount]) => (amount === 0 ? "" : `${String(amount)}${unit}`))
-    .join("");
 }

@@ -20,6 +20,7 @@ import { createLocalTemporal, createTimeSkippingTemporal } from "./temporal.ts";
 import { World } from "./workflow-world.ts";
 import { withBatches } from "../../activities/fleet/run-batch.ts";
 import { admitAll } from "./identity/admit-all.ts";
+import type { WatchActivities } from "../../contract/workflows/drift-watch.ts";
 
 // The SDK loads converters by `require`, which on Node 20 reads TypeScript only with help.
 register();
@@ -28,6 +29,12 @@ Runtime.install({
   logger: new DefaultLogger("ERROR"),
   telemetryOptions: { logging: { forward: {}, filter: "ERROR" } },
 });
+
+/** A watch is named after its device. */
+const watchOfOneDevice: WatchActivities = {
+  watchedDevices: ({ watch }) => Promise.resolve([watch]),
+  deferIfApplying: () => Promise.resolve(false),
+};
 
 export class WorkflowEnvironment {
   readonly temporal: TestWorkflowEnvironment;
@@ -75,7 +82,12 @@ export class WorkflowEnvironment {
       await Worker.create({
         ...base,
         taskQueue: TaskQueue.control,
-        activities: withBatches({ ...admitAll, ...world.graphActivities(), ...world.lockActivities() }),
+        activities: withBatches({
+          ...admitAll,
+          ...watchOfOneDevice,
+          ...world.graphActivities(),
+          ...world.lockActivities(),
+        }),
         maxHeartbeatThrottleInterval: "200ms",
       }),
     ];

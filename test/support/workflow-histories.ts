@@ -213,6 +213,7 @@ const others: Case = async (environment) => {
     empty: "refuse",
   });
   await run(WorkflowName.checkDrift, "drift/s3", { submission: "s3", devices: ["edge-r1", "edge-r2"], actor: "ada" });
+  await run("watchDrift", "watch/default", { watch: "edge-r1" });
   await run(WorkflowName.readState, "state/s6", { submission: "s6", devices: ["edge-r1"], query: {} });
   const change = {
     submission: { kind: "put", document: "edge-r1" },
@@ -236,6 +237,7 @@ const others: Case = async (environment) => {
     "probe-device": "probe/edge-r1",
     "save-device": "save/edge-r1/s1",
     "read-state": "state/s6",
+    "watch-drift": "watch/default",
     "check-drift": "drift/s3",
     "change-service-record": "change/s4",
     "change-service-plan": "change/s5",

@@ -1,6 +1,8 @@
 /** The role `devices`: connects to devices, and keeps all state on the Tenure server. */
 import { Worker } from "@temporalio/worker";
 import { createDeviceActivities } from "../../activities/device/device-activities.ts";
+import { DeviceDocuments } from "../../activities/device/device-documents.ts";
+import { holdSubscriptions } from "../../activities/device/watch/hold-subscriptions.ts";
 import { TaskQueue, siteQueue } from "../../contract/task-queue.ts";
 import { scoped } from "../../contract/temporal-scope.ts";
 import { secretVariable } from "../../runtime/environment.ts";
@@ -26,12 +28,12 @@ export interface DeviceRole {
 const MAX_CALLS = 200;
 
 export async function deviceWorkers(context: RoleContext, role: DeviceRole): Promise<readonly Worker[]> {
-  const { base, registry } = context;
+  const { base, registry, logger, closers } = context;
   const secrets = await openSecrets(context, role);
+  const server = ownerClient(role.link.access);
+  const owner = role.owner ?? server;
   const slots = new DeviceSlots(MAX_CALLS);
-  const activities = withBatches(
-    slots.counted(createDeviceActivities({ registry, secrets, owner: role.owner ?? ownerClient(role.link.access) })),
-  );
+  const activities = withBatches(slots.counted(createDeviceActivities({ registry, secrets, owner })));
   const options = { ...base, activities, shutdownGraceTime: "5s" } as const;
   const unused = { type: "fixed-size", numSlots: 2 } as const;
   const tuner = {
@@ -41,6 +43,8 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
     nexusTaskSlotSupplier: unused,
   };
   const sites = role.sites.length === 0 ? [undefined] : [...new Set(role.sites)];
+  const documents = new DeviceDocuments(owner, secrets);
+  closers.push(holdSubscriptions({ registry, documents, server, logger, sites: sites.map((site) => site ?? "") }));
   const queues = sites.flatMap((site) => [
     { taskQueue: siteQueue(TaskQueue.devices, site), tuner, maxConcurrentActivityTaskPolls: 2 },
     // Never held back by other calls: a confirm has a deadline.

@@ -35,6 +35,8 @@ import { workerToken } from "./server-link.ts";
 import { withBatches } from "../../activities/fleet/run-batch.ts";
 import { localOwner } from "./local-owner.ts";
 import type { OwnerClient } from "../../runtime/owner-client.ts";
+import { WatchService } from "../../api/drift-watch/watch-service.ts";
+import { WatchSchedules } from "../../runtime/temporal/watch-schedules.ts";
 
 export interface StartedServer {
   readonly api: string;
@@ -66,6 +68,14 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     publicUrl: config.auth.publicUrl,
   });
   closers.push(webhooks.close);
+  const watches = new WatchService({
+    store: graph.store,
+    temporal,
+    logger,
+    schedules: new WatchSchedules(context.temporal, scope),
+    referenceOf: (record) => control.referenceOf(record),
+  });
+  closers.push(await watches.start());
   const served = await serveApi({
     store: graph.store,
     temporal,
@@ -80,6 +90,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     providers: config.providers,
     auth: config.auth,
     webhooks: webhooks.queues,
+    watches,
     workerToken: workerToken(),
   });
   closers.push(() => served.close());
@@ -87,7 +98,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     api: served.address,
     scope,
     owner: localOwner(graph.store),
-    createWorker: () => controlWorker(context, { graph, temporal, scope }),
+    createWorker: () => controlWorker(context, { graph, temporal, scope, watches }),
   };
 }
 
@@ -135,18 +146,20 @@ async function openOwnedStore(
 }
 
 interface Control {
+  readonly watches: WatchService;
   readonly graph: Required<GraphActivityOptions>;
   readonly temporal: TemporalPort;
   readonly scope: string;
 }
 
-function controlWorker({ base, config }: RoleContext, { graph, temporal, scope }: Control): Promise<Worker> {
+function controlWorker({ base, config }: RoleContext, { graph, temporal, scope, watches }: Control): Promise<Worker> {
   return Worker.create({
     ...base,
     taskQueue: scoped(scope, TaskQueue.control),
     activities: withBatches({
       ...createGraphActivities(graph),
       ...createAdmissionActivities(graph.store, graph.access),
+      ...watches.activities,
       ...createLockActivities({
         store: graph.store,
         isClosed: async (id) => (await temporal.state(id))?.kind !== "running",

@@ -1,6 +1,6 @@
 import { workflowInfo } from "@temporalio/workflow";
 import type { DriftOutcome } from "../../contract/workflows/observation.ts";
-import { graph, readFrom } from "../activity-proxies.ts";
+import { graph, readFrom, watchControl } from "../activity-proxies.ts";
 import { cutText } from "../../contract/cut-outcomes.ts";
 import { failureWords } from "../failure-words.ts";
 import { recordAnswered, recordSilent } from "../record-reach.ts";
@@ -19,13 +19,13 @@ export function checkDevice(input: DriftJob, device: string): Promise<DriftOutco
     transaction: undefined,
     reads: device,
   };
-  return withLocks(request, () => checkOne(device)).catch((error: unknown): DriftOutcome => {
+  return withLocks(request, () => checkOne(input, device)).catch((error: unknown): DriftOutcome => {
     const words = failureWords(error);
     return { kind: "failed", device, code: words.type, message: cutText(words.message, 300) };
   });
 }
 
-async function checkOne(device: string): Promise<DriftOutcome> {
+async function checkOne({ isWatch }: DriftJob, device: string): Promise<DriftOutcome> {
   try {
     const target = await graph.planTarget({ device, proposal: undefined });
     let outcome: DriftOutcome;
@@ -39,6 +39,13 @@ async function checkOne(device: string): Promise<DriftOutcome> {
       return { kind: "failed", device, code: words.type, message: words.message };
     }
     await recordAnswered(device);
+    if (isWatch && outcome.kind === "drift" && (await watchControl.deferIfApplying({ device })))
+      return {
+        kind: "failed",
+        device,
+        code: "Deferred",
+        message: "a plan is changing the device; it is checked later",
+      };
     if (outcome.kind !== "failed")
       await graph.recordSyncState({
         device,

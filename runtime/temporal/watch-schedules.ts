@@ -1,0 +1,74 @@
+/** The Temporal Schedules of drift watches. */
+import { type Client, ScheduleAlreadyRunning, ScheduleNotFoundError, ServiceError } from "@temporalio/client";
+import type { DriftWatch, ScheduleState } from "../../contract/api/drift-watch.ts";
+import { TaskQueue } from "../../contract/task-queue.ts";
+import { scoped } from "../../contract/temporal-scope.ts";
+import { TemporalUnavailableError } from "../temporal-port.ts";
+import type { TemporalSettings } from "./settings.ts";
+import { withClient } from "./with-client.ts";
+
+export class WatchSchedules {
+  readonly #settings: TemporalSettings;
+  readonly #scope: string;
+
+  constructor(settings: TemporalSettings, scope: string) {
+    this.#settings = settings;
+    this.#scope = scope;
+  }
+
+  /** A new schedule runs at once. `restart` also resumes and runs an existing one. */
+  put({ name, everyMs, jitterMs }: DriftWatch, existing: "restart" | "update"): Promise<void> {
+    const spec = { intervals: [{ every: everyMs }], jitter: jitterMs };
+    // After an outage of Temporal, only the latest missed round is made up for.
+    const policies = { overlap: "SKIP", catchupWindow: everyMs } as const;
+    return this.#call(name, async ({ schedule }, id) => {
+      const action = {
+        type: "startWorkflow" as const,
+        workflowType: "watchDrift",
+        workflowId: id,
+        taskQueue: scoped(this.#scope, TaskQueue.workflows),
+        args: [{ watch: name }],
+      };
+      try {
+        await schedule.create({ scheduleId: id, spec, action, policies, state: { triggerImmediately: true } });
+      } catch (error) {
+        if (!(error instanceof ScheduleAlreadyRunning)) throw error;
+        const handle = schedule.getHandle(id);
+        await handle.update(({ state }) => ({ spec, action, policies, state: existing === "restart" ? {} : state }));
+        if (existing === "restart") await handle.trigger("BUFFER_ONE");
+      }
+    });
+  }
+
+  remove(name: string): Promise<void> {
+    return this.#call(name, ({ schedule }, id) => schedule.getHandle(id).delete().catch(ignoreMissing));
+  }
+
+  describe(name: string): Promise<ScheduleState> {
+    return this.#call(name, async ({ schedule }, id) => {
+      const found = await schedule.getHandle(id).describe().catch(ignoreMissing);
+      if (found === undefined) return { state: "missing" };
+      const { recentActions, runningActions, nextActionTimes } = found.info;
+      const lastRun = recentActions.at(-1)?.takenAt.toISOString();
+      if (found.state.paused) return { state: "paused", lastRun };
+      return {
+        state: runningActions.length > 0 ? "checking" : "active",
+        lastRun,
+        nextRun: nextActionTimes[0]?.toISOString(),
+      };
+    });
+  }
+
+  async #call<T>(name: string, work: (client: Client, id: string) => Promise<T>): Promise<T> {
+    try {
+      return await withClient(this.#settings, (client) => work(client, scoped(this.#scope, `watch/${name}`)));
+    } catch (error) {
+      throw error instanceof ServiceError ? new TemporalUnavailableError(this.#settings.address, error) : error;
+    }
+  }
+}
+
+function ignoreMissing(error: unknown): undefined {
+  if (error instanceof ScheduleNotFoundError) return undefined;
+  throw error;
+}
