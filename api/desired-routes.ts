@@ -25,6 +25,7 @@ import { revisionOf, revisionQuery } from "./revision-query.ts";
 import { deviceNames } from "./views.ts";
 import { configXml } from "./xml-text.ts";
 import { parseDevicePath } from "../services/edits/device-path.ts";
+import { revisionReason } from "./plans/plan-subject.ts";
 
 const showSchema = revisionQuery.extend({
   path: z.string().optional(),
@@ -96,7 +97,9 @@ export function addDesiredRoutes(app: FastifyInstance, context: ApiContext): voi
     handle: async ({ query: { limit, to } }): Promise<readonly RevisionLine[]> => {
       const names = await deviceNames(store);
       const views = await store.revisions({ limit, ...(to === undefined ? {} : { to }) });
-      return views.map((view) => revisionLine(view, names));
+      return Promise.all(
+        views.map(async (view) => ({ ...revisionLine(view, names), why: await revisionReason(store, view.cause) })),
+      );
     },
   });
 
@@ -177,6 +180,7 @@ async function historyLine(
   const seen = evidence.find((each) => each.revision === from);
   return {
     ...{ kind, from, until, item: present?.item, setBy: present?.setBy, time, actor, cause },
+    why: await revisionReason(store, cause),
     evidence: seen === undefined ? undefined : evidenceOf(seen),
   };
 }
@@ -223,7 +227,7 @@ function render(tree: DataTree, form: "goal" | "xml" | "json"): string {
         layout: "indented",
       });
     case "xml":
-      return configXml(carried(dataToXml(withFingerprints(tree))));
+      return configXml(tree.schema, carried(dataToXml(withFingerprints(tree))));
   }
 }
 

@@ -7,7 +7,7 @@ import {
 import { must } from "../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import type { GraphStore } from "../graph/store.ts";
-import { isOpen } from "./views.ts";
+import { FINAL_PLAN_STATES } from "../contract/plan-state.ts";
 import { LRUCache } from "lru-cache";
 import { type SectionCounts, countSection } from "../plan/text/plan-remarks.ts";
 
@@ -39,7 +39,7 @@ export async function sectionFacts(store: GraphStore, digest: string): Promise<S
 /** Ids of the open plans that have a section for the device, or were made for it. */
 export async function plansOf(store: GraphStore, device: DeviceRecord): Promise<readonly string[]> {
   const found: string[] = [];
-  for (const { plan } of (await store.plans()).filter(isOpen)) {
+  for (const { plan } of (await store.plans()).filter(({ state }) => !FINAL_PLAN_STATES.has(state))) {
     const header = await readHeader(store, plan.digest);
     const named = header.scope.kind === "devices" ? header.scope.devices : [];
     // By id too: the device may have had another name when the plan was made.

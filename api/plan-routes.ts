@@ -21,6 +21,7 @@ import { progressOf } from "./plan-progress.ts";
 import { permissionsOf, permissionsShape } from "./start-change.ts";
 import { storeList } from "../graph/documents/stored-list.ts";
 import type { PlanView } from "../graph/reads.ts";
+import { filterPlans, planFilterSchema } from "./plans/plan-filter.ts";
 
 const createSchema = z.strictObject({
   devices: z.array(z.string().min(1)).optional(),
@@ -37,8 +38,9 @@ export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
   route(app, "GET /v1/plans", {
     role: "viewer",
     summary: "List plans",
-    handle: async (): Promise<readonly PlanSummary[]> =>
-      Promise.all((await store.plans()).map((plan) => planLine(context, plan))),
+    query: planFilterSchema,
+    handle: async ({ query }): Promise<readonly PlanSummary[]> =>
+      Promise.all((await filterPlans(store, query)).map((plan) => planLine(context, plan))),
   });
 
   route(app, "POST /v1/plans", {

@@ -10,6 +10,8 @@ import { checkRollout, rolloutSchema } from "./rollout/rollout-request.ts";
 
 /** The members of a request that are `PlanPermissions`. */
 export const permissionsShape = {
+  title: z.string().trim().min(1).max(120).optional(),
+  comment: z.string().trim().min(1).max(1000).optional(),
   unrelated: z.enum(["refuse", "allow"]).optional(),
   managementPath: z.literal("allow").optional(),
   allowDeleteUnmanaged: z.array(z.string().min(1)).max(200).optional(),
@@ -20,7 +22,8 @@ export const permissionsShape = {
 
 export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
   const { unrelated = "refuse", managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout } = request;
-  return { unrelated, managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout };
+  const { title, comment } = request;
+  return { title, comment, unrelated, managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout };
 }
 
 /** The members of a request that are `ChangeOptions`. */

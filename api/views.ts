@@ -11,6 +11,7 @@ import type { ServiceState, ServiceStatus } from "../services/desired-state.ts";
 import { planWindow } from "../graph/plans/stored-plan.ts";
 import { heldText } from "../plan/approval/approval-window.ts";
 import { waitingConditions } from "../services/resources/conditions.ts";
+import { planSubject } from "./plans/plan-subject.ts";
 
 export const IN_SYNC = "InSync";
 
@@ -75,8 +76,12 @@ export function conditionLine(condition: ConditionView): ConditionLine {
 
 export async function planSummary(store: GraphStore, view: PlanView): Promise<PlanSummary> {
   const { plan, state, opened, latest } = view;
+  const { devices, ...subject } = await planSubject(store, plan);
   return {
     plan: plan.plan,
+    ...subject,
+    devices: devices.slice(0, 20),
+    deviceCount: devices.length,
     digest: plan.digest,
     direction: plan.direction,
     policy: plan.policy,

@@ -12,6 +12,7 @@ import type { Evidence, LinkRelation, ServiceLink, ServiceStatus, Setter } from 
 import type { LockRequest, RevisionCause } from "./activities/transaction.ts";
 import type { DevicePhase } from "./messages.ts";
 import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "./plan-state.ts";
+import type { PlanLabel } from "./workflows.ts";
 import type { DeviceView } from "./api/devices.ts";
 import type { RolloutCounts, RolloutRequest } from "../plan/rollout/rollout.ts";
 import type { SubmittedFiles } from "../services/documents/origins.ts";
@@ -86,7 +87,7 @@ export interface ImportRequest extends DevicesRequest {
   readonly empty: "refuse" | "allow";
 }
 /** Permissions that every planning request takes. */
-export interface PlanPermissions extends CheckOptions {
+export interface PlanPermissions extends CheckOptions, PlanLabel {
   readonly unrelated?: "refuse" | "allow" | undefined;
   readonly managementPath?: "allow" | undefined;
   readonly allowDeleteUnmanaged?: readonly string[] | undefined;
@@ -174,6 +175,12 @@ export interface StatusView {
 
 export interface PlanSummary {
   readonly plan: string;
+  readonly title: string;
+  readonly comment?: string | undefined;
+  /** The first 20 names; `deviceCount` counts all. */
+  readonly devices: readonly string[];
+  readonly deviceCount: number;
+  readonly services: readonly string[];
   readonly digest: string;
   readonly direction: PlanDirection;
   readonly policy: TransactionPolicy;
@@ -296,6 +303,8 @@ export interface RevisionLine {
   readonly time: string;
   readonly actor: string;
   readonly cause: RevisionCause;
+  /** The title and comment of its plan or record. */
+  readonly why?: string | undefined;
   readonly devices: readonly string[];
 }
 export type HistoryLine =
@@ -310,6 +319,7 @@ export type HistoryLine =
       readonly actor: string | undefined;
       /** Why the revision exists; undefined where its row was pruned. An import names its observation. */
       readonly cause: RevisionCause | undefined;
+      readonly why?: string | undefined;
       /** What the observation of that revision had to say of the item. */
       readonly evidence: Pick<Evidence, "kind" | "expected" | "found" | "observation" | "services"> | undefined;
     }

@@ -60,7 +60,13 @@ export type Submission =
   /** The inverse of an applied plan, on top of the current desired state. */
   | { readonly kind: "revert"; readonly plan: string };
 
-export interface PlanOptions extends CheckOptions {
+/** The author's words about a plan. They are not part of its digest. */
+export interface PlanLabel {
+  readonly title?: string | undefined;
+  readonly comment?: string | undefined;
+}
+
+export interface PlanOptions extends CheckOptions, PlanLabel {
   readonly policy: TransactionPolicy;
   readonly includeDrift: "include" | "leave";
   readonly unrelated: "refuse" | "allow";

@@ -2,6 +2,7 @@
  * Errors as data. Everything that can be wrong with an input is reported as a list of diagnostics, so that a caller
  * can show all of them at once, match on the code, and print prose last.
  */
+import { visibleText } from "./visible-text.ts";
 
 /** A place in a text that a person wrote: 1-based line and column. */
 export interface SourcePosition {
@@ -73,7 +74,7 @@ export function formatPlace(place: DiagnosticPlace): string {
 export function formatDiagnostic(diagnostic: Diagnostic): string {
   const places = diagnostic.places.map(formatPlace).join(", ");
   const head = `${places === "" ? "" : `${places}: `}${diagnostic.message} [${diagnostic.code}]`;
-  const expected = diagnostic.expected === undefined ? "" : `\n  expected: ${diagnostic.expected}`;
-  const remedy = diagnostic.remedy === undefined ? "" : `\n  try: ${diagnostic.remedy}`;
-  return head + expected + remedy;
+  const expected = diagnostic.expected === undefined ? [] : [`  expected: ${diagnostic.expected}`];
+  const remedy = diagnostic.remedy === undefined ? [] : [`  try: ${diagnostic.remedy}`];
+  return [head, ...expected, ...remedy].map(visibleText).join("\n");
 }

@@ -1,4 +1,5 @@
 /** From "back to revision N" to a proposal: the two states and what lies between them are read, the rules do the rest. */
+import type { Explanation } from "../../services/ownership/explanation.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
@@ -40,10 +41,19 @@ export async function compileRollback(
     schemas: await schemasFor(context, now),
     devices,
   });
-  if (made.kind === "ok") return { state: now, proposal: made.value };
+  if (made.kind === "ok") {
+    const explanations = await Promise.all(made.value.explanations.map((each) => withFirstImport(store, each)));
+    return { state: now, proposal: { ...made.value, explanations } };
+  }
   const [first] = made.diagnostics;
   const head = made.diagnostics.length === 1 ? first?.message : `${String(made.diagnostics.length)} errors`;
   throw new RefusedError(head ?? "refused", made.diagnostics);
+}
+
+async function withFirstImport(store: GraphStore, explanation: Explanation): Promise<Explanation> {
+  if (explanation.kind !== "left-alone" || explanation.reason !== "imported-later") return explanation;
+  const versions = await store.moduleSets(explanation.device);
+  return { ...explanation, importedAt: Math.min(...versions.map(({ from }) => from)) };
 }
 
 async function devicesWritten(

@@ -59,7 +59,6 @@ export function createPlanActivities(
       const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
       if (refusal !== undefined) throw new RefusedError(refusal, []);
       const effects = await effectsOf(context, request);
-      const definitions = await definitionsOf(context, request);
       const approval = requirementOf(context.approvalPolicy, {
         direction: request.direction,
         devices: risks.map(({ name, impact }) => ({ name, impact: IMPACT_CLASSES.filter((each) => each in impact) })),
@@ -78,7 +77,7 @@ export function createPlanActivities(
         approval,
         ...effects,
         ...(await rolloutTerms(context.store, request)),
-        ...(definitions.length === 0 ? {} : { definitions }),
+        ...(await proposalTerms(context, request)),
         ...(unread.length === 0 ? {} : { unread }),
         sections: Object.fromEntries(named.map((each) => [each.name, each.section])),
       });
@@ -163,10 +162,17 @@ async function effectsOf(
   return { ...(affected.length === 0 ? {} : { affected }), ...(instances.length === 0 ? {} : { instances }) };
 }
 
-async function definitionsOf(
+async function proposalTerms(
   context: GraphContext,
   { proposal }: StorePlanRequest,
-): Promise<ProposalDocument["definitions"]> {
-  if (proposal === undefined) return [];
-  return (await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1")).definitions;
+): Promise<Pick<PlanHeader, "definitions" | "importedLater">> {
+  if (proposal === undefined) return {};
+  const { definitions, explanations } = await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
+  const later = explanations.flatMap((each) =>
+    each.kind === "left-alone" && each.importedAt !== undefined ? [[each.name, each.importedAt] as const] : [],
+  );
+  return {
+    ...(definitions.length === 0 ? {} : { definitions }),
+    ...(later.length === 0 ? {} : { importedLater: Object.fromEntries(later) }),
+  };
 }

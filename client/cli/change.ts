@@ -3,12 +3,12 @@ import type { Option } from "commander";
 import type { ChangeOptions, StartedSubmission } from "../../contract/api.ts";
 import type { ProposalDocument } from "../../contract/documents.ts";
 import { ExitCode } from "./exit-code.ts";
-import { exitCodeOfState, openedText } from "./plan-text.ts";
 import { followText, proposalText } from "./proposal-text.ts";
 import type { Session } from "./session.ts";
 import { choice, noWait, option } from "./verb.ts";
 import { waitForSubmission } from "./wait.ts";
 import { type PermissionFlags, permissionFlags, permissions } from "./plan-options.ts";
+import { presentPlan, printStarted } from "./plan/new-plan.ts";
 
 export interface ChangeFlags extends PermissionFlags {
   readonly preview?: true;
@@ -45,18 +45,9 @@ export async function followChange(
   started: StartedSubmission,
   flags: ChangeFlags,
 ): Promise<ExitCode> {
-  if (!flags.wait) {
-    session.result(
-      started,
-      () => `submission ${started.submission}, plan ${started.plan}; watch it: tenure plan watch ${started.plan}`,
-    );
-    return ExitCode.ok;
-  }
+  if (!flags.wait) return printStarted(session, started);
   const view = await waitForSubmission(session, started.submission);
-  if (view.kind === "planned") {
-    session.result({ submission: view.submission, ...view.plan }, () => openedText(view.plan));
-    return exitCodeOfState(view.plan.state);
-  }
+  if (view.kind === "planned") return presentPlan(session, { submission: view.submission, ...view.plan }, flags);
   const proposal = JSON.parse(await session.api.getText(`/documents/${view.proposal}`)) as ProposalDocument;
   const isDone = flags.preview !== true && view.revision === undefined;
   session.result(

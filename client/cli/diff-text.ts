@@ -2,6 +2,7 @@
 import type { DiffView } from "../../contract/api.ts";
 import type { Inconsistency, ServiceStatus } from "../../services/desired-state.ts";
 import { itemText, valueText } from "./words.ts";
+import { linesText } from "./output/terminal-text.ts";
 
 export function diffText(diff: DiffView): string {
   const lines = [
@@ -14,7 +15,7 @@ export function diffText(diff: DiffView): string {
     ...diff.items.map(itemLine),
     ...diff.links.map(linkLine),
   ];
-  return lines.length === 0 ? "no difference\n" : lines.map((line) => `${line}\n`).join("");
+  return lines.length === 0 ? "no difference\n" : linesText(lines);
 }
 
 function definitionLine({ definition, before, after }: DiffView["definitions"][number]): string {

@@ -1,6 +1,6 @@
 import { type PlanDetail, type PlanProgressView } from "../../contract/api.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
-import { exitCodeOfState, nextText, planStateText } from "./plan-text.ts";
+import { decisionText, exitCodeOfState, nextLines, outcomeLines, resultLines } from "./plan-text.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
 import { patiently, tellRetries } from "./wait.ts";
@@ -20,7 +20,13 @@ export async function followPlan(session: Session, plan: string): Promise<ExitCo
     await followProgress(session, `${path}/progress`);
     ended = await patiently(session, () => session.api.get<PlanDetail>(path));
   } while (!FINAL_PLAN_STATES.has(ended.state));
-  session.result(ended, () => `${planStateText(ended)}${nextText(ended)}`);
+  session.result(ended, () => [
+    decisionText(ended),
+    ...resultLines(ended),
+    ...(ended.state === PlanState.stale ? ended.remarks : []),
+    ...outcomeLines(ended.outcomes),
+    ...nextLines(ended),
+  ]);
   return ended.state === PlanState.applied ? ExitCode.ok : exitCodeOfState(ended.state);
 }
 
@@ -36,7 +42,7 @@ async function followProgress(session: Session, path: string): Promise<void> {
 }
 
 function progressText({ devices, counts, waitingFor }: PlanProgressView): string {
-  const waiting = waitingFor === undefined ? "" : `, waits for ${waitingFor}`;
+  const waiting = waitingFor === undefined ? "" : `, waiting for ${waitingFor}`;
   if (counts !== undefined) return `: ${countsText(counts)}${waiting}`;
   const isIdle =
     waiting === "" ? devices.length === 0 : devices.every(({ phase }) => phase === "waiting" || phase === "done");

@@ -14,6 +14,9 @@ interface VerbGroup {
   readonly load: () => Promise<(program: Command, cli: CliRun) => void>;
 }
 
+/** The hidden command that completion scripts call. */
+const COMPLETE = "__complete";
+
 /** In the order in which help lists them. */
 const GROUPS: readonly VerbGroup[] = [
   {
@@ -124,6 +127,10 @@ const GROUPS: readonly VerbGroup[] = [
     words: { path: "write a path in the words of another protocol" },
     load: async () => (await import("./offline/path.ts")).addPath,
   },
+  {
+    words: { completion: "Print a shell completion script" },
+    load: async () => (await import("./completion.ts")).addCompletion,
+  },
 ];
 
 /**
@@ -155,6 +162,10 @@ export async function runCli(argv: readonly string[], terminal: Terminal = proce
       "\nResults go to standard output, everything else to standard error.\nExit codes: 0 ok, 1 refused or failed, 2 usage, 3 drift found, 4 stale.\n",
     );
   await addGroups(program, cli, firstWord(argv));
+  if (argv[0] === COMPLETE) {
+    await (await import("./completion.ts")).complete(program, argv.slice(1), terminal);
+    return ExitCode.ok;
+  }
   try {
     if (argv.length === 0) program.help({ error: true });
     await program.parseAsync([...argv], { from: "user" });
@@ -179,7 +190,7 @@ async function addGroups(program: Command, cli: CliRun, word: string | undefined
 /** `tenure help WORD` is about that word. */
 function firstWord(argv: readonly string[]): string | undefined {
   const [first, second] = argv.filter((each) => !each.startsWith("-"));
-  return first === "help" ? second : first;
+  return first === "help" || first === COMPLETE ? second : first;
 }
 
 function readVersion(): string {

@@ -13,9 +13,6 @@ import type { ScopeReport } from "../../plan/device/scope-report.ts";
 import { shellWord } from "../../plan/device/scope-text.ts";
 import { findingPaths, isUndecided } from "../../plan/finding.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
-import { describeFinding } from "../../plan/text/finding-text.ts";
-import { operationLines } from "../../plan/text/operation-text.ts";
-import { visibleText } from "../../plan/text/value-text.ts";
 import type { ImportReport } from "../../services/ownership/import-report.ts";
 import { ExitCode } from "./exit-code.ts";
 import { importReportLines } from "./import-text.ts";
@@ -24,6 +21,9 @@ import type { Session } from "./session.ts";
 import { table } from "./table.ts";
 import { type CliRun, addVerb, deviceSelection, noWait, option } from "./verb.ts";
 import { waitForRun } from "./wait.ts";
+import { nestedDiff } from "../../plan/review/nested-diff.ts";
+import { findingNote } from "../../plan/review/notes.ts";
+import { type TextLine, diffText, paragraphs } from "../../plan/review/review-text.ts";
 
 interface SelectionOptions {
   readonly all?: true;
@@ -57,15 +57,11 @@ export function addObserve(program: Command, cli: CliRun): void {
       const named = await withNames(session, outcomes);
       const details = await Promise.all(named.map((each) => importDetails(session, each, request.mode)));
       session.result({ run, outcomes: named }, () =>
-        [
-          table(
-            ["device", "outcome", "detail"],
-            named.map((each) => importRow(each, request.mode)),
-            "no devices",
-          ),
-          ...details.flat(),
-          ...scopeDetails(named, "import"),
-        ].join("\n"),
+        paragraphs([
+          outcomeTable(named.map((each) => importRow(each, request.mode))),
+          details.flat(),
+          scopeDetails(named, "import"),
+        ]),
       );
       return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
     },
@@ -83,16 +79,16 @@ export function addObserve(program: Command, cli: CliRun): void {
       const named = await withNames(session, outcomes);
       const details = await Promise.all(named.map((each) => driftDetails(session, each)));
       session.result({ run, outcomes: named }, () =>
-        [
-          table(["device", "outcome", "detail"], named.map(driftRow), "no devices"),
-          ...scopeDetails(named, "drift"),
-          ...details.flat(),
-        ].join("\n"),
+        paragraphs([outcomeTable(named.map(driftRow)), scopeDetails(named, "drift"), ...details]),
       );
       if (outcomes.some((outcome) => outcome.kind === "drift")) return ExitCode.drift;
       return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
     },
   });
+}
+
+function outcomeTable(rows: readonly (readonly string[])[]): readonly string[] {
+  return table(["device", "outcome", "detail"], rows, "no devices").trimEnd().split("\n");
 }
 
 const SHOWN_OPERATIONS = 20;
@@ -101,7 +97,7 @@ const SHOWN_OPERATIONS = 20;
 async function driftDetails(
   session: Session,
   outcome: DriftOutcome & { readonly name: string },
-): Promise<readonly string[]> {
+): Promise<readonly TextLine[]> {
   if (outcome.kind !== "drift") return [];
   const section = await session.api.getText(`/documents/${outcome.section}`).then(
     (text) => JSON.parse(text) as Pick<PlanSection, "operations" | "findings">,
@@ -109,13 +105,13 @@ async function driftDetails(
     () => undefined,
   );
   const operations = section?.operations ?? [];
-  const lines = operations.slice(0, SHOWN_OPERATIONS).flatMap((operation) => operationLines(operation));
+  const lines = diffText(nestedDiff(operations.slice(0, SHOWN_OPERATIONS)));
   const more = operations.length - SHOWN_OPERATIONS;
   return [
-    ...(lines.length === 0 ? [] : [`${outcome.name} would be brought back by`, ...lines.map((line) => `  ${line}`)]),
+    ...(lines.length === 0 ? [] : [`${outcome.name}: changes that would restore the desired configuration`, ...lines]),
     ...(more > 0 ? [`  and ${more} more`] : []),
     ...recordedLines(operations),
-    ...(section?.findings ?? []).filter(isUndecided).map((finding) => `  ${describeFinding(finding, "enforce")}`),
+    ...(section?.findings ?? []).filter(isUndecided).map((finding) => `  ${findingNote(finding).text}`),
     ...nextSteps(outcome.name, operations.length, section?.findings ?? []),
   ];
 }
@@ -142,7 +138,7 @@ function nextSteps(device: string, operations: number, findings: PlanSection["fi
       finding.kind === "unmanaged"
         ? `next: activate it on the device, or run: tenure plan create --device ${device} --direction accept`
         : `${create} enforce (or accept)`;
-    return findingPaths(finding).map((path) => visibleText(`${step} --path ${shellWord(path)}`));
+    return findingPaths(finding).map((path) => `${step} --path ${shellWord(path)}`);
   });
 }
 

@@ -21,6 +21,8 @@ export interface PlanDocuments {
   readonly sections: readonly PlanSection[];
 }
 
+const PARALLEL_READS = 16;
+
 type ReadText = (digest: string) => Promise<string>;
 
 /**
@@ -29,9 +31,13 @@ type ReadText = (digest: string) => Promise<string>;
  */
 async function readDocuments(plan: string, digest: string, read: ReadText): Promise<PlanDocuments> {
   const header = proven(parseHeaderDocument, digest, await read(digest));
-  const sections = await Promise.all(
-    Object.values(header.sections).map(async (each) => proven(parseSectionDocument, each, await read(each))),
-  );
+  const sections: PlanSection[] = [];
+  for (const unread = Object.values(header.sections); unread.length > 0; ) {
+    const batch = unread.splice(0, PARALLEL_READS);
+    sections.push(
+      ...(await Promise.all(batch.map(async (each) => proven(parseSectionDocument, each, await read(each))))),
+    );
+  }
   return { plan, digest, header, sections };
 }
 

@@ -2,17 +2,23 @@
 import type { Option } from "commander";
 import type { PlanPermissions } from "../../contract/api.ts";
 import { type CheckFlags, checkFlags, checkOptions } from "./health/check-flags.ts";
-import { option, repeated, time, duration } from "./verb.ts";
+import type { PlanLabel } from "../../contract/workflows.ts";
+import type { NewPlanFlags } from "./plan/new-plan.ts";
+import { choice, option, repeated, time, duration } from "./verb.ts";
 import { rolloutFlags, rolloutOf } from "./rollout/rollout-flags.ts";
 import type { RolloutRequest } from "../../plan/rollout/rollout.ts";
 
-export interface PermissionFlags extends CheckFlags, RolloutRequest {
+export interface PermissionFlags extends PlanLabel, NewPlanFlags, CheckFlags, RolloutRequest {
   readonly allowUnrelated?: true;
   readonly allowManagementPath?: true;
   readonly allowDeleteUnmanaged?: readonly string[];
 }
 
 export const permissionFlags = (): readonly Option[] => [
+  option("--apply", "show the plan, then ask for approval").conflicts(["preview", "record", "wait", "json"]),
+  option("--title <text>", "title of the plan (default: a summary of the change)"),
+  option("--comment <text>", "reason for the change, shown in the plan and in history"),
+  choice("--as <form>", "how to show the plan", ["text", "markdown"]).conflicts(["preview", "record"]),
   option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
   option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
   repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),
@@ -25,6 +31,8 @@ export function permissions(flags: PermissionFlags): PlanPermissions {
   return {
     ...(flags.allowUnrelated === true ? { unrelated: "allow" } : {}),
     ...(flags.allowManagementPath === true ? { managementPath: "allow" } : {}),
+    title: flags.title,
+    comment: flags.comment,
     allowDeleteUnmanaged: flags.allowDeleteUnmanaged,
     ...checkOptions(flags),
     rollout: rolloutOf(flags),

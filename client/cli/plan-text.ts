@@ -1,79 +1,85 @@
-import type { PlanDetail, PlanOutcome, PlanSummary } from "../../contract/api.ts";
+import type { DecisionAnswer, PlanApproval, PlanDetail, PlanOutcome, PlanSummary } from "../../contract/api.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { ExitCode } from "./exit-code.ts";
-import type { SavedPlan } from "./plan-file.ts";
 import { table } from "./table.ts";
 import { timeText } from "./words.ts";
-import { visibleText } from "../../plan/text/value-text.ts";
-import { compareText } from "../../model/compare-text.ts";
+import { counted, namesText } from "../../plan/text/value-text.ts";
+import { compareNames, deviceRanges } from "../../plan/review/device-ranges.ts";
+import { groupBy } from "../../plan/review/group-by.ts";
 
 export function planTable(plans: readonly PlanSummary[], empty: string): string {
   const rows = plans.map((plan) => [
     plan.plan,
     plan.staleBecause === undefined ? plan.state : `${plan.state} (stale)`,
-    plan.direction,
-    plan.policy,
-    String(plan.operations),
+    plan.title,
+    plan.deviceCount > plan.devices.length ? counted(plan.deviceCount, "device") : deviceRanges(plan.devices),
+    plan.services.length === 0 ? "" : namesText(plan.services),
     plan.author,
     timeText(plan.since),
-    visibleText(plan.waitsFor ?? ""),
+    plan.waitsFor ?? "",
   ]);
-  return table(["plan", "state", "direction", "policy", "operations", "author", "since", "waits for"], rows, empty);
+  return table(["plan", "state", "title", "devices", "services", "author", "since", "waiting for"], rows, empty);
 }
 
-/** What a fresh plan asks of its reader. */
-export function openedText(plan: PlanDetail): string {
-  const what =
-    plan.direction === "accept" ? "desired state takes what the device has" : `${plan.operations} operation(s)`;
-  const head = `plan ${plan.plan}: ${what}, ${plan.state}\ndigest ${plan.digest}\n`;
-  if (plan.state === PlanState.applied)
-    return `${head}there is nothing to do; what it leaves alone, and why: tenure plan show ${plan.plan}\n`;
-  if (plan.state !== PlanState.waiting) return `${head}${plan.reason ?? ""}\n${nextText(plan)}`;
-  return `${head}${remarkText(plan)}waits for ${plan.waitsFor ?? "approval"}\nread it:    tenure plan show ${plan.plan}\n${nextText(plan)}`;
+/** A stale per-device plan can still apply to its other devices. */
+export function canApprove({ state, staleBecause, policy, deviceCount }: PlanSummary): boolean {
+  return state === PlanState.waiting && (staleBecause === undefined || (policy === "per-device" && deviceCount > 1));
 }
 
-function remarkText({ remarks }: PlanDetail): string {
-  return remarks.map((remark) => `note: ${visibleText(remark)}\n`).join("");
+export function approveLines({ plan, digest }: Pick<PlanSummary, "plan" | "digest">): readonly string[] {
+  return ["To approve:", `  tenure plan approve ${plan} --digest ${digest}`];
 }
 
-export function approveText({ plan, digest }: Pick<PlanSummary, "plan" | "digest">): string {
-  return `approve it: tenure plan approve ${plan} --digest ${digest}\n`;
+export function nextLines(plan: PlanDetail): readonly string[] {
+  const next = (plan.next ?? []).map(({ purpose, command }) => `To ${purpose}: ${command}`);
+  return [...next, ...(canApprove(plan) ? approveLines(plan) : [])];
 }
 
-/** The commands that the reader can run now. An all-or-nothing plan that is stale does not ask for approval. */
-export function nextText(plan: PlanDetail): string {
-  const next = (plan.next ?? []).map(({ purpose, command }) => `To ${purpose}: ${command}\n`).join("");
-  const canApply =
-    plan.staleBecause === undefined || (plan.policy === "per-device" && Object.keys(plan.sections).length > 1);
-  return plan.state === PlanState.waiting && canApply ? `${next}${approveText(plan)}` : next;
+export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string {
+  if (waitsFor === undefined) return `Plan ${plan} is ${state}.`;
+  return `Plan ${plan} is ${state === PlanState.waiting ? "waiting:" : `${state}, waiting for`} ${waitsFor}.`;
 }
 
-/** What a saved plan says of itself; what became of it since only its owner knows. */
-export function savedPlanText({ plan, digest, author, opened }: SavedPlan): string {
-  return `plan ${plan}, saved\nmade by ${author} at ${timeText(opened)}\ndigest ${digest}\n`;
+export function createdText({ author, opened }: Pick<PlanSummary, "author" | "opened">): string {
+  return `Created by ${author}, ${timeText(opened)}.`;
 }
 
-/** State, people and outcomes of a plan: what stands outside the digest. */
-export function planStateText(plan: PlanDetail): string {
-  const reason = plan.reason === undefined ? "" : `: ${plan.reason}`;
-  const lines = [
-    `plan ${plan.plan} is ${plan.state} since ${timeText(plan.since)}${reason}`,
-    ...(plan.waitsFor === undefined ? [] : [`waits for ${plan.waitsFor}`]),
-    `made by ${plan.author} at ${timeText(plan.opened)}`,
-    `digest ${plan.digest}`,
+/** The facts outside the digest. Comments are quoted, so that none reads as a fact. */
+export function stateLines(plan: PlanDetail): readonly string[] {
+  const until = plan.state === PlanState.held ? undefined : plan.window?.until;
+  return [
+    `${createdText(plan)} ${stateText(plan)}`,
+    ...(plan.comment === undefined ? [] : [`Comment: ${JSON.stringify(plan.comment)}`]),
     ...(plan.follows === undefined
       ? []
-      : [`${plan.followsAs === "revert" ? "reverts" : "follows"} plan ${plan.follows}`]),
-    ...(plan.window?.until === undefined || plan.state === PlanState.held
-      ? []
-      : [`approval valid until ${timeText(plan.window.until)}`]),
-    ...(plan.revision === undefined ? [] : [`revision ${plan.revision}`]),
-    ...plan.approvals.map(
-      (each) =>
-        `${each.kind} (${each.what}) by ${each.actor} at ${timeText(each.time)}${each.message === undefined ? "" : `: ${each.message}`}`,
-    ),
+      : [`${plan.followsAs === "revert" ? "Reverts" : "Replaces"} plan ${plan.follows}.`]),
+    ...plan.approvals.map(approvalText),
+    ...(until === undefined ? [] : [`The approval expires at ${timeText(until)}.`]),
+    ...resultLines(plan),
   ];
-  return `${lines.map(visibleText).join("\n")}\n${remarkText(plan)}${plan.outcomes.length === 0 ? "" : outcomeText(plan.outcomes)}`;
+}
+
+function stateText({ state, waitsFor, since, approvals }: PlanDetail): string {
+  if (waitsFor === undefined) return `State: ${state} since ${timeText(since)}.`;
+  if (state !== PlanState.waiting) return `State: ${state}, waiting for ${waitsFor}.`;
+  return approvals.some(({ kind }) => kind === "approval")
+    ? `Waiting for approval: ${waitsFor}.`
+    : "Waiting for approval.";
+}
+
+function approvalText({ kind, what, actor, time, message }: PlanApproval): string {
+  const by = `by ${actor}, ${timeText(time)}`;
+  if (kind === "refusal") return `Refused: ${what} ${by}: ${message ?? ""}`;
+  return message === undefined ? `Approved ${by}.` : `Approved ${by}: ${JSON.stringify(message)}`;
+}
+
+/** A reason that only repeats a device's error is left to that device's line. */
+export function resultLines({ reason, revision, outcomes }: PlanDetail): readonly string[] {
+  const isRepeated = outcomes.some(({ name, message }) => reason === message || reason === `${name}: ${message ?? ""}`);
+  return [
+    ...(reason === undefined || isRepeated ? [] : [`Reason: ${reason}`]),
+    ...(revision === undefined ? [] : [`Recorded as revision ${revision}.`]),
+  ];
 }
 
 const DEVICE_STATES: Readonly<Record<Exclude<PlanOutcome["kind"], "applied">, string>> = {
@@ -84,18 +90,31 @@ const DEVICE_STATES: Readonly<Record<Exclude<PlanOutcome["kind"], "applied">, st
   unknown: "may or may not hold the change",
 };
 
-export function outcomeText(outcomes: readonly PlanOutcome[]): string {
-  const lines = [...outcomes]
-    .sort((a, b) => compareText(a.name, b.name))
-    .flatMap((each) => [
-      `device ${each.name}: ${each.kind}${each.message === undefined ? "" : `, ${each.message}`}`,
-      ...(each.kind === "applied" ? [] : [`  state: ${DEVICE_STATES[each.kind]}`]),
-      ...(each.warnings ?? []).map((warning) => `  warning: ${warning}`),
-      ...each.differences.map(
-        ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,
-      ),
-    ]);
-  return lines.map((line) => `${visibleText(line)}\n`).join("");
+/** Beyond this many, devices with the same outcome share their lines. */
+const MOST_REPEATS = 5;
+
+export function outcomeLines(outcomes: readonly PlanOutcome[]): readonly string[] {
+  const sorted = [...outcomes].sort((a, b) => compareNames(a.name, b.name));
+  return groupBy(sorted, (each) => deviceLines("", each).join("\n")).flatMap((group) =>
+    group.length > MOST_REPEATS
+      ? deviceLines(`devices ${deviceRanges(group.map(({ name }) => name))}`, group[0])
+      : group.flatMap((each) => deviceLines(`device ${each.name}`, each)),
+  );
+}
+
+function deviceLines(
+  label: string,
+  { name, kind, message, warnings = [], differences }: PlanOutcome,
+): readonly string[] {
+  const detail = message?.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;
+  return [
+    `${label}: ${kind}${detail === undefined ? "" : `, ${detail}`}`,
+    ...(kind === "applied" ? [] : [`  state: ${DEVICE_STATES[kind]}`]),
+    ...warnings.map((warning) => `  warning: ${warning}`),
+    ...differences.map(
+      ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,
+    ),
+  ];
 }
 
 const BAD: ReadonlySet<PlanState> = new Set([

@@ -1,33 +1,16 @@
-import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import type {
   ApprovePlanRequest,
   CreatePlanRequest,
   DecidePlanRequest,
   DecisionAnswer,
-  DeviceRequests,
-  PlanDetail,
-  PlanSummary,
   StartedSubmission,
 } from "../../contract/api.ts";
-import { PlanState } from "../../contract/plan-state.ts";
-import { PROTOCOL_FORMS, type ProtocolForm } from "../../plan/render/protocol-form.ts";
-import { summarisePlan } from "../../plan/text/summarise-plan.ts";
-import { CliError, usageError } from "../cli-error.ts";
+import { usageError } from "../cli-error.ts";
 import { ExitCode } from "./exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
-import { type PlanDocuments, fetchPlan, loadPlan, savePlan } from "./plan-file.ts";
-import {
-  approveText,
-  exitCodeOfState,
-  nextText,
-  openedText,
-  planStateText,
-  planTable,
-  savedPlanText,
-} from "./plan-text.ts";
+import { savePlan } from "./plan-file.ts";
 import type { Session } from "./session.ts";
-import { printRequests } from "./request-text.ts";
 import { type CliRun, addVerb, argument, choice, noWait, option, repeated } from "./verb.ts";
 import { waitForPlan } from "./wait.ts";
 import { addPlanFollowUps } from "./plan-follow-up.ts";
@@ -39,7 +22,8 @@ import {
   waitForDevices,
   windowFlags,
 } from "./plan-options.ts";
-import { writeWarnings } from "../../plan/text/write-text.ts";
+import { approvePlan, presentPlan, printDecision, printStarted } from "./plan/new-plan.ts";
+import { addPlanReads } from "./plan/read-commands.ts";
 
 interface CreateOptions extends PermissionFlags {
   readonly device?: readonly string[];
@@ -48,11 +32,6 @@ interface CreateOptions extends PermissionFlags {
   readonly policy?: "all-or-nothing" | "per-device";
   readonly out?: string;
   readonly wait: boolean;
-}
-interface ShowOptions {
-  readonly as: "text" | "json" | ProtocolForm;
-  readonly observation?: string;
-  readonly out?: string;
 }
 interface ApproveOptions extends StartFlags {
   readonly digest: string;
@@ -92,37 +71,7 @@ export function addPlan(program: Command, cli: CliRun): void {
     run: ({ session, options }) => create(session, options),
   });
 
-  addVerb(plan, cli, {
-    usage: "list",
-    summary: "All plans, in the order in which they were made.",
-    examples: ["tenure plan list"],
-    run: async ({ session }) => {
-      const plans = await session.api.get<readonly PlanSummary[]>("/plans");
-      session.result(plans, () => planTable(plans, "no plans"));
-      return ExitCode.ok;
-    },
-  });
-
-  addVerb<ShowOptions>(plan, cli, {
-    usage: "show <plan>",
-    summary: "A plan, or a plan file: operations with cause and impact, what stays and why, the digest.",
-    examples: [
-      "tenure plan show p-abcdefgh",
-      "tenure plan show p-abcdefgh --as gnmi",
-      "tenure plan show p-abcdefgh --observation r1",
-      "tenure plan show r1.plan",
-    ],
-    options: [
-      choice(
-        "--as <form>",
-        "text for people, json, or how the operations read in a protocol, whatever the devices speak",
-        ["text", "json", ...PROTOCOL_FORMS],
-      ).default("text"),
-      option("--observation <device>", "what was read of this device when the plan was made"),
-      option("--out <file>", "save the plan to a file"),
-    ],
-    run: ({ session, args, options }) => show(session, argument(args, 0), options),
-  });
+  addPlanReads(plan, cli);
 
   addVerb(plan, cli, {
     usage: "watch <plan>",
@@ -158,10 +107,7 @@ export function addPlan(program: Command, cli: CliRun): void {
         waitForDevices: options.waitForDevices,
         ...(options.comment === undefined ? {} : { comment: options.comment }),
       };
-      const answer = await session.api.post<DecisionAnswer>(`/plans/${encodeURIComponent(id)}/approve`, request);
-      if (answer.notice !== undefined) session.remark(answer.notice);
-      // Who waits for other people may wait for days: the plan says for whom, and goes on by itself.
-      return options.wait && answer.state === PlanState.applying ? followPlan(session, id) : decided(session, answer);
+      return approvePlan(session, id, { request, wait: options.wait });
     },
   });
 
@@ -175,7 +121,7 @@ export function addPlan(program: Command, cli: CliRun): void {
       const answer = await session.api.post<DecisionAnswer>(`/plans/${encodeURIComponent(id)}/apply`, {
         waitForDevices: options.waitForDevices,
       });
-      return options.wait ? followPlan(session, id) : decided(session, answer);
+      return options.wait ? followPlan(session, id) : printDecision(session, answer);
     },
   });
 
@@ -200,16 +146,10 @@ export function addPlan(program: Command, cli: CliRun): void {
         const request: DecidePlanRequest = options.comment === undefined ? {} : { comment: options.comment };
         const path = `/plans/${encodeURIComponent(argument(args, 0))}/${verb}`;
         const answer = await session.api.post<DecisionAnswer>(path, request);
-        return verb === "cancel" ? cancelled(session, answer) : decided(session, answer);
+        return verb === "cancel" ? cancelled(session, answer) : printDecision(session, answer);
       },
     });
   }
-}
-
-function decided(session: Session, answer: DecisionAnswer): ExitCode {
-  const waiting = answer.waitsFor === undefined ? "" : `, waits for ${answer.waitsFor}`;
-  session.result(answer, () => `plan ${answer.plan} is ${answer.state}${waiting}`);
-  return ExitCode.ok;
 }
 
 /** The answer to a cancel has the state in which it was taken; what that state leaves behind is put away after it. */
@@ -235,64 +175,10 @@ async function create(session: Session, options: CreateOptions): Promise<ExitCod
     ...(options.policy === undefined ? {} : { policy: options.policy }),
   };
   const started = await session.api.post<StartedSubmission>("/plans", request);
-  if (!options.wait) {
-    session.result(started, () => `plan ${started.plan}; watch it: tenure plan watch ${started.plan}`);
-    return ExitCode.ok;
-  }
+  if (!options.wait) return printStarted(session, started);
   const plan = await waitForPlan(session, started.submission);
-  // First what there is now: a file that cannot be written does not undo the plan.
-  session.result({ submission: started.submission, ...plan }, () => openedText(plan));
+  // Shown first: a file that cannot be written does not undo the plan.
+  const code = await presentPlan(session, { submission: started.submission, ...plan }, options);
   if (options.out !== undefined) await savePlan(session, plan, options.out);
-  return exitCodeOfState(plan.state);
-}
-
-async function show(session: Session, name: string, options: ShowOptions): Promise<ExitCode> {
-  const form = PROTOCOL_FORMS.find((each) => each === options.as);
-  if (existsSync(name)) {
-    const documents = await loadPlan(name);
-    if (form !== undefined || options.observation !== undefined) {
-      throw new CliError({
-        code: "needs-owner",
-        message: "a plan file holds neither the device's modules nor what was observed; ask where the plan was made",
-        remedy: `tenure plan show ${documents.plan}${form === undefined ? "" : ` --as ${form}`}`,
-      });
-    }
-    printPlan(session, { documents, state: savedPlanText(documents) }, options);
-    return ExitCode.ok;
-  }
-  if (/[./\\]/u.test(name)) throw new CliError({ code: "no-file", message: `there is no plan file ${name}` });
-  const path = `/plans/${encodeURIComponent(name)}`;
-  if (options.observation !== undefined) {
-    const content = await session.api.getText(`${path}/observations/${encodeURIComponent(options.observation)}`);
-    session.result(JSON.parse(content) as object, () => JSON.stringify(JSON.parse(content), undefined, 2));
-    return ExitCode.ok;
-  }
-  if (form !== undefined)
-    return printRequests(session, form, await session.api.get<readonly DeviceRequests[]>(`${path}/as/${form}`));
-  const detail = await session.api.get<PlanDetail>(path);
-  const documents = await fetchPlan(session, detail.plan, detail.digest);
-  if (options.out !== undefined) await savePlan(session, detail, options.out);
-  // The plan text ends with these.
-  const warnings = writeWarnings(documents.sections);
-  const remarks = detail.remarks.filter((remark) => !warnings.includes(remark));
-  printPlan(session, { documents, detail, state: planStateText({ ...detail, remarks }) }, options);
-  return ExitCode.ok;
-}
-
-interface ShownPlan {
-  readonly documents: PlanDocuments;
-  readonly detail?: PlanDetail;
-  /** What stands outside the digest, for people. */
-  readonly state: string;
-}
-
-function printPlan(session: Session, { documents, detail, state }: ShownPlan, options: ShowOptions): void {
-  const { plan, digest, header, sections } = documents;
-  const value = { ...detail, plan, digest, header, sectionDocuments: sections };
-  session.result(value, () => {
-    if (options.as === "json") return JSON.stringify(value, undefined, 2);
-    // A long plan ends where its reader decides.
-    const next = detail === undefined ? approveText({ plan, digest }) : nextText(detail);
-    return `${state}\n${summarisePlan(header, sections)}${next === "" ? "" : `\n${next}`}`;
-  });
+  return code;
 }

@@ -1,4 +1,5 @@
 import type { OutputForm, Terminal } from "./terminal.ts";
+import { visibleText } from "../../model/visible-text.ts";
 
 /** How far long work is, on standard error: one live line on a terminal, a line for each change elsewhere, nothing under `--json`. */
 export interface Progress {
@@ -17,7 +18,8 @@ export function createProgress(terminal: Terminal, form: OutputForm): Progress {
   let live = false;
   const told = new Set<string>();
   return {
-    show: (text) => {
+    show: (given) => {
+      const text = visibleText(given);
       if (form === "json" || text === shown) return;
       shown = text;
       if (terminal.errIsTerminal) {
@@ -35,7 +37,7 @@ export function createProgress(terminal: Terminal, form: OutputForm): Progress {
       if (live) terminal.err(ERASE_LINE);
       live = false;
       shown = undefined;
-      terminal.err(`${text}\n`);
+      terminal.err(`${visibleText(text)}\n`);
     },
     clear: () => {
       if (live) terminal.err(ERASE_LINE);

@@ -3,6 +3,8 @@ import { compareText } from "../../model/compare-text.ts";
 import type { Explanation } from "../../services/ownership/explanation.ts";
 import { setByText, valueText } from "./words.ts";
 import { placementText } from "../../services/ownership/list-order.ts";
+import { linesText } from "./output/terminal-text.ts";
+import { importedLaterText } from "../../plan/review/header-review.ts";
 
 /** A proposal as a person reads it: by device what is set, goes and stays, and why. */
 export function proposalText(proposal: ProposalDocument): string {
@@ -31,7 +33,7 @@ export function proposalText(proposal: ProposalDocument): string {
   if (proposal.moreFindings !== undefined)
     lines.push(`and ${String(proposal.moreFindings)} more rules of the devices' modules that this would break`);
   if (explained.length === 0) lines.push("no item changes");
-  return `${lines.join("\n")}\n`;
+  return linesText(lines);
 }
 
 /** A rule that the proposal would break, in a line. */
@@ -103,9 +105,9 @@ export function explanationText(each: Explanation): string {
       return `@ ${each.path}: ${each.service} ${verb} it ${how}`;
     }
     case "left-alone":
-      return each.reason === "removed"
-        ? `= device ${each.name} was removed since: left alone`
-        : `= device ${each.name} was first imported later: left alone`;
+      return each.importedAt === undefined
+        ? `= device ${each.name} has been removed and is not changed`
+        : `Warning: ${importedLaterText(each.name, each.importedAt)}`;
   }
 }
 

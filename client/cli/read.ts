@@ -7,6 +7,8 @@ import { table } from "./table.ts";
 import { type AtRevisionOptions, type CliRun, addVerb, argument, atRevision, choice } from "./verb.ts";
 import { diffText } from "./diff-text.ts";
 import { causeText, instantText, itemText, setByText } from "./words.ts";
+import { printDocument } from "./output/terminal-text.ts";
+import { deviceRanges } from "../../plan/review/device-ranges.ts";
 
 interface ShowOptions extends AtRevisionOptions {
   readonly as: "goal" | "xml" | "json";
@@ -39,8 +41,9 @@ export function addRead(program: Command, cli: CliRun): void {
           () => text,
         );
       } else {
-        // Into a file or a pipe go the bytes that the digest is of; only a reader gets a final newline.
-        session.terminal.out(session.terminal.outIsTerminal && !text.endsWith("\n") ? `${text}\n` : text);
+        // A pipe gets the goal file's exact bytes, which its digest covers.
+        const isIndented = options.as === "goal" && session.terminal.outIsTerminal;
+        printDocument(session.terminal, isIndented ? JSON.stringify(JSON.parse(text), undefined, 2) : text);
       }
       return ExitCode.ok;
     },
@@ -58,8 +61,8 @@ export function addRead(program: Command, cli: CliRun): void {
           String(each.revision),
           instantText(each.time),
           each.actor,
-          causeText(each.cause),
-          each.devices.join(" "),
+          causeText(each.cause, each.why),
+          deviceRanges(each.devices),
         ]);
         session.result(revisions, () => table(["revision", "time", "actor", "cause", "devices"], rows, "no revisions"));
         return ExitCode.ok;
@@ -157,7 +160,7 @@ function historyRow(line: HistoryLine): readonly string[] {
     item === undefined ? "deleted" : itemText(item),
     setByText(setBy),
     [
-      ...(cause === undefined ? [] : [causeText(cause)]),
+      ...(cause === undefined ? [] : [causeText(cause, line.why)]),
       ...(evidence === undefined ? [] : [evidenceText(evidence)]),
     ].join("; "),
   ];

@@ -10,7 +10,7 @@ import { CONDITION_HEADS, conditionRow, valueText } from "./words.ts";
 import { type DirectoryOptions, readServiceFiles } from "./changes/service-files.ts";
 import { reportWarnings } from "./offline/findings.ts";
 import { requirementText } from "../../services/ownership/list-order.ts";
-import { visibleText } from "../../plan/text/value-text.ts";
+import { linesText } from "./output/terminal-text.ts";
 
 export function addService(program: Command, cli: CliRun): void {
   const service = program.command("service").description("put, remove, pause, compile and show network services");
@@ -130,7 +130,7 @@ function serviceText(detail: ServiceDetail): string {
   const head = [
     `service ${detail.name}, definition ${definitionText(detail)}, put in revision ${detail.revision}`,
     `targets ${detail.targets.join(", ")}`,
-    ...(detail.origin === undefined ? [] : [`origin ${visibleText(detail.origin)}`]),
+    ...(detail.origin === undefined ? [] : [`origin ${detail.origin}`]),
     `parameters ${JSON.stringify(detail.parameters)}`,
     `status ${statusText(detail)}`,
     ...(detail.status.kind === "inconsistent"
@@ -146,7 +146,7 @@ function serviceText(detail: ServiceDetail): string {
     requirementText(link) ?? valueText(link.value),
     link.scope,
   ]);
-  return `${head.join("\n")}\n\n${table(["device", "relation", "path", "required", "scope"], rows, "no items")}${conditions}`;
+  return `${linesText(head)}\n${table(["device", "relation", "path", "required", "scope"], rows, "no items")}${conditions}`;
 }
 
 function inconsistencyText(inconsistency: Inconsistency): string {

@@ -1,4 +1,5 @@
 import { formatDiagnostic } from "../../model/diagnostic.ts";
+import type { TextLine } from "../../plan/review/review-text.ts";
 import { localActor } from "../../runtime/local-actor.ts";
 import { defaultDataFolder } from "../../runtime/paths.ts";
 import { type ApiClient, createApiClient } from "../api-client.ts";
@@ -6,6 +7,8 @@ import { CliError } from "../cli-error.ts";
 import { ExitCode } from "./exit-code.ts";
 import { type Progress, createProgress } from "./progress.ts";
 import type { OutputForm, Terminal } from "./terminal.ts";
+import { visibleText } from "../../model/visible-text.ts";
+import { blockText, hasColour, linesText, withNewline } from "./output/terminal-text.ts";
 
 /** One run of one verb: the API it asks, and where its results and its remarks go. */
 export interface Session {
@@ -15,9 +18,9 @@ export interface Session {
   readonly form: OutputForm;
   readonly terminal: Terminal;
   readonly progress: Progress;
-  /** The result, on standard output: the exact object under `--json`, else the text. */
-  result(value: object, text: () => string): void;
-  /** A remark for people, on standard error; nothing under `--json`. */
+  /** The result, on standard output: the exact object under `--json`, else escaped lines or a ready text. */
+  result(value: object, text: () => string | readonly TextLine[]): void;
+  /** One line for people, on standard error; nothing under `--json`. */
   remark(text: string): void;
 }
 
@@ -34,11 +37,11 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
     progress,
     result: (value, text) => {
       progress.clear();
-      terminal.out(form === "json" ? `${JSON.stringify(value)}\n` : withNewline(text()));
+      terminal.out(form === "json" ? `${JSON.stringify(value)}\n` : resultText(text(), terminal));
     },
     remark: (text) => {
       progress.clear();
-      if (form === "text") terminal.err(withNewline(text));
+      if (form === "text") terminal.err(linesText([text]));
     },
   };
 }
@@ -53,10 +56,13 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
     terminal.err(`${JSON.stringify(body)}\n`);
   } else {
     const diagnostics = (body.diagnostics ?? []).map(formatDiagnostic);
-    const isSaidBelow = body.diagnostics?.length === 1 && body.diagnostics[0]?.message === body.message;
-    const lines = isSaidBelow ? [`error: ${diagnostics.join("\n")}`] : [`error: ${body.message}`, ...diagnostics];
+    // A stack trace and a usage message have line breaks of their own.
+    const message =
+      body.code === "internal" || body.code === "usage" ? blockText(body.message) : visibleText(body.message);
+    const isSaidBelow = body.diagnostics?.[0]?.message === body.message;
+    const lines = isSaidBelow ? [`error: ${diagnostics.join("\n")}`] : [`error: ${message}`, ...diagnostics];
     if (body.omitted !== undefined && body.omitted > 0) lines.push(`and ${body.omitted} more`);
-    if (body.remedy !== undefined) lines.push(`try: ${body.remedy}`);
+    if (body.remedy !== undefined) lines.push(`try: ${visibleText(body.remedy)}`);
     terminal.err(`${lines.join("\n")}\n`);
   }
   return exitCodeOf(body.code);
@@ -67,6 +73,7 @@ function exitCodeOf(code: string): ExitCode {
   return code === "stale" || code === "Stale" || code === "stale-basis" ? ExitCode.stale : ExitCode.failed;
 }
 
-function withNewline(text: string): string {
-  return text === "" || text.endsWith("\n") ? text : `${text}\n`;
+function resultText(text: string | readonly TextLine[], terminal: Terminal): string {
+  if (typeof text !== "string") return linesText(text, { colour: hasColour(terminal) });
+  return withNewline(terminal.outIsTerminal ? blockText(text) : text);
 }

@@ -1,3 +1,6 @@
+import { createInterface } from "node:readline";
+import { isatty } from "node:tty";
+
 /** For programs or for people. */
 export type OutputForm = "json" | "text";
 
@@ -9,6 +12,8 @@ export interface Terminal {
   /** Is somebody looking at standard output, at standard error? */
   readonly outIsTerminal: boolean;
   readonly errIsTerminal: boolean;
+  /** Prompts and reads one line. Absent unless a person can see the output and type. */
+  readonly ask?: ((prompt: string) => Promise<string>) | undefined;
 }
 
 export function processTerminal(): Terminal {
@@ -18,5 +23,14 @@ export function processTerminal(): Terminal {
     environment: process.env,
     outIsTerminal: process.stdout.isTTY,
     errIsTerminal: process.stderr.isTTY,
+    ask: isatty(0) && process.stdout.isTTY ? ask : undefined,
   };
+}
+
+async function ask(prompt: string): Promise<string> {
+  process.stderr.write(prompt);
+  const input = createInterface({ input: process.stdin, terminal: false });
+  const line = await input[Symbol.asyncIterator]().next();
+  input.close();
+  return line.done === true ? "" : line.value;
 }

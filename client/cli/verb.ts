@@ -34,10 +34,13 @@ export function addVerb<Options extends object>(parent: Command, cli: CliRun, sp
   command.option("--json", "print the result as one JSON object");
   command.addHelpText("after", `\nExamples:\n${spec.examples.map((line) => `  ${line}\n`).join("")}`);
   command.action(async () => {
-    const options = command.opts<Options & { readonly json?: true }>();
+    const options = command.opts<Options & { readonly json?: true; readonly apply?: true }>();
     const form: OutputForm = options.json === true ? "json" : "text";
     const session = createSession(cli.terminal, form);
     try {
+      // Checked before the command creates a plan.
+      if (options.apply === true && cli.terminal.ask === undefined)
+        throw usageError("--apply needs a terminal. In a script, run: tenure plan approve PLAN --digest SHA256");
       cli.finish(await spec.run({ session, args: command.args, options }));
     } catch (error) {
       session.progress.clear();

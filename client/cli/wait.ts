@@ -1,7 +1,6 @@
 import type { ApiErrorBody, PlanDetail, RetriedStep, RunView, SubmissionView } from "../../contract/api.ts";
 import { CliError } from "../cli-error.ts";
 import type { Session } from "./session.ts";
-import { visibleText } from "../../plan/text/value-text.ts";
 
 /** Short, so that a wait for a lock is reported promptly. */
 const WAIT_SECONDS = 2;
@@ -47,8 +46,7 @@ export async function waitForPlan(session: Session, submission: string): Promise
 
 /** What keeps a run from its end, so that nobody waits for it in the dark. */
 export function tellRetries(session: Session, retrying: readonly RetriedStep[]): void {
-  for (const { step, message } of retrying)
-    session.progress.tell(`${step} fails and is tried again: ${visibleText(message)}`);
+  for (const { step, message } of retrying) session.progress.tell(`${step} failed, retrying: ${message}`);
 }
 
 const PASSING: ReadonlySet<ApiErrorBody["code"]> = new Set(["not-running", "temporal-unavailable", "unauthorized"]);
@@ -61,7 +59,7 @@ export async function patiently<T>(session: Session, ask: () => Promise<T>): Pro
       return await ask();
     } catch (error) {
       if (!(error instanceof CliError) || !PASSING.has(error.body.code) || performance.now() > end) throw error;
-      session.progress.show("waiting for Tenure to answer again");
+      session.progress.show("waiting for the server");
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     }
   }

@@ -34,7 +34,11 @@ export function setByText(setter: Setter | undefined): string {
   return setter === undefined ? "" : setterText(setter);
 }
 
-export function causeText(cause: RevisionCause): string {
+export function causeText(cause: RevisionCause, why?: string): string {
+  return why === undefined ? sourceText(cause) : `${why} (${sourceText(cause)})`;
+}
+
+function sourceText(cause: RevisionCause): string {
   switch (cause.kind) {
     case "import":
     case "record":

@@ -39,7 +39,7 @@ export function savedToken({ dataFolder, environment = {} }: ServerChoice): Save
 export async function serverAccess(choice: ServerChoice): Promise<ServerAccess> {
   const origin = remoteOrigin(choice.environment ?? {});
   const found = origin === undefined ? await readApiAccess(choice.dataFolder) : { address: origin, token: "" };
-  if (found === undefined) throw notRunning(`no Tenure has run on data folder ${choice.dataFolder} yet`);
+  if (found === undefined) throw notRunning(`no Tenure server is running on data directory ${choice.dataFolder}`);
   const token = (choice.token ?? environmentToken(choice) ?? (await savedToken(choice).read()) ?? found.token).trim();
   if (/[^!-~]/u.test(token)) throw usageError("invalid token: it contains spaces or special characters");
   return { address: found.address, token };

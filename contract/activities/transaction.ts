@@ -1,4 +1,5 @@
 /** Activities of a transaction: locks, the decision and device writes. */
+import type { PlanLabel } from "../workflows.ts";
 import type { CheckTiming } from "../../plan/documents/health-check.ts";
 import type { DeviceReference } from "../device-reference.ts";
 import type { CommitClass } from "../../plan/device/write-rules.ts";
@@ -80,7 +81,7 @@ export interface CommitRequest {
 export type RevisionCause =
   | { readonly kind: "import"; readonly submission: string; readonly observation: string }
   | { readonly kind: "change"; readonly plan: string }
-  | { readonly kind: "record"; readonly submission: string }
+  | ({ readonly kind: "record"; readonly submission: string } & PlanLabel)
   | { readonly kind: "accept"; readonly plan: string }
   /** Ids of secrets keys. */
   | { readonly kind: "rekey"; readonly from: readonly string[]; readonly to: string }

@@ -112,6 +112,8 @@ export interface PlanHeader {
   readonly unread?: readonly string[];
   /** Per-device plans. Absent: no batches and no failure limit. */
   readonly rollout?: Rollout;
+  /** Rollbacks: the revision of the first import of each device that is newer than the target. */
+  readonly importedLater?: Readonly<Record<string, number>>;
   /** Section digests by device name. */
   readonly sections: Readonly<Record<string, Digest>>;
 }
@@ -373,6 +375,7 @@ export const headerShape = objectOf(
       arrayOf(objectOf({ name: text, version: text, effect: oneOf(["put", "removed"]) })),
       "Definitions of services that come, change or go.",
     ),
+    importedLater: described(recordOf(count), "Rollbacks: first import of each device that is newer than the target."),
     rollout: rolloutShape,
     unread: described(arrayOf(text), "Devices that could not be read when the plan was made: nothing is sent to them."),
     affected: arrayOf(

@@ -110,7 +110,7 @@ function writeNotes({ operations, impact, write }: PlanSection): readonly Note[]
   const risks = IMPACT_CLASSES.flatMap((each) => (each in impact ? (RISKS[each]?.text ?? []) : [])).map(warning);
   if (write === undefined || operations.length === 0) return risks;
   return [
-    note(`Sent over ${write.protocol}, commit class ${write.commitClass}`),
+    note(`Protocol ${write.protocol}, commit class ${write.commitClass}`),
     ...risks,
     ...(write.commitClass === "direct"
       ? [warning("no automatic rollback; Tenure can undo the change only while it can reach the device.")]

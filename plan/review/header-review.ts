@@ -58,8 +58,13 @@ export function headerWarnings(header: PlanHeader): readonly string[] {
   const effect = revisionBody === undefined ? "Nothing is planned" : "Desired state changes, but nothing is sent";
   return [
     ...(unread.length === 0 ? [] : [`${deviceRanges(unread)}: could not be read. ${effect}.`]),
+    ...Object.entries(header.importedLater ?? {}).map(([name, revision]) => importedLaterText(name, revision)),
     ...affected.filter(({ status }) => status === "inconsistent").map(inconsistencyText),
   ];
+}
+
+export function importedLaterText(device: string, revision: number): string {
+  return `${device}: first imported at revision ${revision}, after the rollback target. It loses whatever its removed services own. To return to its imported configuration, use --to ${revision}.`;
 }
 
 function inconsistencyText({ service, because, more }: AffectedService): string {

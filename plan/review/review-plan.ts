@@ -8,8 +8,7 @@ import { headerBlocks, headerWarnings, planTerms } from "./header-review.ts";
 import { changeKind } from "./nested-diff.ts";
 import type { Note } from "./notes.ts";
 import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
-
-type Group<T> = [T, ...T[]];
+import { type Group, groupBy } from "./group-by.ts";
 
 export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[]): PlanReview {
   const devices = sections
@@ -31,17 +30,6 @@ export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[])
     totals,
     summary: summaryOf(header, totals, sections),
   };
-}
-
-function groupBy<T>(values: readonly T[], keyOf: (value: T) => string): readonly Group<T>[] {
-  const groups = new Map<string, Group<T>>();
-  for (const value of values) {
-    const key = keyOf(value);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [value]);
-    else group.push(value);
-  }
-  return [...groups.values()];
 }
 
 function sharedNotes(

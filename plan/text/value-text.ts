@@ -2,18 +2,7 @@
 import { longestIncreasing } from "../compare/longest-increasing.ts";
 import type { PlainJson, PlainJsonObject } from "../documents/plain-json.ts";
 
-/**
- * One line of text with every control and formatting character written out (`\u{1b}`, `\r`, `\u{202e}`): a value or a key
- * from a device can neither move the cursor nor turn the direction of reading, nor start a line of its own.
- */
-export function visibleText(line: string): string {
-  return line.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (character) => {
-    if (character === "\r") return "\\r";
-    if (character === "\n") return "\\n";
-    if (character === "\t") return "\\t";
-    return `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
-  });
-}
+export { visibleText } from "../../model/visible-text.ts";
 
 /** `1 operation`, `2 operations`. */
 export function counted(count: number, noun: string): string {

@@ -8,20 +8,10 @@ export interface SectionRisk extends Pick<PlanSection, "name" | "impact"> {
   readonly write?: SectionWrite | undefined;
 }
 
-const ROLLBACK: Readonly<Record<SectionWrite["commitClass"], string>> = {
-  "two-phase": "rolls back unless the whole transaction is confirmed",
-  "self-guarded": "rolls back unless Tenure can log in again",
-  direct: "no automatic rollback",
-};
-
 export const SEQUENCE_WARNINGS: Readonly<Record<WriteSequence, string>> = {
   ordered: "the change may be sent as several requests and is then not atomic",
   "delete-first": "deleted and replaced nodes are removed before the rest is sent, which can interrupt traffic",
 };
-
-export function writeText({ protocol, commitClass, saving }: SectionWrite): string {
-  return `${protocol}, commit class ${commitClass} (${ROLLBACK[commitClass]}), ${saving === "saved" ? "saved" : "not saved"}`;
-}
 
 export function writeWarnings(sections: readonly SectionRisk[]): readonly string[] {
   const warning = (applies: (section: SectionRisk) => boolean, text: string): readonly string[] => {

@@ -129,4 +129,6 @@ export type RollbackExplanation =
       readonly path: string;
       readonly name: string;
       readonly reason: "imported-later" | "removed";
+      /** The revision of its first import, if that came later. */
+      readonly importedAt?: number;
     };

@@ -17,7 +17,7 @@ import { classifyOperations, noImpactRules } from "../../plan/impact.ts";
 import { orderOperations } from "../../plan/order/order.ts";
 import { planHeader, planSection } from "../../plan/documents/plan-document.ts";
 import { renderEditConfig } from "../../plan/render/render-edit-config.ts";
-import { summarisePlan } from "../../plan/text/summarise-plan.ts";
+import { planText } from "../support/plan-text.ts";
 import { GoldenFolder } from "../support/golden-folder.ts";
 import { valueOf } from "../support/results.ts";
 import { schema } from "../unit/plan/plan-model.ts";
@@ -70,7 +70,7 @@ for (const name of readdirSync(root).sort()) {
     folder.expectOutputs({
       "03-output-plan.json": `${JSON.stringify(section, undefined, 2)}\n`,
       "04-output-edit-config.xml": `${edits.map(oneALine).join("\n")}\n`,
-      "05-output-summary.txt": summarisePlan(header, [section]),
+      "05-output-summary.txt": planText(header, [section]),
     });
   });
 }

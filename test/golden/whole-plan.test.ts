@@ -14,7 +14,7 @@ import { dataFromJsonText } from "../../codec/json/data-from-json.ts";
 import { dataFromXmlText } from "../../codec/xml/data-from-xml-text.ts";
 import type { Lesson } from "../../plan/device/device-memory.ts";
 import { type DeviceQuirks, noQuirks } from "../../plan/device/device-quirks.ts";
-import { summarisePlan } from "../../plan/text/summarise-plan.ts";
+import { planText } from "../support/plan-text.ts";
 import { GoldenFolder } from "../support/golden-folder.ts";
 import { type LabOptions, type PlanWish, PlanningLab } from "../support/planning-lab.ts";
 import { valueOf } from "../support/results.ts";
@@ -84,7 +84,7 @@ describe("plan of", () => {
       // They change with whatever they are of; that they are right is tested where they are made.
       folder.expectOutputs({
         "05-output-plan.json": `${documents.replaceAll(/"[0-9a-f]{64}"/gu, '"(digest)"')}\n`,
-        "06-output-plan.txt": summarisePlan(header, [section]),
+        "06-output-plan.txt": planText(header, [section]),
       });
     } finally {
       await lab.close();

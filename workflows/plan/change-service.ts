@@ -58,7 +58,12 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
         body: compiled.body,
         key: `record/${input.submissionId}`,
         actor: input.actor,
-        cause: { kind: "record", submission: input.submissionId },
+        cause: {
+          kind: "record",
+          submission: input.submissionId,
+          title: input.options.title,
+          comment: input.options.comment,
+        },
       }),
     );
     if (committed.kind === "stale")

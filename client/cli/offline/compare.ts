@@ -23,7 +23,6 @@ import {
   type ProtocolForm,
   writeInProtocol,
 } from "../../../plan/render/protocol-form.ts";
-import { describeFinding } from "../../../plan/text/finding-text.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { type TextFile, readTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -37,6 +36,7 @@ import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, y
 import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 import { type FileReading, readDataOrGoal } from "../../../plan/device/read-data-file.ts";
+import { findingNote } from "../../../plan/review/notes.ts";
 
 interface CompareOptions extends SchemaOptions, ProfileOptions {
   readonly defaults: ServerDefaultsMode;
@@ -101,7 +101,7 @@ export function addCompare(program: Command, cli: CliRun): void {
         printRequests(session, shown, options.as, { observed, operations: sendable(clear, shown), patchId: "compare" });
       const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
-      for (const finding of shown.findings) session.remark(describeFinding(finding, "enforce"));
+      for (const finding of shown.findings) session.remark(findingNote(finding).text);
       return differs ? ExitCode.drift : ExitCode.ok;
     },
   });

@@ -18,6 +18,7 @@ import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, y
 import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
+import { printDocument } from "../output/terminal-text.ts";
 
 interface ConvertOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;
@@ -67,7 +68,7 @@ export function addConvert(program: Command, cli: CliRun): void {
       if (secrets > 0) session.remark(`${String(secrets)} secret(s) stand in clear in it`);
       // A goal is the bytes that a digest is of; only a reader gets a final newline.
       if (options.to === "goal" && session.form === "text") {
-        session.terminal.out(session.terminal.outIsTerminal ? `${text}\n` : text);
+        printDocument(session.terminal, text);
         return ExitCode.ok;
       }
       session.result(

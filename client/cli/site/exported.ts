@@ -2,12 +2,12 @@ import type { Command } from "commander";
 import type { HostView, StartedSubmission } from "../../../contract/api.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
-import { exitCodeOfState, openedText } from "../plan-text.ts";
 import { table } from "../table.ts";
 import { type CliRun, addVerb, argument, option } from "../verb.ts";
 import { waitForPlan } from "../wait.ts";
 import { timeText } from "../words.ts";
-import { printExactly } from "./exact-text.ts";
+import { printDocument } from "../output/terminal-text.ts";
+import { presentPlan } from "../plan/new-plan.ts";
 
 /** Goal files that Tenure keeps: put, approved as a plan, and then fetched by the host. */
 export function addExported(site: Command, cli: CliRun): void {
@@ -21,8 +21,7 @@ export function addExported(site: Command, cli: CliRun): void {
       const path = `/hosts/${encodeURIComponent(argument(args, 0))}/goals`;
       const { submission } = await session.api.post<StartedSubmission>(path, { goal });
       const plan = await waitForPlan(session, submission);
-      session.result({ submission, ...plan }, () => openedText(plan));
-      return exitCodeOfState(plan.state);
+      return presentPlan(session, { submission, ...plan }, {});
     },
   });
 
@@ -51,7 +50,7 @@ export function addExported(site: Command, cli: CliRun): void {
       const text = await session.api.getText(`/hosts/${encodeURIComponent(host)}/goal`);
       if (options.out !== undefined) await writeTextFile(options.out, text, "replace");
       if (session.form === "json") session.result({ host, goal: JSON.parse(text) as unknown }, () => "");
-      else if (options.out === undefined) printExactly(session, text);
+      else if (options.out === undefined) printDocument(session.terminal, text);
       return ExitCode.ok;
     },
   });

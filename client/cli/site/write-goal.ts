@@ -6,7 +6,7 @@ import { plural } from "../offline/findings.ts";
 import type { Session } from "../session.ts";
 import type { CompileOptions } from "./compile.ts";
 import { readContractFolder } from "./contract-folder.ts";
-import { printExactly } from "./exact-text.ts";
+import { printDocument } from "../output/terminal-text.ts";
 import { projectGoal } from "./projector.ts";
 
 /** Compiles and writes a goal where the options say. Throws `refused` with every error of the stage that found one. */
@@ -31,12 +31,13 @@ export async function writeGoal(session: Session, options: CompileOptions): Prom
   const projection =
     options.project === true && folder !== undefined ? await projectGoal(session, folder, text) : undefined;
   if (out !== undefined) await writeTextFile(out, text, "replace");
-  for (const each of compiled.warnings) session.remark(`note: ${formatDiagnostic(each)}`);
+  for (const line of compiled.warnings.flatMap((each) => `note: ${formatDiagnostic(each)}`.split("\n")))
+    session.remark(line);
   if (session.form === "json") {
     const projected = projection === undefined ? {} : { projection: JSON.parse(projection) as unknown };
     session.result({ host, goal, notes: compiled.warnings, ...projected }, () => "");
-  } else if (projection !== undefined) printExactly(session, projection);
-  else if (out === undefined) printExactly(session, text);
+  } else if (projection !== undefined) printDocument(session.terminal, projection);
+  else if (out === undefined) printDocument(session.terminal, text);
 }
 
 function contractFolder({ terminal }: Session, { tendcf }: CompileOptions): string | undefined {

@@ -44,7 +44,7 @@ export function NodeHistory({ device, path = "" }: HistoryProps): ReactNode {
 
 function Version({ line }: { readonly line: HistoryLine }): ReactNode {
   if (line.kind === "pruned") return <li className="muted">History before revision {line.until} was pruned.</li>;
-  const origin = [line.actor ?? [], line.setBy === undefined ? [] : setterText(line.setBy)].flat();
+  const origin = [line.actor ?? [], line.why ?? (line.setBy === undefined ? [] : setterText(line.setBy))].flat();
   return (
     <li>
       <strong>

@@ -11,6 +11,7 @@ export function Activity({ plan }: { readonly plan: PlanDetail }): ReactNode {
     <Card title="Activity">
       <Facts
         facts={{
+          Comment: plan.comment,
           "Waiting for": plan.waitsFor,
           "Not before": window?.at === undefined ? undefined : <Time at={window.at} />,
           "Not after": window?.until === undefined ? undefined : <Time at={window.until} />,

@@ -14,7 +14,7 @@ import { Text, Time } from "../../components/text.tsx";
 import { Activity } from "./activity.tsx";
 import { Decision } from "./decision.tsx";
 import { PlanActions } from "./plan-actions.tsx";
-import { planTitle, shownState } from "./plan-labels.ts";
+import { shownState } from "./plan-labels.ts";
 import { Progress } from "./progress.tsx";
 
 export function PlanPage(): ReactNode {
@@ -68,7 +68,7 @@ function Header({ plan }: { readonly plan: PlanDetail }): ReactNode {
   );
   return (
     <>
-      <PageHeader title={planTitle(plan)} status={<Badge state={state} />} about={about}>
+      <PageHeader title={plan.title} status={<Badge state={state} />} about={about}>
         <PlanActions plan={plan} />
       </PageHeader>
       <Notice

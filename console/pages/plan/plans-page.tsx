@@ -10,7 +10,7 @@ import { Search, matches } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
 import { Text, Time } from "../../components/text.tsx";
 import { useRole } from "../../session/session.ts";
-import { planTitle, shownState } from "./plan-labels.ts";
+import { shownState } from "./plan-labels.ts";
 
 export function useInbox(): UseQueryResult<readonly PlanSummary[]> {
   return useGet("/inbox", { ...POLL, enabled: useRole("approver") });
@@ -30,7 +30,7 @@ export function InboxPage(): ReactNode {
 export function PlansPage(): ReactNode {
   const [search, setSearch] = useState("");
   const isShown = (plan: PlanSummary): boolean =>
-    matches(search, [plan.plan, planTitle(plan), plan.author, shownState(plan)]);
+    matches(search, [plan.plan, plan.title, plan.author, shownState(plan), ...plan.devices, ...plan.services]);
   return (
     <>
       <PageHeader title="Plans" about="Every change to a device is a plan that a person approves.">
@@ -51,8 +51,10 @@ function PlanTable({ plans, empty }: { readonly plans: readonly PlanSummary[]; r
       empty={empty}
       columns={{
         Plan: ({ plan }) => <Links to="plans" names={[plan]} />,
-        Title: (plan) => <Text>{planTitle(plan)}</Text>,
+        Title: (plan) => <Text>{plan.title}</Text>,
         State: (plan) => <Badge state={shownState(plan)} />,
+        Devices: ({ devices, deviceCount }) =>
+          deviceCount > 3 ? `${deviceCount} devices` : <Links to="devices" names={devices} />,
         Operations: ({ operations }) => operations.toLocaleString("en"),
         Author: ({ author }) => <Text>{author}</Text>,
         Created: ({ opened }) => <Time at={opened} />,

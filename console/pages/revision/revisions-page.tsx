@@ -25,7 +25,7 @@ export function RevisionsPage(): ReactNode {
               empty="No revisions. The first import creates one."
               columns={{
                 Revision: ({ revision }) => <RevisionLink revision={revision} />,
-                Cause: ({ cause }) => cause.kind,
+                Cause: ({ cause, why }) => <Text>{why ?? cause.kind}</Text>,
                 Plan: ({ cause }) => "plan" in cause && <Links to="plans" names={[cause.plan]} />,
                 Devices: ({ devices }) => <Links to="devices" names={devices} />,
                 By: ({ actor }) => <Text>{actor}</Text>,

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { instanceChanges } from "../../../activities/control/instance-changes.ts";
 import { planHeader } from "../../../plan/documents/plan-document.ts";
-import { summarisePlan } from "../../../plan/text/summarise-plan.ts";
+import { planText } from "../../support/plan-text.ts";
 import type { ServiceState, ServiceWrite } from "../../../services/desired-state.ts";
 
 const put = (name: string, version: string, parameters: object, targets: readonly string[]) =>
@@ -44,14 +44,20 @@ test("a new one with all that it says, a changed one with what differs, one that
     instances: instanceChanges({ services }, present, names),
     sections: {},
   });
-  const text = summarisePlan(header, []);
-  expect(text.slice(text.indexOf("instances\n"))).toBe(`instances
-  ~ core
-      definition: jumbo 1 -> jumbo 2
-      comes to r2
-      mtu: 9000 -> 8000
-  + new (jumbo 2) on r1, r2
-      mtu: 1400
-  - old
-`);
+  const text = planText(header, []);
+  expect(text.slice(text.indexOf("Services\n"))).toMatchInlineSnapshot(`
+    "Services
+      ~ service core
+      ~   definition jumbo 1 -> jumbo 2
+      +   targets r2
+      ~   mtu 9000 -> 8000
+      + service new
+      +   definition jumbo 2
+      +   targets r1, r2
+      +   mtu 1400
+      - service old
+
+    No changes.
+    "
+  `);
 });

@@ -17,7 +17,7 @@ import {
   planSection,
   sectionDocument,
 } from "../../../plan/documents/plan-document.ts";
-import { summarisePlan } from "../../../plan/text/summarise-plan.ts";
+import { planText } from "../../support/plan-text.ts";
 import { problemsOf, valueOf } from "../../support/results.ts";
 import { explicit, net, operationsFor, schema } from "./plan-model.ts";
 
@@ -114,7 +114,7 @@ describe("plan documents", () => {
     const read = valueOf(parseSectionDocument(text, same));
     expect(valueOf(operationsFromDocuments(schema, read.operations)).map(operationToDocument)).toEqual(read.operations);
     expect(text.split('"implied":[{"before":"a","path":"/plan-net:net/options/first"}]')).toHaveLength(5);
-    expect(summarisePlan(header, [read]).split('- /plan-net:net/options/first: "a"  (goes by itself)')).toHaveLength(5);
+    expect(planText(header, [read]).split(/- +first "a" +\(deleted implicitly\)/u)).toHaveLength(5);
   });
 
   it("do not depend on the order in which a device was read or services were found", () => {
@@ -141,8 +141,8 @@ describe("plan documents", () => {
       findings: [{ kind: "management-path-unknown", path: "/", missing: ["address", "user"] }],
     });
     expect(valueOf(parseSectionDocument(sectionDocument(unknown), same))).toEqual(unknown);
-    expect(summarisePlan(header, [unknown])).toContain(
-      "Warning: cannot identify the management address and user on r1. Check that this plan keeps management access.",
+    expect(planText(header, [unknown])).toContain(
+      "Warning: r1: cannot identify the management address and user. Check that this plan keeps management access.",
     );
   });
 
@@ -161,16 +161,18 @@ describe("plan documents", () => {
     };
     expect(valueOf(parseHeaderDocument(headerDocument(affecting), same))).toEqual(affecting);
     expect(headerDocument(header)).not.toContain("affected");
-    expect(summarisePlan(affecting, [])).toBe(`drift: desired state takes what the device has, all-or-nothing
-needs 1 approval, not by its author (policy default)
+    expect(planText(affecting, [])).toMatchInlineSnapshot(`
+      "Updates desired state only. Nothing is sent to devices.
+      Needs 1 approval, not from its author (policy default).
 
-services
-  east becomes consistent
-  west becomes inconsistent
-    missing: r1 /plan-net:net: required to be there, found nothing
-    contradicted: r1 /plan-net:net/mtu: required 9000, found 1300
-    and 3 more
-`);
+      Services
+        Service east becomes consistent
+
+      Warning: service west becomes inconsistent (r1: requires net, finds nothing; r1: requires net mtu 9000, finds 1300; and 3 more).
+
+      No device changes. This plan updates desired state only.
+      "
+    `);
   });
 
   it("read back to what was written, operations included", () => {
@@ -239,39 +241,42 @@ describe("who is asked", () => {
 
 describe("the text form", () => {
   it("shows devices, causes, values before and after, what stays and why, and findings", () => {
-    expect(summarisePlan(header, [section()])).toBe(
-      [
-        "change of desired state, all-or-nothing",
-        "needs 1 approval, not by its author (policy default)",
-        "",
-        "device r1: 6 operations: 2 delete, 4 ordinary",
-        "  because of drift",
-        "    - /plan-net:net/vrf[name='old']",
-        "    ~ /plan-net:net/banner",
-        "          one",
-        "        - two",
-        "        + 2",
-        "    + /plan-net:net/password: secret k1:0123456789ab",
-        "    + /plan-net:net/rule[name='ssh']  (first)",
-        '        action: "accept"',
-        "    + /plan-net:net/size: 5",
-        "      - /plan-net:net/seconds: 60  (goes by itself)",
-        "  because of service web",
-        "    ~ /plan-net:net/interface[name='e0']/mtu: 1400 -> 9000",
-        "    goes: /plan-net:net/vrf[name='old'], existed before the service since revision 3",
-        "    stays: /plan-net:net/vrf[name='x'], set by service b: b depends on it; c owns /plan-net:net/vrf[name='x']/y; /plan-net:net/z refers to it",
-        "  findings",
-        "    /plan-net:net/enabled: true is in effect on both sides, written only in desired state",
-        "",
-      ].join("\n"),
-    );
+    expect(planText(header, [section()])).toMatchInlineSnapshot(`
+      "All-or-nothing: if one device fails, the others are rolled back.
+      Needs 1 approval, not from its author (policy default).
+
+        + create   ~ update   - delete
+
+      r1
+          net
+        -   vrf old                                         (drift)
+        ~   banner                                          (drift)
+              | one
+        -     | two
+        +     | 2
+            interface e0
+        ~     mtu 1400 -> 9000                              (service web)
+        +   password secret k1:0123456789ab                 (drift)
+        +   rule ssh                                        (first; drift)
+        +     action "accept"
+        +   size 5                                          (drift)
+        -   seconds 60                                      (deleted implicitly)
+
+        Kept: net vrf x (required by service b; net vrf x y is also owned by service c; referenced by net z)
+        Default value, set explicitly only in the desired configuration: net enabled true
+
+      Warning: r1: deletes net vrf old, which existed before service web.
+
+      Plan: 3 to create, 2 to update, 2 to delete on 1 device.
+      "
+    `);
   });
 
   it("shows a missing final newline and CR", () => {
     const banner = (value: string): object => ({ banner: value });
     const operations = operationsFor(banner("a\nb\r\n"), banner("a\nb"));
-    const text = summarisePlan(header, [section({ operations, services: [], findings: [] })]);
-    expect(text).toContain("- b (no newline at the end)");
-    expect(text).toContain("+ b\\r");
+    const text = planText(header, [section({ operations, services: [], findings: [] })]);
+    expect(text).toContain("-     | b (no newline at the end)");
+    expect(text).toContain("+     | b\\r");
   });
 });

@@ -2,14 +2,16 @@
 import { describe, expect, it } from "vitest";
 import type { Finding } from "../../../plan/finding.ts";
 import type { OperationDocument } from "../../../plan/documents/operation-json.ts";
-import { operationLines } from "../../../plan/text/operation-text.ts";
+import { linesText } from "../../../client/cli/output/terminal-text.ts";
+import { nestedDiff } from "../../../plan/review/nested-diff.ts";
+import { diffText } from "../../../plan/review/review-text.ts";
 import {
   type PlanHeader,
   type PlanSection,
   type SectionService,
   planHeader,
 } from "../../../plan/documents/plan-document.ts";
-import { summarisePlan } from "../../../plan/text/summarise-plan.ts";
+import { planText } from "../../support/plan-text.ts";
 import { lineDiff } from "../../../plan/text/value-text.ts";
 
 const none = "0".repeat(64);
@@ -63,19 +65,12 @@ const mtu = (port: number): OperationDocument => ({
 });
 
 describe("the text of a plan", () => {
-  it("keeps an overview of hundreds of like operations, and lists every one of them", () => {
+  it("lists every one of hundreds of operations", () => {
     const operations = Array.from({ length: 300 }, (_, port) => mtu(port));
     operations.push({ ...mtu(0), op: "create", path: "/if:interfaces/interface[name='lo']", after: { name: "lo" } });
-    const lines = summarisePlan(header(), [section({ operations })]).split("\n");
-    expect(lines.slice(3, 9)).toEqual([
-      "device r1: 301 operations: 301 ordinary",
-      "  because of service web",
-      "    300 x ~ /if:interfaces/interface/mtu: 1500 -> 9000",
-      "      1 x + /if:interfaces/interface",
-      "    all of them:",
-      "    ~ /if:interfaces/interface[name='eth0']/mtu: 1500 -> 9000",
-    ]);
-    expect(lines.filter((line) => line.startsWith("    ~ "))).toHaveLength(300);
+    const lines = planText(header(), [section({ operations })]).split("\n");
+    expect(lines.at(-2)).toBe("Plan: 1 to create, 300 to update, 0 to delete on 1 device.");
+    expect(lines.filter((line) => line.startsWith("  ~ "))).toHaveLength(300);
   });
 
   it("tells drift that is overwritten, with what goes above it too, from what the device has or lacks already", () => {
@@ -92,37 +87,44 @@ describe("the text of a plan", () => {
       drift("delete", "/if:interfaces/interface[name='eth2']/description"),
       drift("create", "/if:interfaces/interface[name='eth3']/description"),
     ];
-    const lines = summarisePlan(header(), [section({ operations, findings })]).split("\n");
-    expect(lines.slice(lines.indexOf("  findings") + 1, -1)).toEqual([
-      `    drift that this plan overwrites: ${gone}/description: expected nothing, found "by hand"`,
-      `    the device has it already: /if:interfaces/interface[name='eth2']/description: "by hand"`,
-      "    the device lacks it already: /if:interfaces/interface[name='eth3']/description",
-    ]);
+    const lines = planText(header(), [section({ operations, findings })]).split("\n");
+    expect(lines.filter((line) => line.includes("description"))).toMatchInlineSnapshot(`
+      [
+        "  Already on the device: interfaces interface eth2 description "by hand"",
+        "  Already absent from the device: interfaces interface eth3 description",
+        "Warning: r1: overwrites an out-of-band change: interfaces interface eth1 description: desired nothing, running "by hand"",
+      ]
+    `);
   });
 
-  it("begins with all devices, those that were not read too, and what holds for the whole plan", () => {
+  it("names all devices, unread ones too, and the terms of the plan", () => {
     const scope = { kind: "devices", devices: ["r1", "r2", "r3"], paths: ["/if:interfaces"] } as const;
     const plan = header({
       ...{ direction: "enforce", scope, allowUnrelated: true, unread: ["r3"] },
       sections: { r1: none, r2: none },
     });
-    expect(summarisePlan(plan, [section({ name: "r2", operations: [mtu(1)] }), section({ name: "r1" })])).toBe(
-      `drift: the device gets the desired configuration, all-or-nothing
-only at and below /if:interfaces
-applies even if unrelated configuration changes until then
-r3 could not be read: nothing is planned for it
-needs 1 approval, not by its author (policy another-person)
+    expect(
+      planText(plan, [section({ name: "r2", operations: [mtu(1)] }), section({ name: "r1" })]),
+    ).toMatchInlineSnapshot(`
+      "All-or-nothing: if one device fails, the others are rolled back.
+      Limited to /if:interfaces.
+      Applies even if unrelated configuration changes first.
+      Needs 1 approval, not from its author (policy another-person).
 
-r1: no operations
-r2: 1 operation: 1 ordinary
+        + create   ~ update   - delete
 
-device r1: no operations
+      r1 (no changes)
 
-device r2: 1 operation: 1 ordinary
-  because of service web
-    ~ /if:interfaces/interface[name='eth1']/mtu: 1500 -> 9000
-`,
-    );
+      r2                                                    service web
+          interfaces
+            interface eth1
+        ~     mtu 1500 -> 9000
+
+      Warning: r3: could not be read. Nothing is planned.
+
+      Plan: 0 to create, 1 to update, 0 to delete on 1 device.
+      "
+    `);
   });
 
   it("tells of each service what it does, what of it goes or stays, and why", () => {
@@ -150,15 +152,26 @@ device r2: 1 operation: 1 ordinary
         ],
       },
     ];
-    expect(summarisePlan(header(), [section({ operations: [mtu(0)], services })])).toContain(`
-  because of service web
-    ~ ${path}: 1500 -> 9000
-    overrides old: ${path}: 1500 -> 9000
-  removal of service gone: no operation for it alone
-    goes: /if:a, existed before the service since revision 3 with value "x"
-    stays: ${path} at 9000, set by service web: web owns it
-    stays: /if:b, set by import: referred to by /if:c
-`);
+    expect(planText(header(), [section({ operations: [mtu(0)], services })])).toMatchInlineSnapshot(`
+      "All-or-nothing: if one device fails, the others are rolled back.
+      Needs 1 approval, not from its author (policy another-person).
+
+        + create   ~ update   - delete
+
+      r1                                                    service web
+          interfaces
+            interface eth0
+        ~     mtu 1500 -> 9000
+
+        Kept: interfaces interface eth0 mtu 9000 (also owned by service web)
+        Kept: b (referenced by c)
+
+      Warning: r1: overrides interfaces interface eth0 mtu 1500 of service old.
+      Warning: r1: deletes a, which existed with value "x" before service gone.
+
+      Plan: 0 to create, 1 to update, 0 to delete on 1 device.
+      "
+    `);
   });
 
   it("shows accepted drift as the change of desired state that it is", () => {
@@ -170,21 +183,30 @@ device r2: 1 operation: 1 ordinary
       { ...drift, op: "move", path: "/if:d[k='1']" },
       { ...drift, scope: "unrelated", op: "replace", path: "/if:e", expected: 5, found: 6 },
     ];
-    expect(summarisePlan(header({ direction: "accept" }), [section({ findings })])).toContain(`
-device r1: 4 changes of desired state
-  desired state before -> after
-    - /if:a: 1
-    + /if:l[k='2']
-        v: true
-    ~ /if:c: 3 -> 4
-    > /if:d[k='1']
-  findings
-    unrelated drift, left alone: /if:e: expected 5, found 6
-`);
+    expect(planText(header({ direction: "accept" }), [section({ findings })])).toMatchInlineSnapshot(`
+      "Updates desired state only. Nothing is sent to devices.
+      Needs 1 approval, not from its author (policy another-person).
+
+        + create   ~ update   - delete   > move
+
+      r1                                                    accepted drift
+        - a 1
+        + l 2
+        +   v true
+        ~ c 3 -> 4
+        > d 1
+
+        Out-of-band change, not corrected by this plan: e: desired 5, running 6
+
+      Plan: 1 to create, 1 to update, 1 to delete, 1 to move in the desired configuration of 1 device.
+      "
+    `);
   });
 });
 
 describe("an operation", () => {
+  const operationLines = (operation) => linesText(diffText(nestedDiff([operation])));
+
   it("lists what an entry brings, level by level, without its keys", () => {
     const after = {
       name: "e0",
@@ -193,21 +215,23 @@ describe("an operation", () => {
       motd: "one\ntwo\n",
       secret: { keyId: "k1", hmac: "0123456789abcdef" },
     };
-    expect(operationLines({ op: "create", path: "/if:l[name='e0']", after })).toEqual([
-      "+ /if:l[name='e0']",
-      '    address: ["::1","::2"]',
-      "    ipv4",
-      "      on: true",
-      "      neighbor",
-      '        ip: "a"',
-      '        mac: "b"',
-      "      neighbor",
-      '        ip: "c"',
-      "    motd:",
-      "      one",
-      "      two",
-      "    secret: secret k1:0123456789ab",
-    ]);
+    expect(operationLines({ op: "create", path: "/if:l[name='e0']", after })).toMatchInlineSnapshot(`
+      "  + l e0
+        +   secret secret k1:0123456789ab
+        +   address "::1"
+        +   address "::2"
+        +   ipv4
+        +     on true
+        +     neighbor
+        +       ip "a"
+        +       mac "b"
+        +     neighbor
+        +       ip "c"
+        +   motd
+        +     | one
+        +     | two
+      "
+    `);
   });
 
   it("case 36: a value or key can hide nothing and start no line of its own", () => {
@@ -217,21 +241,32 @@ describe("an operation", () => {
       before: "\u202eabc",
       after: "a\u001b[2J",
     });
-    expect(shown).toEqual(['~ /if:l[k=\'a\\n+ /if:x\']/v: "\\u{202e}abc" -> "a\\u001b[2J"']);
+    expect(shown).toMatchInlineSnapshot(`
+      "    l "a\\n+ /if:x"
+        ~   v "\\u{202e}abc" -> "a\\u001b[2J"
+      "
+    `);
     const lines = operationLines({ op: "replace", path: "/if:v", before: "a\nb", after: "a\n\u001b[1Ab\r\n" });
-    expect(lines.join("|")).toBe("~ /if:v|      a|    - b (no newline at the end)|    + \\u{1b}[1Ab\\r");
+    expect(lines).toMatchInlineSnapshot(`
+      "  ~ v
+            | a
+        -   | b (no newline at the end)
+        +   | \\u{1b}[1Ab\\r
+      "
+    `);
   });
 
   it("shows opaque content by its lines", () => {
     const opaque = (content: string): object => ({ encoding: "xml", content });
     const operation = { op: "replace", path: "/if:x", before: opaque("<a>\n 1\n</a>"), after: opaque("<a>\n 2\n</a>") };
-    expect(operationLines(operation as OperationDocument)).toEqual([
-      "~ /if:x",
-      "      <a>",
-      "    -  1",
-      "    +  2",
-      "      </a>",
-    ]);
+    expect(operationLines(operation as OperationDocument)).toMatchInlineSnapshot(`
+      "  ~ x
+            | <a>
+        -   |  1
+        +   |  2
+            | </a>
+      "
+    `);
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { DataTree } from "../../../model/tree.ts";
 import type { PolicyExemption, PolicyRule, ValidationPolicy } from "../../../model/validation/policy.ts";
-import { describeFinding } from "../../../plan/text/finding-text.ts";
+import { findingNote } from "../../../plan/review/notes.ts";
 import { judgeChange, refusedBy, validationFindings } from "../../../plan/validation-findings.ts";
 import { net } from "./plan-model.ts";
 
@@ -24,8 +24,8 @@ describe("what a plan does to the rules of the modules", () => {
     expect(found).toMatchObject([
       { kind: "validation", code: "reference-missing", path: reference, errorAppTag: "instance-required" },
     ]);
-    expect(found.map((each) => describeFinding(each, "change"))).toEqual([
-      expect.stringMatching(/^breaks a rule of the device's modules: .*\/vrf: .*\(instance-required\)$/),
+    expect(found.map((each) => findingNote(each).text)).toEqual([
+      expect.stringMatching(/^violates a YANG constraint: .* vrf: .*\(instance-required\)$/),
     ]);
   });
 
@@ -82,6 +82,6 @@ describe("what a policy makes of it", () => {
     const [found, ...rest] = findings(nothing, one, strict);
     expect([found, rest]).toMatchObject([{ severity: "error" }, []]);
     if (found === undefined) throw new Error("no finding");
-    expect(describeFinding(found, "enforce")).toContain("an error by the validation policy");
+    expect(findingNote(found).text).toContain("the validation policy enforces");
   });
 });

@@ -1,0 +1,31 @@
+/** The title of a plan whose author gave none. */
+import type { PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
+import { namesText } from "../text/value-text.ts";
+import { instanceLines } from "./header-review.ts";
+
+const LONGEST_DETAIL = 50;
+
+export function defaultTitle({ scope, direction, instances = [], definitions = [] }: PlanHeader): string {
+  if (scope.kind === "host") return `export the goal file of host ${scope.host}`;
+  if (direction !== "change") return direction === "accept" ? "accept drift" : "enforce desired state";
+  const services = (["create", "update", "remove"] as const).flatMap((verb) => {
+    const names = instances.filter((each) => verbOf(each) === verb).map(({ service }) => service);
+    return names.length === 0 ? [] : `${verb} service${names.length > 1 ? "s" : ""} ${namesText(names)}`;
+  });
+  if (services.length > 0) return services.join("; ") + changedParameters(instances);
+  const verb = definitions.every(({ effect }) => effect === "removed") ? "remove" : "put";
+  return definitions.length === 0
+    ? "change configuration"
+    : `${verb} definition ${namesText(definitions.map(({ name }) => name))}`;
+}
+
+function verbOf({ before, after }: PlannedInstance): string {
+  return before === undefined ? "create" : after === undefined ? "remove" : "update";
+}
+
+function changedParameters(instances: readonly PlannedInstance[]): string {
+  const lines = instances.length === 1 ? instances.flatMap(instanceLines).slice(1) : [];
+  const detail = lines.map(({ text }) => text).join(", ");
+  const isComplete = lines.length > 0 && lines.every(({ kind }) => kind === "update");
+  return isComplete && detail.length <= LONGEST_DETAIL ? ` (${detail})` : "";
+}

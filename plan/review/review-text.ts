@@ -1,0 +1,47 @@
+/** A review as lines for a terminal. The caller escapes and colours them. */
+import { CHANGE_MARKS, type ChangeKind, type DiffLine, type PlanReview, type ReviewBlock } from "./review.ts";
+
+export type LineStyle = ChangeKind | "heading" | "warning";
+export type TextLine = string | { readonly text: string; readonly style: LineStyle };
+
+const REMARK_COLUMN = 52;
+
+export function reviewText({ terms, blocks, warnings, totals, summary }: PlanReview): readonly TextLine[] {
+  const hasChanges = blocks.some(({ lines }) => lines.length > 0);
+  const legend = `  + create   ~ update   - delete${totals.move > 0 ? "   > move" : ""}`;
+  return paragraphs([
+    terms,
+    hasChanges ? [legend] : [],
+    ...blocks.map(blockText),
+    warnings.map((text): TextLine => ({ text: `Warning: ${text}`, style: "warning" })),
+    [{ text: summary, style: "heading" }],
+  ]);
+}
+
+/** Joins the parts that are not empty with a blank line. */
+export function paragraphs<Line>(parts: readonly (readonly Line[])[]): readonly (Line | "")[] {
+  return parts.flatMap((part) => (part.length === 0 ? [] : ["" as const, ...part])).slice(1);
+}
+
+function blockText({ title, cause, lines, notes }: ReviewBlock): readonly TextLine[] {
+  return [
+    { text: withRemark(title, cause), style: "heading" },
+    ...paragraphs([diffText(lines), notes.map((note) => `  ${note}`)]),
+  ];
+}
+
+export function diffText(lines: readonly DiffLine[]): readonly TextLine[] {
+  return lines.map((line) => {
+    const text = diffLineText(line, `  ${CHANGE_MARKS[line.kind]}`);
+    return line.kind === "context" ? text : { text, style: line.kind };
+  });
+}
+
+export function diffLineText({ depth, text, remark, risk }: DiffLine, mark: string): string {
+  const remarks = [...(remark === undefined ? [] : [`(${remark})`]), ...(risk === undefined ? [] : [`! ${risk}`])];
+  return withRemark(`${mark} ${"  ".repeat(depth)}${text}`, remarks.join(" "));
+}
+
+function withRemark(text: string, remark = ""): string {
+  return remark === "" ? text : `${text.padEnd(REMARK_COLUMN)}  ${remark}`;
+}
