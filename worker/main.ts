@@ -9,6 +9,9 @@ import { defaultDataFolder } from "../runtime/paths.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
 import { ROLES, type Role, runWorker } from "./run-worker.ts";
 import { requireTemporalSettings } from "./temporal/configured-server.ts";
+import { tuneHeap } from "./tune-heap.ts";
+
+tuneHeap();
 
 const { values } = parseArgs({
   options: { role: { type: "string", default: "all" }, site: { type: "string", multiple: true, default: [] } },

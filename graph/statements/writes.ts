@@ -77,8 +77,8 @@ export const UPDATE_NODES: Readonly<Record<UpdatableNode, BatchStatement>> = {
 
 /** New edges between standing nodes. Each returns how many it made, for a row whose node is missing makes none. */
 export const CONNECT: Readonly<Record<EdgeName, BatchStatement>> = {
-  deviceVersion: structs(
-    "UNWIND $rows AS r MATCH (a:Device {id: r.from}) MATCH (b:Version {id: r.to}) CREATE (a)-[:HAS_VERSION]->(b) RETURN count(*) AS met",
+  deviceVersion: lines(
+    "UNWIND string_split($rows, '\u001e') AS r WITH r, split_part(r, '\u001f', 1) AS source MATCH (a:Device {id: source}) WITH a, split_part(r, '\u001f', 2) AS target MATCH (b:Version {id: target}) CREATE (a)-[:HAS_VERSION]->(b) RETURN count(*) AS met",
   ),
   serviceVersion: structs(
     "UNWIND $rows AS r MATCH (a:Service {id: r.from}) MATCH (b:ServiceVersion {id: r.to}) CREATE (a)-[:HAS_VERSION]->(b) RETURN count(*) AS met",

@@ -1,0 +1,19 @@
+/** One HTTP exchange. Loading `fetch` and compiling its parser would cost a short command more than its own work. */
+import type { IncomingMessage, RequestOptions } from "node:http";
+import { text } from "node:stream/consumers";
+
+export interface HttpResponse {
+  readonly url: URL;
+  readonly status: number;
+  /** Rejects if the body is incomplete. */
+  readonly text: () => Promise<string>;
+}
+
+/** Follows no redirect. */
+export async function httpRequest(url: URL, options: RequestOptions, body: string | undefined): Promise<HttpResponse> {
+  const { request } = url.protocol === "https:" ? await import("node:https") : await import("node:http");
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url, options, resolve).on("error", reject).end(body);
+  });
+  return { url, status: response.statusCode ?? 0, text: () => text(response) };
+}
