@@ -2,6 +2,7 @@
 import { ACTOR_HEADER, type ApiErrorBody } from "../contract/api.ts";
 import { CliError } from "./cli-error.ts";
 import { type ServerChoice, serverAccess, unreachable } from "./remote/server-access.ts";
+import { type HttpResponse, httpRequest } from "./remote/http-request.ts";
 
 export type Query = Readonly<Record<string, string | number | undefined>>;
 
@@ -25,30 +26,32 @@ export function createApiClient({ actor, ...server }: ApiClientOptions): ApiClie
     method: string,
     path: string,
     more: { readonly query?: Query | undefined; readonly body?: object | undefined },
-  ): Promise<Response> {
+  ): Promise<HttpResponse> {
     // Asked at each call: after a restart the owner has another port and token.
     const access = await serverAccess(server);
     const url = new URL(`/v1${path}`, access.address);
     for (const [name, value] of Object.entries(more.query ?? {})) {
       if (value !== undefined) url.searchParams.set(name, String(value));
     }
-    let response: Response;
+    let response: HttpResponse;
     try {
-      response = await fetch(url, {
-        method,
-        headers: {
-          ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
-          [ACTOR_HEADER]: encodeURIComponent(actor),
-          ...(more.body === undefined ? {} : { "content-type": "application/json" }),
+      response = await httpRequest(
+        url,
+        {
+          method,
+          headers: {
+            ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
+            [ACTOR_HEADER]: encodeURIComponent(actor),
+            ...(more.body === undefined ? {} : { "content-type": "application/json" }),
+          },
+          signal: AbortSignal.timeout(TIMEOUT_MS),
         },
-        ...(more.body === undefined ? {} : { body: JSON.stringify(more.body) }),
-        redirect: "manual",
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-      });
+        more.body && JSON.stringify(more.body),
+      );
     } catch (error) {
       throw unreachable(server, access.address, error);
     }
-    if (!response.ok) throw new CliError(await errorBody(response));
+    if (response.status >= 300) throw new CliError(await errorBody(response));
     return response;
   }
 
@@ -60,17 +63,17 @@ export function createApiClient({ actor, ...server }: ApiClientOptions): ApiClie
   };
 }
 
-async function jsonOf<T>(answer: Promise<Response>): Promise<T> {
+async function jsonOf<T>(answer: Promise<HttpResponse>): Promise<T> {
   const response = await answer;
   try {
-    return (await response.json()) as T;
+    return JSON.parse(await response.text()) as T;
   } catch (error) {
-    const message = `${new URL(response.url).origin} sent an incomplete response, or is not a Tenure server`;
+    const message = `${response.url.origin} sent an incomplete response, or is not a Tenure server`;
     throw new CliError({ code: "bad-answer", message }, error);
   }
 }
 
-async function errorBody(response: Response): Promise<ApiErrorBody> {
+async function errorBody(response: HttpResponse): Promise<ApiErrorBody> {
   const text = await response.text();
   try {
     const body = JSON.parse(text) as Partial<ApiErrorBody>;

@@ -59,6 +59,8 @@ function startWorker(engine: Engine): ChildProcess {
     {
       stdio: ["ignore", "inherit", "inherit", "ipc"],
       env: {
+        // Database calls and fsyncs share this pool; the default of 4 makes each wait for the other.
+        UV_THREADPOOL_SIZE: "16",
         ...process.env,
         TENURE_HOME: dataFolder,
         TENURE_TEMPORAL_ADDRESS: engine.server?.address,

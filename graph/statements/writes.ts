@@ -1,7 +1,7 @@
 /**
  * Every statement that writes, each one constant text. Shapes were chosen by measurement: `UNWIND` with one `MATCH` a
  * node goes through the primary key, where the key is a name (an expression in braces scans, hence `WITH`; two names
- * made by `WITH` scan too, hence edges take structs); a pattern with an edge after `UNWIND` scans the whole edge table;
+ * made by one `WITH` scan too, hence one `WITH` each); a pattern with an edge after `UNWIND` scans the whole edge table;
  * `MERGE` scans always; `SET`/`CREATE` on matched keys stay fast on a full table. Otherwise tables with a row for each
  * item take their rows as lines.
  */
