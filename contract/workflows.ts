@@ -11,6 +11,7 @@ export const WorkflowName = {
   probeDevice: "probeDevice",
   importDevices: "importDevices",
   checkDrift: "checkDrift",
+  watchDrift: "watchDrift",
   readState: "readState",
   changeService: "changeService",
   planAndApply: "planAndApply",
@@ -27,6 +28,8 @@ export const workflowId = {
   probeDevice: (id: string) => `probe/${id}`,
   importDevices: (submission: string) => `import/${submission}`,
   checkDrift: (submission: string) => `drift/${submission}`,
+  /** Also the id of its schedule. Temporal appends the time of each round. */
+  watchDrift: (name: string) => `watch/${name}`,
   readState: (submission: string) => `state/${submission}`,
   changeService: (submission: string) => `change/${submission}`,
   planAndApply: (plan: string) => `plan/${plan}`,

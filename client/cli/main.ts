@@ -45,6 +45,10 @@ const GROUPS: readonly VerbGroup[] = [
     load: async () => (await import("./changes/edit.ts")).addEdit,
   },
   {
+    words: { watch: "Check for drift on a schedule and when devices report changes" },
+    load: async () => (await import("./watch.ts")).addWatch,
+  },
+  {
     words: { service: "put, remove, compile and show network services" },
     load: async () => (await import("./service.ts")).addService,
   },

@@ -3,6 +3,7 @@ import { type Client, ScheduleAlreadyRunning, ScheduleNotFoundError, ServiceErro
 import type { DriftWatch, ScheduleState } from "../../contract/api/drift-watch.ts";
 import { TaskQueue } from "../../contract/task-queue.ts";
 import { scoped } from "../../contract/temporal-scope.ts";
+import { WorkflowName, workflowId } from "../../contract/workflows.ts";
 import { TemporalUnavailableError } from "../temporal-port.ts";
 import type { TemporalSettings } from "./settings.ts";
 import { withClient } from "./with-client.ts";
@@ -24,7 +25,7 @@ export class WatchSchedules {
     return this.#call(name, async ({ schedule }, id) => {
       const action = {
         type: "startWorkflow" as const,
-        workflowType: "watchDrift",
+        workflowType: WorkflowName.watchDrift,
         workflowId: id,
         taskQueue: scoped(this.#scope, TaskQueue.workflows),
         args: [{ watch: name }],
@@ -61,7 +62,9 @@ export class WatchSchedules {
 
   async #call<T>(name: string, work: (client: Client, id: string) => Promise<T>): Promise<T> {
     try {
-      return await withClient(this.#settings, (client) => work(client, scoped(this.#scope, `watch/${name}`)));
+      return await withClient(this.#settings, (client) =>
+        work(client, scoped(this.#scope, workflowId.watchDrift(name))),
+      );
     } catch (error) {
       throw error instanceof ServiceError ? new TemporalUnavailableError(this.#settings.address, error) : error;
     }

@@ -213,7 +213,7 @@ const others: Case = async (environment) => {
     empty: "refuse",
   });
   await run(WorkflowName.checkDrift, "drift/s3", { submission: "s3", devices: ["edge-r1", "edge-r2"], actor: "ada" });
-  await run("watchDrift", "watch/default", { watch: "edge-r1" });
+  await run(WorkflowName.watchDrift, "watch/default", { watch: "edge-r1" });
   await run(WorkflowName.readState, "state/s6", { submission: "s6", devices: ["edge-r1"], query: {} });
   const change = {
     submission: { kind: "put", document: "edge-r1" },

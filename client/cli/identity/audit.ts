@@ -1,6 +1,5 @@
 import type { Command } from "commander";
 import type { AuditEntry } from "../../../contract/api/identity.ts";
-import { visibleText } from "../../../plan/text/value-text.ts";
 import type { ApiClient, Query } from "../../api-client.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -63,5 +62,5 @@ async function newestEntries(api: ApiClient, filter: Query, count: number): Prom
 }
 
 function row({ time, actor = "-", action, subject = "-", result, detail = "" }: AuditEntry): readonly string[] {
-  return [timeText(time), actor, action, subject, result, detail].map(visibleText);
+  return [timeText(time), actor, action, subject, result, detail];
 }
