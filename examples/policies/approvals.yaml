@@ -1,22 +1,22 @@
-# Who approves what. `approval: { policy: approvals.yaml }` in config.yaml makes it count; docs/approval.md has every field.
+# Enable this with `approval: { policy: approvals.yaml }` in config.yaml. See docs/approval.md.
 kind: approval-policy
 name: two-pairs-of-eyes
-description: more people where more can break
+description: Riskier plans need more approvers
 
 groups:
-  netops: [anna, ben, carla]
-  security: [dora, emil]
+  netops: [operator1, operator2, operator3]
+  security: [security1, security2]
 
-author: may-not-approve # another person looks at every plan
+author: may-not-approve # every plan needs a second person
 
 rules:
   - groups: { netops: 1 }
-  # These can lock everybody out, or take the device down.
+  # These can cut management access or take the device down.
   - impact: [management-path, whole-device]
     groups: { netops: 2 }
   - impact: [session-reset, delete]
     devices: ["core-*"]
     approvals: 2
-  # Desired state takes what somebody did by hand.
+  # Accepting out-of-band changes.
   - direction: [accept]
     groups: { security: 1 }

@@ -1,5 +1,5 @@
-# What OpenConfig's own modules hold against configurations that work. A policy of a site begins like this and gets
-# shorter with every release of the models: `tenure validate` names the exemptions that nothing needs any more.
+# Exempts the OpenConfig constraints that working configurations violate.
+# `tenure validate` reports exemptions that are no longer needed.
 #   tenure validate --yang ./openconfig --policy openconfig.yaml running.xml
 kind: validation-policy
 name: openconfig
@@ -11,12 +11,12 @@ exemptions:
       - /openconfig-routing-policy:routing-policy/policy-definitions/policy-definition/statements/statement/actions/openconfig-bgp-policy:bgp-actions
     codes: [must-false]
     reason: the must of the BGP actions fails wherever set-med is absent
-  # The text of an identity has its module in XPath: openconfig-policy-types:BGP.
+  # In XPath an identity includes its module: openconfig-policy-types:BGP.
   - schemaPaths:
       - /openconfig-network-instance:network-instances/network-instance/protocols/protocol/bgp
     codes: [when-false]
     reason: the when of bgp compares identifier with 'BGP', which no identity is equal to
-  # All modules of the folder are implemented; this one has mandatory nodes at its top.
+  # Every module in the directory is implemented, and this one has mandatory top-level nodes.
   - modules: [openconfig-bgp]
     codes: [mandatory-missing]
     reason: BGP is configured in network instances, and nothing stands at /openconfig-bgp:bgp

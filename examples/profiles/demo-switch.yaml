@@ -1,5 +1,5 @@
-# What a switch with the modules of examples/yang could be like. Copied to `profiles/` in the data folder it is offered to
-# `tenure device add --profile`, and chosen by itself for what announces one of the texts.
+# A profile for the modules in examples/yang. Copy it to `profiles/` in the data directory. It applies to devices
+# that advertise a string in `announces`, or with `tenure device add --profile`.
 #   tenure yang check examples/yang --profile examples/profiles/demo-switch.yaml
 kind: device-profile
 name: demo-switch
@@ -11,16 +11,16 @@ announces: ["urn:example:demo-switch", "module=demo-switch-types"]
 validation: validate
 startup: copy-after-confirm
 
-# Shown in an encoded form from the write on. Without this rule it would always differ.
+# The device encodes this value. Without the rule it would always show as drift.
 secrets:
   - { path: /tenure-demo-system:system/management/shared-secret, returned: encoded-once }
 
-# Only decides whether there is a difference; what is sent is what is desired.
+# Affects only comparisons; the desired value is sent as written.
 sameValues:
   - { path: /tenure-demo-system:system/hostname, letterCase: ignore }
   - { path: /tenure-demo-system:system/contact, names: { noc: "noc@example.net" }, whitespace: ends }
 
-# Given by the device when a VLAN is made without a name.
+# The device names a VLAN that is created without a name.
 deviceMade: [/tenure-demo-vlans:vlans/vlan/name]
 
 undeletable: ["/tenure-demo-vlans:vlans/vlan[id='1']"]

@@ -1,4 +1,4 @@
-# Service A: the uplinks carry jumbo frames.
+# Jumbo frames on the uplinks.
 kind: definition
 name: jumbo
 version: "1"

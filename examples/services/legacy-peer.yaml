@@ -1,4 +1,4 @@
-# Service B: an old neighbour that takes 1500 octets at most, in a VLAN of its own.
+# A neighbour limited to MTU 1500, with its own VLAN. On r1 it overrides jumbo.yaml.
 kind: definition
 name: legacy-peer
 version: "1"

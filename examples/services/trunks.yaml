@@ -1,4 +1,4 @@
-# Service C: VLANs, and the ports that carry them. Lists of maps, and a list in a list.
+# VLANs and their trunk ports. Shows lists of maps and nested loops.
 kind: definition
 name: trunks
 version: "1"

@@ -1,4 +1,4 @@
-# What a host trusts. It comes from whoever enrolled the host and is copied as it stands; these digests are nobody's.
+# The host's trust settings from its enrolment, copied unchanged into the goal. The digests are placeholders.
 coverage: comprehensive
 entries:
   policy-tree:

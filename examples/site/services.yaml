@@ -1,4 +1,4 @@
-# A house with two Macs: `studio` is awake all day, `attic` keeps copies and takes over. The same site as a program: site.nix.
+# Two Macs: `studio` is the main host and `attic` its backup. site.nix describes the same site.
 contract_version: 1
 
 domains:

@@ -1,4 +1,4 @@
-# The site of the YAML files beside it, as a program that writes what its services have in common once:
+# The same site as the YAML files, with shared settings written once:
 #   tenure site eval-nix site.nix --part services > services.json
 let
   contract_version = 1;
