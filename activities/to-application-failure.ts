@@ -7,7 +7,7 @@ import { ApplicationFailure } from "@temporalio/common";
 import { type FailureDetails, FailureType, MAX_FAILURE_DIAGNOSTICS } from "../contract/failure.ts";
 import { type StoreError, isStoreError } from "../graph/store-error.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
-import { type ProviderError, ProviderErrorCode, isProviderError } from "../providers/error.ts";
+import { type ProviderError, ProviderErrorCode, isProviderError, messageWithAdvice } from "../providers/error.ts";
 import { CredentialsError } from "../runtime/credentials.ts";
 import { OwnerError } from "../runtime/owner-client.ts";
 
@@ -87,7 +87,7 @@ function ofProviderError(error: ProviderError): ApplicationFailure {
     })),
   ];
   return make(
-    `${error.message} (${error.remedy})`,
+    messageWithAdvice(error),
     typeOfCode[error.code],
     error.retryable ? "later" : "never",
     diagnostics,

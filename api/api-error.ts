@@ -82,6 +82,9 @@ function statusOfFastify(error: unknown): number | undefined {
   return typeof statusCode === "number" && statusCode >= 400 && statusCode < 500 ? statusCode : undefined;
 }
 
+/** The command that a message ends with is more specific than the advice for its code. */
+const COMMAND = /\. Run: (tenure (?:import|device set) [\w. -]+)$/u;
+
 const REMEDIES: Readonly<Record<string, string>> = {
   [FailureType.notImported]: "import it first: tenure import NAME",
   [FailureType.stale]: "create a new plan, or run: tenure plan refresh PLAN",
@@ -96,7 +99,7 @@ export function failureBody(failure: {
   readonly details: FailureDetails;
 }): ApiErrorBody {
   const { code, message, details } = failure;
-  const remedy = code === FailureType.hostKey ? hostKeyRemedy(details) : REMEDIES[code];
+  const remedy = code === FailureType.hostKey ? hostKeyRemedy(details) : (COMMAND.exec(message)?.[1] ?? REMEDIES[code]);
   return {
     code,
     message,

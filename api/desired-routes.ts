@@ -133,7 +133,7 @@ export async function desiredOf(
   throw conflict(
     "NotImported",
     revision === 0
-      ? `device ${device.name} has no import: there was no revision yet`
+      ? `device ${device.name} has no import: no revision exists yet`
       : `device ${device.name} has no import at revision ${revision}`,
     `import it first: tenure import ${device.name}`,
   );
@@ -215,7 +215,7 @@ async function canonicalPath({ schemas }: ApiContext, desired: DesiredDevice, pa
 
 function read<T>(result: Result<T>): T {
   if (result.kind === "ok") return result.value;
-  throw badRequest(result.diagnostics[0]?.message ?? "the path cannot be read", result.diagnostics);
+  throw badRequest(result.diagnostics[0]?.message ?? "invalid path", result.diagnostics);
 }
 
 function render(tree: DataTree, form: "goal" | "xml" | "json"): string {
@@ -242,9 +242,9 @@ function carried<T>(result: Result<T>): T {
   const { diagnostics } = result;
   throw new ApiError(409, {
     code: "not-expressible",
-    message: "this form cannot carry everything that is set",
+    message: "the configuration cannot be represented in this format",
     diagnostics,
-    remedy: "show it with --as goal, or a part of it by PATH",
+    remedy: "use --as goal, or give a narrower path",
   });
 }
 

@@ -76,11 +76,12 @@ export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
       const { plan } = await findPlan(store, params.plan);
       const named = params.form;
       const form = PROTOCOL_FORMS.find((each) => each === named);
-      if (form === undefined) throw notFound("unknown-form", `${named} is none of ${PROTOCOL_FORMS.join(", ")}`);
+      if (form === undefined)
+        throw notFound("unknown-form", `unknown format ${named}; expected one of ${PROTOCOL_FORMS.join(", ")}`);
       const header = await readHeader(store, plan.digest);
       if (header.scope.kind === "host")
         throw badRequest(
-          `plan ${plan.plan} is a goal file for host ${header.scope.host} to fetch; no protocol carries it`,
+          `plan ${plan.plan} exports a goal file for host ${header.scope.host} and has no protocol request`,
         );
       return Promise.all(
         Object.entries(header.sections).map(async ([name, digest]) => {
@@ -106,7 +107,7 @@ export function addPlanRoutes(app: FastifyInstance, context: ApiContext): void {
       const name = params.device;
       const header = await readHeader(store, plan.digest);
       const digest = header.sections[name];
-      if (digest === undefined) throw notFound("unknown-device", `plan ${plan.plan} has no section for ${name}`);
+      if (digest === undefined) throw notFound("unknown-device", `plan ${plan.plan} does not include device ${name}`);
       const content = await observedContent(store, await readSection(store, digest));
       return reply.type("application/json; charset=utf-8").send(content);
     },
@@ -135,7 +136,7 @@ async function startDriftPlan(
 ): Promise<StartedSubmission> {
   const { store } = context;
   if (body.direction === "accept" && body.policy === "per-device")
-    throw badRequest("desired state takes all of it or nothing: leave --policy per-device out");
+    throw badRequest("--direction accept cannot be combined with --policy per-device");
   const found = await findDevices(store, body.devices);
   const policy = body.policy ?? "per-device";
   return startPlan(context, {

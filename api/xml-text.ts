@@ -9,7 +9,7 @@ export function configXml(schema: Schema, children: readonly XmlElement[]): stri
   const texts = layOut(schema, children, "config").map((element) => {
     const text = formatXml(element);
     if (text.kind === "ok") return text.value;
-    throw badRequest(`this cannot be written as XML: ${text.error.message}`);
+    throw badRequest(`cannot encode the configuration as XML: ${text.error.message}`);
   });
   return texts.join("");
 }

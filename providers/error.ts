@@ -114,6 +114,11 @@ export class ProviderError extends Error {
   }
 }
 
+/** A rejection has many causes, which the device's own message states, so it gets no general advice. */
+export function messageWithAdvice({ message, remedy }: ProviderError): string {
+  return remedy === meanings.DeviceRejected.remedy ? message : `${message} (${remedy})`;
+}
+
 export function isProviderError(value: unknown): value is ProviderError {
   return value instanceof ProviderError;
 }

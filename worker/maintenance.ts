@@ -5,6 +5,7 @@ import { defaultDataFolder } from "../runtime/paths.ts";
 import { SecretError } from "../runtime/secret-keys.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
 import { endAtStandstill } from "./end-at-standstill.ts";
+import type { GraphEvent } from "../graph/start/graph-database.ts";
 
 /** What a maintenance program found: for programs, for people, and whether all is well. */
 export interface MaintenanceReport {
@@ -33,7 +34,7 @@ export async function withStore<T>(work: (store: GraphStore) => Promise<T>): Pro
   const store = await openStore({
     dataFolder: defaultDataFolder(),
     report: (event) => {
-      if (!isJson) process.stderr.write(`${JSON.stringify(event)}\n`);
+      if (!isJson) process.stderr.write(`${eventText(event)}\n`);
     },
     standstill: endAtStandstill((message) => {
       writeSync(2, errorText(new StoreError("stopped", message)));
@@ -43,6 +44,19 @@ export async function withStore<T>(work: (store: GraphStore) => Promise<T>): Pro
     return await work(store);
   } finally {
     await store.close();
+  }
+}
+
+function eventText(event: GraphEvent): string {
+  switch (event.kind) {
+    case "rebuilt":
+      return `Rebuilt the graph from the journal (${event.why}).`;
+    case "caught-up":
+      return `Updated the graph to journal record ${String(event.to)}.`;
+    case "restored":
+      return `Restored the graph database (${event.why}).`;
+    case "checkpoint":
+      return "Writing a checkpoint of the graph database.";
   }
 }
 

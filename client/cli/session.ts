@@ -62,7 +62,8 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
     const isSaidBelow = body.diagnostics?.[0]?.message === body.message;
     const lines = isSaidBelow ? [`error: ${diagnostics.join("\n")}`] : [`error: ${message}`, ...diagnostics];
     if (body.omitted !== undefined && body.omitted > 0) lines.push(`and ${body.omitted} more`);
-    if (body.remedy !== undefined) lines.push(`try: ${visibleText(body.remedy)}`);
+    if (body.remedy !== undefined && !body.message.endsWith(body.remedy))
+      lines.push(`try: ${visibleText(body.remedy)}`);
     terminal.err(`${lines.join("\n")}\n`);
   }
   return exitCodeOf(body.code);

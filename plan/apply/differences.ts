@@ -22,7 +22,10 @@ export function differencesOf(operations: readonly Operation[]): readonly PathDi
 
 export function differencesLine(operations: readonly Operation[]): string {
   const shown = differencesOf(operations.slice(0, SHOWN)).map(
-    ({ path, expected = "nothing", found = "nothing" }) => `${path} (expected ${expected}, found ${found})`,
+    ({ path, expected = "nothing", found = "nothing" }, index) =>
+      operations[index]?.op === "move"
+        ? `${path} (wrong position in its list)`
+        : `${path} (expected ${expected}, found ${found})`,
   );
   return shown.join(", ") + (operations.length > SHOWN ? ` and ${operations.length - SHOWN} more` : "");
 }

@@ -14,7 +14,7 @@ import type { DataTree } from "../../../model/tree.ts";
 import { touchedBy } from "../../../plan/apply/touched.ts";
 import { type HeldState, type Live, changesSince, heldState, rebased } from "../../../plan/apply/verify-change.ts";
 import type { Operation } from "../../../plan/operation.ts";
-import { type DeviceReport, isProviderError } from "../../../providers/error.ts";
+import { type DeviceReport, isProviderError, messageWithAdvice } from "../../../providers/error.ts";
 import type { ConfigRead } from "../../../providers/read.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
 import type { Change } from "../../../providers/write.ts";
@@ -201,6 +201,6 @@ function granted(answer: JobAnswer): DeviceJob {
 }
 
 export function errorText(error: unknown): string {
-  if (isProviderError(error) && error.code !== "OutcomeUnknown") return `${error.message} (${error.remedy})`;
+  if (isProviderError(error) && error.code !== "OutcomeUnknown") return messageWithAdvice(error);
   return error instanceof Error ? error.message : String(error);
 }

@@ -36,14 +36,14 @@ describe("the validation policy of an installation", () => {
     const file = join(folder, "policy.yaml");
     const bad = POLICY.replace("severity: error", "severity: fatal").replace("name: site", "name: Site");
     await expect(policyOf(SETTING, bad)).rejects.toThrow(
-      new RegExp(`^${file}: no validation policy\\n${file}:2:7.*\\n[^]*${file}:4:\\d+`),
+      new RegExp(`^${file}: invalid validation policy\\n${file}:2:7.*\\n[^]*${file}:4:\\d+`),
     );
     await expect(policyOf(SETTING, `${POLICY}name: again\n`)).rejects.toThrow(`${file}:5:1`);
   });
 
   test("one that is not there names the setting", async () => {
     await expect(policyOf("validation: {policy: nowhere.yaml}\n")).rejects.toThrow(
-      /config\.yaml: validation: policy: /,
+      /config\.yaml: validation: cannot read the policy file: /,
     );
     await expect(policyOf("validation: {polcy: policy.yaml}\n")).rejects.toThrow(/polcy/);
   });
