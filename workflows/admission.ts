@@ -72,8 +72,10 @@ function afterAdmission<Input, Result>(input: Input, next: (input: Input) => Pro
 
 /** A child or continuation comes from an admitted run. A retry or cron run does not: it repeats the client's input. */
 function needsAdmission(): boolean {
-  const { workflowType, taskQueue, parent, continuedFromExecutionRunId, attempt, cronSchedule } = workflowInfo();
-  if (unscoped(taskQueue) !== TaskQueue.workflows) return false;
+  const { workflowType, taskQueue, parent, continuedFromExecutionRunId, attempt, cronSchedule, unsafe } =
+    workflowInfo();
+  // A replay worker has a task queue of its own; the patch marker in the history decides there.
+  if (!unsafe.isReplaying && unscoped(taskQueue) !== TaskQueue.workflows) return false;
   const isContinuation = continuedFromExecutionRunId !== undefined && attempt === 1 && cronSchedule === undefined;
   return parent === undefined && !isContinuation && !OPEN_WORKFLOWS.has(workflowType);
 }
