@@ -15,6 +15,7 @@ import { findDevice, findDevices, listDevices, selectorQuery } from "./find-devi
 import { plansOf } from "./plan-document.ts";
 import { route } from "./http/route.ts";
 import { conditionLine, deviceViews } from "./views.ts";
+import { addInventoryRoutes } from "./inventory/inventory-routes.ts";
 import { addMetadataRoutes } from "./devices/metadata-routes.ts";
 import { isSelector } from "../model/device-selector.ts";
 
@@ -40,6 +41,7 @@ export function addDeviceRoutes(app: FastifyInstance, context: ApiContext): void
   });
 
   addContactRoutes(app, context);
+  addInventoryRoutes(app, context);
   addMetadataRoutes(app, context);
 
   route(app, "POST /v1/devices/:device/name", {

@@ -26,12 +26,13 @@ const driftSchema = z.strictObject({ devices });
 
 const workflowOf = {
   device: workflowId.addDevice,
+  inventory: workflowId.addDevices,
   probe: workflowId.probeDevice,
   import: workflowId.importDevices,
   state: workflowId.readState,
   drift: workflowId.checkDrift,
 } as const;
-const kindSchema = z.enum(["device", "probe", "import", "state", "drift"]);
+const kindSchema = z.enum(["device", "inventory", "probe", "import", "state", "drift"]);
 
 /** Work that ends by itself: imports, drift checks, first contacts; and how each stands. */
 export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {

@@ -8,6 +8,7 @@ import type { RolloutRequest } from "../plan/rollout/rollout.ts";
 /** Names under which workflows are registered. */
 export const WorkflowName = {
   addDevice: "addDevice",
+  addDevices: "addDevices",
   probeDevice: "probeDevice",
   importDevices: "importDevices",
   checkDrift: "checkDrift",
@@ -25,6 +26,7 @@ export const WorkflowName = {
 /** Workflow ids are made of business ids, so that the same submission cannot run twice. */
 export const workflowId = {
   addDevice: (deviceId: string) => `device/${deviceId}`,
+  addDevices: (submission: string) => `inventory/${submission}`,
   probeDevice: (id: string) => `probe/${id}`,
   importDevices: (submission: string) => `import/${submission}`,
   checkDrift: (submission: string) => `drift/${submission}`,

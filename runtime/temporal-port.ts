@@ -8,7 +8,7 @@ import type { MessageAnswer } from "../contract/messages.ts";
 import type { ChangeServiceInput, PlanAndApplyInput } from "../contract/workflows.ts";
 import type { CheckDriftInput, ImportDevicesInput } from "../contract/workflows/observation.ts";
 import type { ReadStateInput } from "../contract/workflows/state.ts";
-import type { AddDeviceInput } from "../contract/workflows/inventory.ts";
+import type { AddDeviceInput, AddDevicesInput } from "../contract/workflows/inventory.ts";
 import type { RecoverTransactionInput, SaveDeviceInput } from "../contract/workflows/transaction.ts";
 import type { WatchDriftInput } from "../contract/workflows/drift-watch.ts";
 
@@ -16,6 +16,7 @@ interface WorkflowInputs {
   readonly recoverTransaction: RecoverTransactionInput;
   readonly saveDevice: SaveDeviceInput;
   readonly addDevice: AddDeviceInput;
+  readonly addDevices: AddDevicesInput;
   readonly probeDevice: AddDeviceInput;
   readonly importDevices: ImportDevicesInput;
   readonly readState: ReadStateInput;

@@ -1,9 +1,18 @@
 /** First contact with a device: host key, capabilities, YANG modules. Adding records the device; probing does not. */
 import { proxyActivities, upsertSearchAttributes } from "@temporalio/workflow";
 import type { DeviceContact, ProbeResult } from "../contract/activities/inventory.ts";
+import { cutText } from "../contract/cut-outcomes.ts";
 import { TaskQueue } from "../contract/task-queue.ts";
-import type { AddDeviceInput, AddDeviceResult } from "../contract/workflows/inventory.ts";
+import type {
+  AddDeviceInput,
+  AddDeviceResult,
+  AddDevicesInput,
+  AddDevicesResult,
+} from "../contract/workflows/inventory.ts";
 import { graph, routeTo } from "./activity-proxies.ts";
+import { failureWords } from "./failure-words.ts";
+import { enableBatching } from "./fleet/batching.ts";
+import { keywordList } from "./keyword-list.ts";
 
 /** Downloading a thousand modules takes far longer than a read. Each request has its own time-out. */
 function contactActivities(summary: string, device: AddDeviceInput["device"]): DeviceContact {
@@ -17,9 +26,39 @@ function contactActivities(summary: string, device: AddDeviceInput["device"]): D
   });
 }
 
-export async function addDevice({ submission, actor, metadata, ...request }: AddDeviceInput): Promise<AddDeviceResult> {
+export function addDevice(input: AddDeviceInput): Promise<AddDeviceResult> {
+  upsertSearchAttributes({ TenureDevice: [input.device.id], TenurePhase: ["contacting"] });
+  return contactAndRecord(input);
+}
+
+/** One batch of an inventory. A device that fails does not affect the others. */
+export async function addDevices({ submission, actor, contacts }: AddDevicesInput): Promise<AddDevicesResult> {
+  upsertSearchAttributes({
+    TenureDevice: keywordList(contacts.map(({ device }) => device.id)),
+    TenurePhase: ["contacting"],
+  });
+  enableBatching();
+  const failures = contacts.map(async (contact) => {
+    const device = contact.device.id;
+    try {
+      await contactAndRecord({ ...contact, actor, submission: `${submission}/${device}` });
+      return [];
+    } catch (error) {
+      const { type, message } = failureWords(error);
+      return [{ device, code: type, message: cutText(message, 500) }];
+    }
+  });
+  return { failures: (await Promise.all(failures)).flat() };
+}
+
+async function contactAndRecord({
+  submission,
+  actor,
+  metadata,
+  metadataChange,
+  ...request
+}: AddDeviceInput): Promise<AddDeviceResult> {
   const { device, selection } = request;
-  upsertSearchAttributes({ TenureDevice: [device.id], TenurePhase: ["contacting"] });
   const contact = await contactActivities(`contact ${device.name}`, device).contactDevice(request);
   await graph.recordDevice({
     ...contact,
@@ -27,6 +66,7 @@ export async function addDevice({ submission, actor, metadata, ...request }: Add
     actor,
     selection,
     metadata,
+    metadataChange,
     modules: request.modules,
     named: device.profile,
   });

@@ -1,5 +1,5 @@
 /** The workflows of Tenure: a durable pipeline from a device's first contact to an approved, applied change. */
-export { addDevice, probeDevice } from "./add-device.ts";
+export { addDevice, addDevices, probeDevice } from "./add-device.ts";
 export { applyTransaction } from "./transaction/apply-transaction.ts";
 export { changeService } from "./plan/change-service.ts";
 export { checkDrift } from "./check-drift.ts";

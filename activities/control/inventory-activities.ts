@@ -1,6 +1,7 @@
 /** Activities that keep the record of a device. */
 import type { InventoryControl } from "../../contract/activities/inventory.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import { type MetadataChange, changedMetadata } from "../../model/device-metadata.ts";
 import type { GraphContext } from "./graph-context.ts";
 
 export function createInventoryActivities(context: GraphContext): InventoryControl {
@@ -8,8 +9,13 @@ export function createInventoryActivities(context: GraphContext): InventoryContr
   return {
     async recordDevice(request) {
       const { submission: key, actor, device } = request;
-      const set = recordedFields(request);
-      if ((await store.device(device.id)) === undefined)
+      const change =
+        request.metadataChange === undefined
+          ? undefined
+          : (JSON.parse(await context.read(request.metadataChange)) as MetadataChange);
+      const present = await store.device(device.id);
+      const set = { ...recordedFields(request), ...(change && changedMetadata(present ?? {}, change)) };
+      if (present === undefined)
         await store.putDevice({
           device: { ...set, ...request.metadata, providerConfig: undefined, state: "managed" },
           actor,

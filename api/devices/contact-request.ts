@@ -16,9 +16,29 @@ import { parseAddress } from "./settings-schema.ts";
 /** Until the worker has found the real ones. */
 const ASSUMED = { provider: "netconf", port: 830 };
 
-type Context = Pick<ApiContext, "store" | "profiles" | "temporal">;
+/** The same for all devices of a request. */
+interface SharedInputs extends Pick<ContactRequest, "profiles" | "downloadIndex"> {
+  /** Sites that were found to have workers. */
+  readonly sites: Set<string | undefined>;
+}
 
-export function newDeviceRequest(context: Context, name: string, settings: SetDeviceRequest): Promise<ContactRequest> {
+export interface ContactContext extends Pick<ApiContext, "store" | "profiles" | "temporal"> {
+  readonly shared?: SharedInputs;
+}
+
+export async function sharedInputs({ store, profiles }: ContactContext): Promise<SharedInputs> {
+  return {
+    profiles: profiles && (await store.documents.put(profiles)),
+    downloadIndex: await storeDownloadIndex(store),
+    sites: new Set(),
+  };
+}
+
+export function newDeviceRequest(
+  context: ContactContext,
+  name: string,
+  settings: SetDeviceRequest,
+): Promise<ContactRequest> {
   const defaults: DeviceReference = {
     ...ASSUMED,
     id: newDeviceId(),
@@ -40,7 +60,7 @@ export function newDeviceRequest(context: Context, name: string, settings: SetDe
 }
 
 export async function changedDeviceRequest(
-  context: Context,
+  context: ContactContext,
   record: DeviceRecord,
   settings: SetDeviceRequest,
 ): Promise<ContactRequest> {
@@ -92,11 +112,13 @@ function impliedTransport({ tls, ssh, hostKey, credentials = "" }: SetDeviceRequ
 }
 
 async function contactRequest(
-  { store, profiles, temporal }: Context,
+  context: ContactContext,
   base: DeviceReference,
   settings: SetDeviceRequest,
   choice: EndpointChoice,
 ): Promise<ContactRequest> {
+  const { store, temporal } = context;
+  const { sites, ...documents } = context.shared ?? (await sharedInputs(context));
   const { host, port = ASSUMED.port } = settings.address === undefined ? base : parseAddress(settings.address);
   const device: DeviceReference = {
     id: base.id,
@@ -116,19 +138,19 @@ async function contactRequest(
     moduleSet: base.moduleSet,
     announcement: undefined,
   };
-  await requireSiteWorkers(temporal, device.site);
+  if (!sites.has(device.site)) await requireSiteWorkers(temporal, device.site);
+  sites.add(device.site);
   return {
     device,
     choice,
     modules: settings.modules && (await storeModuleFolder(store.documents, settings.modules)),
     selection: settings.moduleSelection,
-    profiles: profiles && (await store.documents.put(profiles)),
-    downloadIndex: await storeDownloadIndex(store),
+    ...documents,
   };
 }
 
 /** With a misspelled site, the contact would wait forever and block the correction. */
-async function requireSiteWorkers(temporal: Context["temporal"], site: string | undefined): Promise<void> {
+async function requireSiteWorkers(temporal: ContactContext["temporal"], site: string | undefined): Promise<void> {
   if (site === undefined || (await temporal.hasWorkers(siteQueue(TaskQueue.devices, site)))) return;
   throw conflict(
     "no-site-worker",

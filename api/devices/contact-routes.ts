@@ -113,7 +113,7 @@ export function refuseIdAsName(name: string): void {
 }
 
 /** Said before the contact; the store refuses it too, for two that are added at once. */
-async function refuseTakenAddress(store: GraphStore, { device }: ContactRequest): Promise<void> {
+export async function refuseTakenAddress(store: GraphStore, { device }: ContactRequest): Promise<void> {
   const other = deviceAt(await store.devicesAt(device), device, device.id);
   if (other === undefined) return;
   throw conflict(

@@ -67,7 +67,7 @@ export class EnvelopeReader implements XmlHandler {
           .slice(0, 500),
       );
       return inputProblem(
-        "error-reply",
+        "no-data",
         source,
         `the device answered with an error: ${said}`,
         "correct the cause and save the reply again",

@@ -11,6 +11,7 @@ export interface InventoryControl {
     readonly device: DeviceReference;
     readonly actor: string;
     readonly metadata?: DeviceMetadata | undefined;
+    readonly metadataChange?: string | undefined;
     /** Profile that a person named; undefined: none was. */
     readonly named: string | undefined;
     /** Profile in use, and the announced text that it was chosen for. */

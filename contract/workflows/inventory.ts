@@ -9,9 +9,18 @@ export interface AddDeviceInput extends ContactRequest {
   readonly actor: string;
   /** Of a new device. */
   readonly metadata?: DeviceMetadata | undefined;
+  /** Digest of a MetadataChange. The variables of a whole batch would exceed a payload. */
+  readonly metadataChange?: string | undefined;
 }
 export interface AddDeviceResult {
   readonly device: DeviceReference;
   readonly modules: number;
   readonly profile: string;
+}
+
+export interface AddDevicesInput extends Pick<AddDeviceInput, "submission" | "actor"> {
+  readonly contacts: readonly Omit<AddDeviceInput, "submission" | "actor">[];
+}
+export interface AddDevicesResult {
+  readonly failures: readonly { readonly device: string; readonly code: string; readonly message: string }[];
 }

@@ -200,6 +200,8 @@ const others: Case = async (environment) => {
     actor: "ada",
     modules: undefined,
   });
+  const contacts = [reference, { ...reference, id: "edge-r3", name: "edge-r3" }].map((device) => ({ device }));
+  await run(WorkflowName.addDevices, "inventory/s7", { submission: "s7", actor: "ada", contacts });
   await run(WorkflowName.probeDevice, "probe/edge-r1", { submission: "s1", device: reference, actor: "ada" });
   await run(WorkflowName.saveDevice, "save/edge-r1/s1", { device: "edge-r1", mode: "retry" });
   world.device("edge-r2").next("observe", () => {
@@ -236,6 +238,7 @@ const others: Case = async (environment) => {
     "import-devices-one-silent": "import/s2",
     "probe-device": "probe/edge-r1",
     "save-device": "save/edge-r1/s1",
+    "add-devices": "inventory/s7",
     "read-state": "state/s6",
     "watch-drift": "watch/default",
     "check-drift": "drift/s3",

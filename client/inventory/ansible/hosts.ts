@@ -1,0 +1,77 @@
+/** Gives each host its variables in Ansible's order of precedence, with group_vars/ and host_vars/. */
+import { existsSync } from "node:fs";
+import { basename, join, relative, sep } from "node:path";
+import { listFiles } from "../../list-files.ts";
+import { readTextFile } from "../../text-file.ts";
+import { hostOf } from "../grouped-host.ts";
+import type { Host, Skip } from "../host.ts";
+import { type Vars, foreignYaml, layered, scalarText, varsOf } from "../variables.ts";
+import type { AnsibleGroups } from "./groups.ts";
+
+const EXTENSION = /\.(?:ya?ml|json)$/u;
+
+/** `folder` is undefined for standard input. */
+export async function ansibleHosts(
+  groups: AnsibleGroups,
+  folder: string | undefined,
+  skip: Skip,
+): Promise<readonly Host[]> {
+  const members = [...groups.hosts.values()].map((host) => ({ ...host, groups: groups.groupsOf(host) }));
+  const groupNames = new Set(members.flatMap((host) => host.groups.map(({ name }) => name)));
+  const groupFiles = await varsFiles(folder && join(folder, "group_vars"), groupNames, skip);
+  const hostFiles = await varsFiles(folder && join(folder, "host_vars"), groups.hosts, skip);
+  return members.map(({ name, source, ...host }) => {
+    const names = host.groups.map((group) => group.name);
+    const all = Object.entries(
+      layered([
+        ...host.groups.map(({ vars }) => vars),
+        ...names.map((each) => groupFiles.get(each)),
+        host.vars,
+        hostFiles.get(name),
+      ]),
+    );
+    const connection = Object.fromEntries(all.filter(([key]) => key.startsWith("ansible_")));
+    return hostOf(
+      {
+        name,
+        source,
+        connection,
+        groups: names.filter((each) => each !== "all" && each !== "ungrouped"),
+        vars: Object.fromEntries(all.filter(([key]) => !key.startsWith("ansible_"))),
+        platform: scalarText(connection["ansible_network_os"])?.split(".").at(-1),
+        settings: settingsOf(name, connection),
+      },
+      skip,
+    );
+  });
+}
+
+/** The port of a CLI or HTTP API connection is not one that Tenure can use. */
+function settingsOf(name: string, vars: Vars): Host["settings"] {
+  const address = scalarText(vars["ansible_host"] ?? vars["ansible_ssh_host"]) ?? name;
+  const port = scalarText(vars["ansible_port"] ?? vars["ansible_ssh_port"]);
+  const plugin = scalarText(vars["ansible_connection"])?.split(".").at(-1) ?? "local";
+  if (plugin === "netconf" || plugin === "gnmi") return { address, port, provider: plugin };
+  return { address, port: ["local", "pyez"].includes(plugin) && port !== "22" ? port : undefined };
+}
+
+/** By group or host: NAME, NAME.yaml, or all files in NAME/. */
+async function varsFiles(
+  folder: string | undefined,
+  names: Pick<ReadonlySet<string>, "has">,
+  skip: Skip,
+): Promise<ReadonlyMap<string, Vars>> {
+  const found = new Map<string, Vars>();
+  if (folder === undefined || !existsSync(folder)) return found;
+  for (const path of await listFiles(folder, /[^~]$/u, "strict")) {
+    const [first = "", below] = relative(folder, path).split(sep);
+    const name = below === undefined ? first.replace(EXTENSION, "") : first;
+    if (!names.has(name) || (below !== undefined && basename(path).includes(".") && !EXTENSION.test(path))) continue;
+    const file = await readTextFile(path);
+    // A vault file is sometimes left decrypted.
+    if (file.text.startsWith("$ANSIBLE_VAULT") || (below !== undefined && /vault|secret/iu.test(basename(path))))
+      skip("secret", path);
+    else found.set(name, layered([found.get(name), varsOf(foreignYaml(file))]));
+  }
+  return found;
+}

@@ -1,0 +1,59 @@
+/** Ansible's INI inventory. It is not general INI: host lines are split like shell words, and values are Python literals. */
+import { readYamlDocument } from "../../../codec/yaml/read-yaml.ts";
+import type { Variable } from "../../../model/device-metadata.ts";
+import type { TextFile } from "../../text-file.ts";
+import { invalidInventory } from "../host.ts";
+import { type Vars, layered, numberOrText, variableOf } from "../variables.ts";
+import type { AnsibleGroups } from "./groups.ts";
+
+const SECTION = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/u;
+const WORD = /(?:[^\s"'\\#]|\\.|"(?:\\.|[^"\\])*"|'[^']*')+|#.*|\S/gu;
+
+export function readIni({ name, text }: TextFile, groups: AnsibleGroups): void {
+  let [group, kind] = ["ungrouped", "hosts"];
+  for (const [index, line] of text
+    .split(/\r\n?|\n/u)
+    .map((each) => each.trim())
+    .entries()) {
+    const source = `${name}:${String(index + 1)}`;
+    if (/^(?:[#;]|$)/u.test(line)) continue;
+    const section = SECTION.exec(line);
+    if (section !== null) {
+      [, group = "", kind = "hosts"] = section;
+      if (!["hosts", "vars", "children"].includes(kind))
+        throw invalidInventory(source, "expected [GROUP], [GROUP:vars] or [GROUP:children]");
+    } else if (kind === "vars") groups.addGroup(group, source, assignment(line, source));
+    else {
+      const [first = "", ...rest] = wordsOf(line, source);
+      if (kind === "children") groups.addGroup(first, source, {}, group);
+      else groups.addHosts(first, source, layered(rest.map((word) => assignment(word, source))), group);
+    }
+  }
+}
+
+function wordsOf(line: string, source: string): readonly string[] {
+  const words = (line.match(WORD) ?? []).filter((word) => !word.startsWith("#"));
+  if (words.some((word) => /^["'\\]$/u.test(word))) throw invalidInventory(source, "a quote is not closed");
+  return words.map((word) =>
+    word.replace(
+      /\\(.)|'([^']*)'|"((?:\\.|[^"\\])*)"/gu,
+      (_, escaped?: string, single?: string, double?: string) =>
+        escaped ?? single ?? double?.replace(/\\(["\\])/gu, "$1") ?? "",
+    ),
+  );
+}
+
+function assignment(text: string, source: string): Vars {
+  const at = text.indexOf("=");
+  if (at < 1) throw invalidInventory(source, "expected NAME=VALUE");
+  return { [text.slice(0, at).trim()]: literal(text.slice(at + 1).trim()) };
+}
+
+/** A comment may follow a literal, but is part of any other value. */
+function literal(given: string): Variable | undefined {
+  const text = given.replace(/^(-?\d+|True|False|None)\s*#.*/u, "$1");
+  if (text === "None") return undefined;
+  if (text === "True" || text === "False") return text === "True";
+  const read = /^[[{"']/u.test(text) ? readYamlDocument("", text, { foreign: true }) : undefined;
+  return read?.kind === "ok" ? variableOf(read.value) : numberOrText(text);
+}

@@ -1,0 +1,49 @@
+/** What each column of a spreadsheet means. */
+import { SETTINGS, type Setting, USUAL_LABELS } from "./host.ts";
+import { isSecretName } from "./secrets.ts";
+
+export type Column =
+  | { readonly kind: "field"; readonly name: Setting | "name" }
+  | { readonly kind: "label" | "var" | "secret" | "unknown" | "ignore"; readonly name: string };
+
+export const COLUMN_FORMS = `name, ${SETTINGS.join(", ")}, label.KEY, var.NAME or ignore`;
+
+const NAME = /^(?:device|(?:device)?name)$/u;
+const ADDRESS = /^(?:mgmt|management|primary)?(?:ip(?:v[46])?(?:address)?|address)$/u;
+const HOST = /^host(?:name)?$/u;
+
+/** Case, spaces and punctuation do not matter in a header. */
+export function headerKey(header: string): string {
+  return header.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+}
+
+/** `mapped` gives some headers another meaning, by `headerKey`. */
+export function columnsOf(given: readonly string[], mapped: ReadonlyMap<string, string>): readonly Column[] {
+  const headers = given.map((header) => mapped.get(headerKey(header)) ?? header);
+  const keys = headers.map(headerKey);
+  const nameAt = [NAME, /^hostname$/u, HOST]
+    .map((pattern) => keys.findIndex((key) => pattern.test(key)))
+    .find((at) => at >= 0);
+  return headers.map((header, at): Column => {
+    if (at === nameAt) return { kind: "field", name: "name" };
+    const isAddress = HOST.test(headerKey(header)) && !keys.some((key) => ADDRESS.test(key));
+    return isAddress ? { kind: "field", name: "address" } : columnOf(header);
+  });
+}
+
+export function columnOf(header: string): Column {
+  const key = headerKey(header);
+  const [, kind, name] = /^(label|var)s?\s*[.:]\s*(.+)$/iu.exec(header) ?? [];
+  if (name !== undefined)
+    return { kind: isSecretName(name) ? "secret" : kind?.toLowerCase() === "var" ? "var" : "label", name };
+  if (NAME.test(key)) return { kind: "field", name: "name" };
+  const setting = ADDRESS.test(key)
+    ? "address"
+    : key === "protocol"
+      ? "provider"
+      : SETTINGS.find((each) => headerKey(each) === key);
+  if (setting !== undefined) return { kind: "field", name: setting };
+  if (USUAL_LABELS.includes(key)) return { kind: "label", name: key };
+  if (key === "" || key === "ignore") return { kind: "ignore", name: header };
+  return { kind: isSecretName(header) ? "secret" : "unknown", name: header };
+}

@@ -1,0 +1,56 @@
+/** What Ansible and Nornir hosts have in common: groups, variables, and `tenure_*` variables for settings. */
+import { GROUP_LABEL } from "../../contract/api/inventory.ts";
+import { LABEL_KEY, LABEL_VALUE, VARIABLE_NAME } from "../../model/device-metadata.ts";
+import { type Host, SETTINGS, type Skip, USUAL_LABELS } from "./host.ts";
+import { isSecretName, isTemplate, withoutSecrets } from "./secrets.ts";
+import { type Vars, definedOf, mapOf, scalarText } from "./variables.ts";
+
+export interface GroupedHost extends Pick<Host, "source" | "name" | "settings"> {
+  readonly groups: readonly string[];
+  readonly platform: string | undefined;
+  readonly vars: Vars;
+  /** The tool's own settings, with its passwords. Not imported. */
+  readonly connection: Vars;
+}
+
+export function hostOf({ source, name, groups, platform, vars, connection, ...host }: GroupedHost, skip: Skip): Host {
+  const valid = (pattern: RegExp, key: string): boolean => {
+    if (!pattern.test(key)) skip("invalid name", key);
+    return pattern.test(key);
+  };
+  for (const key of Object.keys(connection).filter(isSecretName)) skip("secret", key);
+  const own = Object.entries(vars).filter(([key]) => !key.startsWith("tenure_") && valid(VARIABLE_NAME, key));
+  const all = { ...vars, ...connection };
+  const variables = withoutSecrets(Object.fromEntries(own), all, skip);
+  const usual = [
+    ["platform", platform] as const,
+    ...USUAL_LABELS.map((key) => [key, scalarText(variables[key])] as const),
+  ];
+  const given = Object.entries(withoutSecrets(mapOf(vars["tenure_labels"]), all, skip));
+  const labels = [
+    ...groups.map((group) => [GROUP_LABEL + group, "true"] as const).filter(([key]) => valid(LABEL_KEY, key)),
+    ...usual.filter(([, value]) => value !== undefined && LABEL_VALUE.test(value) && !isTemplate(value)),
+    ...given.map(([key, value]) => [key, scalarText(value)] as const),
+  ];
+  const settings = SETTINGS.map((key) => {
+    const text = scalarText(vars[`tenure_${key}`]) ?? host.settings[key];
+    return [key, text && substituted(text, { ...variables, inventory_hostname: name })] as const;
+  });
+  const open = settings.find(([, text = ""]) => isTemplate(text) || text.includes("$ANSIBLE_VAULT"))?.[0];
+  const problem = open && `its ${open} is a Jinja expression or encrypted; set tenure_${open}`;
+  return {
+    source,
+    name,
+    variables,
+    labels: definedOf(Object.fromEntries(labels)),
+    settings: Object.fromEntries(settings),
+    problem,
+  };
+}
+
+/** Only `{{ NAME }}`. */
+function substituted(text: string, vars: Vars): string {
+  return text.replace(/\{\{\s*(\w+)\s*\}\}/gu, (found, name: string) =>
+    Object.hasOwn(vars, name) ? (scalarText(vars[name]) ?? found) : found,
+  );
+}

@@ -1,0 +1,42 @@
+/** A device as an inventory file describes it, whatever the format. */
+import type { Labels, Variables } from "../../model/device-metadata.ts";
+import { CliError } from "../cli-error.ts";
+
+export const SETTINGS = [
+  "address",
+  "port",
+  "provider",
+  "credentials",
+  "profile",
+  "host_key",
+  "worker_site",
+  "provider_config",
+] as const;
+export type Setting = (typeof SETTINGS)[number];
+
+/** Columns and variables that become labels without being asked to. */
+export const USUAL_LABELS: readonly string[] = ["site", "role", "platform", "vendor", "region", "rack", "tenant"];
+export const MAX_HOSTS = 20_000;
+
+export interface Host {
+  /** `FILE:LINE`. */
+  readonly source: string;
+  readonly name: string;
+  readonly settings: Readonly<Partial<Record<Setting, string | undefined>>>;
+  readonly labels: Labels;
+  readonly variables: Variables;
+  /** Never quotes a value, which could be a password in the wrong column. */
+  readonly problem?: string | undefined;
+}
+
+/** Records the name of a column, variable or file that is not imported. */
+export type Skip = (reason: "secret" | "template" | "unknown column" | "invalid name", name: string) => void;
+
+/** The file cannot be used at all. */
+export function invalidInventory(source: string, message: string, remedy?: string): CliError {
+  return new CliError({
+    code: "invalid-inventory",
+    message: `${source}: ${message}`,
+    ...(remedy === undefined ? {} : { remedy }),
+  });
+}

@@ -1,0 +1,89 @@
+/** Reads an inventory file or directory of any supported format. */
+import { statSync } from "node:fs";
+import { basename, dirname, relative } from "node:path";
+import { listFiles } from "../list-files.ts";
+import { type TextFile, readTextFile } from "../text-file.ts";
+import { AnsibleGroups } from "./ansible/groups.ts";
+import { ansibleHosts } from "./ansible/hosts.ts";
+import { readIni } from "./ansible/ini.ts";
+import { readYamlInventory } from "./ansible/yaml.ts";
+import { csvHosts } from "./csv.ts";
+import { type Host, type Skip, invalidInventory } from "./host.ts";
+import { isNornir, nornirHosts } from "./nornir.ts";
+import { foreignYaml } from "./variables.ts";
+
+export const FORMATS = ["csv", "ansible", "nornir"] as const;
+export type Format = (typeof FORMATS)[number];
+
+export interface InventoryReading {
+  readonly format?: Format | undefined;
+  /** For CSV: the meaning of some headers, by `headerKey`. */
+  readonly columns?: ReadonlyMap<string, string>;
+}
+
+export interface Inventory {
+  readonly format: Format;
+  readonly hosts: readonly Host[];
+  /** Names of the columns, variables and files that were left out, by reason. */
+  readonly skipped: Readonly<Record<string, readonly string[]>>;
+}
+
+/** Throws CliError if the inventory as a whole cannot be read. */
+export async function readInventory(path: string, reading: InventoryReading = {}): Promise<Inventory> {
+  const skipped = new Map<string, Set<string>>();
+  const read = await readHosts(path, reading, (reason, name) =>
+    skipped.set(reason, (skipped.get(reason) ?? new Set<string>()).add(name)),
+  );
+  if (read.hosts.length === 0) throw invalidInventory(path, `no devices found (read as ${read.format})`);
+  return { ...read, skipped: Object.fromEntries([...skipped].map(([reason, names]) => [reason, [...names]])) };
+}
+
+async function readHosts(
+  path: string,
+  { format, columns = new Map() }: InventoryReading,
+  skip: Skip,
+): Promise<Omit<Inventory, "skipped">> {
+  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+  const files = await Promise.all((isFolder ? await inventoryFiles(path) : [path]).map(readSource));
+  const main = isFolder ? files.find(({ name }) => /^hosts\.ya?ml$/u.test(basename(name))) : files[0];
+  if (main !== undefined && (format ?? syntaxOf(main)) === "csv")
+    return { format: "csv", hosts: csvHosts(main, columns, skip) };
+  const documents = new Map(files.filter((file) => syntaxOf(file) === "yaml").map((file) => [file, foreignYaml(file)]));
+  const document = main && documents.get(main);
+  if (format === undefined ? isNornir(document) : format === "nornir")
+    return { format: "nornir", hosts: await nornirHosts(isFolder ? (main?.name ?? path) : path, document, skip) };
+  const groups = new AnsibleGroups();
+  for (const file of files) {
+    if (documents.has(file)) readYamlInventory(documents.get(file), groups);
+    else readIni(file, groups);
+  }
+  return {
+    format: "ansible",
+    hosts: await ansibleHosts(groups, isFolder ? path : path === "-" ? undefined : dirname(path), skip),
+  };
+}
+
+async function inventoryFiles(folder: string): Promise<readonly string[]> {
+  const paths = await listFiles(folder, /^[^.~]+$|\.(?:ya?ml|json|ini)$/u, "strict");
+  return paths.filter((path) => !/(?:^|\/)(?:group|host)_vars\//u.test(relative(folder, path)));
+}
+
+async function readSource(path: string): Promise<TextFile> {
+  const file = await readTextFile(path, { fallback: "windows-1252" });
+  if (/^(?:\$ANSIBLE_VAULT|#!\/)/u.test(file.text))
+    throw invalidInventory(
+      file.name,
+      "the inventory is encrypted or a script",
+      "load the output of: ansible-inventory -i FILE --list",
+    );
+  return file;
+}
+
+/** By the extension, else by the first line that is not a comment. */
+function syntaxOf({ name, text }: TextFile): "csv" | "yaml" | "ini" {
+  if (/\.[ct]sv$/iu.test(name)) return "csv";
+  if (/\.ini$/iu.test(name)) return "ini";
+  const first = /^[ \t]*([^#;\s].*)/mu.exec(text)?.[1] ?? "";
+  if (/\.(?:ya?ml|json)$/iu.test(name) || /^(?:---|\{|\S+:(?:\s|$))/u.test(first)) return "yaml";
+  return /^"?sep=|^[^=[#]*[,;\t|][^=]*$/u.test(first.trimEnd()) ? "csv" : "ini";
+}
