@@ -115,7 +115,7 @@ export function medianSample(samples: readonly Sample[]): Sample {
 }
 
 export function median(values: readonly number[]): number {
-  if (values.length === 0) throw new RangeError("the median of nothing");
+  if (values.length === 0) throw new RangeError("no samples for the median");
   const sorted = [...values].sort((a, b) => a - b);
   const middle = sorted.length >> 1;
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;

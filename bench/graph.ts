@@ -22,7 +22,7 @@ const MEGABYTE = 1e6;
 
 export const graphBench: Bench = {
   name: "graph",
-  about: "imports, changes, reads at any revision and rebuild of the graph; growth with what is there already",
+  about: "graph imports, changes, reads and rebuild, and their growth with graph size",
   sizes: { items: 1_000_000 },
   parts: {
     "first-import": firstImportFigures,
@@ -55,11 +55,11 @@ async function firstImportFigures({ items, runs }: BenchOptions): Promise<readon
         ratio: ours.cpu / peer.cpu,
         goal: "at most 15 s",
         met: ours.cpu <= 15,
-        note: "from items to the acknowledged revision, in the graph: rules, body, fsync, rows, checkpoint; without the device's answer being parsed. Peer: CREATE of the same rows and a checkpoint",
+        note: "from parsed items to the committed revision, including fsync and checkpoint. Peer: CREATE of the same rows and a checkpoint",
       },
-      info("longest stall of the event loop in it", "s", median(reports.map((report) => fact(report, "stall")))),
-      info("memory of that process", "MB", median(reports.map((report) => fact(report, "memory"))) / MEGABYTE),
-      info("rows a second in it", "rows/s", (3 * size) / ours.cpu, "an item is three rows: item, version, edge"),
+      info("longest event loop stall during the import", "s", median(reports.map((report) => fact(report, "stall")))),
+      info("process memory", "MB", median(reports.map((report) => fact(report, "memory"))) / MEGABYTE),
+      info("rows per second during the import", "rows/s", (3 * size) / ours.cpu, "an item is three rows: item, version, edge"),
     ];
   });
 }
@@ -81,12 +81,12 @@ async function manyDevicesFigures(options: BenchOptions): Promise<readonly Figur
       ratio: late / early,
       goal: "ratio at most 1.5",
       met: late / early <= 1.5,
-      note: `means with the checkpoints that fell due; medians around the 10th and the last device: ${near(10)} and ${near(DEVICES - 5)} s; all in ${total.toFixed(0)} s on the wall`,
+      note: `means include checkpoints; medians near the 10th and the last device: ${near(10)} and ${near(DEVICES - 5)} s; elapsed time ${total.toFixed(0)} s`,
     },
-    info("rows a second over all of them", "rows/s", (3 * size * DEVICES) / (mean(cpu) * DEVICES)),
+    info("rows per second over all imports", "rows/s", (3 * size * DEVICES) / (mean(cpu) * DEVICES)),
     info("longest stall of the event loop", "s", fact(report, "stall")),
-    info("memory of that process", "MB", fact(report, "memory") / MEGABYTE),
-    info("the graph file as it grew", "bytes/item", fact(report, "bytes") / (size * DEVICES)),
+    info("process memory", "MB", fact(report, "memory") / MEGABYTE),
+    info("graph file size after the imports", "bytes/item", fact(report, "bytes") / (size * DEVICES)),
   ];
 }
 
@@ -120,13 +120,13 @@ async function changeFigures(options: BenchOptions): Promise<readonly Figure[]> 
         "re-import",
         "re-import with 10 changes",
         [size, TIMES],
-        `in a graph of ${of}: device read, compared with all its items, body, basis, commit`,
+        `in a graph of ${of}: read, compare and commit`,
       ),
       await against(
         "service-change",
         "service change of 10 items",
         [TIMES],
-        `in the same: submission read and compiled, device read, rules, body, basis checked, commit; no plan`,
+        "in the same graph: compile and commit, without a plan",
       ),
     ];
   });
@@ -177,16 +177,16 @@ async function rebuildFigures(options: BenchOptions): Promise<readonly Figure[]>
         ratio: ours.cpu / (peer.cpu * 10),
         goal: "at most 60 s",
         met: ours.cpu <= 60,
-        note: `journal proved, bodies parsed, rows made and loaded, checkpoint. Peer: COPY of ${count(tenth)} items' rows and a checkpoint, times ten`,
+        note: `verify the journal, load the rows, checkpoint. Peer: COPY of ${count(tenth)} items' rows and a checkpoint, times ten`,
       },
-      info("rows a second in it", "rows/s", (3 * items) / ours.cpu),
-      info("longest stall of the event loop in it", "s", fact(report, "stall")),
+      info("rows per second during the import", "rows/s", (3 * items) / ours.cpu),
+      info("longest event loop stall during the import", "s", fact(report, "stall")),
       {
-        ...info("memory of that process", "MB", fact(report, "memory") / MEGABYTE),
+        ...info("process memory", "MB", fact(report, "memory") / MEGABYTE),
         goal: "at most 2500 MB",
         met: fact(report, "memory") <= 2500 * MEGABYTE,
       },
-      info("the graph file after it", "bytes/item", fact(report, "bytes") / items),
+      info("graph file size after the rebuild", "bytes/item", fact(report, "bytes") / items),
     ];
   });
 }
@@ -223,7 +223,7 @@ function work(name: string, folder: string, ...args: readonly number[]): Promise
 
 function onlySample({ samples }: WorkReport): Sample {
   const [sample] = samples;
-  if (sample === undefined) throw new Error("a work reported nothing");
+  if (sample === undefined) throw new Error("a benchmark process reported no result");
   return sample;
 }
 

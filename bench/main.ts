@@ -85,7 +85,7 @@ async function main(args: readonly string[]): Promise<number> {
       figures.push(...(await measure({ runs, leafs, items, devices, openConfig, pyang, ncdiff, missing })));
     } catch (error) {
       // What other parts found is not lost with it.
-      figures.push(missingFigure(`${name}: ${part}`, messageOf(error), "that it can be measured"));
+      figures.push(missingFigure(`${name}: ${part}`, messageOf(error), "measurable"));
     }
   }
   if (!values.json) process.stdout.write(`${formatTable(figures)}\n`);

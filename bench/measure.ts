@@ -66,7 +66,7 @@ export async function runWork(
 export async function runReporting(program: string, args: readonly string[]): Promise<WorkReport> {
   const run = await runProgram(program, args);
   if (run.code !== 0) {
-    throw new Error(`${program} ${args.join(" ")} ended with ${String(run.code)}: ${run.stderr.slice(-2000)}`);
+    throw new Error(`${program} ${args.join(" ")} exited with ${String(run.code)}: ${run.stderr.slice(-2000)}`);
   }
   return JSON.parse(run.stdout.trimEnd().split("\n").at(-1) ?? "") as WorkReport;
 }

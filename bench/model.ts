@@ -38,7 +38,7 @@ const SIZES = [1000, 10_000, 100_000, 320_000, 1_000_000];
 
 export const modelBench: Bench = {
   name: "model",
-  about: "YANG modules compiled; configuration read, validated, held in memory; against yanglint and pyang",
+  about: "YANG compilation, parsing, validation and memory, against yanglint and pyang",
   sizes: { leafs: 320_000 },
   parts: {
     compile: compileFigures,
@@ -53,7 +53,7 @@ export const modelBench: Bench = {
 async function compileFigures(options: BenchOptions): Promise<readonly Figure[]> {
   const { runs, openConfig, pyang, missing } = options;
   if (openConfig === undefined)
-    return [missingFigure("compile OpenConfig", missing ?? "the modules are not here", "ratio at most 4")];
+    return [missingFigure("compile OpenConfig", missing ?? "the modules are not installed", "ratio at most 4")];
   const whole = openConfigSet(openConfig);
   const figures: Figure[] = [];
 
@@ -81,7 +81,7 @@ async function compileFigures(options: BenchOptions): Promise<readonly Figure[]>
   } else figures.push(missingFigure("compile OpenConfig, against yanglint", NO_YANGLINT, "ratio at most 4"));
 
   const name = "compile OpenConfig, against pyang";
-  if (pyang === undefined) figures.push(missingFigure(name, missing ?? "pyang is not here", "ratio at most 0.2"));
+  if (pyang === undefined) figures.push(missingFigure(name, missing ?? "pyang is not installed", "ratio at most 0.2"));
   else {
     const { ours, peer } = await inTurn(
       {
@@ -105,8 +105,8 @@ async function cachedFigures(set: OpenConfigSet, runs: number): Promise<readonly
     const { facts } = await runWork(WORK, ["write-schema", "1", file, set.directory, ...set.modules]);
     const figures: Figure[] = [];
     for (const [work, what] of [
-      ["cached-schema", "to its top-level nodes"],
-      ["cached-schema-whole", "every node looked at"],
+      ["cached-schema", "top-level nodes only"],
+      ["cached-schema-whole", "all nodes"],
     ] as const) {
       const samples: Sample[] = [];
       for (let turn = 0; turn < runs; turn += 1) samples.push(await cold(work, [file]));
@@ -131,7 +131,7 @@ async function parseFigures(options: BenchOptions): Promise<readonly Figure[]> {
       );
     }
     const saxes = await cold("saxes", [fileOf(options.leafs, "xml")]);
-    const note = "the XML parser below ours alone, nothing kept";
+    const note = "the underlying XML parser, without building a tree";
     figures.push(boundedFigure({ name: "saxes alone", unit: "s", ours: saxes.cpu, wall: saxes.wall, note }));
     return figures;
   });
@@ -175,7 +175,7 @@ async function requireRefusal(file: string): Promise<void> {
   const text = readFileSync(file, "utf8").replace(/("update-source-interface":)"[^"]+"/, '$1"eth999/9"');
   writeFileSync(broken, text);
   const { facts } = await runWork(WORK, ["validate", "1", broken]);
-  if (facts["findings"] !== 2) throw new Error(`a reference to nothing made ${String(facts["findings"])} findings`);
+  if (facts["findings"] !== 2) throw new Error(`a dangling reference produced ${String(facts["findings"])} findings`);
 }
 
 /** Cost a leaf by size: work that is linear has a flat one, or a falling one while what is done once is spread. */
@@ -195,7 +195,7 @@ async function growthFigures(options: BenchOptions): Promise<readonly Figure[]> 
         costs.set(size, warmOf(samples).cpu / Number(facts["leafs"]));
       }
       const name = `growth of ${work} ${encoding.toUpperCase()}`;
-      const note = "how much a leaf costs more in a larger document than in any smaller one";
+      const note = "largest increase in cost per leaf with document size";
       figures.push(growthFigure({ name, costs, atMost: 2, note }));
     }
     return figures;
@@ -214,7 +214,7 @@ async function memoryFigures(options: BenchOptions): Promise<readonly Figure[]> 
           unit: "bytes/leaf",
           ours: Number(facts["bytesPerLeaf"]),
           atMost: 600,
-          note: "heap in use after a full collection, less what was in use before; the text is not kept",
+          note: "heap growth after a full collection, without the input text",
         }),
       );
     }
@@ -280,7 +280,7 @@ function yanglintData(type: YanglintComparison["type"], file: string): readonly 
 
 async function program(name: string, args: readonly string[]): Promise<Sample> {
   const { code, wall, cpu, stderr } = await runProgram(name, args);
-  if (code !== 0) throw new Error(`${name} ended with ${String(code)}: ${stderr.slice(-500)}`);
+  if (code !== 0) throw new Error(`${name} exited with ${String(code)}: ${stderr.slice(-500)}`);
   return { wall, cpu };
 }
 

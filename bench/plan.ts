@@ -41,7 +41,7 @@ const PLANS = 10;
 
 export const planBench: Bench = {
   name: "plan",
-  about: "two configurations compared, against libyang and yang.ncdiff; plans made; growth with trees, lists and fleet",
+  about: "comparison against libyang and yang.ncdiff; planning; growth with tree, list and fleet size",
   sizes: { leafs: 100_000, items: 200_000 },
   parts: {
     compare: compareFigures,
@@ -66,7 +66,7 @@ async function compareFigures({ leafs, runs }: BenchOptions): Promise<readonly F
     await requireSameChanges(built.program, pair);
     const sides = { ours: () => cold(pair), peer: () => libyang(built.program, pair) };
     const { ours: first, peer } = await inTurn(sides, { runs });
-    const note = `${String(pair.size)} leafs a side, two trees that stand; plan/compare/compare.ts and lyd_diff_siblings`;
+    const note = `two parsed trees of ${String(pair.size)} leafs; plan/compare/compare.ts against lyd_diff_siblings`;
     return [
       comparedFigure({ name, ours: first, peer, atMost: 4, note }),
       comparedFigure({ name: `${name}, warm`, ours: warm, peer }),
@@ -76,7 +76,7 @@ async function compareFigures({ leafs, runs }: BenchOptions): Promise<readonly F
 
 async function ncdiffFigures({ leafs, runs, ncdiff, missing }: BenchOptions): Promise<readonly Figure[]> {
   const name = `${String(CHANGES)} changes found, against yang.ncdiff`;
-  if (ncdiff === undefined) return [missingFigure(name, missing ?? "yang.ncdiff is not here", "ratio at most 0.1")];
+  if (ncdiff === undefined) return [missingFigure(name, missing ?? "yang.ncdiff is not installed", "ratio at most 0.1")];
   return withFolder(async (folder) => {
     const pair = writePair(folder, networkPair(leafs));
     const edit = join(folder, "edit.xml");
@@ -88,14 +88,14 @@ async function ncdiffFigures({ leafs, runs, ncdiff, missing }: BenchOptions): Pr
     if (operations !== 0) throw new Error(`${String(operations)} changes are left after the edit of yang.ncdiff`);
     // It takes so long that its noise does not matter.
     const sides = await inTurn({ ours: () => cold(pair), peer }, { runs: Math.min(runs, 2), warmUp: "none" });
-    const note = `${String(pair.size)} leafs a side, two trees that stand; its edit-config and our operations made of them`;
+    const note = `two parsed trees of ${String(pair.size)} leafs; its edit-config against Tenure's operations`;
     return [comparedFigure({ name, ...sides, atMost: 0.1, note })];
   });
 }
 
 async function userOrderFigures(): Promise<readonly Figure[]> {
   const note =
-    "how much an entry costs more in a longer list than in any shorter one: 1.7 times by the logarithm, the rest by caches; a square would make it 100";
+    "largest increase in cost per entry with list length; n log n gives 1.7, quadratic growth 100";
   return withFolder(async (folder) => {
     const figures: Figure[] = [];
     for (const order of ["reversed", "shuffled"] as const) {
@@ -130,7 +130,7 @@ async function growthFigures({ leafs }: BenchOptions): Promise<readonly Figure[]
       const { samples } = await ours("compare", pair, repetitionsFor(size));
       costs.set(size, warmOf(samples).cpu / pair.size);
     }
-    const note = "how much a leaf costs more in larger trees than in any smaller ones, the changes being the same";
+    const note = "largest increase in cost per leaf with tree size, for the same changes";
     return [growthFigure({ name: "growth of a compare", costs, atMost: 2, note })];
   });
 }
@@ -153,7 +153,7 @@ async function fleetFigures({ items, runs }: BenchOptions): Promise<readonly Fig
     const costs = new Map(
       fleets.map(({ devices, made }) => [devices, median(made.map((one) => warmOf(one.samples).cpu))]),
     );
-    const note = `how much it costs more with more devices in the graph, of ${String(size)} items and a service each`;
+    const note = `increase in cost with the number of devices, each with ${String(size)} items and one service`;
     const steps = (["proposal", "goals", "section", "record"] as const).map((step) => {
       const each = fleets.map(({ made }) => median(made.map(({ facts }) => Number(facts[step]))));
       return `${step} ${each.map((cpu) => (cpu * 1000).toFixed(0)).join(", ")}`;
@@ -163,7 +163,7 @@ async function fleetFigures({ items, runs }: BenchOptions): Promise<readonly Fig
         name: `plan of ${String(CHANGES)} changes`,
         costs,
         atMost: 2,
-        note: `${note}; ms a step: ${steps.join("; ")}`,
+        note: `${note}; ms per step: ${steps.join("; ")}`,
       }),
     ];
   });
@@ -208,12 +208,12 @@ async function requireSameChanges(program: string, pair: PairFiles): Promise<voi
     ({ changes }) => String(changes).split("; ").sort(),
   );
   if (our?.length !== CHANGES || our.join("\n") !== peer?.join("\n")) {
-    throw new Error(`not the same changes.\nOurs:\n${String(our?.join("\n"))}\nlibyang:\n${String(peer?.join("\n"))}`);
+    throw new Error(`the changes differ.\nTenure:\n${String(our?.join("\n"))}\nlibyang:\n${String(peer?.join("\n"))}`);
   }
 }
 
 function onlySample({ samples }: WorkReport): Sample {
   const [sample] = samples;
-  if (sample === undefined) throw new Error("a work reported nothing");
+  if (sample === undefined) throw new Error("a benchmark process reported no result");
   return sample;
 }

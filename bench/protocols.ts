@@ -42,7 +42,7 @@ async function figures(provider: string, protocol: Protocol, options: BenchOptio
   const name = `${provider} against ${protocol.peer}`;
   if (!existsSync(protocol.python))
     return [
-      missingFigure(name, `${protocol.peer} is not installed; run scripts/install-peers`, "that it can be measured"),
+      missingFigure(name, `${protocol.peer} is not installed; run scripts/install-peers`, "measurable"),
     ];
   const leafs =
     options.leafs > 0 ? options.leafs : Math.round((DOCUMENT_BYTES / compactBytes(20_000, protocol.encoding)) * 20_000);

@@ -17,7 +17,7 @@ export interface Measured {
 export async function repeatWork(works: Readonly<Record<string, Work>>): Promise<void> {
   const [name = "", repeat = "1", ...args] = process.argv.slice(2);
   const load = works[name];
-  if (load === undefined) throw new Error(`no work ${name}; there is ${Object.keys(works).join(", ")}`);
+  if (load === undefined) throw new Error(`unknown workload ${name}; expected ${Object.keys(works).join(", ")}`);
   const work = await load(args);
   const samples: Sample[] = [];
   let facts: WorkReport["facts"] = {};

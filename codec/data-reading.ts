@@ -95,7 +95,7 @@ export class TreeAssembler {
   result(): Result<ReadTree> {
     // If nothing else was read, the device probably sent its configuration in a namespace of its own.
     for (const root of this.root.children.size === 0 ? this.#namesakes : []) {
-      const message = "returned in another namespace than its module's (xmlDialect)";
+      const message = "returned in a different namespace from its module's (xmlDialect)";
       this.#log.unmanaged("unknown-node", { message, place: namePlace(this.root, root) });
     }
     const tree = { schema: this.#schema, roots: this.root.children };
@@ -354,10 +354,10 @@ export class TreeAssembler {
   duplicate(place: DataPlace, schema: DataSchemaNode, mark: TextMark, first?: TextMark): void {
     const what =
       schema.kind === "list"
-        ? `list ${schema.name} has an entry with these keys already`
+        ? `list ${schema.name} has a duplicate entry with these keys`
         : schema.kind === "leaf-list"
-          ? `leaf-list ${schema.name} has this value already`
-          : `${schema.kind} ${schema.name} is there already`;
+          ? `leaf-list ${schema.name} has a duplicate value`
+          : `${schema.kind} ${schema.name} occurs more than once`;
     this.#findings.error({
       code: "duplicate-node",
       message: what,

@@ -20,9 +20,9 @@ export function decodeText(bytes: Uint8Array, source: string): Result<string> {
     const diagnostic: Diagnostic<DecodeDiagnosticCode> = {
       code: "not-utf8",
       severity: "error",
-      message: `the octet 0x${octet} is no UTF-8 here`,
+      message: `the byte 0x${octet} is not valid UTF-8`,
       places: [{ kind: "source", position: new TextLines(before, source).positionOf(before.length) }],
-      remedy: "save the text in UTF-8",
+      remedy: "save the file as UTF-8",
     };
     return failure([diagnostic]);
   }
@@ -48,7 +48,7 @@ export function decodeLossy(bytes: Uint8Array): string {
 }
 
 function tooLong(octets: number, source: string): Result<never, Diagnostic<DecodeDiagnosticCode>> {
-  const message = `a text of ${String(octets)} octets is too long to be held`;
+  const message = `the input is too large (${String(octets)} bytes)`;
   const places = [{ kind: "source", position: { source, line: 1, column: 1 } }] as const;
   return failure([{ code: "text-too-long", severity: "error", message, places }]);
 }

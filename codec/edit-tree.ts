@@ -110,7 +110,7 @@ function setBelow(
   change: Edit,
 ): Children {
   const [segment, ...below] = rest;
-  if (segment === undefined) throw new EditFailure("edit-path", "the whole device is no item");
+  if (segment === undefined) throw new EditFailure("edit-path", "the path must name a data node, not the root");
   const nodeSchema = schemas.get(`${segment.module}:${segment.name}`);
   if (nodeSchema === undefined) throw new EditFailure("edit-path", `${formatInstancePath(path)} is not in the schema`);
   const key = segmentKey(segment);
@@ -119,7 +119,7 @@ function setBelow(
     const node = change.node ?? leafOrBranch(schema, nodeSchema, segment, standing, change);
     return place(withoutOtherCases(children, nodeSchema), key, node, change.position);
   }
-  if (!isParentSchema(nodeSchema)) throw new EditFailure("edit-path", `${nodeSchema.name} has nothing below it`);
+  if (!isParentSchema(nodeSchema)) throw new EditFailure("edit-path", `${nodeSchema.name} has no child nodes`);
   const parent = standing !== undefined && hasChildren(standing) ? standing : branch(schema, nodeSchema, segment);
   const inner = setBelow(schema, parent.children, nodeSchema.children, below, path, change);
   return place(withoutOtherCases(children, nodeSchema), key, { ...parent, children: inner }, undefined);
@@ -137,25 +137,25 @@ function leafOrBranch(
     case "list":
       return standing ?? branch(schema, nodeSchema, segment);
     case "leaf": {
-      if (nodeSchema.isKey) throw new EditFailure("edit-path", `${nodeSchema.name} is a key: set its entry`);
+      if (nodeSchema.isKey) throw new EditFailure("edit-path", `${nodeSchema.name} is a list key; set the list entry instead`);
       if (change.value === undefined) throw new EditFailure("edit-value", `${nodeSchema.name} needs a value`);
       return { kind: "leaf", schema: nodeSchema, value: change.value, origin: change.origin ?? "set" };
     }
     case "leaf-list": {
       if (segment.kind !== "leaf-list-entry")
-        throw new EditFailure("edit-path", `${nodeSchema.name} as a whole is no item`);
+        throw new EditFailure("edit-path", `${nodeSchema.name} cannot be edited as a whole; name an entry`);
       const value = change.value ?? readValue(schema, nodeSchema, segment.value);
       return { kind: "leaf-list-entry", schema: nodeSchema, value };
     }
     case "anydata":
     case "anyxml":
-      throw new EditFailure("edit-path", `${nodeSchema.name} is opaque: put it as a node`);
+      throw new EditFailure("edit-path", `${nodeSchema.name} is anydata or anyxml and cannot be set to a value`);
   }
 }
 
 function branch(schema: Schema, nodeSchema: ParentSchemaNode, segment: PathSegment): ParentNode {
   if (nodeSchema.kind === "container") return { kind: "container", schema: nodeSchema, children: new Map() };
-  if (segment.kind !== "entry") throw new EditFailure("edit-path", `list ${nodeSchema.name} as a whole is no item`);
+  if (segment.kind !== "entry") throw new EditFailure("edit-path", `list ${nodeSchema.name} cannot be edited as a whole; name an entry`);
   const keys = nodeSchema.keys.map((leaf, index) => readValue(schema, leaf, segment.keys[index]?.value ?? ""));
   return { kind: "entry", schema: nodeSchema, keys, children: new Map() };
 }
@@ -188,7 +188,7 @@ function place(children: Children, key: string, node: DataNode, position: EntryP
     return position.where === "last" ? copy.set(key, node) : new Map([[key, node], ...copy]);
   }
   if (position.anchor === key || copy.get(position.anchor)?.schema !== node.schema) {
-    throw new EditFailure("edit-anchor", `${position.anchor} is no other entry of ${node.schema.name}`);
+    throw new EditFailure("edit-anchor", `${position.anchor} is not another entry of ${node.schema.name}`);
   }
   copy.delete(key);
   const placed = new Map<string, DataNode>();

@@ -137,7 +137,7 @@ class TreeBuilder {
       branch.node = { ...node, children: branch.children };
       parent.children.set(key, branch.node);
     } else if (parent.children.has(key)) {
-      this.#problem("item-duplicate", "the item stands twice", item.path);
+      this.#problem("item-duplicate", "duplicate data node", item.path);
     } else if (hasChildren(node)) {
       this.#byText.set(item.path, this.#insert(parent, key, node, { declared: true }));
     } else {
@@ -150,11 +150,11 @@ class TreeBuilder {
     if (place === undefined) return;
     const { schema, segment, parent } = place;
     if (!isUserOrdered(schema) || segment.kind !== "node") {
-      this.#problem("item-kind", `a ${schema.kind} has no order of its own`, item.path);
+      this.#problem("item-kind", `a ${schema.kind} cannot have a user-defined order`, item.path);
       return;
     }
     if (this.#arranged.has(item.path)) {
-      this.#problem("item-duplicate", "the item stands twice", item.path);
+      this.#problem("item-duplicate", "duplicate data node", item.path);
       return;
     }
     this.#arranged.add(item.path);
@@ -163,7 +163,7 @@ class TreeBuilder {
     const named = new Set(item.order);
     if (named.size < item.order.length || named.size !== entries.size || !item.order.every((key) => entries.has(key))) {
       const expected = `each of the ${String(entries.size)} entries once`;
-      this.#problem("item-order", "the order does not name exactly the entries that exist", item.path, expected);
+      this.#problem("item-order", "the order does not match the existing entries", item.path, expected);
       return;
     }
     for (const key of item.order) {
@@ -224,7 +224,7 @@ class TreeBuilder {
       const keys = segment.keys.map((key) => plainValue("string", key.value));
       return { kind: "entry", schema, keys, children: new Map() };
     }
-    if (schema?.kind !== "container") throw new RangeError(`no way through ${segment.name}`);
+    if (schema?.kind !== "container") throw new RangeError(`the path cannot continue below ${segment.name}`);
     return { kind: "container", schema, children: new Map() };
   }
 
@@ -254,13 +254,13 @@ class TreeBuilder {
       if (!this.#fits(schema, item.value, item.path)) return undefined;
       const node: DataNode = { kind: "leaf-list-entry", schema, value: item.value };
       if (nodeKey(node) === segmentKey(segment)) return node;
-      this.#problem("item-value", "the value is not the one that the path names", item.path);
+      this.#problem("item-value", "the value does not match the path", item.path);
       return undefined;
     }
     if (item.kind === "anydata" && (schema.kind === "anydata" || schema.kind === "anyxml")) {
       return { kind: "anydata", schema, encoding: item.encoding, content: item.content };
     }
-    this.#problem("item-kind", `the schema has a ${schema.kind} here, the item is of kind ${item.kind}`, item.path);
+    this.#problem("item-kind", `the schema has a ${schema.kind} here, but the data node is of kind ${item.kind}`, item.path);
     return undefined;
   }
 
@@ -306,7 +306,7 @@ class TreeBuilder {
       if (node === undefined) continue;
       const path = `${above}/${formatSegment(segmentOf(node), parentModule)}`;
       if (!below.declared && !(node.kind === "container" && !node.schema.presence)) {
-        this.#problem("item-without-parent", "items stand below it, but it is no item itself", path);
+        this.#problem("item-without-parent", "the node is missing, but has child nodes", path);
       }
       this.#checkComplete(below, path, node.schema.module);
     }

@@ -46,7 +46,7 @@ function missingModule(schema: Schema, qualifier: GivenName["qualifier"]): strin
         : `implement the module with the namespace ${qualifier.uri}`;
     case "module":
       if (qualifier.module === undefined || schema.modules.has(qualifier.module)) return undefined;
-      return `implement the module ${qualifier.module}, or name another: JSON has module names, not their prefixes`;
+      return `implement the module ${qualifier.module}, or correct the name: JSON uses module names, not prefixes`;
   }
 }
 

@@ -20,7 +20,7 @@ import type { DataTree } from "../model/tree.ts";
  */
 export function renderGoal(tree: DataTree): string {
   const json = dataToJson(tree, { dialect: "tenure", defaults: "omit", order: "canonical" });
-  if (json.kind === "error") throw new Error("our own dialect carries every tree");
+  if (json.kind === "error") throw new Error("cannot encode the device goal");
   return formatJson(json.value, { layout: "canonical" });
 }
 

@@ -12,7 +12,7 @@ export const goalJsonSchema = {
   $schema: "https://json-schema.org/draft/2020-12/schema",
   title: "Device goal file",
   description:
-    "One device's desired configuration in the JSON of RFC 7951, in canonical writing (RFC 8785). The name of a top-level node has its module.",
+    "One device's desired configuration as RFC 7951 JSON in canonical form (RFC 8785). Top-level names include the module.",
   type: "object",
   patternProperties: { [`^${identifier}:${identifier}$`]: { $ref: "#/$defs/data" } },
   additionalProperties: false,
@@ -28,7 +28,7 @@ export const goalJsonSchema = {
     },
     value: {
       description:
-        "Of a leaf. Numbers of up to 32 bits are numbers, larger ones and fractions are strings; a leaf of type empty is [null], the only null.",
+        "A leaf value. Integers of up to 32 bits are numbers; larger ones and decimals are strings. Type empty is [null], the only use of null.",
       anyOf: [
         { type: ["string", "boolean"] },
         { type: "integer", minimum: -(2 ** 31), maximum: 2 ** 32 - 1 },
@@ -37,7 +37,7 @@ export const goalJsonSchema = {
     },
     secret: {
       description:
-        "HMAC-SHA-256 of a secret under the key with this id; its type where the schema allows several. The clear text is in no goal file.",
+        "A secret's HMAC-SHA-256 and key id, and its type if the schema allows several. Goal files never contain the clear text.",
       type: "object",
       properties: {
         keyId: { type: "string", minLength: 1 },
@@ -48,7 +48,7 @@ export const goalJsonSchema = {
       additionalProperties: false,
     },
     opaque: {
-      description: "Content of an anydata or anyxml node, as text in the encoding in which it came.",
+      description: "Content of an anydata or anyxml node, as a string in its original encoding.",
       type: "object",
       properties: { encoding: { enum: ["xml", "json"] }, content: { type: "string" } },
       required: ["encoding", "content"],
@@ -61,7 +61,7 @@ export const goalJsonSchema = {
       additionalProperties: false,
     },
     entries: {
-      description: "Of a list or leaf-list: by value where the system orders them, else as the user ordered them.",
+      description: "Entries of a list or leaf-list, sorted unless they are ordered by the user.",
       type: "array",
       minItems: 1,
       items: { anyOf: [{ $ref: "#/$defs/value" }, { $ref: "#/$defs/secret" }, { $ref: "#/$defs/node" }] },

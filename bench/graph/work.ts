@@ -79,7 +79,7 @@ const works: Readonly<Record<string, Work>> = {
   blame: (folder, [devices = 0, times = 0]) =>
     reading(folder, times, async (store, turn) => {
       const { item, owners } = await store.blame(someDevice(devices, turn), descriptionPath(turn));
-      if (item === undefined || owners.length > 0) throw new Error("blame found something else");
+      if (item === undefined || owners.length > 0) throw new Error("blame returned an unexpected result");
     }),
 
   /** DEVICES TIMES: what an item was. */

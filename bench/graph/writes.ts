@@ -53,5 +53,5 @@ async function commit(store: GraphStore, body: RevisionBody, key: string): Promi
   const cause = { kind: "import", submission: key, observation: OBSERVATION } as const;
   const { alreadyThere } = await store.commitRevision({ body, key, actor: "bench", cause });
   // A repeat would be the quickest write of all.
-  if (alreadyThere) throw new Error(`${key} was there already`);
+  if (alreadyThere) throw new Error(`${key} already exists`);
 }

@@ -151,7 +151,7 @@ function providerOf(items: number): Provider {
 
 /** The owner's documents without its API; a plan asks it for nothing else. */
 function ownerOf(store: GraphStore): OwnerClient {
-  const refuse = () => Promise.reject(new Error("a plan does not ask for this"));
+  const refuse = () => Promise.reject(new Error("unexpected call while planning"));
   return {
     getDocument: (digest) => store.documents.getText(digest),
     putDocuments: (contents) => store.documents.putAll(contents),

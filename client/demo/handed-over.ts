@@ -8,7 +8,7 @@ export function handedOver(devices: readonly SimulatedDevice[], dataFolder: stri
   const tenure = isClone() ? "bin/tenure" : "tenure";
   const lines = [
     "",
-    `Now it is yours, until Ctrl-C. In another terminal, in ${packageRoot}:`,
+    `The lab runs until you press Ctrl-C. In another terminal, in ${packageRoot}:`,
     "",
     `  export TENURE_HOME=${dataFolder}`,
     `  ${tenure} status`,

@@ -32,7 +32,7 @@ export async function runTenure(words: readonly string[], signal: AbortSignal): 
       else if (typeof error.code === "number") resolve({ code: error.code, stdout, stderr });
       else if (signal.aborted) reject(new Error("the demo was interrupted", { cause: error }));
       else
-        reject(new BrokenStory(`tenure ${words.join(" ")} did not end within ${String(LIMIT_MS / 1000)} s\n${stderr}`));
+        reject(new BrokenStory(`tenure ${words.join(" ")} did not finish within ${String(LIMIT_MS / 1000)} s\n${stderr}`));
     });
   });
 }
@@ -49,5 +49,5 @@ export function readOutput<T>(words: readonly string[], text: string, shape: z.Z
   const parsed = shape.safeParse(value);
   if (parsed.success) return parsed.data;
   const first = parsed.error.issues.slice(0, 3).map((issue) => `${issue.path.join(".")}: ${issue.message}`);
-  throw new BrokenStory(`${command} printed other JSON than expected (${first.join("; ")}): ${text.slice(0, 1500)}`);
+  throw new BrokenStory(`${command} printed unexpected JSON (${first.join("; ")}): ${text.slice(0, 1500)}`);
 }

@@ -67,7 +67,7 @@ export async function startSimulatedDevice({ name, protocol }: DemoDevice, folde
     },
   });
   const failed = Promise.race([child.exited, timeOut(READY_LIMIT_MS)]).then(() => {
-    throw new BrokenStory(`the simulated device ${name} does not listen: ${child.lastOutput()}`);
+    throw new BrokenStory(`the simulated device ${name} did not start: ${child.lastOutput()}`);
   });
   try {
     const { host, port, ports, ca, control } = readySchema.parse(JSON.parse(await Promise.race([listening, failed])));

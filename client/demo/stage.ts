@@ -54,7 +54,7 @@ export function createStage({ narrator, devices, signal }: StageOptions): Stage 
       if (run.code !== exit) {
         const said = `${run.stdout}${run.stderr}`.trim();
         throw new BrokenStory(
-          `tenure ${words.join(" ")} ended with exit code ${String(run.code)}, expected ${String(exit)}\n${said}`,
+          `tenure ${words.join(" ")} exited with code ${String(run.code)}, expected ${String(exit)}\n${said}`,
         );
       }
       return readOutput(words, run.stdout, shape);
@@ -63,7 +63,7 @@ export function createStage({ narrator, devices, signal }: StageOptions): Stage 
       inHand = plan;
     },
     planInHand: () => {
-      if (inHand === undefined) throw new RangeError("the story has made no plan yet");
+      if (inHand === undefined) throw new RangeError("the demo has not created a plan yet");
       return inHand;
     },
   };

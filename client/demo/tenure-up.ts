@@ -65,8 +65,8 @@ async function firstStatus(up: TiedProcess, signal: AbortSignal): Promise<z.infe
     signal.throwIfAborted();
     if (up.lastOutput().includes("tenure: ready"))
       return readOutput(["status"], (await runTenure(["status", "--json"], signal)).stdout, statusSchema);
-    if (life.ended) throw new BrokenStory(`tenure up ended at once:\n${up.lastOutput()}`);
-    if (performance.now() > deadline) throw new BrokenStory(`tenure up does not answer:\n${up.lastOutput()}`);
+    if (life.ended) throw new BrokenStory(`tenure up exited during start-up:\n${up.lastOutput()}`);
+    if (performance.now() > deadline) throw new BrokenStory(`tenure up did not become ready:\n${up.lastOutput()}`);
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
 }

@@ -107,7 +107,7 @@ class JsonDataReader {
     const colon = name.indexOf(":");
     const module = colon < 0 ? parent.schema?.module : name.slice(0, colon);
     if (module === undefined) {
-      const message = `the top-level name ${name} lacks its module`;
+      const message = `the top-level name ${name} needs a module name`;
       const roots = parent.names.get(name)?.map((each) => each.id) ?? [];
       // The data of a known node must not pass for absent.
       if (roots.length > 0 && this.#assembler.tolerates("unknown-node")) {
@@ -223,21 +223,21 @@ class JsonDataReader {
     const at = { place: parent, below: name };
     const json = cursor.value();
     if (!isMetadata(json) || (name === "@" && json.kind === "array")) {
-      const message = `${describeKind(json.kind)} is no metadata`;
+      const message = `${describeKind(json.kind)} is not valid metadata`;
       const expected = name === "@" ? "an object" : "an object, or an array of objects and null";
       this.#assembler.error({ code: "wrong-json-type", message, expected, ...at }, mark);
     }
     for (const each of json.kind === "array" ? json.items : [json]) {
       const edit = each.kind === "object" ? each.members.find((member) => editAnnotation.test(member.name)) : undefined;
       if (edit === undefined) continue;
-      const message = `${name} holds ${edit.name}, which is for edits, and no edit is read here`;
+      const message = `${name} contains ${edit.name}, which is valid only in an edit`;
       this.#assembler.error({ code: "edit-attribute", message, ...at }, mark);
     }
     // The name of a node with its module and without are one name.
     const about =
       name === "@" || name.includes(":") ? name.slice(1) : `${parent.schema?.module ?? ""}:${name.slice(1)}`;
     if (annotations.has(about)) {
-      const message = `the metadata ${name} stands twice`;
+      const message = `the metadata ${name} occurs twice`;
       this.#assembler.error({ code: "duplicate-node", message, ...at }, mark);
     }
     annotations.set(about, { json, mark });
@@ -289,7 +289,7 @@ class JsonDataReader {
   }
 
   #wrongType(cursor: JsonCursor, expected: string, place: DataPlace): void {
-    const message = `${describeKind(cursor.kind())} cannot stand here`;
+    const message = `${describeKind(cursor.kind())} is not allowed here`;
     this.#assembler.error({ code: "wrong-json-type", message, place, expected }, cursor.mark());
     cursor.value();
   }

@@ -144,8 +144,8 @@ class JsonDataWriter {
       const parsed = parseJson(node.content, { source: "opaque content" });
       return this.findings.valueOf(parsed, () => ({ place })) ?? { kind: "null" };
     }
-    const message = `${node.schema.kind} ${node.schema.name} came as XML and has no JSON form`;
-    const remedy = "write XML, or leave the node out: what is opaque stays in the encoding that it came in";
+    const message = `${node.schema.kind} ${node.schema.name} was read as XML and cannot be converted to JSON`;
+    const remedy = "use XML output, or remove the node";
     this.findings.error({ code: "opaque-content", message, place, remedy });
     return { kind: "null" };
   }
@@ -155,7 +155,7 @@ class JsonDataWriter {
     if (this.#options.dialect === "tenure") {
       return sealedToJson(value, simpleTypesOf(leaf.type).length === 1 ? "known" : "written");
     }
-    const message = `the secret ${leaf.name} is sealed and cannot be written`;
+    const message = `the secret ${leaf.name} is encrypted and cannot be written`;
     this.findings.error({ code: "sealed-value", message, place: place() });
     return { kind: "null" };
   }

@@ -95,7 +95,7 @@ export class JsonValueCursor implements JsonCursor {
 
   scalar(): JsonScalar {
     const value = this.value();
-    if (value.kind === "object" || value.kind === "array") throw new RangeError(`an ${value.kind} is no scalar`);
+    if (value.kind === "object" || value.kind === "array") throw new RangeError(`an ${value.kind} is not a scalar`);
     return value;
   }
 
@@ -106,7 +106,7 @@ export class JsonValueCursor implements JsonCursor {
   }
 
   #peek(): JsonValue {
-    if (this.#next === undefined) throw new RangeError("no value is next");
+    if (this.#next === undefined) throw new RangeError("no value to read");
     return this.#next;
   }
 }

@@ -131,7 +131,7 @@ class JsonReader implements JsonCursor {
 
   end(): void {
     this.#blanks();
-    if (this.#at < this.#text.length) this.#fail("the end of the text");
+    if (this.#at < this.#text.length) this.#fail("the end of the input");
   }
 
   mark(): number {
@@ -209,7 +209,7 @@ class JsonReader implements JsonCursor {
         return { kind, text };
       }
       default:
-        throw new RangeError(`an ${kind} is no scalar`);
+        throw new RangeError(`an ${kind} is not a scalar`);
     }
   }
 
@@ -234,7 +234,7 @@ class JsonReader implements JsonCursor {
 
   #noteDuplicate(name: string): void {
     if (this.#tolerant || this.duplicates.length === MAX_DUPLICATES) return;
-    const message = `the member ${JSON.stringify(name)} stands twice in one object`;
+    const message = `the member ${JSON.stringify(name)} occurs twice in one object`;
     this.duplicates.push(this.#diagnostic("json-duplicate-member", message, this.#name));
   }
 
@@ -325,7 +325,7 @@ class JsonReader implements JsonCursor {
       if (!this.#tolerant || character === undefined) {
         this.#fail(
           character === "\\"
-            ? "an escape of JSON"
+            ? "a JSON escape sequence"
             : "a closing double quote (control characters are written as escapes)",
         );
       }
@@ -365,14 +365,14 @@ class JsonReader implements JsonCursor {
 
   #failLimit(name: keyof JsonLimits, limit: number): never {
     throw new JsonFailure(
-      this.#diagnostic("json-limit", `the text exceeds the limit ${name} of ${String(limit)}`, this.#at),
+      this.#diagnostic("json-limit", `the input exceeds the limit ${name} of ${String(limit)}`, this.#at),
     );
   }
 
   /** The text itself is not quoted beyond one character: it may hold secrets. */
   #fail(expected: string): never {
     const character = this.#text[this.#at];
-    const found = character === undefined ? "the end of the text" : JSON.stringify(character);
+    const found = character === undefined ? "the end of the input" : JSON.stringify(character);
     throw new JsonFailure(this.#diagnostic("json-syntax", `cannot read JSON at ${found}`, this.#at, expected));
   }
 }

@@ -34,7 +34,7 @@ export function sealedFromJson(json: JsonValue, types: readonly BuiltInType[]): 
     Object.keys(others).length > 0 ||
     !/^[0-9a-f]+$/.test(hmac)
   ) {
-    const message = "this is no sealed secret";
+    const message = "invalid secret fingerprint";
     return failure([
       { code: "sealed-value", severity: "error", message, places: [], expected: '{"keyId":"...","hmac":"hex"}' },
     ]);
@@ -53,7 +53,7 @@ export function opaqueFromJson(json: JsonValue): Result<Pick<AnydataNode, "encod
   const { encoding, content, ...others } = (json.kind === "object" ? stringMembers(json) : undefined) ?? {};
   const isAll = Object.keys(others).length === 0;
   if ((encoding === "xml" || encoding === "json") && content !== undefined && isAll) return ok({ encoding, content });
-  const message = "this is no opaque content";
+  const message = "invalid anydata or anyxml content";
   return failure([
     {
       code: "opaque-content",
@@ -77,7 +77,7 @@ export function originFromJson(annotations: JsonValue): Result<LeafOrigin | unde
   if (origin !== undefined) return ok(origin);
   const expected = `one of ${ORIGINS.join(", ")}`;
   return failure([
-    { code: "value-enum", severity: "error", message: "this is no origin of a leaf", places: [], expected },
+    { code: "value-enum", severity: "error", message: "invalid leaf origin", places: [], expected },
   ]);
 }
 

@@ -46,7 +46,7 @@ export class JsonValueReader {
     if (this.#quirks.includes("stringly")) {
       const loose = firstAccepted(types, json, stringlyText, context);
       if (loose.kind === "ok")
-        return deviation(loose, `${describeKind(json.kind)} stands for a value of type ${loose.value.type}`);
+        return deviation(loose, `${describeKind(json.kind)} is the wrong JSON type for a value of type ${loose.value.type}`);
       if (!isWrongType(loose)) error = loose;
     }
     if (this.#quirks.includes("loose-identity") && json.kind === "string") {
@@ -55,7 +55,7 @@ export class JsonValueReader {
       );
       const [only] = guessed;
       if (only !== undefined && new Set(guessed).size === 1)
-        return deviation(ok(plainValue("identityref", only)), `${only} is not named by its module`);
+        return deviation(ok(plainValue("identityref", only)), `${only} is not qualified with its module name`);
     }
     return types.length > 1 ? unionError(type, json) : error;
   }
@@ -130,7 +130,7 @@ function wrongType(types: readonly SimpleType[], json: JsonValue): Result<never>
     {
       code: "wrong-json-type",
       severity: "error",
-      message: `${describeKind(json.kind)} cannot stand here`,
+      message: `${describeKind(json.kind)} is not allowed here`,
       places: [],
       expected,
     },

@@ -175,7 +175,7 @@ export class FrameDecoder {
           return this.#chunks === 0 ? malformed("the message has no chunk") : undefined;
         }
         if (octet < digit1 || octet > digit9) {
-          return malformed(`a chunk size begins with octet ${hex(octet)}`);
+          return malformed(`a chunk size begins with byte ${hex(octet)}`);
         }
         this.#size = octet - digit0;
         this.#digits = 1;
@@ -185,7 +185,7 @@ export class FrameDecoder {
         return this.#readSize(octet);
       case "end":
         if (octet !== lineFeed) {
-          return malformed(`octet ${hex(octet)} where the end of chunks needs a line feed`);
+          return malformed(`unexpected byte ${hex(octet)} in the end-of-chunks marker; expected a line feed`);
         }
         this.#state = "start";
         this.#chunks = 0;
@@ -209,7 +209,7 @@ export class FrameDecoder {
       return undefined;
     }
     if (octet < digit0 || octet > digit9) {
-      return malformed(`octet ${hex(octet)} in a chunk size`);
+      return malformed(`unexpected byte ${hex(octet)} in a chunk size`);
     }
     this.#size = this.#size * 10 + (octet - digit0);
     this.#digits += 1;
@@ -218,7 +218,7 @@ export class FrameDecoder {
 
   #expect(octet: number, wanted: number, next: ChunkState): FrameResult | undefined {
     if (octet !== wanted) {
-      return malformed(`octet ${hex(octet)} where a chunk needs ${hex(wanted)}`);
+      return malformed(`unexpected byte ${hex(octet)} in a chunk header; expected ${hex(wanted)}`);
     }
     this.#state = next;
     return undefined;
@@ -259,11 +259,11 @@ export function encodeMessage(
     const framed = concatenate([bytes, marker]);
     return indexOfMarker(framed) === bytes.length
       ? { kind: "framed", bytes: framed }
-      : { kind: "refused", reason: "the message holds the end-of-message marker ]]>]]>, which base:1.0 cannot carry" };
+      : { kind: "refused", reason: "the message contains the end-of-message marker ]]>]]>, which base:1.0 cannot carry" };
   }
   const size = Math.min(options.maxChunkBytes ?? maxChunkSize, maxChunkSize);
   if (!Number.isInteger(size) || size < 1) {
-    throw new RangeError("maxChunkBytes is a positive integer");
+    throw new RangeError("maxChunkBytes must be a positive integer");
   }
   const parts: Uint8Array[] = [];
   for (let start = 0; start < bytes.length; start += size) {

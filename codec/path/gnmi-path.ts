@@ -44,7 +44,7 @@ export interface GnmiKeyOptions {
 export function readGnmiPath(schema: Schema, path: GnmiPath, options: GnmiKeyOptions = {}): PathResult<ResolvedPath> {
   const text = formatGnmiPath(path);
   if (path.origin === "cli")
-    return readProblem(text, 0, { code: "path-origin", message: "origin cli names commands and no YANG data" });
+    return readProblem(text, 0, { code: "path-origin", message: "origin cli addresses commands, not YANG data" });
   const segments: SpelledSegment[] = [];
   let at = path.origin === "" ? 0 : path.origin.length + 1;
   for (const elem of path.elem) {
@@ -110,7 +110,7 @@ export function unquoted(value: string): string {
 function nameProblem(text: string, at: number, name: string): PathResult<never> {
   return readProblem(text, at, {
     code: "path-syntax",
-    message: `${JSON.stringify(name.slice(0, 40))} is no name of YANG`,
+    message: `${JSON.stringify(name.slice(0, 40))} is not a YANG identifier`,
     expected: "name, or module:name",
   });
 }
@@ -189,7 +189,7 @@ function keysOf(schema: Schema, step: PathStep, options: WriteGnmiOptions): Read
     if (value.text === "*")
       return {
         code: "path-not-expressible",
-        message: `key ${leaf.name} of list ${step.schema.name} is *, which gNMI takes for every entry`,
+        message: `key ${leaf.name} of list ${step.schema.name} is *, which is a wildcard in gNMI`,
       };
     keys.set(leaf.name, keyText(schema, leaf, value, options));
   }

@@ -77,7 +77,7 @@ export function formatInstanceIdentifier(
   const steps = pathSteps(schema, path, { whole: "refuse" });
   if (steps.kind === "error") return steps;
   if (steps.value.length === 0 && options.root === "refuse")
-    return writeProblem("/", { code: "path-not-expressible", message: "the whole device is no instance" });
+    return writeProblem("/", { code: "path-not-expressible", message: "an instance-identifier cannot name the root" });
   const text = new IdentifierWriter(schema, names).path(steps.value);
   return typeof text === "string" ? pathOk(text) : writeProblem(formatInstancePath(path), text);
 }
@@ -148,7 +148,7 @@ class IdentifierWriter {
     if (!text.includes('"')) return `"${text}"`;
     return {
       code: "path-not-expressible",
-      message: `the value of ${key} holds both kinds of quotes, and no XPath literal can (RFC 7950 section 14)`,
+      message: `the value of ${key} contains both kinds of quotes, which an XPath literal cannot express (RFC 7950 section 14)`,
       remedy: "name the entry by elements, as an edit or a subtree filter does",
     };
   }
@@ -161,10 +161,10 @@ class IdentifierWriter {
     }
     if (value.type !== "instance-identifier") return value.text;
     const inner = parseInstancePath(this.#schema, value.text);
-    if (inner.kind === "error") return { code: "path-key-value", message: "the value names nothing in the schema" };
+    if (inner.kind === "error") return { code: "path-key-value", message: "the value does not name a schema node" };
     const steps = pathSteps(this.#schema, inner.value.path, { whole: "take" });
     return steps.kind === "ok"
       ? this.path(steps.value)
-      : { code: "path-key-value", message: "the value names nothing in the schema" };
+      : { code: "path-key-value", message: "the value does not name a schema node" };
   }
 }

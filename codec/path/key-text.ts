@@ -28,7 +28,7 @@ export function keyReader(schema: Schema, names: KeyNames): ReadKey {
     const [only] = candidates;
     if (only === undefined) return strict;
     if (candidates.length === 1) return { kind: "ok", value: plainValue("identityref", only), warnings: [] };
-    const message = `${text} can be an identity of several modules`;
+    const message = `${text} is ambiguous: several modules define this identity`;
     const expected = `one of ${candidates.join(", ")}`;
     return failure([{ code: "value-identity", severity: "error", message, places: [], expected }]);
   };

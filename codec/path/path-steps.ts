@@ -90,7 +90,7 @@ function positionOf({ position }: { readonly position: number | undefined }): { 
 export function uncounted(step: PathStep, encoding: string): PathProblem | undefined {
   const counts = step.kind === "position" || (step.kind === "leaf-list-entry" && step.position !== undefined);
   if (!counts) return undefined;
-  const message = `${encoding} has no path to an entry of ${step.schema.name} that only its position tells apart`;
+  const message = `${encoding} cannot address an entry of ${step.schema.name} by position`;
   return { code: "path-not-expressible", message };
 }
 
@@ -140,6 +140,6 @@ function valueOf(schema: Schema, leaf: LeafSchema | LeafListSchema, text: string
 function notOfKind(node: DataSchemaNode, kind: "list" | "leaf-list"): PathProblem {
   return {
     code: "path-not-a-list",
-    message: `the path has an entry of ${node.name}, which is a ${node.kind} and no ${kind}`,
+    message: `the path has an entry of ${node.name}, which is a ${node.kind}, not a ${kind}`,
   };
 }

@@ -89,8 +89,8 @@ function scanRestconfPath(text: string): PathResult<SpelledPath> {
     const what = extra[0] === "?" ? "a query" : "a fragment";
     return readProblem(text, extra.index, {
       code: "path-syntax",
-      message: `${what} is no part of the path`,
-      expected: `the path alone; inside of a value ${extra[0]} is written ${extra[0] === "?" ? "%3F" : "%23"}`,
+      message: `${what} is not allowed in a path`,
+      expected: `only the path; in a value, write ${extra[0]} as ${extra[0] === "?" ? "%3F" : "%23"}`,
     });
   }
   let at = RESOURCE.exec(text)?.[0].length ?? 0;
@@ -139,7 +139,7 @@ function percentDecode(text: string, from: number, to: number): PathResult<strin
     return readProblem(text, from + broken, {
       code: "path-syntax",
       message: `cannot decode ${JSON.stringify(piece.slice(broken, broken + 20))}`,
-      expected: "% with two hexadecimal digits, the octets being UTF-8; % itself is %25",
+      expected: "percent-encoded UTF-8; write % as %25",
     });
   }
 }

@@ -154,8 +154,8 @@ export class XmlDataReader implements XmlHandler {
     } else if (this.#wrongText !== this.#parent && !isBlank(value)) {
       const parent = this.#parent;
       this.#wrongText = parent;
-      const what = parent.schema === undefined ? "the top" : `${parent.schema.kind} ${parent.schema.name}`;
-      const message = `${what} holds text, where only elements can stand`;
+      const what = parent.schema === undefined ? "the root" : `${parent.schema.kind} ${parent.schema.name}`;
+      const message = `${what} contains text; only elements are allowed`;
       const below = this.#assembler.tolerates("invalid-value") && parent.schema !== undefined ? "text()" : undefined;
       this.#assembler.error({ code: "unexpected-text", message, place: parent, below }, parent.mark);
     }
@@ -257,7 +257,7 @@ export class XmlDataReader implements XmlHandler {
     const parent = this.#parent;
     if (schema.kind === "anydata" && element.children.some((child) => child.kind === "text" && !isBlank(child.value))) {
       // RFC 7950 section 7.10: what stands in an anydata is nodes; an anyxml may hold anything.
-      const message = `anydata ${schema.name} holds text, where only elements can stand`;
+      const message = `anydata ${schema.name} contains text; only elements are allowed`;
       this.#assembler.error({ code: "unexpected-text", message, place: namePlace(parent, schema) }, end);
       return;
     }
@@ -285,7 +285,7 @@ export class XmlDataReader implements XmlHandler {
     if (leaf.refused) return;
     leaf.refused = true;
     const { schema, end } = leaf;
-    const message = `${schema.kind} ${schema.name} holds elements, where only a value can stand`;
+    const message = `${schema.kind} ${schema.name} contains elements; only a value is allowed`;
     const place = namePlace(this.#parent, schema);
     this.#assembler.error({ code: "unexpected-element", message, place }, end);
   }
@@ -308,7 +308,7 @@ export class XmlDataReader implements XmlHandler {
 
   #refuseEdit(start: XmlElementStart, at: { readonly place: DataPlace; readonly below?: string }, end: number): void {
     for (const { name } of start.attributes.filter(isEditAttribute)) {
-      const message = `${start.name} has the attribute ${name} of an edit, and no edit is read here`;
+      const message = `${start.name} has the attribute ${name}, which is valid only in an edit`;
       this.#assembler.error({ code: "edit-attribute", message, ...at }, end);
     }
   }

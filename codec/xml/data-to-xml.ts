@@ -96,8 +96,8 @@ class XmlDataWriter {
           const element = this.findings.valueOf(parseOpaqueXml(node.content), where);
           if (element !== undefined) return element;
         } else {
-          const message = `${node.schema.kind} ${name} came as JSON and has no XML form`;
-          const remedy = "write JSON, or leave the node out: what is opaque stays in the encoding that it came in";
+          const message = `${node.schema.kind} ${name} was read as JSON and cannot be converted to XML`;
+          const remedy = "use JSON output, or remove the node";
           this.findings.error({ code: "opaque-content", message, remedy, ...where() });
         }
         return xmlElement({ namespace, name });
@@ -121,7 +121,7 @@ class XmlDataWriter {
     node: DataNode | undefined,
   ): XmlElement {
     if (value.kind === "plain") return valueToXml(this.#schema, leaf, value);
-    const message = `the secret ${leaf.name} is sealed and cannot be written`;
+    const message = `the secret ${leaf.name} is encrypted and cannot be written`;
     const place = node === undefined ? parent : { parent, segment: segmentOf(node) };
     this.findings.error({ code: "sealed-value", message, place });
     return xmlElement({ namespace: leaf.namespace, name: leaf.name });
@@ -156,7 +156,7 @@ class ValuePrefixes {
   identity(id: string): string {
     const colon = id.indexOf(":");
     const prefix = this.#prefixOf(id.slice(0, colon));
-    if (prefix === undefined) throw new RangeError(`no identity of this schema: ${id}`);
+    if (prefix === undefined) throw new RangeError(`unknown identity: ${id}`);
     return `${prefix}:${id.slice(colon + 1)}`;
   }
 
@@ -164,7 +164,7 @@ class ValuePrefixes {
     const resolved = parseInstancePath(this.#schema, canonical);
     const names = { kind: "prefixes", prefixOf: (module: string) => this.#prefixOf(module) } as const;
     const text = resolved.kind === "ok" ? formatInstanceIdentifier(this.#schema, resolved.value.path, names) : resolved;
-    if (text.kind === "error") throw new RangeError(`no instance-identifier of this schema: ${canonical}`);
+    if (text.kind === "error") throw new RangeError(`invalid instance-identifier: ${canonical}`);
     return text.value;
   }
 

@@ -102,7 +102,7 @@ class TagNamespaces {
       throw new XmlWriteFailure(`the prefix "${prefix}" cannot be bound to "${namespace}"`);
     }
     if (prefix !== "" && namespace === "") {
-      throw new XmlWriteFailure(`the prefix "${prefix}" cannot stand for no namespace`);
+      throw new XmlWriteFailure(`the prefix "${prefix}" cannot be bound to an empty namespace`);
     }
     this.#used.set(prefix, namespace);
     if (this.#outer.get(prefix) !== namespace) {

@@ -90,7 +90,7 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
   const surrogate = loneSurrogate.exec(text);
   if (surrogate !== null) {
     const { line, column } = new TextLines(text, "").positionOf(surrogate.index);
-    const message = "a surrogate stands without its other half.";
+    const message = "unpaired surrogate.";
     return { kind: "failed", error: { code: XmlErrorCode.NotWellFormed, message, position: { line, column } } };
   }
   const parser = new SaxesParser({ xmlns: true, position: false, forceXMLVersion: true, defaultXMLVersion: "1.0" });
@@ -102,7 +102,7 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
     throw new XmlReadFailure(located(error));
   };
   const failName = (name: string): never =>
-    fail({ code: XmlErrorCode.NotWellFormed, message: `${JSON.stringify(name)} is no name with a prefix.` });
+    fail({ code: XmlErrorCode.NotWellFormed, message: `${JSON.stringify(name)} is not a valid qualified name.` });
   const checkLimit = (name: keyof XmlLimits, length: number): void => {
     if (length > limits[name]) {
       fail(limitError(name, limits[name]));
@@ -156,7 +156,7 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
     if (pending !== "") flush();
     const { encoding } = parser.xmlDecl;
     if (elements === 0 && encoding !== undefined && !/^(utf-8|us-ascii)$/iu.test(encoding)) {
-      fail({ code: XmlErrorCode.EncodingRefused, message: `declares the encoding ${encoding}; only UTF-8 is read` });
+      fail({ code: XmlErrorCode.EncodingRefused, message: `declares the encoding ${encoding}; only UTF-8 is supported` });
     }
     elements += 1;
     checkLimit("maxElements", elements);
@@ -195,7 +195,7 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
     // The parser closes the innermost element before it says that the end tag is of another one.
     const message =
       closed !== undefined && error.message.endsWith("unexpected close tag.")
-        ? error.message.replace(/\.$/, `, where </${closed}> has to stand.`)
+        ? error.message.replace(/\.$/, `; expected </${closed}>.`)
         : error.message;
     return { kind: "failed", error: located({ code: XmlErrorCode.NotWellFormed, message }) };
   }

@@ -14,7 +14,7 @@ export function readPolicy<T>(name: string, text: string, parse: ParsePolicy<T>)
   if (documents.kind === "error") return documents;
   const [document, second] = documents.value;
   if (document === undefined || second !== undefined)
-    return failure([fieldProblem([], "a policy file holds one document", () => second?.position)]);
+    return failure([fieldProblem([], "a policy file must contain exactly one document", () => second?.position)]);
   return parse(jsonData(document), (field) => positionAt(document, field));
 }
 

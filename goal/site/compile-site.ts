@@ -70,13 +70,13 @@ function callerFaults({ platform, hostKey }: SiteRequest): readonly SiteError[] 
   const faults: SiteError[] = [];
   if (platform !== "macos")
     faults.push(
-      fault("site-platform", `goals for ${platform} cannot be rendered: the contract does not settle them yet`, {
+      fault("site-platform", `goals for ${platform} cannot be rendered: the contract does not define them yet`, {
         expected: "macos",
       }),
     );
   if (!HOST_KEY.test(hostKey))
     faults.push(
-      fault("site-host-key", `${JSON.stringify(hostKey)} is no host key`, {
+      fault("site-host-key", `${JSON.stringify(hostKey)} is not a valid host key`, {
         expected: "ed25519: and 64 hexadecimal digits in lower case",
       }),
     );
@@ -85,9 +85,9 @@ function callerFaults({ platform, hostKey }: SiteRequest): readonly SiteError[] 
 
 /** The checks before leave nothing for this one to find, unless the contract has changed. */
 function contractFaults(goal: HostGoal, contract: ContractSchemas | undefined): readonly SiteError[] {
-  return (contract?.errorsOf("goal-file", goal) ?? []).map(({ instancePath, message = "is refused" }) => ({
-    ...fault("site-schema", `the contract refuses the goal: ${message}`, {
-      remedy: "this version renders schema version 1; is the contract another one?",
+  return (contract?.errorsOf("goal-file", goal) ?? []).map(({ instancePath, message = "is invalid" }) => ({
+    ...fault("site-schema", `the goal violates the contract: ${message}`, {
+      remedy: "check that the contract uses schema version 1",
     }),
     places: [{ kind: "field", path: instancePath }],
   }));
@@ -96,7 +96,7 @@ function contractFaults(goal: HostGoal, contract: ContractSchemas | undefined): 
 function notValidated() {
   return note(
     "site-not-validated",
-    "NOTHING WAS SCHEMA-VALIDATED: neither the inputs nor the goal were held to the schemas of the tendcf contract",
+    "NOTHING WAS SCHEMA-VALIDATED: the inputs and the goal were not checked against the tendcf contract",
     { remedy: "--tendcf DIR or TENDCF_DIR=DIR with a checkout of the contract" },
   );
 }

@@ -35,7 +35,7 @@ export function readContractSchemas(
       ajv.addSchema(schema);
       ids.set(name.replace(/^.*\//, ""), schema.$id);
     } catch (error) {
-      return unusable(`${name} is no JSON Schema: ${error instanceof Error ? error.message : String(error)}`);
+      return unusable(`${name} is not a valid JSON Schema: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
   const validators = new Map<ContractDocument, ValidateFunction>();

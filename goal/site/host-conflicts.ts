@@ -36,7 +36,7 @@ function domainConflicts({ domains, bundles }: SiteModel, units: readonly Unit[]
   if (used.size > 1)
     errors.push(
       conflict("site-two-domains", {
-        problem: "the services of this host are in more than one domain, and a goal has one",
+        problem: "the services of this host are in more than one domain; a goal allows only one",
         claims: units.map(({ service }) => claimOf(service, `is in ${service.value.domain}`, "domain")),
         resolution: "put all services of a host into one domain",
       }),
@@ -61,14 +61,14 @@ function domainConflicts({ domains, bundles }: SiteModel, units: readonly Unit[]
     if (domain?.value.opt_out_reason !== "deliberately-unmanaged") continue;
     errors.push(
       conflict("site-unmanaged-domain", {
-        problem: `the domain ${name} is deliberately unmanaged, and services in it are to be managed`,
+        problem: `the domain ${name} is deliberately unmanaged, but contains managed services`,
         claims: [
           { by: `domain ${name}`, says: "is deliberately-unmanaged", position: domain.at("opt_out_reason") },
           ...units
             .filter(({ service }) => service.value.domain === name)
             .map(({ service }) => claimOf(service, "is managed by cfengine", "managed_by")),
         ],
-        resolution: "say who manages the services instead, or put them into another domain",
+        resolution: "change managed_by of the services, or move them to another domain",
       }),
     );
   }
@@ -78,9 +78,9 @@ function domainConflicts({ domains, bundles }: SiteModel, units: readonly Unit[]
 function unitsTwice(units: readonly Unit[]): readonly SiteError[] {
   return shared(units, ({ id }) => id).map(([id, same]) =>
     conflict("site-unit-twice", {
-      problem: `more than one service is the unit ${id}`,
+      problem: `more than one service uses the unit ${id}`,
       claims: same.map(({ service }) => claimOf(service, `runs ${JSON.stringify(service.value.command)}`, "launchd")),
-      resolution: "give each a label of its own, or let them run on different hosts",
+      resolution: "give each a unique label, or run them on different hosts",
     }),
   );
 }
@@ -95,7 +95,7 @@ function writerConflicts({ writers, domains }: SiteModel, { id, service }: Unit)
   if (stem !== undefined)
     return [
       conflict("site-label-stem", {
-        problem: `the label ${id} is what a prefix begins with, and under no prefix itself`,
+        problem: `the label ${id} equals the start of a prefix but does not match any prefix`,
         claims: [label, { by: stem.value.writer, says: `writes ${stem.value.prefix}`, position: stem.at("prefix") }],
         resolution: `add a part to the label: ${id}.main`,
       }),
@@ -107,19 +107,19 @@ function writerConflicts({ writers, domains }: SiteModel, { id, service }: Unit)
       conflict("site-no-writer", {
         problem: `no writer has the label ${id}`,
         claims: [label],
-        resolution: "declare a prefix for it with writer cfengine, or choose a label under one that there is",
+        resolution: "declare a prefix for it with writer cfengine, or use a label under an existing prefix",
       }),
     ];
   const isComprehensive = domains.get(service.value.domain)?.value.comprehensive !== false;
   if (writer.value.writer === "cfengine" || !isComprehensive) return [];
   return [
     conflict("site-other-writer", {
-      problem: `the label ${id} is another writer's`,
+      problem: `the label ${id} belongs to another writer`,
       claims: [
         label,
         { by: writer.value.writer, says: `writes ${writer.value.prefix}`, position: writer.at("writer") },
       ],
-      resolution: `choose a label under a prefix of cfengine, or say that ${writer.value.writer} manages the service`,
+      resolution: `use a label under a cfengine prefix, or set managed_by to ${writer.value.writer}`,
     }),
   ];
 }
@@ -135,13 +135,13 @@ function interlockConflicts({ interlocks, units }: HostServices): readonly SiteE
         conflict("site-interlock-id", {
           problem: `an interlock and a service are both called ${id}`,
           claims: [interlock(`has the interlock ${id}`), claimOf(same.service, `is the unit ${same.id}`, "name")],
-          resolution: "give the interlock an id that says what it checks",
+          resolution: "give the interlock a different id",
         }),
       );
     if (defines_class === undefined)
       errors.push(
         conflict("site-interlock-class", {
-          problem: `the interlock ${id} defines no class, so that nothing can wait for it`,
+          problem: `the interlock ${id} defines no class, so nothing can depend on it`,
           claims: [interlock("has it without defines_class")],
           resolution: "give it `defines_class`",
         }),

@@ -73,7 +73,7 @@ export function hostGoal(model: SiteModel, host: HostServices & { readonly key: 
 /** The bytes of a goal, as RFC 8785 has them, without final newline. */
 export function formatHostGoal(goal: HostGoal): string {
   const text = serialize(goal);
-  if (text === undefined) throw new Error("a goal is an object");
+  if (text === undefined) throw new Error("a goal must be an object");
   return text;
 }
 
@@ -112,7 +112,7 @@ function serviceEntry({ service: { value }, launchd }: Unit): ServiceEntry {
 
 function interlockEntry({ bundle, value }: HostInterlock): InterlockEntry {
   const { pre_action, defines_class, blocks, report } = value;
-  if (defines_class === undefined) throw new Error(`interlock ${value.id} has no class: its conflict went unseen`);
+  if (defines_class === undefined) throw new Error(`interlock ${value.id} has no class`);
   const { command, expect_exit = 0, timeout_seconds = 30 } = pre_action;
   return {
     state: "present",

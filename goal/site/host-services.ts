@@ -62,14 +62,14 @@ export function servicesOf(model: SiteModel, host: Host): Result<HostServices> {
     if (managed_by !== "cfengine") {
       const position = service.at("managed_by");
       notes.push(
-        note("site-other-manager", `service ${name} is left out: its managed_by is ${managed_by}`, { position }),
+        note("site-other-manager", `service ${name} is skipped: its managed_by is ${managed_by}`, { position }),
       );
     } else if (launchd === undefined) errors.push(noLaunchd(service, host));
     else units.push({ id: launchd.label, service, launchd });
   }
   if (!isNamed(model, host.name))
     notes.push(
-      note("site-unknown-host", `no service and no role names host ${host.name}: its goal holds device-trust alone`, {
+      note("site-unknown-host", `no service or role names host ${host.name}; its goal contains only device-trust`, {
         remedy: "compare the name with `hosts` of the services and with the roles",
       }),
     );
@@ -110,7 +110,7 @@ function remarkOn(
     case "elsewhere":
       return undefined;
     case "nowhere":
-      return note("site-nowhere", `service ${name} has neither hosts nor a role: no host gets it`, {
+      return note("site-nowhere", `service ${name} has neither hosts nor a role, so it runs on no host`, {
         position: service.at("name"),
         remedy: "give it `hosts` or a `role`",
       });
@@ -118,7 +118,7 @@ function remarkOn(
     case "peer":
       return note(
         "site-standby",
-        `service ${name} is left out: ${host.name} is a ${standing} of role ${role ?? ""}, and its main host runs it`,
+        `service ${name} is skipped: ${host.name} is a ${standing} of role ${role ?? ""}, and only the main host runs it`,
         { position: service.at("role") },
       );
   }
@@ -137,23 +137,23 @@ function wrongPlatform(service: Placed<ServiceRecord>, host: Host): SiteError {
   const { name, platform, hosts, role } = service.value;
   const isNamedThere = hosts?.includes(host.name) === true;
   return conflict("site-wrong-platform", {
-    problem: `service ${name} is not for the platform of host ${host.name}, which is ${host.platform}`,
+    problem: `service ${name} does not support the platform of host ${host.name}, which is ${host.platform}`,
     claims: [
       { by: `service ${name}`, says: `is for ${platform}`, position: service.at("platform") },
       {
         by: isNamedThere ? "its hosts" : `its role ${role ?? ""}`,
-        says: `brings it to ${host.name}`,
+        says: `assigns it to ${host.name}`,
         position: service.at(isNamedThere ? "hosts" : "role"),
       },
     ],
-    resolution: `take ${host.name} out, make a service of its own for ${host.platform}, or correct the platform`,
+    resolution: `remove ${host.name}, create a separate service for ${host.platform}, or correct the platform`,
   });
 }
 
 function noLaunchd(service: Placed<ServiceRecord>, host: Host): SiteError {
   const { name, platform } = service.value;
   return conflict("site-no-launchd", {
-    problem: `service ${name} has no name for the supervisor of host ${host.name}`,
+    problem: `service ${name} has no unit name for the supervisor of host ${host.name}`,
     claims: [
       { by: `service ${name}`, says: `is for platform ${platform} without launchd`, position: service.at("platform") },
     ],

@@ -5,7 +5,7 @@
 import { z } from "zod";
 
 const words = z.string();
-const someWords = z.string().min(1, "some text");
+const someWords = z.string().min(1, "a non-empty string");
 const identifier = z
   .string()
   .regex(/^[a-z0-9][a-z0-9-]{0,63}$/, "lower-case letters, digits and hyphens, at most 64, no hyphen first");
@@ -21,12 +21,12 @@ const token = z
   .string()
   .regex(
     new RegExp(`^(?:${TOKEN_KINDS.join("|")}):\\S+$`, "u"),
-    `KIND:NAME without blanks, with a kind of ${TOKEN_KINDS.join(", ")}`,
+    `KIND:NAME without spaces, with a kind of ${TOKEN_KINDS.join(", ")}`,
   )
   .refine((text) => Array.from(text).length <= 200, "at most 200 characters");
 
 const unlike = <Item extends z.ZodType<string>>(item: Item) =>
-  z.array(item).refine((texts) => new Set(texts).size === texts.length, "nothing twice");
+  z.array(item).refine((texts) => new Set(texts).size === texts.length, "no duplicates");
 const filled = <Value extends z.ZodType>(value: Value) =>
   z.record(identifier, value).refine((record) => Object.keys(record).length > 0, "at least one");
 
@@ -41,7 +41,7 @@ const coverage = z
   })
   .refine(
     ({ comprehensive, opt_out_reason }) => (comprehensive === false) === (opt_out_reason !== undefined),
-    "`opt_out_reason` goes with `comprehensive: false`, and only with it",
+    "`opt_out_reason` is required with `comprehensive: false`, and not allowed otherwise",
   );
 
 const interlock = z.strictObject({

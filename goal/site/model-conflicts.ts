@@ -24,7 +24,7 @@ function servicesTwice({ services }: SiteModel): readonly SiteError[] {
         says: `runs ${JSON.stringify(value.command)}`,
         position: at("name"),
       })),
-      resolution: "give each a name of its own, or make them one",
+      resolution: "give each a unique name, or merge them",
     }),
   );
 }
@@ -42,7 +42,7 @@ function interlocksTwice({ bundles }: SiteModel): readonly SiteError[] {
     conflict("site-interlock-twice", {
       problem: `more than one interlock is called ${id}`,
       claims,
-      resolution: "give each an id of its own",
+      resolution: "give each a unique id",
     }),
   );
 }
@@ -69,7 +69,7 @@ function undeclared({ domains, bundles, roles, services }: SiteModel): readonly 
       problem: `there is no ${what}`,
       claims: missing
         .filter((each) => each.kind === kind && each.name === name)
-        .map(({ by, position }) => ({ by, says: "names it", position })),
+        .map(({ by, position }) => ({ by, says: "refers to it", position })),
       resolution: `declare it, or name one of ${[...declared[kind].keys()].sort().join(", ")}`,
     }),
   );
@@ -86,7 +86,7 @@ function overlappingPrefixes({ writers }: SiteModel): readonly SiteError[] {
     conflict("site-prefix-twice", {
       problem: `more than one writer has the prefix ${prefix}`,
       claims: same,
-      resolution: "name it once",
+      resolution: "declare it only once",
     }),
   );
   const nested = claims.flatMap((outer) =>
@@ -101,7 +101,7 @@ function nesting(outer: Claim & { readonly prefix: string }, inner: Claim & { re
   return conflict("site-prefix-nested", {
     problem: `the prefix ${inner.prefix} lies within ${outer.prefix}`,
     claims: [outer, inner],
-    resolution: "prefixes beside one another, so that each label has one writer",
+    resolution: "prefixes that do not overlap, so that each label has one writer",
   });
 }
 

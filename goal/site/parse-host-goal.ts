@@ -17,23 +17,23 @@ const hostGoal = z.strictObject({
 export function parseHostGoal(text: string): Result<z.infer<typeof hostGoal>> {
   const refuse = (what: string): Result<never> =>
     failure([
-      fault("site-goal", `this is no goal file: ${what}`, {
-        remedy: "put the file as `tenure site compile --out FILE` wrote it",
+      fault("site-goal", `invalid goal file: ${what}`, {
+        remedy: "use the unchanged output of `tenure site compile --out FILE`",
       }),
     ]);
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return refuse("it is no JSON");
+    return refuse("it is not JSON");
   }
   const parsed = hostGoal.safeParse(value);
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
-    return refuse(`/${(issue?.path ?? []).map(String).join("/")}: ${issue?.message ?? "is refused"}`);
+    return refuse(`/${(issue?.path ?? []).map(String).join("/")}: ${issue?.message ?? "is invalid"}`);
   }
-  if (canonicalText(value) !== text) return refuse("its bytes are not the canonical ones (RFC 8785)");
-  return text.normalize("NFC") === text ? ok(parsed.data) : refuse("it holds text that is not NFC");
+  if (canonicalText(value) !== text) return refuse("it is not canonical JSON (RFC 8785)");
+  return text.normalize("NFC") === text ? ok(parsed.data) : refuse("it contains text that is not NFC");
 }
 
 /** Undefined where there is none: a number too large for any program, half a character, objects within objects without end. */

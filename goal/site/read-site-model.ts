@@ -127,7 +127,7 @@ function schemaFaults(
   const errors = contract?.errorsOf(as, roundedData(document)) ?? [];
   return errors.map((error) => {
     const { path, isUnknown, position } = fieldOfSchemaError(document, error);
-    const what = isUnknown ? "is no field of the contract" : (error.message ?? "is refused by the contract");
+    const what = isUnknown ? "is not a field of the contract" : (error.message ?? "violates the contract");
     return fault("site-schema", `${path.join(".")} ${what}`, { position });
   });
 }
@@ -161,7 +161,7 @@ function copiedFaults(value: PositionedValue): readonly SiteError[] {
       const { value: scalar, position } = value;
       if (typeof scalar === "string") return unwritableFaults("a text", scalar, position);
       if (typeof scalar === "boolean" || Number.isSafeInteger(Number(scalar ?? Number.NaN))) return [];
-      return [fault("site-text", `${String(scalar)} has no place in a goal`, { position, expected: "a text" })];
+      return [fault("site-text", `${String(scalar)} is not allowed in a goal`, { position, expected: "a text" })];
     }
   }
 }

@@ -9,15 +9,15 @@ const EXPANSIONS = ["$(", "${", "@(", "@{"];
 export function textFaults(what: string, text: string, position: SourcePosition): readonly SiteError[] {
   const expansion = EXPANSIONS.find((each) => text.includes(each));
   return [
-    ...(text === "" ? [fault("site-text", `${what} is empty`, { position, expected: "some text" })] : []),
+    ...(text === "" ? [fault("site-text", `${what} is empty`, { position, expected: "a non-empty string" })] : []),
     ...unwritableFaults(what, text, position),
     ...(expansion === undefined
       ? []
       : [
           fault("site-expansion", `${what} contains \`${expansion}\`, which CFEngine would expand`, {
             position,
-            expected: `a text without ${EXPANSIONS.map((each) => `\`${each}\``).join(" ")}`,
-            remedy: "put what needs the shell into a script and run that",
+            expected: `a string without ${EXPANSIONS.map((each) => `\`${each}\``).join(" ")}`,
+            remedy: "move the shell commands into a script and run that",
           }),
         ]),
   ];
@@ -25,13 +25,13 @@ export function textFaults(what: string, text: string, position: SourcePosition)
 
 /** Errors of any text that has to have one spelling in canonical bytes: `site-text`. */
 export function unwritableFaults(what: string, text: string, position: SourcePosition): readonly SiteError[] {
-  if (/\p{Surrogate}/u.test(text)) return [fault("site-text", `${what} has half of a surrogate pair`, { position })];
+  if (/\p{Surrogate}/u.test(text)) return [fault("site-text", `${what} contains an unpaired surrogate`, { position })];
   if (text.normalize("NFC") === text) return [];
   return [
     fault("site-text", `${what} is not in Unicode's normal form NFC: ${JSON.stringify(text)}`, {
       position,
       expected: `${JSON.stringify(text.normalize("NFC"))} in NFC`,
-      remedy: "type it anew; some systems store accents as characters of their own",
+      remedy: "retype it; some systems store accents as separate characters",
     }),
   ];
 }

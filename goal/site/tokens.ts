@@ -63,7 +63,7 @@ export function unmatchedRequires(
   const counted = counts.map(({ kind, count }) => `${String(count)} of kind ${kind}`).join(", ");
   return [
     ...notes,
-    note("site-requires-counted", `required and not looked for, since they come from outside of the model: ${counted}`),
+    note("site-requires-counted", `external requirements are not checked: ${counted}`),
   ];
 }
 
@@ -96,7 +96,7 @@ function nearTokens(provided: ReadonlySet<string>, model: SiteModel): (token: st
   const byKind = grouped(tokens, ({ kind }) => kind);
   return (token) => {
     const provider = elsewhere.get(token);
-    if (provider !== undefined) return `; service ${provider} does, which is not there`;
+    if (provider !== undefined) return `; service ${provider} provides it but does not run on this host`;
     const { kind, name } = split(token);
     const sameName = (byName.get(name) ?? []).map((other) => `${other.kind}:${name}`);
     const slips = nearNames(
@@ -104,7 +104,7 @@ function nearTokens(provided: ReadonlySet<string>, model: SiteModel): (token: st
       (byKind.get(kind) ?? []).map((other) => other.name),
     ).map((other) => `${kind}:${other}`);
     const near = [...sameName, ...slips].sort();
-    return near.length === 0 ? "" : `; near it: ${near.join(", ")}`;
+    return near.length === 0 ? "" : `; similar: ${near.join(", ")}`;
   };
 }
 

@@ -53,7 +53,7 @@ export function parseInstanceIdentifier(
   const spelled = scanPath(text, "xpath");
   if (spelled.kind === "error") return spelled;
   if (spelled.value.segments.length === 0 && options.root !== "take") {
-    const message = "the whole device is no instance";
+    const message = "an instance-identifier cannot name the root";
     return readProblem(text, 0, { code: "path-not-expressible", message, expected: "at least one name" });
   }
   const { read, whole = "refuse" } = options;

@@ -51,7 +51,7 @@ export function writeProblem(path: string, problem: PathProblem): Result<never, 
 /** Nothing but what the text could have had instead at this offset. */
 export function syntaxProblem(text: string, offset: number, expected: string): Result<never, PathDiagnostic> {
   const rest = text.slice(offset, offset + 20);
-  const found = rest === "" ? "the end of the text" : JSON.stringify(rest);
+  const found = rest === "" ? "the end of the input" : JSON.stringify(rest);
   return readProblem(text, offset, { code: "path-syntax", message: `cannot read the path at ${found}`, expected });
 }
 

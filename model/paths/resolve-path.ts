@@ -74,7 +74,7 @@ function findChild(
   if (parent !== undefined && !isParentSchema(parent))
     return problem({
       code: "path-unknown-node",
-      message: `${parent.name} is a ${parent.kind} and has nothing below it`,
+      message: `${parent.name} is a ${parent.kind} and has no child nodes`,
     });
   const children = childSchemas(schema, parent);
   let module: string | undefined;
@@ -88,19 +88,19 @@ function findChild(
     if (candidates.length > 1)
       return problem({
         code: "path-ambiguous-node",
-        message: `${name} can be a node of several modules here`,
+        message: `${name} is ambiguous: several modules define it here`,
         expected: `one of ${candidates.map((each) => each.id).join(", ")}`,
       });
   } else {
     module = options.unqualified === "refuse" ? undefined : parent?.module;
     if (module === undefined) {
-      const which = options.unqualified === "refuse" ? "every name needs a prefix" : "the first name needs its module";
+      const which = options.unqualified === "refuse" ? "every name needs a prefix" : "the first node name needs a module name";
       return problem({ code: "path-needs-module", message: `${which}: ${name}`, expected: suggestion(children, name) });
     }
   }
   const child = module === undefined ? undefined : children.get(`${module}:${name}`);
   if (child !== undefined) return pathOk(child);
-  const where = parent === undefined ? "at the top" : `below ${parent.schemaPath}`;
+  const where = parent === undefined ? "at the top level" : `below ${parent.schemaPath}`;
   return problem({
     code: "path-unknown-node",
     message: `no node ${module === undefined ? name : `${module}:${name}`} ${where}`,
@@ -188,8 +188,8 @@ function resolveValue(
   if (value === undefined) {
     return readProblem(text, predicateAt(predicate), {
       code: "path-unknown-key",
-      message: `an entry of leaf-list ${name} is named by its one value`,
-      expected: predicate.kind === "positional" ? `${name}=value, a comma in it as %2C` : `${name}[.='value']`,
+      message: `an entry of leaf-list ${name} is identified by a single value`,
+      expected: predicate.kind === "positional" ? `${name}=value, with commas encoded as %2C` : `${name}[.='value']`,
     });
   }
   const read = readKey(node, value.value, options);
@@ -249,8 +249,8 @@ function gatherKeys(
       if (surplus !== undefined) {
         return problem(surplus.at, {
           code: "path-unknown-key",
-          message: `list ${list.name} has ${String(list.keys.length)} key(s), the path has ${String(predicate.values.length)} values`,
-          expected: `values of ${keyNames(list)}, a comma in them as %2C`,
+          message: `wrong number of keys for list ${list.name}: expected ${String(list.keys.length)}, found ${String(predicate.values.length)}`,
+          expected: `values of ${keyNames(list)}, with commas encoded as %2C`,
         });
       }
       for (const [index, value] of predicate.values.entries()) given.set(list.keys[index]?.name ?? "", value);
@@ -276,7 +276,7 @@ function gatherKeys(
 }
 
 function unknownPrefix(prefix: string): PathProblem {
-  return { code: "path-unknown-prefix", message: `nothing is known by the prefix ${prefix}` };
+  return { code: "path-unknown-prefix", message: `unknown prefix ${prefix}` };
 }
 
 function readKey(
@@ -307,7 +307,7 @@ export function missingKey(list: ListSchema, missing: readonly string[]): PathPr
   return {
     code: "path-missing-key",
     message: `key ${missing.join(", ")} of list ${list.name} is missing`,
-    expected: `values of ${keyNames(list)}; the empty text is one`,
+    expected: `values of ${keyNames(list)}; an empty string counts as a value`,
   };
 }
 
@@ -320,7 +320,7 @@ export function unknownKey(list: ListSchema, name: string): PathProblem {
 export function wholeList(node: ListSchema | LeafListSchema): PathProblem {
   return {
     code: "path-whole-list",
-    message: `the path names the whole ${node.kind} ${node.name} and not an entry of it`,
+    message: `the path names the whole ${node.kind} ${node.name} instead of one entry`,
     expected:
       node.kind === "leaf-list"
         ? "the value of the entry"
@@ -334,7 +334,7 @@ export function wholeList(node: ListSchema | LeafListSchema): PathProblem {
 export function unusedPosition(node: ListSchema | LeafListSchema): PathProblem {
   return {
     code: "path-position",
-    message: `an entry of ${node.kind} ${node.name} is named by its ${node.kind === "list" ? "keys" : "value"} and not by its position`,
+    message: `an entry of ${node.kind} ${node.name} is identified by its ${node.kind === "list" ? "keys" : "value"}, not by position`,
     expected: node.kind === "list" ? `values of ${keyNames(node)}` : "[.='value']",
   };
 }

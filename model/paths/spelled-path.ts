@@ -215,7 +215,7 @@ class PathScanner {
 export function wildcard(text: string, at: number): PathResult<never> {
   return readProblem(text, at, {
     code: "path-wildcard",
-    message: "the path selects nodes by a wildcard; an instance path names each node",
-    expected: "names from the top down, with every key",
+    message: "wildcards are not allowed in an instance path",
+    expected: "a full path with all list keys",
   });
 }

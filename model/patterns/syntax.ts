@@ -94,7 +94,7 @@ class PatternReader {
 
   read(): PatternNode {
     const node = this.#alternatives();
-    if (this.#at < this.#text.length) throw this.#stop("a ) without its (");
+    if (this.#at < this.#text.length) throw this.#stop("unmatched )");
     return node;
   }
 
@@ -151,7 +151,7 @@ class PatternReader {
     switch (character) {
       case "(": {
         const inner = this.#alternatives();
-        if (!this.#take(")")) throw this.#stop("the group has no )", start);
+        if (!this.#take(")")) throw this.#stop("missing ) after a group", start);
         return inner;
       }
       case "[":
@@ -199,8 +199,8 @@ class PatternReader {
     const min = this.#peek() === "," && this.#peek(1) !== "}" ? 0 : this.#count();
     let max: number | undefined = min;
     if (this.#take(",")) max = this.#peek() === "}" ? undefined : this.#count();
-    if (!this.#take("}")) throw this.#stop("the count has no }", start);
-    if (max !== undefined && max < min) throw this.#stop("the count ends before it begins", start);
+    if (!this.#take("}")) throw this.#stop("missing } after a quantifier", start);
+    if (max !== undefined && max < min) throw this.#stop("the quantifier's maximum is below its minimum", start);
     return { kind: "repeat", part, min, max };
   }
 
@@ -209,10 +209,10 @@ class PatternReader {
     let count = 0;
     for (let digit = this.#peek(); digit !== undefined && digit >= "0" && digit <= "9"; digit = this.#peek()) {
       count = count * 10 + Number(digit);
-      if (count > MAX_COUNT) throw new LimitStop(start, `a count of more than ${String(MAX_COUNT)}`);
+      if (count > MAX_COUNT) throw new LimitStop(start, `a quantifier exceeds ${String(MAX_COUNT)}`);
       this.#at += 1;
     }
-    if (this.#at === start) throw this.#stop("a number has to stand here");
+    if (this.#at === start) throw this.#stop("expected a number");
     return count;
   }
 
@@ -227,13 +227,13 @@ class PatternReader {
     const shorthand = CLASS_ESCAPES.get(name);
     if (shorthand !== undefined) return { kind: "set", set: shorthand };
     const character = SINGLE_ESCAPES.get(name);
-    if (character === undefined) throw this.#stop(`\\${name} is no escape of XML Schema`, start);
+    if (character === undefined) throw this.#stop(`\\${name} is not an XML Schema escape`, start);
     return { kind: "character", character };
   }
 
   #property(start: number): CharacterSet {
     const end = this.#text.indexOf("}", this.#at);
-    if (!this.#take("{") || end < 0) throw this.#stop("a property stands in braces", start);
+    if (!this.#take("{") || end < 0) throw this.#stop("a property must be in braces", start);
     const name = this.#text.slice(this.#at, end);
     this.#at = end + 1;
     const set = name.startsWith("Is") ? blockSet(name.slice(2)) : categorySet(name);
@@ -252,12 +252,12 @@ class PatternReader {
         const inner = this.#at + 1;
         this.#at += 2;
         subtracted = this.#characterClass(inner);
-        if (!this.#take("]")) throw this.#stop("nothing may follow what is subtracted from a class");
+        if (!this.#take("]")) throw this.#stop("a subtraction must be last in its character class");
       } else {
         members.push(this.#classMember(start));
       }
     }
-    if (members.length === 0) throw this.#stop("an empty class", start);
+    if (members.length === 0) throw this.#stop("empty character class", start);
     this.#depth -= 1;
     const set = negated ? complement(unite(members)) : unite(members);
     return subtracted === undefined ? set : difference(set, subtracted);
@@ -275,13 +275,13 @@ class PatternReader {
     if (startsWithHyphen || this.#peek() === "-")
       throw this.#stop("a hyphen at an end of a range has to be escaped", at);
     const last = this.#classCharacter(start);
-    if (last.kind === "set") throw this.#stop("a range ends with a class of characters", at);
-    if (codeOf(last.character) < codeOf(first.character)) throw this.#stop("a range ends before it begins", at);
+    if (last.kind === "set") throw this.#stop("a range cannot end with a character class", at);
+    if (codeOf(last.character) < codeOf(first.character)) throw this.#stop("character range is out of order", at);
     return range(first.character, last.character);
   }
 
   #classCharacter(start: number): Escaped {
-    const character = this.#next("the class has no ]");
+    const character = this.#next("missing ] after a character class");
     if (character === "\\") return this.#escape();
     if (character === "[") throw this.#stop("a [ in a class has to be escaped", start);
     return { kind: "character", character };

@@ -55,6 +55,6 @@ function madeWhenUsed(node: PatternNode): PatternMatcher {
 function readPattern(pattern: string): ParsedPattern {
   const read = parsePattern(pattern);
   return read.kind === "pattern" && isTooLarge(read.node)
-    ? { kind: "limit", offset: 0, reason: "the pattern is too large once its counts are multiplied out" }
+    ? { kind: "limit", offset: 0, reason: "the pattern is too large after expanding its quantifiers" }
     : read;
 }

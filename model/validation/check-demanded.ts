@@ -15,7 +15,7 @@ export function reportMissing(findings: Findings, parent: Place, schema: DataSch
     module: schema.module,
     message: `mandatory ${schema.kind} ${schema.name} is missing`,
     position: schema.position,
-    expected: `${schema.name} wherever ${parent.schema?.name ?? "the configuration"} is`,
+    expected: `${schema.name} wherever ${parent.schema?.name ?? "the configuration"} exists`,
   });
 }
 
@@ -47,7 +47,7 @@ export function checkChoices(
         code: "choice-ambiguous",
         path: textOf(dataPlace(parent, state.against)),
         others: [textOf(dataPlace(parent, state.by))],
-        message: `${state.by.schema.name} and ${state.against.schema.name} stand in two cases of choice ${name}`,
+        message: `${state.by.schema.name} and ${state.against.schema.name} are in different cases of choice ${name}`,
         expected: "nodes of one case",
       });
     }

@@ -64,7 +64,7 @@ export function checkUnique(
         module: schema.module,
         message: `two entries of list ${schema.name} have the same ${unique.text}`,
         position: schema.position,
-        expected: `another ${unique.text} in each entry`,
+        expected: `a unique ${unique.text} in each entry`,
         concerns: {
           kind: "leafs",
           paths: [dataPlace(parent, first), place].flatMap((each) =>

@@ -57,10 +57,10 @@ export class References {
       module: schema.module,
       message:
         target === undefined
-          ? `${schema.name} points at${shown === "" ? " nothing that exists" : `${shown}, which does not exist`}`
-          : `${schema.name} has the value${shown} of no existing ${target.name}`,
+          ? `${schema.name} refers to${shown === "" ? " a node that does not exist" : `${shown}, which does not exist`}`
+          : `${schema.name} has a value${shown} that matches no existing ${target.name}`,
       position: path?.position ?? schema.position,
-      expected: target === undefined ? "an instance that exists" : `the value of one ${target.schemaPath}`,
+      expected: target === undefined ? "an instance that exists" : `the value of an existing ${target.schemaPath}`,
     });
   }
 

@@ -28,20 +28,20 @@ class TreeCheck {
     for (const [key, node] of parent.children) {
       const named = { ...dataPlace(parent, node), data: undefined };
       if (schemas.get(node.schema.id) !== node.schema) {
-        this.#report("node-misplaced", named, `${node.schema.name} has no place below ${schema?.name ?? "the top"}`);
+        this.#report("node-misplaced", named, `${node.schema.name} is not allowed below ${schema?.name ?? "the root"}`);
         continue;
       }
       if (node.kind === "leaf" && node.schema.isKey) {
-        this.#report("node-misplaced", named, `key ${node.schema.name} stands beside the keys of its entry`);
+        this.#report("node-misplaced", named, `key ${node.schema.name} also appears as an ordinary leaf of its entry`);
         continue;
       }
       if (node.kind === "entry" && node.keys.length !== node.schema.keys.length) {
         const names = node.schema.keys.map((each) => each.name).join(", ");
-        this.#report("key-missing", named, `an entry of list ${node.schema.name} has not exactly its keys`, names);
+        this.#report("key-missing", named, `an entry of list ${node.schema.name} has missing or extra keys`, names);
         continue;
       }
       if (segmentKey(segmentOf(node)) !== key) {
-        this.#report("node-misplaced", dataPlace(parent, node), `the node stands under the key ${JSON.stringify(key)}`);
+        this.#report("node-misplaced", dataPlace(parent, node), `the node is stored under the wrong key ${JSON.stringify(key)}`);
       }
       const place = dataPlace(parent, node);
       if (node.kind === "entry") {

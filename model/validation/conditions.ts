@@ -61,7 +61,7 @@ export class Conditions {
       path: textOf(place),
       schemaPath: schema.schemaPath,
       module: schema.module,
-      message: `${schema.kind} ${schema.name} stands where its when is false`,
+      message: `${schema.kind} ${schema.name} exists, but its when condition is false`,
       position: failed?.expression.position ?? schema.position,
       expected: failed === undefined ? undefined : `when ${failed.expression.text}`,
     });
@@ -78,7 +78,7 @@ export class Conditions {
         path: textOf(place),
         schemaPath: schema.schemaPath,
         module: schema.module,
-        message: errorMessage ?? `a must of ${schema.kind} ${schema.name} does not hold`,
+        message: errorMessage ?? `a must constraint of ${schema.kind} ${schema.name} is violated`,
         position: expression.position,
         expected: expression.text,
         errorAppTag,
@@ -93,7 +93,7 @@ export class Conditions {
     if (node === undefined) return undefined;
     const ready = this.#compiled(expression, place.schema);
     const nodes = ready?.nodes(node);
-    if (nodes === "too-costly") this.#cannot(expression, place.schema, "it looks at too many nodes");
+    if (nodes === "too-costly") this.#cannot(expression, place.schema, "it reads too many nodes");
     return nodes === undefined || nodes === "too-costly"
       ? undefined
       : nodes.flatMap(({ value }) => (value?.kind === "plain" ? [value.text] : []));
@@ -132,7 +132,7 @@ export class Conditions {
     this.#cannot(
       expression,
       schema,
-      verdict === false ? "it looks at a secret that is sealed here" : "it looks at too many nodes",
+      verdict === false ? "it reads an encrypted secret" : "it reads too many nodes",
     );
     return true;
   }

@@ -9,22 +9,22 @@ const texts = (description: string, text: z.ZodString = z.string().min(1)): z.Zo
 
 const selector = {
   codes: texts("Codes of findings, such as must-false or mandatory-missing."),
-  modules: texts("Modules whose nodes the findings are about; * matches any text."),
+  modules: texts("Modules of the affected nodes; * is a wildcard."),
   schemaPaths: texts(
-    "Schema nodes, and all below them: /module:name/name, a module only where it changes.",
+    "Schema paths, including their descendants: /module:name/name. Give a module only where it changes.",
     z.string().regex(/^\/[^/:]+:[^/:]+(\/([^/:]+:)?[^/:]+)*$/, "/module:name/name"),
   ),
   paths: texts(
-    "Instance paths as findings show them, and all below them.",
+    "Instance paths as shown in findings, including their descendants.",
     z.string().regex(/^\//, "/module:name/..."),
   ),
 };
 
 export const exemptionSchema = z
-  .strictObject({ ...selector, reason: z.string().min(1).describe("Why they are accepted.") })
+  .strictObject({ ...selector, reason: z.string().min(1).describe("The reason for the exemption.") })
   .refine(
     ({ codes, modules, schemaPaths, paths }) => (codes ?? modules ?? schemaPaths ?? paths) !== undefined,
-    "an exemption names codes, modules, schemaPaths or paths",
+    "an exemption needs codes, modules, schemaPaths or paths",
   )
   .transform(given);
 
@@ -39,19 +39,19 @@ const policySchema = z
       .array(
         z.strictObject({
           ...selector,
-          severity: z.enum(["error", "warning", "ignore"]).describe("What the findings are."),
+          severity: z.enum(["error", "warning", "ignore"]).describe("The severity of matching findings."),
         }),
       )
       .default([])
       .describe(
-        "The first rule that takes a finding decides. Without one a broken constraint is a warning, data that does not fit its schema an error.",
+        "The first matching rule applies. By default a violated constraint is a warning, and data that does not match the schema is an error.",
       ),
     exemptions: z
       .array(exemptionSchema)
       .default([])
-      .describe("Findings that are known and accepted; they go before the rules."),
+      .describe("Accepted findings. Exemptions take precedence over rules."),
   })
-  .describe("What findings of data validation mean: error, warning, or nothing.");
+  .describe("A validation policy: sets the severity of validation findings.");
 
 /**
  * Reads a policy from plain data. Errors: `policy-field`, one for each field that is not as the JSON Schema says, with

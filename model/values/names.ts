@@ -20,7 +20,7 @@ export const readBoolean: ValueReader = (text) =>
   text === "true" ? TRUE : text === "false" ? FALSE : wrongSyntax(text, "true or false");
 
 export const readEmpty: ValueReader = (text) =>
-  text === "" ? EMPTY : wrongSyntax(text, "no text at all (type empty)");
+  text === "" ? EMPTY : wrongSyntax(text, "no value (type empty)");
 
 /** Case counts, and so do blanks; the number of an enum is never its value. */
 export function enumerationReader(type: EnumerationType): ValueReader {
@@ -85,7 +85,7 @@ export function identityReader(type: IdentityrefType): ValueReader {
     }
     if (!/^(?:[^\s:]+:)?[^\s:]+$/.test(text)) return wrongSyntax(text, expected);
     if (module === undefined) {
-      const unknown = problem("value-identity", `cannot tell the module of ${quoted(text)}`, expected);
+      const unknown = problem("value-identity", `cannot determine the module of ${quoted(text)}`, expected);
       return withRemedy(
         unknown,
         meantIdentity(schema, type.bases, name) ?? prefixRemedy(colon < 0 ? undefined : text.slice(0, colon)),
@@ -114,7 +114,7 @@ function meantIdentity(schema: Schema, bases: readonly string[], name: string): 
 }
 
 const prefixRemedy = (prefix: string | undefined): string | undefined =>
-  prefix === undefined ? undefined : `declare the prefix ${prefix} with the namespace of a module that is here`;
+  prefix === undefined ? undefined : `declare the prefix ${prefix} with the namespace of a loaded module`;
 
 const nameOf = (id: string): string => id.slice(id.indexOf(":") + 1);
 

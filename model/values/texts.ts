@@ -45,7 +45,7 @@ function isPlain(text: string): boolean {
 
 function forbiddenCharacter(character: string): Result<never, ValueDiagnostic> {
   const code = (character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0");
-  return problem("value-character", `the text holds the character U+${code}, which YANG does not allow`);
+  return problem("value-character", `the string contains the character U+${code}, which YANG does not allow`);
 }
 
 /** Unicode characters, not UTF-16 units (RFC 7950 section 9.4.4). */
@@ -57,13 +57,13 @@ function characterCount(text: string): number {
 
 /** The name of a type says more than a pattern does. */
 function brokenPattern(restriction: PatternRestriction, typedef: string | undefined): Result<never, ValueDiagnostic> {
-  const pattern = `a text that ${restriction.invert ? "does not match" : "matches"} ${restriction.pattern}`;
+  const pattern = `a string that ${restriction.invert ? "does not match" : "matches"} ${restriction.pattern}`;
   const expected = typedef === undefined ? pattern : `${typedef}, ${pattern}`;
-  return problem("value-pattern", "the text breaks the pattern of its type", expected, restriction);
+  return problem("value-pattern", "the string violates the pattern of its type", expected, restriction);
 }
 
 function unreadable({ pattern }: PatternRestriction): ValueDiagnostic {
-  const message = `the pattern ${quoted(pattern)} is no XSD regular expression and was not checked`;
+  const message = `the pattern ${quoted(pattern)} is not a valid XSD regular expression and was not checked`;
   return { code: "pattern-not-readable", severity: "warning", message, places: [] };
 }
 

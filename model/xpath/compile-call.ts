@@ -59,7 +59,7 @@ export function compileCall(call: XPathCall, scope: Scope): Operand {
       return textOperand(on, (frame) => normaliseSpace(toText(frame)));
     }
   }
-  if (first === undefined) throw new TypeError(`the parser lets no ${call.name}() without arguments through`);
+  if (first === undefined) throw new TypeError(`${call.name}() needs arguments`);
   switch (call.name) {
     case "count": {
       const { count } = asNodes(first);
@@ -132,7 +132,7 @@ export function compileCall(call: XPathCall, scope: Scope): Operand {
 }
 
 function asNodes(operand: Operand): NodesOperand {
-  if (operand.type !== "nodes") throw new TypeError("the parser lets only nodes stand here");
+  if (operand.type !== "nodes") throw new TypeError("expected a node-set");
   return operand;
 }
 
@@ -210,6 +210,6 @@ function matches(subject: Operand, pattern: Operand, dependsOn: number, call: XP
     );
   const matcher = patternMatcher(literal);
   if (matcher === undefined)
-    scope.warn("xpath-never-matches", `re-match(): ${literal} is no XSD regular expression`, call.offset);
+    scope.warn("xpath-never-matches", `re-match(): ${literal} is not a valid XSD regular expression`, call.offset);
   return booleanOperand(dependsOn, (frame) => matcher?.(subject.toText(frame)) ?? false);
 }

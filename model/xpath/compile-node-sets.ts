@@ -43,6 +43,6 @@ export function compileUnion(operands: readonly XPathExpression[], scope: Scope)
 
 export function nodesOf(expression: XPathExpression, scope: Scope): NodesOperand {
   const operand = scope.compile(expression, scope);
-  if (operand.type !== "nodes") throw new TypeError("the parser lets only nodes stand here");
+  if (operand.type !== "nodes") throw new TypeError("expected a node-set");
   return operand;
 }

@@ -11,7 +11,7 @@ import type { PossibleNode, PossibleNodes } from "./possible-nodes.ts";
 import type { Scope } from "./scope.ts";
 
 export function compileYangCall(call: XPathCall, first: Operand, second: Operand | undefined, scope: Scope): Operand {
-  if (first.type !== "nodes") throw new TypeError(`the parser lets only nodes be given to ${call.name}()`);
+  if (first.type !== "nodes") throw new TypeError(`${call.name}() needs a node-set`);
   const dependsOn = first.dependsOn | (second?.dependsOn ?? 0);
   switch (call.name) {
     case "deref":
@@ -40,7 +40,7 @@ export function compileYangCall(call: XPathCall, first: Operand, second: Operand
     case "derived-from-or-self":
       return derivedFrom(call, first, second, scope);
     default:
-      throw new TypeError(`the parser lets no unknown function through: ${call.name}`);
+      throw new TypeError(`unknown function: ${call.name}`);
   }
 }
 

@@ -40,7 +40,7 @@ export function warnIfImpossible(from: PossibleNodes, step: XPathStep, possible:
     texts.length > count ? `${texts.slice(0, count).join(", ")}, ...` : texts.join(", ");
   scope.warn(
     "xpath-never-matches",
-    `${step.axis}::${name} is nothing that data at ${some(where, 3)} has`,
+    `${step.axis}::${name} matches no schema node at ${some(where, 3)}`,
     step.offset,
     children.length === 0 ? undefined : `one of ${some(children, 12)}`,
   );

@@ -297,7 +297,7 @@ class Parser {
     const colon = this.#cursor.token.offset;
     const after = this.#cursor.peek(1);
     if (colon !== offset + text.length || after?.offset !== colon + 1)
-      this.#cursor.unexpected("no blanks around the colon");
+      this.#cursor.unexpected("no spaces around the colon");
     if (this.#prefixes?.has(text) === false)
       this.#cursor.fail(
         "xpath-unknown-prefix",
@@ -388,6 +388,6 @@ class Parser {
   #needNodes(expression: XPathExpression, where: string): void {
     const type = typeOf(expression);
     if (type !== "nodes")
-      this.#cursor.fail("xpath-type", `${where} needs nodes and is given a ${type}`, expression.offset, "a path");
+      this.#cursor.fail("xpath-type", `${where} needs a node-set, not a ${type}`, expression.offset, "a path");
   }
 }

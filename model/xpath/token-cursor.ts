@@ -23,7 +23,7 @@ export class TokenCursor {
   /** The one to be read; at the end, the end. */
   get token(): XPathToken {
     const token = this.#tokens[this.#at] ?? this.#tokens.at(-1);
-    if (token === undefined) throw new TypeError("the lexer gives at least one token");
+    if (token === undefined) throw new TypeError("the token list is empty");
     return token;
   }
 
@@ -63,7 +63,7 @@ export class TokenCursor {
       kind === "end"
         ? "the expression ends too early"
         : kind === "wrong" && /^["']/.test(text)
-          ? `a literal without its closing quote: ${short}`
+          ? `unterminated string literal: ${short}`
           : `unexpected ${JSON.stringify(short)} at character ${String(offset + 1)}`;
     return this.fail("xpath-syntax", message, offset, expected);
   }

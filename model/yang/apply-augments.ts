@@ -51,7 +51,7 @@ export function applyAugments(
   const left = [...waiting.values()].flatMap((here) => [...here.values()].flat());
   for (const { statement } of left)
     report.error("augment-target-not-found", `no node ${argumentOf(statement)} to augment`, statement.position, {
-      remedy: "the module that defines the node may be of another revision",
+      remedy: "check the revision of the module that defines the node",
     });
 }
 

@@ -44,7 +44,7 @@ function checkNotSupportedAlone(deviates: readonly YangStatement[], report: Yang
   const gone = deviates.find((each) => argumentOf(each) === "not-supported");
   const other = deviates.find((each) => each !== gone);
   if (gone !== undefined && other !== undefined)
-    report.error("deviation-conflict", `${describe(other)} stands beside ${describe(gone)}`, [
+    report.error("deviation-conflict", `${describe(other)} cannot be combined with ${describe(gone)}`, [
       other.position,
       gone.position,
     ]);

@@ -35,15 +35,15 @@ const FORMS = {
   integer: form("-?(?:0|[1-9][0-9]*)", "an integer"),
   "non-negative": form("0|[1-9][0-9]*", "a non-negative integer"),
   "max-elements": form("unbounded|[1-9][0-9]*", "unbounded or a positive integer"),
-  "enum-name": form("\\S|\\S[^]*\\S", "a name without blanks at its ends"),
+  "enum-name": form("\\S|\\S[^]*\\S", "a name without leading or trailing spaces"),
   "if-feature": form("[^]*\\S[^]*", "a feature expression"),
   range: form(PARTS, "ranges such as 1..4 | 10..max"),
   length: form(PARTS, "lengths such as 1..4 | 10..max"),
   path: form("[^]*\\S[^]*", "a path"),
-  key: form(`${BLANK}*${NAME}(?:${BLANK}+${NAME})*${BLANK}*`, "names of leafs with blanks between"),
+  key: form(`${BLANK}*${NAME}(?:${BLANK}+${NAME})*${BLANK}*`, "leaf names separated by spaces"),
   unique: form(
     `${BLANK}*${NAME}(?:/${NAME})*(?:${BLANK}+${NAME}(?:/${NAME})*)*${BLANK}*`,
-    "paths of leafs with blanks between",
+    "leaf paths separated by spaces",
   ),
   "absolute-path": form(`(?:/${NAME})+`, "an absolute schema path"),
   "descendant-path": form(`${NAME}(?:/${NAME})*`, "a schema path that begins with a name"),
@@ -57,7 +57,7 @@ export function unexpectedArgument(argument: string, form: ArgumentForm): string
   const rule: Form | undefined = FORMS[form];
   if (rule === undefined) return undefined;
   if (!rule.pattern.test(argument)) return rule.expected;
-  return form === "date" && !isCalendarDay(argument) ? "a day that the calendar has" : undefined;
+  return form === "date" && !isCalendarDay(argument) ? "a valid calendar date" : undefined;
 }
 
 /** `argument` has the form YYYY-MM-DD. */

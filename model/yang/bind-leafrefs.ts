@@ -218,7 +218,7 @@ export class LeafrefBinder {
       if (list === undefined) continue;
       for (const { key, up: levels, steps } of predicates) {
         if (!keyNames(list).has(`${moduleNameOf(key, binding, unprefixed) ?? ""}:${key.name}`))
-          report(`${key.name} is no key of ${list.keyword} ${list.name}`, list);
+          report(`${key.name} is not a key of ${list.keyword} ${list.name}`, list);
         const start = up(leaf, levels);
         const value = start && this.#down(start, steps, binding, unprefixed);
         if (value?.keyword !== "leaf")
@@ -256,7 +256,7 @@ export class LeafrefBinder {
         return false;
       }
       if (depth >= MAX_CHAIN) {
-        const message = `leaf ${leaf.name}: ${path.text} leads over more than ${String(MAX_CHAIN)} leafrefs`;
+        const message = `leaf ${leaf.name}: ${path.text} is a chain of more than ${String(MAX_CHAIN)} leafrefs`;
         this.#around.report.error("nesting-too-deep", message, path.position);
         return false;
       }

@@ -86,7 +86,7 @@ export class SchemaBuilder {
     if (node === undefined) {
       this.#report.warning(
         "leafref-target-not-found",
-        `${draft.id} is the target of a leafref, but it is switched off or its module is only imported`,
+        `${draft.id} is the target of a leafref, but it is disabled or its module is only imported`,
         from === undefined ? draft.statement.position : [from, draft.statement.position],
       );
       node = this.#node(draft, { ...TOP, into: emptyBlock() });
@@ -188,7 +188,7 @@ export class SchemaBuilder {
     const keyless = problem.keyword === "list" && around.place === "data" ? " without a key" : "";
     this.#report.error(
       "operation-not-allowed",
-      `${draft.keyword} ${draft.name} must not stand in ${problem.keyword} ${problem.name}${keyless}`,
+      `${draft.keyword} ${draft.name} is not allowed in ${problem.keyword} ${problem.name}${keyless}`,
       [draft.statement.position, problem.statement.position],
     );
     return false;
@@ -363,7 +363,7 @@ export class SchemaBuilder {
     if (min !== undefined && max !== undefined && conflict)
       this.#report.error(
         "min-above-max",
-        `${draft.keyword} ${draft.name} needs ${String(minElements)} entries and allows ${String(maxElements)}`,
+        `${draft.keyword} ${draft.name} has min-elements ${String(minElements)} above max-elements ${String(maxElements)}`,
         [min.statement.position, max.statement.position],
       );
     // RFC 7950 section 7.7.7: ordered-by is ignored for state, output and notifications.

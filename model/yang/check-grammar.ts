@@ -57,7 +57,7 @@ function checkStatement(statement: YangStatement, version: YangVersion, report: 
       const earlier = single.find((each) => each.keyword === keyword);
       if (earlier === undefined) single.push(child);
       else
-        report.error("statement-repeated", `${keyword} stands more than once in ${describe(statement)}`, [
+        report.error("statement-repeated", `${keyword} occurs more than once in ${describe(statement)}`, [
           child.position,
           earlier.position,
         ]);
@@ -65,13 +65,13 @@ function checkStatement(statement: YangStatement, version: YangVersion, report: 
     checkStatement(child, version, report);
   }
   if (NOT_EMPTY.has(statement.keyword) && !statement.children.some((child) => DATA_DEFINITIONS.has(child.keyword)))
-    report.error("statement-missing", `${describe(statement)} holds no node`, statement.position, {
-      expected: "a node within it, or no such statement",
+    report.error("statement-missing", `${describe(statement)} contains no node`, statement.position, {
+      expected: "at least one child node",
     });
   for (const keyword of required) {
     if (findChild(statement, keyword) === undefined)
       report.error("statement-missing", `${describe(statement)} lacks ${keyword}`, statement.position, {
-        expected: `${keyword} within it`,
+        expected: `a ${keyword} substatement`,
       });
   }
 }
@@ -91,7 +91,7 @@ function reportMisplaced(parent: YangStatement, child: YangStatement, version: Y
     version === "1" && grammarOf(parent.keyword, parent.argument)?.children["1.1"].has(child.keyword) === true;
   report.error(
     "statement-not-allowed",
-    `${child.keyword} must not stand in ${parent.keyword === "deviate" ? describe(parent) : parent.keyword}${newer ? " of a YANG 1 module" : ""}`,
+    `${child.keyword} is not allowed in ${parent.keyword === "deviate" ? describe(parent) : parent.keyword}${newer ? " of a YANG 1 module" : ""}`,
     [child.position, parent.position],
     newer ? { remedy: "yang-version 1.1" } : {},
   );
@@ -119,7 +119,7 @@ function checkArgument(
   // RFC 6020 section 6.2; RFC 7950 section 1.1 lifted it.
   else if (version === "1" && form === "identifier" && /^xml/i.test(statement.argument))
     report.error("argument-invalid", `${describe(statement)} begins with xml`, statement.position, {
-      expected: "another name, which YANG 1 demands",
+      expected: "another name; YANG 1 reserves names that begin with xml",
       remedy: "yang-version 1.1",
     });
 }
@@ -130,7 +130,7 @@ function checkSections(root: YangStatement, report: YangReport): void {
     if (isExtensionStatement(child) || !isYangKeyword(child.keyword)) continue;
     if (last !== undefined && sectionOf(child.keyword) < sectionOf(last.keyword)) {
       const section = SECTION_NAMES[sectionOf(child.keyword)] ?? "header";
-      report.error("statement-order", `${child.keyword} belongs to the ${section} and stands after ${last.keyword}`, [
+      report.error("statement-order", `${child.keyword} belongs to the ${section} and must come before ${last.keyword}`, [
         child.position,
         last.position,
       ]);

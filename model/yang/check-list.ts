@@ -42,7 +42,7 @@ export function restoreKeys(draft: DraftNode, report: YangReport): void {
   for (const name of keyNames(draft)) {
     const key = draft.children.get(name);
     if (key?.removedBy === undefined) continue;
-    report.error("key-invalid", `key ${key.name} of list ${draft.name} is switched off`, [
+    report.error("key-invalid", `key ${key.name} of list ${draft.name} is disabled`, [
       statement.position,
       key.removedBy.position,
     ]);
@@ -61,7 +61,7 @@ function checkKeys(draft: DraftNode, list: ListSchema, report: YangReport): read
   const property = propertyOf(draft, "key");
   if (property === undefined) {
     if (list.config)
-      report.error("key-invalid", `list ${list.name} holds configuration and has no key`, list.position, {
+      report.error("key-invalid", `list ${list.name} is configuration but has no key`, list.position, {
         expected: "key, or config false",
       });
     return [];
@@ -75,7 +75,7 @@ function checkKeys(draft: DraftNode, list: ListSchema, report: YangReport): read
   for (const name of names) {
     const leaf = list.children.get(name);
     if (leaf?.kind !== "leaf" || leaf.cases.length > 0)
-      problem(`list ${list.name} has no leaf ${name} to be its key`, leaf?.position ?? list.position);
+      problem(`list ${list.name} has no key leaf ${name}`, leaf?.position ?? list.position);
     else {
       if (leaf.config !== list.config)
         problem(`key ${leaf.name} and list ${list.name} must have the same config`, leaf.position);
@@ -106,7 +106,7 @@ function checkUnique(draft: DraftNode, list: ListSchema, property: Definition, r
   const paths = words(property).flatMap((word) => {
     const node = followSchemaPath(draft.children, word, { scope: property.scope, module: draft.module });
     if (node?.keyword !== "leaf") {
-      report.error("unique-invalid", `unique of list ${draft.name}: ${word} is no leaf below it`, [
+      report.error("unique-invalid", `unique of list ${draft.name}: ${word} is not a descendant leaf`, [
         property.statement.position,
         node?.statement.position ?? draft.statement.position,
       ]);
@@ -115,7 +115,7 @@ function checkUnique(draft: DraftNode, list: ListSchema, property: Definition, r
     const ids: string[] = [];
     for (let at: DraftNode | undefined = node; at !== undefined && at !== draft; at = at.parent) {
       if (at.keyword === "list")
-        report.error("unique-invalid", `unique of list ${draft.name}: ${word} stands in another list`, [
+        report.error("unique-invalid", `unique of list ${draft.name}: ${word} is in another list`, [
           property.statement.position,
           at.statement.position,
         ]);

@@ -187,7 +187,7 @@ class StatementChecker {
         statement.position,
       );
     else
-      this.#report.error("pattern-invalid", `${describe(statement)} is no regular expression`, statement.position, {
+      this.#report.error("pattern-invalid", `${describe(statement)} is not a valid regular expression`, statement.position, {
         expected: "a regular expression of XML Schema, part 2, appendix F",
       });
   }

@@ -55,7 +55,7 @@ export function numberNames(
     if (twin !== undefined)
       place.report.error(
         "duplicate-enum-or-bit",
-        `${describe(statement)} has the name or ${rule.keyword} of another one`,
+        `${describe(statement)} has a duplicate name or ${rule.keyword}`,
         [statement.position, twin.position],
       );
     names.set(name, statement);
@@ -81,7 +81,7 @@ export function restrictNames(
     const name = argumentOf(statement);
     const twin = names.get(name);
     if (twin !== undefined)
-      place.report.error("duplicate-enum-or-bit", `${describe(statement)} has the name of another one`, [
+      place.report.error("duplicate-enum-or-bit", `${describe(statement)} has a duplicate name`, [
         statement.position,
         twin.position,
       ]);

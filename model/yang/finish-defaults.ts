@@ -77,10 +77,10 @@ function readDefault(value: Definition, reader: DefaultReader, around: DefaultSu
   const read = parseValue(reader.type, argumentOf(statement), { schema, form: { kind: "yang", moduleOf } });
   // RFC 7950 section 9.11: an empty leaf has no value that could be its default.
   if (read.kind === "error" || reader.type.kind === "empty") {
-    const reason = read.kind === "ok" ? "an empty leaf has no default" : read.diagnostics[0]?.message;
+    const reason = read.kind === "ok" ? "a leaf of type empty cannot have a default" : read.diagnostics[0]?.message;
     report.error(
       "default-invalid",
-      `${describe(statement)} is no value of ${reader.what}: ${reason ?? "not accepted"}`,
+      `${describe(statement)} is not a valid value of ${reader.what}: ${reason ?? "not accepted"}`,
       [statement.position, reader.position],
     );
     const argument = argumentOf(statement).trim();
@@ -93,7 +93,7 @@ function readDefault(value: Definition, reader: DefaultReader, around: DefaultSu
       "default-conditional",
       `${describe(statement)} of ${reader.what} depends on a feature`,
       [statement.position, conditional.position],
-      { expected: "a value that is there whichever features are" },
+      { expected: "a value that does not depend on a feature" },
     );
   return read.value.text;
 }

@@ -63,7 +63,7 @@ export function parseLeafrefPath(
   if (typeof read !== "number") return { kind: "path", path: read };
   return {
     kind: "problem",
-    message: "this is no path of a leafref",
+    message: "invalid leafref path",
     expected: EXPECTED,
     offset: read,
     unknownPrefix: false,

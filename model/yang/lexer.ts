@@ -106,7 +106,7 @@ export class YangLexer {
       } else if (this.#text.startsWith("/*", this.#at)) {
         const end = this.#text.indexOf("*/", this.#at + 2);
         if (end < 0) {
-          this.#report.error("unterminated-comment", "the comment has no end", this.positionOf(this.#at), {
+          this.#report.error("unterminated-comment", "unterminated comment", this.positionOf(this.#at), {
             expected: "*/",
           });
           this.#at = this.#text.length;
@@ -128,13 +128,13 @@ export class YangLexer {
     if (/\/\/|\/\*|\*\//.test(text)) {
       this.#report[this.#report.tolerant ? "warning" : "error"](
         "statement-syntax",
-        `an unquoted string cannot hold a comment mark: ${text}`,
+        `an unquoted string cannot contain a comment marker: ${text}`,
         this.positionOf(start),
         { remedy: "quote it" },
       );
     } else if (/["']/.test(text)) {
       this.#onlyVersion1.push({
-        message: `an unquoted string cannot hold a quote: ${text}`,
+        message: `an unquoted string cannot contain a quote: ${text}`,
         position: this.positionOf(start),
       });
     }
@@ -167,7 +167,7 @@ export class YangLexer {
     let end = this.#text.indexOf(quote, start + 1);
     while (quote === '"' && end >= 0 && this.#isEscaped(end, start)) end = this.#text.indexOf(quote, end + 1);
     if (end < 0) {
-      this.#report.error("unterminated-string", "the quoted string has no end", this.positionOf(start), {
+      this.#report.error("unterminated-string", "unterminated quoted string", this.positionOf(start), {
         expected: quote,
       });
       this.#at = this.#text.length;
@@ -206,7 +206,7 @@ export class YangLexer {
       const value = Object.hasOwn(ESCAPES, character) ? ESCAPES[character] : undefined;
       if (value !== undefined) return value;
       this.#onlyVersion1.push({
-        message: `${whole} is no escape of a double-quoted string`,
+        message: `${whole} is not a valid escape in a double-quoted string`,
         position: this.positionOf(start),
       });
       return whole;

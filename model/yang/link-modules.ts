@@ -104,12 +104,12 @@ class Linker {
       const others = this.#catalogue.modules.get(wanted.name) ?? [];
       this.#report.error(
         "missing-module",
-        `module ${label} is not among the sources`,
+        `module ${label} was not found`,
         [...positions, ...others.map((each) => each.statement.position)],
         others.length === 0
           ? { remedy: `provide ${label}` }
           : {
-              remedy: `provide ${label}; there is ${others.map((each) => each.revision ?? "one without revision").join(", ")}`,
+              remedy: `provide ${label}; found ${others.map((each) => each.revision ?? "one without revision").join(", ")}`,
             },
       );
       return this.#substitute(wanted.name, "module");
@@ -162,7 +162,7 @@ class Linker {
     for (const wanted of parsed.imports) {
       const prefix = wanted.prefix ?? "";
       if (prefixes.has(prefix))
-        this.#report.error("duplicate-prefix", `prefix ${prefix} stands for two modules`, [
+        this.#report.error("duplicate-prefix", `prefix ${prefix} is used for two modules`, [
           wanted.position,
           parsed.imports.find((each) => each.prefix === prefix && each !== wanted)?.position ??
             parsed.statement.position,
@@ -190,7 +190,7 @@ class Linker {
       const key = `${imported.name}@${imported.revision ?? ""}`;
       const start = this.#open.indexOf(key);
       if (start >= 0)
-        this.#report.error("circular-import", `import in a circle: ${[...this.#open.slice(start), key].join(" -> ")}`, [
+        this.#report.error("circular-import", `import cycle: ${[...this.#open.slice(start), key].join(" -> ")}`, [
           wanted.position,
           imported.statement.position,
         ]);
@@ -236,7 +236,7 @@ class Linker {
       this.#report.error(
         "missing-submodule",
         found === undefined
-          ? `submodule ${label} is not among the sources`
+          ? `submodule ${label} was not found`
           : `${wanted.name} is a module, not a submodule`,
         found === undefined ? wanted.position : [wanted.position, found.statement.position],
         { remedy: `provide ${label}` },
@@ -269,8 +269,8 @@ class Linker {
       this.#report.warning(
         "revision-order",
         twice === undefined
-          ? `revision ${argumentOf(revision)} of ${parsed.name} stands below an older one`
-          : `revision ${argumentOf(revision)} of ${parsed.name} stands twice`,
+          ? `revision ${argumentOf(revision)} of ${parsed.name} is listed after an older one`
+          : `revision ${argumentOf(revision)} of ${parsed.name} is listed twice`,
         [revision.position, (twice ?? above).position],
       );
     }

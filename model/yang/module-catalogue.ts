@@ -51,7 +51,7 @@ export function catalogueModules(sources: readonly YangSource[], report: YangRep
     else if (twin.source.text !== module.source.text)
       report.error(
         "duplicate-module",
-        `${module.name}${module.revision === undefined ? "" : `@${module.revision}`} is given twice, with different texts`,
+        `${module.name}${module.revision === undefined ? "" : `@${module.revision}`} is given twice, with different contents`,
         [module.statement.position, twin.statement.position],
       );
   }

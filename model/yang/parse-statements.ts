@@ -44,7 +44,7 @@ export function parseStatements(
   while (token.kind !== "end") {
     if (report.errorCount - errorsBefore >= MAX_SYNTAX_ERRORS) break;
     if (token.kind === "close") {
-      if (open.pop() === undefined) fail("'}' closes nothing", token, "a statement or the end of the text");
+      if (open.pop() === undefined) fail("unmatched '}'", token, "a statement or the end of the file");
       token = lexer.next();
       continue;
     }
@@ -61,7 +61,7 @@ export function parseStatements(
     const known = keyword.form === "quoted" ? undefined : internedKeyword(keyword.text);
     if (extent === "header" && open.length === 1 && known !== undefined && isBodyKeyword(known)) break;
     if (keyword.form === "quoted" || (known === undefined && !KEYWORD.test(keyword.text)))
-      fail(`${JSON.stringify(keyword.text.slice(0, 40))} is no keyword`, keyword, "a keyword or prefix:keyword");
+      fail(`${JSON.stringify(keyword.text.slice(0, 40))} is not a keyword`, keyword, "a keyword or prefix:keyword");
     token = lexer.next();
     let argument: string | undefined;
     if (token.kind === "string") {
@@ -88,14 +88,14 @@ export function parseStatements(
     }
     siblings.push({ keyword: known ?? keyword.text, argument, position, children: NO_CHILDREN });
     if (token.kind === "semicolon") token = lexer.next();
-    else fail(`statement ${keyword.text} does not end`, token, "';' or '{'");
+    else fail(`statement ${keyword.text} is not terminated`, token, "';' or '{'");
   }
   if (token.kind === "end") {
     const unclosed = open.at(-1);
     if (unclosed !== undefined)
       report.error(
         "statement-syntax",
-        `the text ends inside ${unclosed.keyword === "" ? "a block" : unclosed.keyword}`,
+        `the file ends inside ${unclosed.keyword === "" ? "a block" : unclosed.keyword}`,
         [lexer.positionOf(token.at), unclosed.position],
         { expected: "'}'" },
       );
@@ -110,7 +110,7 @@ function checkCharacters(source: YangSource, report: YangReport): void {
   const code = (found[0].codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0");
   report[report.tolerant ? "warning" : "error"](
     "illegal-character",
-    `U+${code} must not stand in a YANG text (only the first is named)`,
+    `U+${code} is not allowed in YANG (only the first occurrence is reported)`,
     {
       source: source.name,
       line: before.split("\n").length,

@@ -55,11 +55,11 @@ export function parseYangModule(source: YangSource, options: Tolerance = {}): Re
   const [root, extra] = statements;
   if (report.errorCount === 0) {
     if (root === undefined || (root.keyword !== "module" && root.keyword !== "submodule"))
-      report.error("not-a-module", "the text is neither a module nor a submodule", root?.position ?? startOf(source), {
+      report.error("not-a-module", "the file is neither a module nor a submodule", root?.position ?? startOf(source), {
         expected: "module or submodule",
       });
     else if (extra !== undefined)
-      report.error("statement-syntax", `${describe(extra)} stands after the end of ${describe(root)}`, [
+      report.error("statement-syntax", `${describe(extra)} appears after the end of ${describe(root)}`, [
         extra.position,
         root.position,
       ]);

@@ -94,7 +94,7 @@ export class TypeResolver {
     const known = this.#resolved.get(statement);
     if (known !== undefined || this.#resolved.has(statement)) return known;
     if (this.#depth >= MAX_CHAIN) {
-      this.#report.error("nesting-too-deep", `more than ${String(MAX_CHAIN)} types within types`, statement.position);
+      this.#report.error("nesting-too-deep", `more than ${String(MAX_CHAIN)} levels of nested types`, statement.position);
       return undefined;
     }
     this.#depth += 1;
@@ -159,7 +159,7 @@ export class TypeResolver {
       const circle = this.#open.slice(this.#open.indexOf(definition));
       this.#report.error(
         "circular-typedef",
-        `typedef ${argumentOf(definition.statement)} is defined by itself`,
+        `typedef ${argumentOf(definition.statement)} refers to itself`,
         circle.map((each) => each.statement.position),
       );
       return undefined;

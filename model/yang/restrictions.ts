@@ -28,14 +28,14 @@ export function addRestriction(
     const last = parts.at(-1);
     if (part === undefined || part.min > part.max || (last !== undefined && part.min <= last.max)) {
       report.error("restriction-invalid", `${describe(statement)} is not well-formed`, statement.position, {
-        expected: "disjoint parts in ascending order, within the type's numbers",
+        expected: "disjoint parts in ascending order, within the type's range",
       });
       return base.restrictions;
     }
     if (!outer.some((each) => each.min <= part.min && part.max <= each.max)) {
       report.error(
         "restriction-wider",
-        `${describe(statement)} allows more than what it restricts`,
+        `${describe(statement)} allows more than its base type`,
         statement.position,
         {
           expected: `within ${outer.map((each) => formatPart(each, base.digits)).join(" | ")}`,

@@ -201,7 +201,7 @@ export class YangReport {
       this.#found.push({
         code: "too-many-findings",
         severity: diagnostic.severity,
-        message: `more than ${String(MAX_FINDINGS)} findings; the rest is not listed`,
+        message: `more than ${String(MAX_FINDINGS)} findings; the rest are not listed`,
         places: [],
       });
     }

@@ -48,7 +48,7 @@ const policySchema = z
               .min(1)
               .optional()
               .describe(
-                "Plans for one of these devices; * matches any text. With impact, only operations on these devices count.",
+                "Plans for any of these devices; * is a wildcard. With impact, only operations on these devices count.",
               ),
             approvals: count.optional().describe("Number of approvals required."),
             groups: z.record(name, count).optional().describe("Number of approvals required from each group."),

@@ -90,8 +90,8 @@ const quirks = z.object({
   exemptions: z
     .array(exemptionSchema)
     .exactOptional()
-    .describe("Constraints of the modules that working configurations fail."),
-  wholeDevice: z.array(schemaPath).exactOptional().describe("Nodes whose change touches the whole device."),
+    .describe("YANG constraints that working configurations violate."),
+  wholeDevice: z.array(schemaPath).exactOptional().describe("Nodes whose change affects the whole device."),
 });
 
 const settings = z.object({
@@ -113,7 +113,7 @@ const fileSchema = z
   .strictObject({
     kind: z.literal("device-profile"),
     name,
-    description: z.string().exactOptional().describe("For people."),
+    description: z.string().exactOptional().describe("Free text."),
     provider: name.default("netconf"),
     extends: name.exactOptional().describe("The base profile. Default: the provider's generic profile."),
     announces: z
@@ -125,7 +125,7 @@ const fileSchema = z
     modulePrefixes: z
       .array(z.string().regex(new RegExp(`^${NAME}$`), "the start of a module name"))
       .default([])
-      .describe("For modules that are named by platform: path lists written with the first prefix hold for all."),
+      .describe("Equivalent module name prefixes. Paths written with the first prefix apply to all of them."),
     ...settings.shape,
     ...quirks.shape,
   })

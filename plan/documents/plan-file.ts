@@ -46,6 +46,6 @@ export const planFileShape = objectOf({
   digest: described(digest, "Digest of the header; an approval applies to this digest."),
   author: text,
   opened: described(text, "When the plan was made."),
-  documents: described(recordOf(text), "The header and every section, as canonical texts by their digests."),
+  documents: described(recordOf(text), "The header and all sections as canonical JSON strings, by digest."),
   sha256: described(digest, "Digest of the canonical JSON (RFC 8785) of all other members."),
 });

@@ -14,7 +14,7 @@ const name = z
   .string()
   .regex(/^[a-z][a-z0-9-]{0,62}$/, "up to 63 lower-case letters, digits and hyphens, starting with a letter");
 const version = z.union([z.string().min(1).max(40), integer.transform(String)]);
-const description = z.string().optional().describe("For people.");
+const description = z.string().optional().describe("Free text.");
 const key = z.union([z.string(), integer, z.boolean()]);
 const value = z.union(
   [
@@ -104,7 +104,7 @@ export const definitionSchema = z
       .record(z.string(), z.unknown())
       .default({ type: "object" })
       .describe(
-        "JSON Schema (2020-12) of the parameters. With `properties`, additional properties are refused by default.",
+        "JSON Schema (2020-12) of the parameters. With `properties`, `additionalProperties` defaults to false.",
       ),
     rules: z.array(rule).min(1).max(SERVICE_LIMITS.rules).optional().describe("The rules to apply on each target."),
     resources: z

@@ -69,12 +69,12 @@ class EditApplication {
       case "remove":
         if (existing !== undefined) work.delete(key);
         else if (edit.operation === "delete" && !this.#isDefault(parent, work, edit)) {
-          this.#fail("data-missing", "there is nothing to delete", edit);
+          this.#fail("data-missing", "the node to delete does not exist", edit);
         }
         return;
       case "create":
         if (existing !== undefined || this.#isDefault(parent, work, edit)) {
-          this.#fail("data-exists", "it exists already", edit);
+          this.#fail("data-exists", "the node already exists", edit);
           return;
         }
         this.#put(work, edit, undefined);
@@ -92,7 +92,7 @@ class EditApplication {
   #descend(work: Siblings, edit: EditNode, existing: DataNode | undefined): void {
     if (edit.kind !== "container" && edit.kind !== "entry") return;
     if (existing === undefined && (edit.kind === "entry" || edit.schema.presence)) {
-      this.#fail("data-missing", "it does not exist", edit);
+      this.#fail("data-missing", "the node does not exist", edit);
       return;
     }
     this.#put(work, edit, existing);

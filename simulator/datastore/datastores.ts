@@ -78,7 +78,7 @@ export function lock(
   }
   const dirty = state.candidateChangedBy;
   if (target === "candidate" && dirty !== undefined && !rules.quirks.has("lock-ignores-dirty-candidate")) {
-    const message = "the candidate holds changes that are not committed";
+    const message = "the candidate has uncommitted changes";
     const fails = rules.quirks.has("dirty-candidate-lock-fails");
     return refused(state, fails ? protocolError("operation-failed", message) : lockDenied(dirty, message));
   }
@@ -299,7 +299,7 @@ function mayFollow(
   if (persistId !== undefined) {
     return pending?.persist === persistId
       ? undefined
-      : protocolError("invalid-value", "no confirmed commit of this persist-id is pending", {
+      : protocolError("invalid-value", "no confirmed commit with this persist-id is pending", {
           info: [{ name: "bad-element", text: "persist-id" }],
         });
   }

@@ -21,7 +21,7 @@ export function readLeafValue(schema: Schema, type: TypeSchema, element: XmlElem
 export function defaultValue(schema: Schema, node: LeafSchema | LeafListSchema, text: string): PlainValue {
   const result = parseValue(node.type, text, { schema, form: { kind: "canonical" } });
   if (result.kind === "ok") return result.value;
-  throw new TypeError(`the default of ${node.schemaPath} is not of its type`);
+  throw new TypeError(`the default of ${node.schemaPath} does not match its type`);
 }
 
 /** An anydata or anyxml element, opaque. Undefined where it cannot be written as XML of its own. */

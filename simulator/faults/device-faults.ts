@@ -43,11 +43,11 @@ function actionProblem(schema: Schema, { id, action }: Fault): string | undefine
   switch (action.kind) {
     case "rewrite":
       return rewriteOf(schema, action.path, action.value) === undefined
-        ? `fault ${id}: ${action.path} is no leaf, or has no such value`
+        ? `fault ${id}: ${action.path} is not a leaf, or the value is invalid`
         : undefined;
     case "vary":
       return rewriteOf(schema, action.path, variedText(0)) === undefined
-        ? `fault ${id}: ${action.path} is no leaf for texts`
+        ? `fault ${id}: ${action.path} is not a string leaf`
         : undefined;
     case "refuse-edit": {
       const resolved = parseCanonicalPath(schema, action.path);

@@ -64,7 +64,7 @@ export class FaultTable {
   /** Installs exactly these; counting starts anew, and holds that are no longer installed are released. Throws on a repeated id. */
   replace(faults: readonly Fault[]): void {
     const ids = new Set(faults.map((fault) => fault.id));
-    if (ids.size < faults.length) throw new RangeError("two faults have one id");
+    if (ids.size < faults.length) throw new RangeError("two faults have the same id");
     this.#faults = [...faults];
     this.#counts.clear();
     for (const id of this.#held.keys()) if (!ids.has(id)) this.release(id);

@@ -109,7 +109,7 @@ function forcedErrors(request: GatedRequest, faults: readonly Fault[]): readonly
   if (fail !== undefined) return [applicationError(fail.tag, fail.message)];
   const [deny] = actionsOf(faults, "deny-lock");
   if (deny !== undefined && ["lock", "unlock"].includes(request.operation)) {
-    return [lockDenied(deny.session, "somebody else holds the lock")];
+    return [lockDenied(deny.session, "another session holds the lock")];
   }
   const reads = request.role === "read" || request.role === "discover";
   return actionsOf(faults, "ignore").length > 0 && !reads ? [] : undefined;

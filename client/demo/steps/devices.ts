@@ -76,7 +76,7 @@ export function runningMtu(expected: string | undefined, ...names: readonly stri
 export function nothingWritten(...names: readonly string[]): Step {
   return async (stage) => {
     for (const name of names) {
-      checkFact(`writing operations that ${name} received`, {
+      checkFact(`write operations that ${name} received`, {
         expected: [],
         found: await stage.device(name).takeWrites(),
       });
@@ -97,7 +97,7 @@ export function inSync(...names: readonly string[]): Step {
     await stage.tenure(["drift", "--all"], z.unknown());
     const { health, devices } = await stage.tenure(["status"], statusSchema);
     const found = devices.map(({ name, sync }) => `${name} ${sync.kind}`).sort();
-    checkFact("how the devices stand", { expected: names.map((name) => `${name} in-sync`), found });
+    checkFact("the sync status of the devices", { expected: names.map((name) => `${name} in-sync`), found });
     stage.narrator.say(`Revision ${String(health.revision)}: ${found.join(", ")}.`);
   };
 }

@@ -98,7 +98,7 @@ async function apply(stage: Stage, words: readonly string[], expected: Ending): 
   const exit = expected.state === "applied" ? 0 : 1;
   const { state, reason, revision, outcomes } = await stage.tenure(words, planDetailSchema, { exit });
   const devices = Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]));
-  checkFact("how the plan ended", { expected, found: { state, devices, revision } });
+  checkFact("the final state of the plan", { expected, found: { state, devices, revision } });
   if (reason !== undefined) stage.narrator.say(reason);
   const results = outcomes.map(({ name, kind }) => `${name} ${kind}`).sort();
   const desired = revision === undefined ? "is unchanged" : `is at revision ${String(revision)}`;

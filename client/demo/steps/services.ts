@@ -32,7 +32,7 @@ const serviceSchema = z.object({
 export function consistent(name: string): Step {
   return async (stage) => {
     const service = await stage.tenure(["service", "show", name], serviceSchema);
-    checkFact(`how service ${name} stands`, { expected: { kind: "consistent" }, found: service.status });
+    checkFact(`the status of service ${name}`, { expected: { kind: "consistent" }, found: service.status });
     stage.narrator.say(`Service ${service.name} (${service.targets.join(", ")}) is ${service.status.kind}.`);
   };
 }

@@ -120,7 +120,7 @@ export class NetconfServerSession {
     if (rpc?.namespace !== baseNamespace || rpc.name !== "rpc") {
       // There is no message-id to answer with (RFC 6241, appendix A, malformed-message).
       if (this.#framing === "chunked") {
-        const error = { ...protocolError("malformed-message", "this is no rpc"), type: "rpc" } as const;
+        const error = { ...protocolError("malformed-message", "the message is not an rpc"), type: "rpc" } as const;
         this.#send(replyElement([], [rpcErrorToXml(this.#options.device.schema, error)]));
       }
       this.#end("end");

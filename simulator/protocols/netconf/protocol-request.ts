@@ -189,7 +189,7 @@ class RequestReader {
         : (attributeValue(filter, "", "type") ?? attributeValue(filter, baseNamespace, "type"));
     if (type !== undefined && type !== "subtree") {
       throw refuse(
-        protocolError("bad-attribute", "only subtree filters are known", {
+        protocolError("bad-attribute", "only subtree filters are supported", {
           info: [
             { name: "bad-attribute", text: "type" },
             { name: "bad-element", text: "filter" },
@@ -269,7 +269,7 @@ class RequestReader {
     const text = this.#text(name)?.trim();
     if (text === undefined) return undefined;
     const word = words.find((each) => each === text);
-    if (word === undefined) throw refuse(invalid(name, `${name} is one of ${words.join(", ")}`));
+    if (word === undefined) throw refuse(invalid(name, `${name} must be one of ${words.join(", ")}`));
     return word;
   }
 
@@ -277,7 +277,7 @@ class RequestReader {
   #number(name: string): number {
     const text = textOf(this.#needed(name)).trim();
     const number = /^\d{1,10}$/u.test(text) ? Number(text) : 0;
-    if (number < 1 || number > maxUint32) throw refuse(invalid(name, `${name} is an integer from 1`));
+    if (number < 1 || number > maxUint32) throw refuse(invalid(name, `${name} must be a positive integer`));
     return number;
   }
 
@@ -306,7 +306,7 @@ function missing(element: string, message: string): RpcError {
 }
 
 function unknown(element: string): RpcError {
-  return protocolError("unknown-element", `${element} is not known here`, {
+  return protocolError("unknown-element", `${element} is not expected here`, {
     info: [{ name: "bad-element", text: element }],
   });
 }

@@ -79,7 +79,7 @@ class EditReader {
       before.push(edit);
       return;
     }
-    const message = `${edit.schema.name} and ${other.schema.name} stand in different cases of one choice`;
+    const message = `${edit.schema.name} and ${other.schema.name} are in different cases of one choice`;
     this.#error("bad-element", message, edit.path, edit.schema.name);
   }
 
@@ -99,7 +99,7 @@ class EditReader {
     }
     const node = childSchemas(this.#schema, parent).get(`${moduleName}:${element.name}`);
     if (node === undefined) {
-      const where = parent === undefined ? "at the top" : `below ${parent.schemaPath}`;
+      const where = parent === undefined ? "at the top level" : `below ${parent.schemaPath}`;
       this.#error("unknown-element", `there is no ${moduleName}:${element.name} ${where}`, path, element.name);
     } else if (!node.config) {
       this.#error("unknown-element", `${node.schemaPath} is state, not configuration`, path, element.name);
@@ -158,7 +158,7 @@ class EditReader {
     keys: readonly XmlElement[] = [],
   ): readonly EditNode[] {
     if (textOf(element).trim() !== "")
-      this.#error("bad-element", "text where only elements belong", path, element.name);
+      this.#error("bad-element", "unexpected text between elements", path, element.name);
     const elements = childElements(element).filter((child) => !keys.includes(child));
     return this.children(elements, schema, path, operation);
   }
@@ -198,7 +198,7 @@ class EditReader {
   ): PlainValue | undefined {
     const [child] = childElements(element);
     if (child !== undefined) {
-      this.#error("bad-element", `${schema.name} has no elements below it`, path, child.name);
+      this.#error("bad-element", `${schema.name} cannot have child elements`, path, child.name);
       return undefined;
     }
     const read = readLeafValue(this.#schema, schema.type, element);
@@ -212,7 +212,7 @@ class EditReader {
     if (text === undefined) return undefined;
     const operation = editOperations.find((each) => each === text && each !== "none");
     if (operation === undefined) {
-      this.#attributeError("bad-attribute", "operation", `${JSON.stringify(text)} is no edit operation`, element, path);
+      this.#attributeError("bad-attribute", "operation", `${JSON.stringify(text)} is not an edit operation`, element, path);
     }
     return operation;
   }
@@ -227,7 +227,7 @@ class EditReader {
         (namespace === defaultTagNamespace && name === "default") ||
         namespace === xmlnsNamespaceUri;
       if (!known) {
-        this.#attributeError("unknown-attribute", name, `the attribute ${name} has no meaning here`, element, path);
+        this.#attributeError("unknown-attribute", name, `the attribute ${name} is not allowed here`, element, path);
       }
     }
   }
@@ -262,7 +262,7 @@ class EditReader {
         return { kind: where, anchor };
       }
       default:
-        this.#attributeError("bad-attribute", "insert", `${JSON.stringify(where)} is no place`, element, path);
+        this.#attributeError("bad-attribute", "insert", `${JSON.stringify(where)} is not an insert position`, element, path);
         return undefined;
     }
   }

@@ -146,9 +146,9 @@ describe("yang check", () => {
     );
     const { code, err } = await lab.run(["yang", "check", "latin"]);
     expect(code).toBe(1);
-    expect(err).toContain("latin/a.yang:2:18: the octet 0xE9 is no UTF-8 here [not-utf8]");
+    expect(err).toContain("latin/a.yang:2:18: the byte 0xE9 is not valid UTF-8 [not-utf8]");
     lab.write("cut/a.yang", Buffer.from([...Buffer.from("module é"), 0xc3]));
-    expect((await lab.run(["yang", "check", "cut"])).err).toContain("cut/a.yang:1:9: the octet 0xC3");
+    expect((await lab.run(["yang", "check", "cut"])).err).toContain("cut/a.yang:1:9: the byte 0xC3");
   });
 
   test("links to files count as files; links to folders are not followed, so that a circle ends", async () => {
@@ -310,11 +310,11 @@ describe("convert", () => {
   test("what stands twice is told with both places, and an end tag with the one that is needed", async () => {
     lab.write("twice.xml", '<net xmlns="urn:t:lab-net">\n  <hostname>a</hostname>\n  <hostname>b</hostname>\n</net>\n');
     expect((await lab.run(["validate", ...yang, "twice.xml"])).out).toContain(
-      "twice.xml:3:3, twice.xml:2:3, /lab-net:net/hostname: error: leaf hostname is there already [duplicate-node]\n",
+      "twice.xml:3:3, twice.xml:2:3, /lab-net:net/hostname: error: leaf hostname occurs more than once [duplicate-node]\n",
     );
     lab.write("crossed.xml", '<net xmlns="urn:t:lab-net"><port></net>');
     expect((await lab.run(["validate", ...yang, "crossed.xml"])).out).toContain(
-      "where </port> has to stand. [xml-syntax]",
+      "expected </port>. [xml-syntax]",
     );
   });
 

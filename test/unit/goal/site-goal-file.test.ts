@@ -22,8 +22,8 @@ it.each([
   ["in a second spelling", text.replace("_www", "_wwwe\u0301"), /NFC/],
   ["with a number that is none", text.replace('"device-trust":{', '"device-trust":{"a":1e999,'), /canonical/],
   ["with half a character", text.replace('"device-trust":{', '"device-trust":{"a":"\\ud800",'), /canonical/],
-  ["cut in two", text.slice(0, text.length / 2), /no JSON/],
-  ["empty", "", /no JSON/],
+  ["cut in two", text.slice(0, text.length / 2), /not JSON/],
+  ["empty", "", /not JSON/],
 ])("refused: %s", (_name, changedText, why) => {
   const [problem, ...others] = problemsOf(parseHostGoal(changedText));
   expect(problem).toMatch(/^site-goal/);

@@ -86,9 +86,9 @@ function messages(change: (site: Site) => void): readonly string[] {
 }
 
 it.each([
-  ["port:8081", "near it: port:8080"],
-  ["network:memo", "near it: service:memo"],
-  ["service:far", "service far does, which is not there"],
+  ["port:8081", "similar: port:8080"],
+  ["network:memo", "similar: service:memo"],
+  ["service:far", "service far provides it but does not run on this host"],
   ["class:unheard-of", "on host studio provides"],
 ])("what comes near to %s: %s", (token, near) => {
   const [first] = messages(({ services }) => {

@@ -72,7 +72,7 @@ describe("a finding", () => {
     const yang = `list e { key k; leaf k { type string; } leaf v { type string; } }
       leaf a { type leafref { path "/e/k"; } } leaf b { type leafref { path "/e/v"; } }`;
     const messages = findings(yang, { "v:a": "gone", "v:b": "hidden" }).map(({ message }) => message);
-    expect(messages).toEqual(["a has the value gone of no existing k", "b has the value of no existing v"]);
+    expect(messages).toEqual(["a has a value gone that matches no existing k", "b has a value that matches no existing v"]);
   });
 
   it("is one for all instances under a when that is false", () => {
@@ -132,7 +132,7 @@ describe("all findings of a document", () => {
       ["/v:n[.='91']", ". < 90", undefined],
       ["/v:n[.='92']", ". < 90", 7],
     ]);
-    expect(found[2]?.message).toBe("a must of leaf-list n does not hold, and 48 more like it");
+    expect(found[2]?.message).toBe("a must constraint of leaf-list n is violated, and 48 more like it");
   });
 });
 
@@ -200,7 +200,7 @@ describe("sealed secrets", () => {
       tree(yang, { pass: sealed("aa"), other: plainValue("string", "a"), third: plainValue("string", "a") }),
     );
     expect(brief(found)).toEqual(["not-evaluated /", "not-evaluated /", "must-false /v:third"]);
-    expect(found[1]?.message).toBe("cannot evaluate ../pass = 'x': it looks at a secret that is sealed here");
+    expect(found[1]?.message).toBe("cannot evaluate ../pass = 'x': it reads an encrypted secret");
   });
 
   it("are neither references nor equal to one another", () => {

@@ -366,8 +366,8 @@ describe("errors", () => {
     ["number", "6", { code: "value-range", message: "too much", errorAppTag: "much", expected: "1..5" }],
     ["share", "6", { code: "value-range", errorAppTag: "much", expected: "1.0..5.0" }],
     ["word", "abcdef", { code: "value-length", message: "too long", errorAppTag: "long", expected: "1..5 characters" }],
-    ["word", "ABC", { code: "value-pattern", errorAppTag: "spelling", expected: "m:word, a text that matches [a-z]*" }],
-    ["word", "xyz", { code: "value-pattern", message: "no x", expected: "m:word, a text that does not match x.*" }],
+    ["word", "ABC", { code: "value-pattern", errorAppTag: "spelling", expected: "m:word, a string that matches [a-z]*" }],
+    ["word", "xyz", { code: "value-pattern", message: "no x", expected: "m:word, a string that does not match x.*" }],
     ["octets", "AA==", { code: "value-length", errorAppTag: "octets", expected: "2 octets" }],
   ])("of %s %j carry what the schema says of the restriction (RFC 7950 section 8.3.1)", (leaf, lexical, expected) => {
     expect(errorOf(leaf, lexical)).toMatchObject([{ severity: "error", places: [], ...expected }]);
@@ -384,11 +384,11 @@ describe("errors", () => {
     expect(errorOf("any", "ALL")).toMatchObject([
       {
         code: "value-union",
-        expected: "an integer (int8), or one of all, none, or m:word, a text that matches [a-z]*",
+        expected: "an integer (int8), or one of all, none, or m:word, a string that matches [a-z]*",
       },
     ]);
     expect(errorOf("any", "6")).toMatchObject([
-      { expected: "1..5, or one of all, none, or m:word, a text that matches [a-z]*" },
+      { expected: "1..5, or one of all, none, or m:word, a string that matches [a-z]*" },
     ]);
   });
 

@@ -48,7 +48,7 @@ const BROKEN_REPLIES: readonly Row[] = [
 describe("a faulty gNMI server", () => {
   it.each<Row>([
     ...BROKEN_REPLIES,
-    ["truncates the JSON", withValue('{"tenure-peer:box":{"hostname":"a"'), "ProtocolError", /end of the text/u],
+    ["truncates the JSON", withValue('{"tenure-peer:box":{"hostname":"a"'), "ProtocolError", /end of the input/u],
     ["floods one reply with updates", ({ reply }) => reply(FLOOD), "LimitExceeded", /more than 500000 updates/u],
     ["puts HTML in the value", withValue("<html>"), "ProtocolError", /cannot read JSON/u],
     ["answers null", withValue("null"), "ProtocolError", /expected a JSON object/u],
