@@ -59,7 +59,12 @@ async function firstImportFigures({ items, runs }: BenchOptions): Promise<readon
       },
       info("longest event loop stall during the import", "s", median(reports.map((report) => fact(report, "stall")))),
       info("process memory", "MB", median(reports.map((report) => fact(report, "memory"))) / MEGABYTE),
-      info("rows per second during the import", "rows/s", (3 * size) / ours.cpu, "an item is three rows: item, version, edge"),
+      info(
+        "rows per second during the import",
+        "rows/s",
+        (3 * size) / ours.cpu,
+        "an item is three rows: item, version, edge",
+      ),
     ];
   });
 }

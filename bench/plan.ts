@@ -76,7 +76,8 @@ async function compareFigures({ leafs, runs }: BenchOptions): Promise<readonly F
 
 async function ncdiffFigures({ leafs, runs, ncdiff, missing }: BenchOptions): Promise<readonly Figure[]> {
   const name = `${String(CHANGES)} changes found, against yang.ncdiff`;
-  if (ncdiff === undefined) return [missingFigure(name, missing ?? "yang.ncdiff is not installed", "ratio at most 0.1")];
+  if (ncdiff === undefined)
+    return [missingFigure(name, missing ?? "yang.ncdiff is not installed", "ratio at most 0.1")];
   return withFolder(async (folder) => {
     const pair = writePair(folder, networkPair(leafs));
     const edit = join(folder, "edit.xml");
@@ -94,8 +95,7 @@ async function ncdiffFigures({ leafs, runs, ncdiff, missing }: BenchOptions): Pr
 }
 
 async function userOrderFigures(): Promise<readonly Figure[]> {
-  const note =
-    "largest increase in cost per entry with list length; n log n gives 1.7, quadratic growth 100";
+  const note = "largest increase in cost per entry with list length; n log n gives 1.7, quadratic growth 100";
   return withFolder(async (folder) => {
     const figures: Figure[] = [];
     for (const order of ["reversed", "shuffled"] as const) {

@@ -41,9 +41,7 @@ export const protocolsBench: Bench = {
 async function figures(provider: string, protocol: Protocol, options: BenchOptions): Promise<readonly Figure[]> {
   const name = `${provider} against ${protocol.peer}`;
   if (!existsSync(protocol.python))
-    return [
-      missingFigure(name, `${protocol.peer} is not installed; run scripts/install-peers`, "measurable"),
-    ];
+    return [missingFigure(name, `${protocol.peer} is not installed; run scripts/install-peers`, "measurable")];
   const leafs =
     options.leafs > 0 ? options.leafs : Math.round((DOCUMENT_BYTES / compactBytes(20_000, protocol.encoding)) * 20_000);
   const bytes = compactBytes(leafs, protocol.encoding);

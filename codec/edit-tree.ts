@@ -137,7 +137,8 @@ function leafOrBranch(
     case "list":
       return standing ?? branch(schema, nodeSchema, segment);
     case "leaf": {
-      if (nodeSchema.isKey) throw new EditFailure("edit-path", `${nodeSchema.name} is a list key; set the list entry instead`);
+      if (nodeSchema.isKey)
+        throw new EditFailure("edit-path", `${nodeSchema.name} is a list key; set the list entry instead`);
       if (change.value === undefined) throw new EditFailure("edit-value", `${nodeSchema.name} needs a value`);
       return { kind: "leaf", schema: nodeSchema, value: change.value, origin: change.origin ?? "set" };
     }
@@ -155,7 +156,8 @@ function leafOrBranch(
 
 function branch(schema: Schema, nodeSchema: ParentSchemaNode, segment: PathSegment): ParentNode {
   if (nodeSchema.kind === "container") return { kind: "container", schema: nodeSchema, children: new Map() };
-  if (segment.kind !== "entry") throw new EditFailure("edit-path", `list ${nodeSchema.name} cannot be edited as a whole; name an entry`);
+  if (segment.kind !== "entry")
+    throw new EditFailure("edit-path", `list ${nodeSchema.name} cannot be edited as a whole; name an entry`);
   const keys = nodeSchema.keys.map((leaf, index) => readValue(schema, leaf, segment.keys[index]?.value ?? ""));
   return { kind: "entry", schema: nodeSchema, keys, children: new Map() };
 }

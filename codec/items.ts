@@ -260,7 +260,11 @@ class TreeBuilder {
     if (item.kind === "anydata" && (schema.kind === "anydata" || schema.kind === "anyxml")) {
       return { kind: "anydata", schema, encoding: item.encoding, content: item.content };
     }
-    this.#problem("item-kind", `the schema has a ${schema.kind} here, but the data node is of kind ${item.kind}`, item.path);
+    this.#problem(
+      "item-kind",
+      `the schema has a ${schema.kind} here, but the data node is of kind ${item.kind}`,
+      item.path,
+    );
     return undefined;
   }
 

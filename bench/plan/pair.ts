@@ -66,7 +66,8 @@ const EDITS: readonly Edit[] = [
 
 function replaceOnce(text: string, { from, to }: Edit): string {
   const [before, after, ...more] = text.split(from);
-  if (before === undefined || after === undefined || more.length > 0) throw new Error(`expected exactly one occurrence: ${from}`);
+  if (before === undefined || after === undefined || more.length > 0)
+    throw new Error(`expected exactly one occurrence: ${from}`);
   return before + to + after;
 }
 

@@ -21,7 +21,8 @@ import { createStage, play } from "./stage.ts";
 import { labDevices, opening, story, storyDevices } from "./story.ts";
 import { startTenure } from "./tenure-up.ts";
 
-const help = "Usage: tenure demo [--yes] [--by-hand] [--keep]\n  --yes      approve every plan without asking\n  --by-hand  skip the tour; run Tenure and two NETCONF devices until Ctrl-C\n  --keep     keep the data directory\n";
+const help =
+  "Usage: tenure demo [--yes] [--by-hand] [--keep]\n  --yes      approve every plan without asking\n  --by-hand  skip the tour; run Tenure and two NETCONF devices until Ctrl-C\n  --keep     keep the data directory\n";
 
 /** Things to put away, newest first. */
 type Closer = () => Promise<void> | void;
@@ -104,9 +105,7 @@ async function main(): Promise<number> {
   } finally {
     for (const close of closers.reverse()) await close();
     if (values.keep === true)
-      process.stdout.write(
-        `Data kept: TENURE_HOME=${join(folder, "data")}, log ${join(folder, "tenure-up.log")}\n`,
-      );
+      process.stdout.write(`Data kept: TENURE_HOME=${join(folder, "data")}, log ${join(folder, "tenure-up.log")}\n`);
     else await rm(folder, { recursive: true, force: true });
   }
   return code;

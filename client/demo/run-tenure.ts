@@ -32,7 +32,9 @@ export async function runTenure(words: readonly string[], signal: AbortSignal): 
       else if (typeof error.code === "number") resolve({ code: error.code, stdout, stderr });
       else if (signal.aborted) reject(new Error("the demo was interrupted", { cause: error }));
       else
-        reject(new BrokenStory(`tenure ${words.join(" ")} did not finish within ${String(LIMIT_MS / 1000)} s\n${stderr}`));
+        reject(
+          new BrokenStory(`tenure ${words.join(" ")} did not finish within ${String(LIMIT_MS / 1000)} s\n${stderr}`),
+        );
     });
   });
 }

@@ -76,9 +76,7 @@ export function originFromJson(annotations: JsonValue): Result<LeafOrigin | unde
   const origin = told.kind === "string" ? ORIGINS.find((each) => each === told.value) : undefined;
   if (origin !== undefined) return ok(origin);
   const expected = `one of ${ORIGINS.join(", ")}`;
-  return failure([
-    { code: "value-enum", severity: "error", message: "invalid leaf origin", places: [], expected },
-  ]);
+  return failure([{ code: "value-enum", severity: "error", message: "invalid leaf origin", places: [], expected }]);
 }
 
 /** The built-in types that a name in `types` can be; unknown names are left out. */

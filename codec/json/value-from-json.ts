@@ -46,7 +46,10 @@ export class JsonValueReader {
     if (this.#quirks.includes("stringly")) {
       const loose = firstAccepted(types, json, stringlyText, context);
       if (loose.kind === "ok")
-        return deviation(loose, `${describeKind(json.kind)} is the wrong JSON type for a value of type ${loose.value.type}`);
+        return deviation(
+          loose,
+          `${describeKind(json.kind)} is the wrong JSON type for a value of type ${loose.value.type}`,
+        );
       if (!isWrongType(loose)) error = loose;
     }
     if (this.#quirks.includes("loose-identity") && json.kind === "string") {

@@ -259,7 +259,10 @@ export function encodeMessage(
     const framed = concatenate([bytes, marker]);
     return indexOfMarker(framed) === bytes.length
       ? { kind: "framed", bytes: framed }
-      : { kind: "refused", reason: "the message contains the end-of-message marker ]]>]]>, which base:1.0 cannot carry" };
+      : {
+          kind: "refused",
+          reason: "the message contains the end-of-message marker ]]>]]>, which base:1.0 cannot carry",
+        };
   }
   const size = Math.min(options.maxChunkBytes ?? maxChunkSize, maxChunkSize);
   if (!Number.isInteger(size) || size < 1) {

@@ -31,7 +31,7 @@ export function dataFromXmlText(schema: Schema, text: string, options: DataFromX
   const result = reader.refusal(options.source) ?? data.result();
   if (!reader.hasData && result.kind === "ok") {
     const places = [{ kind: "source", position: lines.positionOf(0) }] as const;
-    return failure([{ code: "no-data", severity: "error", message: "the reply carries no data", places }]);
+    return failure([{ code: "no-data", severity: "error", message: "the reply contains no data", places }]);
   }
   return result;
 }

@@ -156,7 +156,10 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
     if (pending !== "") flush();
     const { encoding } = parser.xmlDecl;
     if (elements === 0 && encoding !== undefined && !/^(utf-8|us-ascii)$/iu.test(encoding)) {
-      fail({ code: XmlErrorCode.EncodingRefused, message: `declares the encoding ${encoding}; only UTF-8 is supported` });
+      fail({
+        code: XmlErrorCode.EncodingRefused,
+        message: `declares the encoding ${encoding}; only UTF-8 is supported`,
+      });
     }
     elements += 1;
     checkLimit("maxElements", elements);

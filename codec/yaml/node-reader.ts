@@ -50,8 +50,7 @@ export class NodeReader {
     const position = this.#at(node);
     if (isMap(node)) return { kind: "map", position, entries: this.#entries(node.items, position, level) };
     if (!isSeq(node)) return this.#scalar(node, position);
-    if (!node.items.every(isNode))
-      this.#reading.report("yaml-syntax", "this kind of value is not taken here", position);
+    if (!node.items.every(isNode)) this.#reading.report("yaml-syntax", "unsupported type of value", position);
     return {
       kind: "sequence",
       position,
@@ -127,7 +126,7 @@ export class NodeReader {
     if (key === undefined)
       report("yaml-key", "keys are strings; quote a key that looks like a number or a boolean", position);
     // Code that copies plain data member by member would silently lose it.
-    else if (key === "__proto__") report("yaml-key", "`__proto__` is a name that no document can have", position);
+    else if (key === "__proto__") report("yaml-key", "`__proto__` is not allowed as a key", position);
     else return key;
     return undefined;
   }
@@ -139,11 +138,16 @@ export class NodeReader {
       return { ...scalar, value: /^(?:yes|on)/iu.test(source), written: source };
     if (value === null || typeof value === "string") return { ...scalar, value };
     if (!foreign && typeof value === "bigint" && /^[-+]?0\d/u.test(source))
-      report("yaml-number", "an integer with leading zeros: say whether it is a text", position, "quotes, or no zeros");
+      report(
+        "yaml-number",
+        "an integer with leading zeros is ambiguous",
+        position,
+        "a quoted string, or a number without leading zeros",
+      );
     else if (typeof value === "bigint" || typeof value === "number" || typeof value === "boolean")
       return String(value) === source ? { ...scalar, value } : { ...scalar, value, written: source };
     else if (foreign) return { ...scalar, value: source };
-    else report("yaml-syntax", "this kind of value is not taken here", position);
+    else report("yaml-syntax", "unsupported type of value", position);
     return undefined;
   }
 

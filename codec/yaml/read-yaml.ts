@@ -54,7 +54,7 @@ export function readYaml(
     return failure([
       problem(
         "yaml-limit",
-        `the text has ${String(text.length)} characters; the limit is ${String(YAML_MAX_CHARACTERS)}`,
+        `the input has ${String(text.length)} characters; the limit is ${String(YAML_MAX_CHARACTERS)}`,
         { source, line: 1, column: 1 },
       ),
     ]);
@@ -69,8 +69,8 @@ export function readYaml(
     const { what, line, column } = tooMuch;
     const message =
       what === "levels"
-        ? `maps and sequences stand more than ${String(YAML_MAX_NESTING)} levels deep`
-        : `the text has more than ${String(tokens)} names, values and signs`;
+        ? `maps and sequences are nested more than ${String(YAML_MAX_NESTING)} levels deep`
+        : `the input has more than ${String(tokens)} tokens`;
     return failure([problem("yaml-limit", message, { source, line, column })]);
   }
   const parsed: readonly Document.Parsed[] | { readonly empty: true } = parseAllDocuments(text, {
@@ -87,7 +87,7 @@ export function readYaml(
   for (const document of documents) {
     if (!foreign && document.directives.yaml.version !== "1.2") {
       errors.push(
-        problem("yaml-version", "only YAML 1.2 is read here", position(document.range[0]), "no %YAML directive"),
+        problem("yaml-version", "only YAML 1.2 is supported", position(document.range[0]), "no %YAML directive"),
       );
       continue;
     }
@@ -110,7 +110,7 @@ export function readYaml(
     if (value !== undefined) values.push(value);
   }
   if (errors.length === 0 && values.length === 0)
-    errors.push(problem("yaml-empty", "no document in this text", { source, line: 1, column: 1 }));
+    errors.push(problem("yaml-empty", "the input contains no document", { source, line: 1, column: 1 }));
   return errors.length > 0
     ? failure(errors)
     : (ok(values) as Result<readonly PositionedValue[], Diagnostic<YamlDiagnosticCode>>);

@@ -61,10 +61,7 @@ export function unmatchedRequires(
     );
   if (counts.length === 0) return notes;
   const counted = counts.map(({ kind, count }) => `${String(count)} of kind ${kind}`).join(", ");
-  return [
-    ...notes,
-    note("site-requires-counted", `external requirements are not checked: ${counted}`),
-  ];
+  return [...notes, note("site-requires-counted", `external requirements are not checked: ${counted}`)];
 }
 
 interface Requirement {

@@ -94,7 +94,8 @@ function findChild(
   } else {
     module = options.unqualified === "refuse" ? undefined : parent?.module;
     if (module === undefined) {
-      const which = options.unqualified === "refuse" ? "every name needs a prefix" : "the first node name needs a module name";
+      const which =
+        options.unqualified === "refuse" ? "every name needs a prefix" : "the first node name needs a module name";
       return problem({ code: "path-needs-module", message: `${which}: ${name}`, expected: suggestion(children, name) });
     }
   }

@@ -41,7 +41,11 @@ class TreeCheck {
         continue;
       }
       if (segmentKey(segmentOf(node)) !== key) {
-        this.#report("node-misplaced", dataPlace(parent, node), `the node is stored under the wrong key ${JSON.stringify(key)}`);
+        this.#report(
+          "node-misplaced",
+          dataPlace(parent, node),
+          `the node is stored under the wrong key ${JSON.stringify(key)}`,
+        );
       }
       const place = dataPlace(parent, node);
       if (node.kind === "entry") {

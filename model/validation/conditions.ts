@@ -129,11 +129,7 @@ export class Conditions {
     if (ready === undefined) return true;
     const verdict = ready.test(node);
     if (verdict === true || (verdict === false && !this.#maySeeSecret(expression, node))) return verdict;
-    this.#cannot(
-      expression,
-      schema,
-      verdict === false ? "it reads an encrypted secret" : "it reads too many nodes",
-    );
+    this.#cannot(expression, schema, verdict === false ? "it reads an encrypted secret" : "it reads too many nodes");
     return true;
   }
 

@@ -19,7 +19,11 @@ export function instanceReader(
     if (path.kind === "error")
       return problem("value-instance", path.diagnostics.map((each) => each.message).join("; "), EXPECTED);
     if (valuesOf(path.value.path).some((value) => value.includes("'") && value.includes('"'))) {
-      return problem("value-instance", "an instance-identifier cannot contain a key with both kinds of quotes", EXPECTED);
+      return problem(
+        "value-instance",
+        "an instance-identifier cannot contain a key with both kinds of quotes",
+        EXPECTED,
+      );
     }
     return good("instance-identifier", formatInstancePath(path.value.path));
   };

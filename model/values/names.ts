@@ -19,8 +19,7 @@ const EMPTY = good("empty", "");
 export const readBoolean: ValueReader = (text) =>
   text === "true" ? TRUE : text === "false" ? FALSE : wrongSyntax(text, "true or false");
 
-export const readEmpty: ValueReader = (text) =>
-  text === "" ? EMPTY : wrongSyntax(text, "no value (type empty)");
+export const readEmpty: ValueReader = (text) => (text === "" ? EMPTY : wrongSyntax(text, "no value (type empty)"));
 
 /** Case counts, and so do blanks; the number of an enum is never its value. */
 export function enumerationReader(type: EnumerationType): ValueReader {

@@ -130,10 +130,11 @@ function checkSections(root: YangStatement, report: YangReport): void {
     if (isExtensionStatement(child) || !isYangKeyword(child.keyword)) continue;
     if (last !== undefined && sectionOf(child.keyword) < sectionOf(last.keyword)) {
       const section = SECTION_NAMES[sectionOf(child.keyword)] ?? "header";
-      report.error("statement-order", `${child.keyword} belongs to the ${section} and must come before ${last.keyword}`, [
-        child.position,
-        last.position,
-      ]);
+      report.error(
+        "statement-order",
+        `${child.keyword} belongs to the ${section} and must come before ${last.keyword}`,
+        [child.position, last.position],
+      );
       continue;
     }
     last = child;

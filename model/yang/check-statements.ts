@@ -187,9 +187,14 @@ class StatementChecker {
         statement.position,
       );
     else
-      this.#report.error("pattern-invalid", `${describe(statement)} is not a valid regular expression`, statement.position, {
-        expected: "a regular expression of XML Schema, part 2, appendix F",
-      });
+      this.#report.error(
+        "pattern-invalid",
+        `${describe(statement)} is not a valid regular expression`,
+        statement.position,
+        {
+          expected: "a regular expression of XML Schema, part 2, appendix F",
+        },
+      );
   }
 
   /** RFC 7950 section 7.3. */

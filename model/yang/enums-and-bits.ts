@@ -53,11 +53,10 @@ export function numberNames(
     }
     const twin = names.get(name) ?? numbers.get(number);
     if (twin !== undefined)
-      place.report.error(
-        "duplicate-enum-or-bit",
-        `${describe(statement)} has a duplicate name or ${rule.keyword}`,
-        [statement.position, twin.position],
-      );
+      place.report.error("duplicate-enum-or-bit", `${describe(statement)} has a duplicate name or ${rule.keyword}`, [
+        statement.position,
+        twin.position,
+      ]);
     names.set(name, statement);
     numbers.set(number, statement);
     highest = Math.max(highest ?? number, number);

@@ -235,9 +235,7 @@ class Linker {
     if (unreadable.length === 0)
       this.#report.error(
         "missing-submodule",
-        found === undefined
-          ? `submodule ${label} was not found`
-          : `${wanted.name} is a module, not a submodule`,
+        found === undefined ? `submodule ${label} was not found` : `${wanted.name} is a module, not a submodule`,
         found === undefined ? wanted.position : [wanted.position, found.statement.position],
         { remedy: `provide ${label}` },
       );

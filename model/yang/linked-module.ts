@@ -117,10 +117,11 @@ export class ScopeTable {
       const hidden = findInScope(outer, child.keyword, argumentOf(child));
       if (hidden !== undefined)
         // RFC 7950 section 6.2.1: no definition may hide one of an outer block.
-        this.#report.error("duplicate-definition", `${child.keyword} ${argumentOf(child)} shadows an outer definition`, [
-          child.position,
-          hidden.statement.position,
-        ]);
+        this.#report.error(
+          "duplicate-definition",
+          `${child.keyword} ${argumentOf(child)} shadows an outer definition`,
+          [child.position, hidden.statement.position],
+        );
     }
     this.#scopes.set(block, scope);
     return scope;

@@ -94,7 +94,11 @@ export class TypeResolver {
     const known = this.#resolved.get(statement);
     if (known !== undefined || this.#resolved.has(statement)) return known;
     if (this.#depth >= MAX_CHAIN) {
-      this.#report.error("nesting-too-deep", `more than ${String(MAX_CHAIN)} levels of nested types`, statement.position);
+      this.#report.error(
+        "nesting-too-deep",
+        `more than ${String(MAX_CHAIN)} levels of nested types`,
+        statement.position,
+      );
       return undefined;
     }
     this.#depth += 1;

@@ -33,14 +33,9 @@ export function addRestriction(
       return base.restrictions;
     }
     if (!outer.some((each) => each.min <= part.min && part.max <= each.max)) {
-      report.error(
-        "restriction-wider",
-        `${describe(statement)} allows more than its base type`,
-        statement.position,
-        {
-          expected: `within ${outer.map((each) => formatPart(each, base.digits)).join(" | ")}`,
-        },
-      );
+      report.error("restriction-wider", `${describe(statement)} allows more than its base type`, statement.position, {
+        expected: `within ${outer.map((each) => formatPart(each, base.digits)).join(" | ")}`,
+      });
       return base.restrictions;
     }
     parts.push(part);

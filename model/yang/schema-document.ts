@@ -44,10 +44,12 @@ export function schemaFromDocument(text: string): Result<Schema> {
   const header = parseHeader(text.slice(0, Math.max(0, Math.min(end, MAX_HEADER))));
   if (header === undefined) return refuse("schema-document-damaged", "invalid schema document");
   if (header["version"] !== VERSION)
-    return refuse("schema-document-version", `the schema document has unsupported version ${String(header["version"])}`);
+    return refuse(
+      "schema-document-version",
+      `the schema document has unsupported version ${String(header["version"])}`,
+    );
   const body = text.slice(end + 1);
-  if (checksum(body) !== header["checksum"])
-    return refuse("schema-document-damaged", "the schema document is damaged");
+  if (checksum(body) !== header["checksum"]) return refuse("schema-document-damaged", "the schema document is damaged");
   const parsed = JSON.parse(body) as SchemaBody & { readonly warnings: readonly Diagnostic[] };
   return { kind: "ok", value: readSchema(parsed), warnings: parsed.warnings };
 }

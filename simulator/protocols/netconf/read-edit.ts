@@ -212,7 +212,13 @@ class EditReader {
     if (text === undefined) return undefined;
     const operation = editOperations.find((each) => each === text && each !== "none");
     if (operation === undefined) {
-      this.#attributeError("bad-attribute", "operation", `${JSON.stringify(text)} is not an edit operation`, element, path);
+      this.#attributeError(
+        "bad-attribute",
+        "operation",
+        `${JSON.stringify(text)} is not an edit operation`,
+        element,
+        path,
+      );
     }
     return operation;
   }
@@ -262,7 +268,13 @@ class EditReader {
         return { kind: where, anchor };
       }
       default:
-        this.#attributeError("bad-attribute", "insert", `${JSON.stringify(where)} is not an insert position`, element, path);
+        this.#attributeError(
+          "bad-attribute",
+          "insert",
+          `${JSON.stringify(where)} is not an insert position`,
+          element,
+          path,
+        );
         return undefined;
     }
   }

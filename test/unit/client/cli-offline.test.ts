@@ -313,9 +313,7 @@ describe("convert", () => {
       "twice.xml:3:3, twice.xml:2:3, /lab-net:net/hostname: error: leaf hostname occurs more than once [duplicate-node]\n",
     );
     lab.write("crossed.xml", '<net xmlns="urn:t:lab-net"><port></net>');
-    expect((await lab.run(["validate", ...yang, "crossed.xml"])).out).toContain(
-      "expected </port>. [xml-syntax]",
-    );
+    expect((await lab.run(["validate", ...yang, "crossed.xml"])).out).toContain("expected </port>. [xml-syntax]");
   });
 
   test("an empty file is no empty configuration", async () => {

@@ -84,7 +84,7 @@ test("case 143: a strict profile refuses and names its field", () => {
 });
 
 test.each(["[]", '{"box:sys":{"host":"r1"'])("a reply that is unreadable as a whole is never empty: %s", (text) => {
-  expect(() => fromJson(text)).toThrow(/does not fit|truncated/u);
+  expect(() => fromJson(text)).toThrow(/does not match the modules|truncated/u);
 });
 
 test("case 108: a configuration in an unknown namespace is not an empty one", () => {

@@ -72,7 +72,10 @@ describe("a finding", () => {
     const yang = `list e { key k; leaf k { type string; } leaf v { type string; } }
       leaf a { type leafref { path "/e/k"; } } leaf b { type leafref { path "/e/v"; } }`;
     const messages = findings(yang, { "v:a": "gone", "v:b": "hidden" }).map(({ message }) => message);
-    expect(messages).toEqual(["a has a value gone that matches no existing k", "b has a value that matches no existing v"]);
+    expect(messages).toEqual([
+      "a has a value gone that matches no existing k",
+      "b has a value that matches no existing v",
+    ]);
   });
 
   it("is one for all instances under a when that is false", () => {

@@ -366,7 +366,11 @@ describe("errors", () => {
     ["number", "6", { code: "value-range", message: "too much", errorAppTag: "much", expected: "1..5" }],
     ["share", "6", { code: "value-range", errorAppTag: "much", expected: "1.0..5.0" }],
     ["word", "abcdef", { code: "value-length", message: "too long", errorAppTag: "long", expected: "1..5 characters" }],
-    ["word", "ABC", { code: "value-pattern", errorAppTag: "spelling", expected: "m:word, a string that matches [a-z]*" }],
+    [
+      "word",
+      "ABC",
+      { code: "value-pattern", errorAppTag: "spelling", expected: "m:word, a string that matches [a-z]*" },
+    ],
     ["word", "xyz", { code: "value-pattern", message: "no x", expected: "m:word, a string that does not match x.*" }],
     ["octets", "AA==", { code: "value-length", errorAppTag: "octets", expected: "2 octets" }],
   ])("of %s %j carry what the schema says of the restriction (RFC 7950 section 8.3.1)", (leaf, lexical, expected) => {
