@@ -62,6 +62,7 @@ export function createDevice(settings: DeviceSettings, onEdit: (edit: ReceivedEd
     library,
     offer,
     recording,
+    skippedMusts: settings.family && families[settings.family].dialectMusts,
     onEdit,
     capabilities: capabilityUris(offer, library, settings.hello),
     quirks: [...(settings.family === undefined ? [] : families[settings.family].quirks), ...(settings.quirks ?? [])],

@@ -88,6 +88,7 @@ export interface DeviceOptions {
   readonly offer: DeviceOffer;
   readonly capabilities: readonly string[];
   readonly recording: RecordedConfig | undefined;
+  readonly skippedMusts?: RegExp | undefined;
   readonly mirrors: readonly Mirror[];
   readonly quirks: readonly Quirk[];
   readonly network?: SimulatedNetwork | undefined;
@@ -131,7 +132,10 @@ export class Device {
     const recorded = options.recording?.tree;
     this.rules = {
       quirks: new Set(options.quirks),
-      check: recorded === undefined ? checkTree : checkAgainst(recorded),
+      check:
+        recorded === undefined
+          ? (tree) => checkTree(tree, options.skippedMusts)
+          : checkAgainst(recorded, options.skippedMusts),
     };
     this.#state = initialDatastores(recorded ?? emptyTree(options.schema), options.offer);
     this.#operational = new OperationalState(() => this.datastores.running, options.network);

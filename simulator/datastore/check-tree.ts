@@ -9,17 +9,18 @@ import { type ErrorInfo, type RpcError, applicationError } from "../rpc-error.ts
  * What makes a whole configuration unfit to run (RFC 7950, section 8.1), as a server reports it: with the tags of section 8.3, and the app-tag
  * and path of section 15. What was not evaluated is no error: a device runs with it.
  */
-export function checkTree(tree: DataTree): readonly RpcError[] {
+export function checkTree(tree: DataTree, skippedMusts?: RegExp): readonly RpcError[] {
   return validateTree(tree)
     .filter(({ code }) => code !== "not-evaluated")
+    .filter(({ code, expected = "" }) => code !== "must-false" || skippedMusts?.test(expected) !== true)
     .map((finding) => rpcError(tree, finding));
 }
 
 /** Like `checkTree`, but accepts the violations that `baseline` has: real devices run with such configurations. */
-export function checkAgainst(baseline: DataTree): (tree: DataTree) => readonly RpcError[] {
+export function checkAgainst(baseline: DataTree, skippedMusts?: RegExp): (tree: DataTree) => readonly RpcError[] {
   const identity = ({ tag, path, message }: RpcError): string => JSON.stringify([tag, path, message]);
   const known = new Set(checkTree(baseline).map(identity));
-  return (tree) => checkTree(tree).filter((error) => !known.has(identity(error)));
+  return (tree) => checkTree(tree, skippedMusts).filter((error) => !known.has(identity(error)));
 }
 
 function rpcError(tree: DataTree, finding: ValidationFinding): RpcError {

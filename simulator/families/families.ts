@@ -26,6 +26,8 @@ export interface Family {
   /** Differences from `defaultOffer`. */
   readonly offer: Partial<DeviceOffer>;
   readonly quirks: readonly Quirk[];
+  /** `must` expressions of the vendor's modules that hold only in the device's own XPath dialect. They are not enforced. */
+  readonly dialectMusts?: RegExp;
 }
 
 const prolog = '<?xml version="1.0" encoding="UTF-8"?>\n';
@@ -115,6 +117,8 @@ export const families: Readonly<Record<FamilyName, Family>> = {
     commitResults: true,
   }),
   "arista-eos": {
+    // Identities are compared without their prefix, and one default breaks its own rule.
+    dialectMusts: /= '(?:IPV4_UNICAST|DEFAULT_INSTANCE)'|match-set-options/u,
     offer: {
       writableRunning: "offered",
       confirmedCommit: "none",
@@ -145,6 +149,8 @@ export const families: Readonly<Record<FamilyName, Family>> = {
     quirks: ["candidate-checked-late", "one-lock-at-a-time"],
   },
   "nokia-srlinux": {
+    // Identities are compared without their prefix, an absent leaf is unequal to any value, and a false leaf is false.
+    dialectMusts: /afi-safi-name='|type != '|current\(\) and|= ?(?:true|false)\(\)/u,
     offer: {
       startup: "offered",
       yangLibrary: "1.1",

@@ -16,7 +16,7 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
     paths: sets("openconfig", "ietf"),
     lacks: ["VRF.importTarget", "VRF.exportTarget", "NTP.vrf", "DNS.vrf", "Syslog.vrf"],
     // These `when` expressions have wrong paths or lack the prefix of an identity.
-    moduleFaults: /openconfig-vlan\.yang.*when-false|when .* = '(?:BGP|L3VRF)'/u,
+    moduleFaults: [/^when (?:oc-if:type|interface-mode) =/u, /^when .* = '(?:BGP|L3VRF)'/u],
     yanglint: "getconfig",
   },
   { title: "iosxe-16.9", family: "iosxe", paths: sets("ios-xe", "ietf"), lacks: ["DNS.vrf"] },

@@ -1,6 +1,7 @@
 /** Each model family on an old and a new release of its vendor's modules. */
 import { existsSync } from "node:fs";
 import { describe, test } from "vitest";
+import { families } from "../../simulator/families/families.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
 import { IETF_LACKS } from "../support/resources/samples.ts";
@@ -12,16 +13,15 @@ const junos18 = "Juniper/junos-terraform/examples/yang/18.2/18.2R3";
 const eos = {
   family: "openconfig",
   implement: /^(?:openconfig|arista|iana)-/u,
-  // EOS compares identities without their prefix, and once an enumeration with one. One default breaks its own must.
-  moduleFaults: /expected: .*= '(?:IPV4_UNICAST|DEFAULT_INSTANCE|oc-vlan-types:\w+)'|match-set-options/u,
+  // 4.28 also compares an enumeration with a prefixed name.
+  moduleFaults: [families["arista-eos"].dialectMusts, /interface-mode = 'oc-vlan-types:/u],
   yanglint: "getconfig",
   yanglintModules: new RegExp(`${RESOURCE_MODULES.openconfig.source}|^arista-(?:intf|netinst)-augments$`, "u"),
   yanglintLacks: ["DNS", "Syslog"],
 } as const;
 const srlinux = {
   family: "srlinux",
-  // SR Linux compares identities without their prefix, takes an absent leaf as unequal, and compares booleans by value.
-  moduleFaults: /expected: .*(?:afi-safi-name='|type != '|current\(\) and|= ?(?:true|false)\(\))/su,
+  moduleFaults: [families["nokia-srlinux"].dialectMusts],
   yanglint: "getconfig",
 } as const;
 /** yanglint refuses deprecated nodes inside obsolete ones. */
@@ -42,6 +42,8 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     title: "srlinux-23.3",
     ...srlinux,
     paths: ["nokia/srlinux-yang-models@v23.3.1"],
+    // With the features of this test, a leafref points at a disabled node.
+    yanglint: "cannot-load",
     lacks: ["NTP.sourceAddress", "Syslog.sourceAddress"],
   },
   { title: "srlinux-24.10", ...srlinux, paths: ["nokia/srlinux-yang-models@v24.10.1"] },

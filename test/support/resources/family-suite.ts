@@ -23,8 +23,8 @@ export interface FamilyCase extends ModuleSet {
   readonly family: FamilyName;
   /** `KIND` or `KIND.FIELD` that these modules cannot express. */
   readonly lacks?: readonly string[];
-  /** Matches the validation findings that faults of the modules cause. */
-  readonly moduleFaults?: RegExp;
+  /** Match the `must` and `when` expressions that valid configuration fails. */
+  readonly moduleFaults?: readonly (RegExp | undefined)[];
   /** `getconfig` checks structure and types only. Default: `config`. */
   readonly yanglint?: "getconfig" | "cannot-load";
   /** The modules to give yanglint, if it cannot load all. */
@@ -63,7 +63,9 @@ export function familySuite(set: FamilyCase): void {
 
   function findings(lab: ResourceLab): string[] {
     const { introduced } = judgeChange(emptyTree(schema), lab.tree(), undefined);
-    return introduced.map(formatDiagnostic).filter((each) => set.moduleFaults?.test(each) !== true);
+    return introduced
+      .filter(({ expected = "" }) => set.moduleFaults?.some((fault) => fault?.test(expected)) !== true)
+      .map(formatDiagnostic);
   }
 
   test("every field maps to the expected, valid configuration; a second put changes nothing", async () => {
