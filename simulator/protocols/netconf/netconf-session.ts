@@ -14,6 +14,7 @@ import {
 import type { Device } from "../../device.ts";
 import type { Handled, RequestGate } from "../../faults/request-gate.ts";
 import { commitResults, withBasePrefix } from "./dialect.ts";
+import { EventStream } from "./event-stream.ts";
 import { executeRequest, roleOf } from "./execute-request.ts";
 import { baseCapability, baseNamespace, type SessionId } from "./netconf-names.ts";
 import { readRequest } from "./protocol-request.ts";
@@ -46,6 +47,7 @@ export class NetconfServerSession {
   readonly #id: SessionId;
   readonly #decoder = new FrameDecoder({ maxMessageBytes: 64 * 1024 * 1024 });
   readonly #closed = new AbortController();
+  readonly #events: EventStream;
   #framing: Framing = "end-of-message";
   #greeted: "yes" | "no" = "no";
   #work: Promise<void> = Promise.resolve();
@@ -54,6 +56,7 @@ export class NetconfServerSession {
   constructor(options: SessionOptions) {
     this.#options = options;
     const { device, wire, user } = options;
+    this.#events = new EventStream(device, (notification) => this.#send(notification), this.#closed.signal);
     this.#id = device.open({
       user,
       end: () => {
@@ -138,7 +141,9 @@ export class NetconfServerSession {
 
   async #answer(rpc: XmlElement, operation: XmlElement): Promise<void> {
     const { device, requests } = this.#options;
-    const read = readRequest(operation, device.offer);
+    const read = this.#events.handles(operation)
+      ? ({ kind: "subscribe" } as const)
+      : readRequest(operation, device.offer);
     const served = await requests.serve(
       {
         protocol: "netconf",
@@ -149,8 +154,10 @@ export class NetconfServerSession {
         refusal: read.kind === "refused" ? read.error : undefined,
         signal: this.#closed.signal,
       },
-      (faults) =>
-        read.kind === "request" ? executeRequest(device, this.#id, read.request, faults) : { errors: [read.error] },
+      (faults) => {
+        if (read.kind === "request") return executeRequest(device, this.#id, read.request, faults);
+        return { errors: read.kind === "subscribe" ? this.#events.subscribe(operation) : [read.error] };
+      },
     );
     if (served.kind === "drop") this.#end("drop");
     if (served.kind !== "reply") return;
