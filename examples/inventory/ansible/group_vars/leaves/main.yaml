@@ -1,0 +1,2 @@
+role: leaf
+vlans: {10: users, 20: voice}

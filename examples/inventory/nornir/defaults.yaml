@@ -1,0 +1,2 @@
+port: 22
+data: {role: leaf}

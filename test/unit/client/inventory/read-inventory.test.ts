@@ -1,0 +1,91 @@
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { deviceOf } from "../../../../client/inventory/device-request.ts";
+import { type Inventory, readInventory } from "../../../../client/inventory/read-inventory.ts";
+
+/** Reads the first file. */
+async function read(files: Readonly<Record<string, string | Buffer>>): Promise<Inventory> {
+  const folder = await mkdtemp(join(tmpdir(), "tenure-inventory-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  for (const [name, content] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, name)), { recursive: true });
+    await writeFile(join(folder, name), content);
+  }
+  return readInventory(join(folder, Object.keys(files)[0] ?? ""));
+}
+const devices = ({ hosts }: Inventory): readonly object[] => hosts.map((host) => deviceOf(host, {}));
+
+describe("CSV", () => {
+  const PLAIN = "name,address,site,var.id\nr1,192.0.2.1,Köln–Süd,007\n";
+
+  it.each(
+    Object.entries({
+      "a byte order mark and CRLF": `\uFEFF${PLAIN.replaceAll("\n", "\r\n")}`,
+      "UTF-16 with tabs": Buffer.from(`\uFEFF${PLAIN.replaceAll(",", "\t")}`, "utf16le"),
+      "Windows-1252 with semicolons": Buffer.from(PLAIN.replaceAll(",", ";").replace("–", "\x96"), "latin1"),
+      "a sep= line": `sep=|\n${PLAIN.replaceAll(",", "|")}`,
+      "titles, empty rows and other headers": 'Routers;;;\n\nHostname;Mgmt IP;Site;var.id;\n;;;\n"r1"; 192.0.2.1/24 ;Köln–Süd;="007";',
+    }),
+  )("reads %s", async (_, content) => {
+    expect(devices(await read({ export: content }))).toEqual([{ name: "r1", address: "192.0.2.1", labels: { site: "Köln–Süd" }, variables: { id: "007" } }]);
+  });
+
+  it("reports each bad row at its line, without its values", async () => {
+    const inventory = await read({ "d.csv": 'name,ip,credentials,notes\na,010.0.0.1,,"two\nlines"\nb,u:hidden@h\nc,h,hidden\nd,h,,x,hidden\ne,#N/A\n' });
+    expect(inventory.hosts.map(({ source }) => source.split(":").at(-1))).toEqual(["2", "4", "5", "6", "7"]);
+    expect(JSON.stringify(devices(inventory))).toMatch(/leading zeros.*HOST:PORT.*not a password.*5 cells.*formula/u);
+    expect(JSON.stringify(devices(inventory))).not.toContain("hidden");
+  });
+});
+
+it("follows Ansible's ranges, nested groups and precedence", async () => {
+  expect(devices(await readInventory("examples/inventory/ansible"))).toMatchObject([
+    { name: "spine1", address: "192.0.2.1", provider: "netconf", labels: { "group/fabric": "true", platform: "junos", role: "spine" }, variables: { mtu: 9000, lldp: true, location: "row 1", uplinks: [1, 2] } },
+    { name: "leaf01", address: "leaf01.example.net:2022", variables: { mtu: 1400, role: "leaf", vlans: { 10: "users" } } },
+    { name: "leaf03", variables: { mtu: 9100 } },
+  ]);
+});
+
+it("follows Nornir's groups depth first, and ignores the CLI port", async () => {
+  expect(devices(await readInventory("examples/inventory/nornir"))).toMatchObject([
+    { address: "192.0.2.1:830", labels: { platform: "junos", role: "spine", site: "ams" }, variables: { mtu: 9000 } },
+    { address: "192.0.2.11", labels: { platform: "eos", role: "leaf" }, variables: { mtu: 1500 } },
+  ]);
+});
+
+it("drops passwords wherever they are", async () => {
+  const inventory = await read({
+    hosts: `all:
+  hosts:
+    r1:
+      ansible_password: hidden-one
+      ansible_become_pass: "{{ second }}"
+      second: hidden
+      note: log in with hidden-one
+      bgp: { peers: [{ ip: 192.0.2.2, md5Key: hidden2, passive: true }] }
+      lines: [hostname r1, snmp-server community hidden3 ro]
+      blob: !vault |
+        $ANSIBLE_VAULT;1.1;AES256
+        hidden
+`,
+    "group_vars/all/vault.yaml": "other: hidden4",
+    "host_vars/r1": "$ANSIBLE_VAULT;1.1;AES256\n3132",
+  });
+  expect(inventory.hosts[0]?.variables).toEqual({ bgp: { peers: [{ ip: "192.0.2.2", passive: true }] } });
+  expect(JSON.stringify(inventory)).not.toContain("hidden");
+});
+
+it.each([
+  ["d.csv", "r1,192.0.2.1", /no header row/u],
+  ["d.csv", "name,ip,address\nr1,a,b", /:1: columns 2 and 3/u],
+  ["d.csv", 'name,ip\nr1,a\nr2,"b', /:3: a quoted cell/u],
+  ["hosts", "r[1:999][1:999]", /:1: expected a range/u],
+  ["hosts", "[a]\nr1\n[a:children]\nb\n[b:children]\na", /contains itself/u],
+  ["hosts", "r1 x='y", /quote is not closed/u],
+  ["n.yml", "plugin: netbox", /inventory plugin/u],
+  ["hosts", "# none", /no devices/u],
+])("refuses %s with %j", async (name, text, message) => {
+  await expect(read({ [name]: text })).rejects.toThrow(message);
+});
