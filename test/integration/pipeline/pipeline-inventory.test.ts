@@ -19,7 +19,16 @@ afterAll(() => site.stop());
 /** The action or error code of each row. */
 async function load(text: string, ...options: readonly string[]): Promise<readonly string[]> {
   await writeFile(file, text);
-  const args = ["inventory", "load", file, "--credentials", site.credentials, "--accept-new-host-key", "--json", ...options];
+  const args = [
+    "inventory",
+    "load",
+    file,
+    "--credentials",
+    site.credentials,
+    "--accept-new-host-key",
+    "--json",
+    ...options,
+  ];
   const { code, out, err } = await runInProcess(args, { TENURE_HOME: site.folder });
   expect(err).toBe("");
   const { devices } = JSON.parse(out) as InventoryReport;
@@ -29,7 +38,8 @@ async function load(text: string, ...options: readonly string[]): Promise<readon
 
 it("previews, adds, repeats and updates a mixed inventory", async () => {
   const [a, b, c] = await Promise.all([site.start("a"), site.start("b"), site.start("c", { gnmi: {} })]);
-  const row = (name: string, port = 0, provider = "netconf"): string => `${name};127.0.0.1;${String(port)};${provider};leaf;65001;hidden\n`;
+  const row = (name: string, port = 0, provider = "netconf"): string =>
+    `${name};127.0.0.1;${String(port)};${provider};leaf;65001;hidden\n`;
   const csv = `name;ip;port;protocol;role;var.asn;password\n${row("a", a.port)}${row("b", b.port)}${row("c", c.ports.gnmi, "gnmi")}${row("d", a.port)}${row("e", 0)}`;
   const options = ["--tls-insecure", "--yang", "examples/yang"];
   const expected = ["add", "add", "add", "address-taken", "invalid-row"];
@@ -54,9 +64,14 @@ it("previews, adds, repeats and updates a mixed inventory", async () => {
 });
 
 it("stops trying credentials that three devices rejected", async () => {
-  const devices = await Promise.all(["w", "x", "y", "z"].map((name) => site.start(name, { users: [{ name: "admin", password: "another" }] })));
+  const devices = await Promise.all(
+    ["w", "x", "y", "z"].map((name) => site.start(name, { users: [{ name: "admin", password: "another" }] })),
+  );
   const rows = devices.map(({ name, port }) => `${name},127.0.0.1:${String(port)}`);
-  expect(await load(["name,address", ...rows].join("\n"))).toEqual([...Array<string>(3).fill("AuthenticationFailed"), "not-tried"]);
+  expect(await load(["name,address", ...rows].join("\n"))).toEqual([
+    ...Array<string>(3).fill("AuthenticationFailed"),
+    "not-tried",
+  ]);
 });
 
 it("previews 2,000 devices", async () => {

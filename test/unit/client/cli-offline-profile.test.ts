@@ -52,9 +52,9 @@ test("case 110: the feature that removed a node is named, and a profile skips a 
   expect((await run("validate --profile p.yaml --features box: saved.json")).code).toBe(0);
 });
 
-test("case 155: gnmic output is recognised", async () => {
+test("case 155: gnmic output is read", async () => {
   lab.write("get.json", '[{"source":"r1:57400","updates":[{"Path":"box:sys","values":{"box:sys":{}}}]}]');
-  expect((await run("convert --to xml get.json")).err).toContain("gnmic output");
+  expect((await run("convert --to xml get.json")).code).toBe(0);
 });
 
 test("path and service compile apply the profile's secret rules", async () => {

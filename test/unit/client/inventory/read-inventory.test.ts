@@ -26,14 +26,20 @@ describe("CSV", () => {
       "UTF-16 with tabs": Buffer.from(`\uFEFF${PLAIN.replaceAll(",", "\t")}`, "utf16le"),
       "Windows-1252 with semicolons": Buffer.from(PLAIN.replaceAll(",", ";").replace("–", "\x96"), "latin1"),
       "a sep= line": `sep=|\n${PLAIN.replaceAll(",", "|")}`,
-      "titles, empty rows and other headers": 'Routers;;;\n\nHostname;Mgmt IP;Site;var.id;\n;;;\n"r1"; 192.0.2.1/24 ;Köln–Süd;="007";',
+      "titles, empty rows and other headers":
+        'Routers;;;\n\nHostname;Mgmt IP;Site;var.id;\n;;;\n"r1"; 192.0.2.1/24 ;Köln–Süd;="007";',
     }),
   )("reads %s", async (_, content) => {
-    expect(devices(await read({ export: content }))).toEqual([{ name: "r1", address: "192.0.2.1", labels: { site: "Köln–Süd" }, variables: { id: "007" } }]);
+    expect(devices(await read({ export: content }))).toEqual([
+      { name: "r1", address: "192.0.2.1", labels: { site: "Köln–Süd" }, variables: { id: "007" } },
+    ]);
   });
 
   it("reports each bad row at its line, without its values", async () => {
-    const inventory = await read({ "d.csv": 'name,ip,credentials,notes\na,010.0.0.1,,"two\nlines"\nb,u:hidden@h\nc,h,hidden\nd,h,,x,hidden\ne,#N/A\n' });
+    const inventory = await read({
+      "d.csv":
+        'name,ip,credentials,notes\na,010.0.0.1,,"two\nlines"\nb,u:hidden@h\nc,h,hidden\nd,h,,x,hidden\ne,#N/A\n',
+    });
     expect(inventory.hosts.map(({ source }) => source.split(":").at(-1))).toEqual(["2", "4", "5", "6", "7"]);
     expect(JSON.stringify(devices(inventory))).toMatch(/leading zeros.*HOST:PORT.*not a password.*5 cells.*formula/u);
     expect(JSON.stringify(devices(inventory))).not.toContain("hidden");
@@ -42,8 +48,18 @@ describe("CSV", () => {
 
 it("follows Ansible's ranges, nested groups and precedence", async () => {
   expect(devices(await readInventory("examples/inventory/ansible"))).toMatchObject([
-    { name: "spine1", address: "192.0.2.1", provider: "netconf", labels: { "group/fabric": "true", platform: "junos", role: "spine" }, variables: { mtu: 9000, lldp: true, location: "row 1", uplinks: [1, 2] } },
-    { name: "leaf01", address: "leaf01.example.net:2022", variables: { mtu: 1400, role: "leaf", vlans: { 10: "users" } } },
+    {
+      name: "spine1",
+      address: "192.0.2.1",
+      provider: "netconf",
+      labels: { "group/fabric": "true", platform: "junos", role: "spine" },
+      variables: { mtu: 9000, lldp: true, location: "row 1", uplinks: [1, 2] },
+    },
+    {
+      name: "leaf01",
+      address: "leaf01.example.net:2022",
+      variables: { mtu: 1400, role: "leaf", vlans: { 10: "users" } },
+    },
     { name: "leaf03", variables: { mtu: 9100 } },
   ]);
 });
