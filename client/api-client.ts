@@ -82,5 +82,5 @@ async function errorBody(response: HttpResponse): Promise<ApiErrorBody> {
   } catch {
     // Something else than our API answered there.
   }
-  return { code: "bad-answer", message: `the address answered ${response.status}: ${text.slice(0, 200)}` };
+  return { code: "bad-answer", message: `the server returned HTTP ${response.status}: ${text.slice(0, 200)}` };
 }

@@ -52,10 +52,10 @@ async function readStandardInput(): Promise<Uint8Array> {
 
 /** What the usual codes of the system mean to a person. */
 const REASONS: Readonly<Record<string, string>> = {
-  ENOENT: "there is no such file or folder",
-  EISDIR: "it is a folder, and a file is needed",
-  ENOTDIR: "it is no folder, and a folder is needed",
-  EACCES: "its permissions do not allow it",
+  ENOENT: "no such file or directory",
+  EISDIR: "it is a directory, not a file",
+  ENOTDIR: "it is not a directory",
+  EACCES: "permission denied",
 };
 
 export function unreadable(path: string, error: unknown): CliError {

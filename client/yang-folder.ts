@@ -20,7 +20,7 @@ export interface YangFile {
  */
 export async function readYangFolder(folder: string, mode: Mode = "tolerant"): Promise<readonly YangFile[]> {
   const paths = await listFiles(folder, /\.yang$/u, mode);
-  if (paths.length === 0) throw usageError(`${folder} holds no .yang file`);
+  if (paths.length === 0) throw usageError(`${folder} contains no .yang file`);
   const files: YangFile[] = [];
   // A few at a time: a vendor's set has a thousand files, and a process may not open so many at once.
   for (let from = 0; from < paths.length; from += FILES_AT_ONCE) {

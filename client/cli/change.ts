@@ -19,13 +19,10 @@ export interface ChangeFlags extends PermissionFlags {
 }
 
 export const changeFlags = (defaultPolicy = "all-or-nothing"): readonly Option[] => [
-  option("--preview", "show what would change, go and stay; commit nothing").conflicts("record"),
-  option("--record", "change desired state at once; devices follow by a later plan"),
-  choice("--policy <policy>", `what happens when one device fails (default ${defaultPolicy})`, [
-    "all-or-nothing",
-    "per-device",
-  ]),
-  option("--include-drift", "undo drift on these devices too"),
+  option("--preview", "show the change to desired state without creating a plan").conflicts("record"),
+  option("--record", "change desired state now; a later plan updates the devices"),
+  choice("--policy <policy>", `transaction policy (default: ${defaultPolicy})`, ["all-or-nothing", "per-device"]),
+  option("--include-drift", "also correct drift on these devices"),
   ...permissionFlags(),
   noWait(),
 ];
@@ -65,6 +62,6 @@ export async function followChange(
 function nothingToDo({ kind, to }: ProposalDocument): string {
   if (kind === "rollback" && to === undefined) return "nothing of that plan is left to revert";
   return to === undefined
-    ? "desired state says all of this already; nothing was recorded"
-    : `desired state is as at revision ${String(to)} already; there is nothing to do`;
+    ? "No changes. Desired state already matches; nothing was recorded."
+    : `No changes. Desired state already matches revision ${String(to)}.`;
 }

@@ -6,7 +6,7 @@ import { type AtRevisionOptions, type CliRun, addVerb, argument, atRevision } fr
 import { followChange } from "./change.ts";
 
 export function addDefinition(program: Command, cli: CliRun): void {
-  const definition = program.command("definition").description("list, show and remove service definitions");
+  const definition = program.command("definition").description("List, show and remove service definitions");
   addVerb(definition, cli, {
     usage: "remove <name>",
     summary: "Remove a definition that no instance uses. No device changes; a rollback restores it.",
@@ -21,7 +21,7 @@ export function addDefinition(program: Command, cli: CliRun): void {
   });
   addVerb<AtRevisionOptions>(definition, cli, {
     usage: "list",
-    summary: "All service definitions.",
+    summary: "List service definitions.",
     examples: ["tenure definition list", "tenure definition list --revision 12"],
     options: atRevision(),
     run: async ({ session, options }) => {
@@ -39,7 +39,7 @@ export function addDefinition(program: Command, cli: CliRun): void {
   });
   addVerb<AtRevisionOptions>(definition, cli, {
     usage: "show <name>",
-    summary: "The document of a definition.",
+    summary: "Show a service definition.",
     examples: [
       "tenure definition show mtu",
       "tenure definition show mtu --revision 12",

@@ -21,7 +21,7 @@ interface ContactOptions extends SettingOptions, MetadataOptions {
 }
 
 export function addDevice(program: Command, cli: CliRun): void {
-  const device = program.command("device").description("add, change, list and remove devices");
+  const device = program.command("device").description("Add, change, list and remove devices");
 
   addVerb<SettingOptions>(device, cli, {
     usage: "probe [name]",
@@ -86,7 +86,7 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addVerb(device, cli, {
     usage: "list [selector]",
-    summary: "All devices and how they stand against desired state.",
+    summary: "List devices and their sync status.",
     examples: ["tenure device list", "tenure device list role=leaf,site=ams", "tenure device list --json"],
     run: async ({ session, args }) => {
       const devices = await session.api.get<readonly DeviceView[]>("/devices", { selector: args[0] });
@@ -112,7 +112,7 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addVerb(device, cli, {
     usage: "show <name>",
-    summary: "Settings, profile, conditions, services and open plans of one device.",
+    summary: "Show a device's settings, profile, conditions, services and open plans.",
     examples: ["tenure device show r1"],
     run: async ({ session, args }) => {
       const detail = await session.api.get<DeviceDetail>(path(args));
@@ -123,18 +123,18 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addVerb(device, cli, {
     usage: "rename <old> <new>",
-    summary: "Give a device another name. Old revisions still answer to the old one.",
+    summary: "Rename a device. Older revisions still accept the old name.",
     examples: ["tenure device rename r1 core-1"],
     run: async ({ session, args }) => {
       const view = await session.api.post<DeviceView>(`${path(args)}/name`, { name: argument(args, 1) });
-      session.result(view, () => `device ${argument(args, 0)} is called ${view.name} now`);
+      session.result(view, () => `renamed device ${argument(args, 0)} to ${view.name}`);
       return ExitCode.ok;
     },
   });
 
   for (const [verb, summary] of [
-    ["pause", "Stop writes to a device; imports and drift checks go on."],
-    ["resume", "Let writes to a device go on."],
+    ["pause", "Pause writes to a device. Imports and drift checks continue."],
+    ["resume", "Resume writes to a device."],
   ] as const) {
     addVerb(device, cli, {
       usage: `${verb} <name>`,
@@ -158,7 +158,7 @@ export function addDevice(program: Command, cli: CliRun): void {
   addVerb(device, cli, {
     usage: "remove <name>",
     summary:
-      "Forget a device; its history stays. Refused while a service targets it or a plan is open. Nothing is written to it.",
+      "Remove a device from Tenure, keeping its history and its running configuration. Refused while a service or an open plan targets it.",
     examples: ["tenure device remove r1"],
     run: async ({ session, args }) => {
       const view = await session.api.delete<DeviceView>(path(args));
@@ -185,7 +185,7 @@ async function contact(session: Session, started: StartedDevice, options: Contac
   session.result({ ...detail, modules: result.modules }, () => addedText(detail, result.modules));
   for (const { name } of await sameHostKey(session, detail))
     session.remark(
-      `${name} has the same host key. If it is the same device, remove one of the two: under two names it waits for itself`,
+      `${name} has the same host key. If it is the same device, remove one of the two, or their locks will block each other`,
     );
   return ExitCode.ok;
 }

@@ -27,15 +27,17 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
   addVerb<PruneOptions>(history, cli, {
     usage: "prune",
     summary:
-      "Drop history older than a time, by whole days of the journal. What stands now, open plans and the documents they name stay; older revisions can no longer be shown or returned to.",
+      "Delete history older than a time, in whole days. Current state and open plans are kept. Pruned revisions cannot be shown or restored.",
     examples: [
       "tenure history prune --before 2030-01-31T00:00:00Z --preview",
       "tenure history prune --before 2030-01-31T00:00:00Z",
     ],
     options: [
-      option("--before <time>", "what is older goes, e.g. 2030-01-31T12:00:00Z").argParser(time).makeOptionMandatory(),
-      option("--preview", "say what would go, and drop nothing"),
-      option("--key <key>", "of this one wish: asked again under it, nothing more is dropped"),
+      option("--before <time>", "delete history before this time, e.g. 2030-01-31T12:00:00Z")
+        .argParser(time)
+        .makeOptionMandatory(),
+      option("--preview", "show the effect without deleting anything"),
+      option("--key <key>", "idempotency key: a repeat with the same key deletes nothing more"),
     ],
     run: async ({ session, options }) => {
       const mode = options.preview === true ? "preview" : "prune";
@@ -53,16 +55,16 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
 
 function pruneText({ alreadyThere, dropped, prunedAt, oldestKept, documents }: PruneView, mode: "prune" | "preview") {
   const lines: string[] = [];
-  const verb = mode === "preview" ? "would go" : "went";
-  if (alreadyThere) lines.push("this was asked for and done before");
+  const verb = mode === "preview" ? "would be deleted" : "deleted";
+  if (alreadyThere) lines.push("already pruned with this key");
   if (dropped === undefined) {
     lines.push("no part of the journal is old enough");
   } else {
     const { first, last, revisions, bytes } = dropped;
     lines.push(`records ${first} to ${last} ${verb}: ${revisions} revisions, ${bytes} bytes`);
   }
-  if (oldestKept !== undefined) lines.push(`the oldest part that stays ends ${timeText(oldestKept)}`);
-  lines.push(`${documents.count} documents that nothing names, ${documents.bytes} bytes, ${verb}`);
+  if (oldestKept !== undefined) lines.push(`the oldest remaining segment ends ${timeText(oldestKept)}`);
+  lines.push(`${documents.count} unreferenced documents, ${documents.bytes} bytes, ${verb}`);
   if (prunedAt !== undefined)
     lines.push(`history begins with revision ${prunedAt.revision} (${timeText(prunedAt.time)})`);
   return lines.join("\n");
@@ -93,8 +95,7 @@ export function addBackup(program: Command, cli: CliRun): void {
 
   addVerb<{ readonly json?: true }>(program, cli, {
     usage: "restore <dir>",
-    summary:
-      "Prove a backup and put it into a data folder that has no journal, then build the graph. Only while nobody owns the data folder.",
+    summary: "Verify a backup and restore it into a new data directory. The server must be stopped.",
     examples: ["TENURE_HOME=/srv/tenure tenure restore /backups/2030-01-31"],
     run: ({ session, args, options }) => {
       refuseRemote(session.terminal.environment);
@@ -108,6 +109,6 @@ function backupText({ folder, records, revision, documents, secretKeys }: Backup
     `${folder} holds records ${records.first} to ${records.last}, up to revision ${revision}, and ${documents.count} documents`,
   ];
   if (secretKeys.length > 0)
-    lines.push(`its secrets need the key ${secretKeys.join(", ")}, which is not in it: keep it elsewhere`);
+    lines.push(`its secrets need the key ${secretKeys.join(", ")}, which is not in the backup; store it separately`);
   return lines.join("\n");
 }

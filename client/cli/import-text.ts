@@ -16,16 +16,16 @@ export function importReportLines(
     shown === "every-change" ? Object.values(report.totals).reduce((sum, each) => sum + each, 0) : report.totals.unfit;
   return [
     ...part(
-      `${name}: ${shown === "every-change" ? "what would change" : "what no longer fits"}`,
+      `${name}: ${shown === "every-change" ? "changes to desired state" : "nodes that are invalid under the new modules"}`,
       changes.map(changeText),
       total,
     ),
     ...evidencePart(
-      `${name}: what services require`,
+      `${name}: unmet service requirements`,
       report.evidence.filter(({ services }) => services.length > 0),
     ),
     ...evidencePart(
-      `${name}: what is gone and no service requires`,
+      `${name}: deleted nodes that no service requires`,
       report.evidence.filter(({ services }) => services.length === 0),
     ),
     ...part(
@@ -46,7 +46,7 @@ function part(title: string, lines: readonly string[], total: number): readonly 
   return [
     title,
     ...lines.slice(0, SHOWN_LINES).map((line) => `  ${line}`),
-    ...(more > 0 ? [`  and ${String(more)} more; --json names the report that has them`] : []),
+    ...(more > 0 ? [`  and ${String(more)} more; --json gives the digest of the full report`] : []),
   ];
 }
 
@@ -59,9 +59,9 @@ function changeText({ kind, path, before, after }: ImportChange): string {
     case "removed":
       return `- ${path}: was ${itemText(before)}`;
     case "retyped":
-      return `= ${path}: ${itemText(after)}, of another type`;
+      return `= ${path}: ${itemText(after)}, type changed`;
     case "unfit":
-      return `! ${path}: was ${itemText(before)}, which the new module set has no place for`;
+      return `! ${path}: was ${itemText(before)}, invalid under the new modules`;
   }
 }
 

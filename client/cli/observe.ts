@@ -24,6 +24,7 @@ import { waitForRun } from "./wait.ts";
 import { nestedDiff } from "../../plan/review/nested-diff.ts";
 import { findingNote } from "../../plan/review/notes.ts";
 import { type TextLine, diffText, paragraphs } from "../../plan/review/review-text.ts";
+import { counted } from "../../plan/text/value-text.ts";
 
 interface SelectionOptions {
   readonly all?: true;
@@ -41,8 +42,8 @@ export function addObserve(program: Command, cli: CliRun): void {
     examples: ["tenure import r1 r2", "tenure import site=ams", "tenure import --all", "tenure import r1 --preview"],
     options: [
       option("--all", "all devices"),
-      option("--preview", "say what would change and record nothing"),
-      option("--allow-empty", "an empty configuration is meant"),
+      option("--preview", "show the changes without recording them"),
+      option("--allow-empty", "accept an empty configuration"),
       noWait(),
     ],
     run: async ({ session, args, options }) => {
@@ -121,11 +122,8 @@ function recordedLines(operations: PlanSection["operations"]): readonly string[]
   const found = operations.flatMap(({ causes }) => causes.filter(({ kind }) => kind === "recorded").slice(0, 1));
   const [cause] = found;
   if (cause === undefined) return [];
-  const which =
-    found.length === operations.length ? "all of it" : `${String(found.length)} of ${String(operations.length)}`;
-  return [
-    `  ${which} because of ${causeText(cause)}: the device is as it was wanted then, and accepting would undo them`,
-  ];
+  const which = found.length === operations.length ? "all" : `${String(found.length)} of ${String(operations.length)}`;
+  return [`  ${which} caused by ${causeText(cause)} that were never sent; accepting the drift would undo them`];
 }
 
 /** A difference that nothing mends by itself is decided by a plan for just its path. */
@@ -162,13 +160,13 @@ function importRow(outcome: ImportOutcome & { readonly name: string }, mode: Imp
   switch (outcome.kind) {
     case "imported": {
       const services = outcome.affectedServices.length === 0 ? "" : `; affects ${outcome.affectedServices.join(", ")}`;
-      const retyped = outcome.retyped === 0 ? "" : `, ${outcome.retyped} of another type`;
-      const counts = `${outcome.items} items, ${outcome.changed} changed, ${outcome.removed} removed${retyped}`;
+      const retyped = outcome.retyped === 0 ? "" : `, ${outcome.retyped} with a new type`;
+      const counts = `${outcome.items} nodes, ${outcome.changed} changed, ${outcome.removed} removed${retyped}`;
       const recorded = mode === "preview" ? "not recorded" : `revision ${outcome.revision}`;
       return [outcome.name, recorded, `${counts}${services}${unmanagedSuffix(outcome)}`];
     }
     case "unchanged":
-      return [outcome.name, "unchanged", `${outcome.items} items${unmanagedSuffix(outcome)}`];
+      return [outcome.name, "unchanged", `${outcome.items} nodes${unmanagedSuffix(outcome)}`];
     case "failed":
       return [outcome.name, "failed", `${outcome.message} [${outcome.code}]`];
   }
@@ -203,7 +201,7 @@ function driftRow(outcome: DriftOutcome & { readonly name: string }): readonly s
       return [
         outcome.name,
         "drift",
-        `${outcome.operations} operation(s) from revision ${outcome.revision}${open}${unmanagedSuffix(outcome)}`,
+        `${counted(outcome.operations, "difference")} from revision ${outcome.revision}${open}${unmanagedSuffix(outcome)}`,
       ];
     }
     case "failed":

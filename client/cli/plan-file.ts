@@ -95,13 +95,17 @@ export async function loadPlan(file: string): Promise<SavedPlan> {
  */
 export async function readPlanFile(content: string, name: string): Promise<SavedPlan> {
   const refused = (error: ApiErrorBody): CliError =>
-    new CliError({ ...error, message: `${name}: ${error.message}`, remedy: "have it saved and sent again" });
+    new CliError({
+      ...error,
+      message: `${name}: ${error.message}`,
+      remedy: "save the plan again: tenure plan show PLAN --out FILE",
+    });
   const parsed = parsePlanFile(content);
   if (parsed.kind === "error") {
     const code = parsed.diagnostics[0]?.code ?? "document-form";
     // Of another kind of file it would be a list of everything that it is not.
-    if (!content.includes('"tenure-plan-file/')) throw refused({ code, message: "this is no plan file" });
-    const message = "this is no plan file that this version can read";
+    if (!content.includes('"tenure-plan-file/')) throw refused({ code, message: "not a plan file" });
+    const message = "invalid plan file, or one from a newer version";
     throw refused({ code, message, diagnostics: parsed.diagnostics });
   }
   const { plan, digest, author, opened, documents, sha256: own } = parsed.value;

@@ -42,12 +42,11 @@ interface ApproveOptions extends StartFlags {
 }
 
 export function addPlan(program: Command, cli: CliRun): void {
-  const plan = program.command("plan").description("create, read, decide and watch plans");
+  const plan = program.command("plan").description("Create, read, decide and watch plans");
 
   addVerb<CreateOptions>(plan, cli, {
     usage: "create",
-    summary:
-      "Plan against drift: enforce gives the device the desired configuration, accept takes what the device has.",
+    summary: "Create a plan that corrects drift on the devices, or accepts it into desired state.",
     examples: [
       "tenure plan create --device r1",
       "tenure plan create --device r1 --direction accept",
@@ -60,10 +59,7 @@ export function addPlan(program: Command, cli: CliRun): void {
         "accept",
       ]).default("enforce"),
       repeated("--path <path>", "only at and below this instance path, may be repeated"),
-      choice("--policy <policy>", "what happens when one device fails (default per-device)", [
-        "all-or-nothing",
-        "per-device",
-      ]),
+      choice("--policy <policy>", "transaction policy (default: per-device)", ["all-or-nothing", "per-device"]),
       ...permissionFlags(),
       option("--out <file>", "save the plan to a file"),
       noWait(),
@@ -83,16 +79,16 @@ export function addPlan(program: Command, cli: CliRun): void {
   addVerb<ApproveOptions>(plan, cli, {
     usage: "approve <plan>",
     summary:
-      "Approve a plan by its digest. The last approval that it needs applies it: then wait for the outcome, with exit code 0 only if all of it is applied.",
+      "Approve a plan by its digest. The last required approval applies it; the exit code is then 0 only if every device is applied.",
     examples: [
       "tenure plan approve p-abcdefgh --digest 3f0c..",
       'tenure plan approve p-abcdefgh --digest 3f0c.. --hold --comment "tonight"',
       "tenure plan approve p-abcdefgh --digest 3f0c.. --at 2030-01-31T22:00Z --until 2030-01-31T23:30Z",
     ],
     options: [
-      option("--digest <sha256>", "the digest that `plan show` gave").makeOptionMandatory(),
-      option("--comment <text>", "kept with the approval"),
-      option("--hold", "approve now, apply at `plan apply`"),
+      option("--digest <sha256>", "the digest shown with the plan").makeOptionMandatory(),
+      option("--comment <text>", "comment recorded with the approval"),
+      option("--hold", "approve without applying; start it later with `plan apply`"),
       ...windowFlags(),
       waitForDevices(),
       noWait(),
@@ -129,10 +125,10 @@ export function addPlan(program: Command, cli: CliRun): void {
 
   for (const [verb, summary, mandatory] of [
     ["reject", "Reject a plan (requires --comment).", "mandatory"],
-    ["withdraw", "Take a plan back before it is approved or applied.", "optional"],
+    ["withdraw", "Withdraw a plan that has not started.", "optional"],
     [
       "cancel",
-      "Stop a plan: nothing is applied, or what was prepared is taken back. Refused after its decision.",
+      "Cancel a plan and roll back its unconfirmed changes. Refused once Tenure has decided to confirm.",
       "optional",
     ],
   ] as const) {
@@ -156,17 +152,14 @@ export function addPlan(program: Command, cli: CliRun): void {
 function cancelled(session: Session, answer: DecisionAnswer): ExitCode {
   session.result(
     answer,
-    () =>
-      `plan ${answer.plan} was ${answer.state}; it is being cancelled, see its end: tenure plan watch ${answer.plan}`,
+    () => `Cancelling plan ${answer.plan}, which was ${answer.state}. To follow it: tenure plan watch ${answer.plan}`,
   );
   return ExitCode.ok;
 }
 
 async function create(session: Session, options: CreateOptions): Promise<ExitCode> {
   if (!options.wait && options.out !== undefined)
-    throw usageError(
-      "--out saves a plan that stands; leave --no-wait out, or save it later: tenure plan show PLAN --out FILE",
-    );
+    throw usageError("--out cannot be used with --no-wait. Save the plan later: tenure plan show PLAN --out FILE");
   const request: CreatePlanRequest = {
     direction: options.direction,
     ...permissions(options),

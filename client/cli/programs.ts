@@ -15,7 +15,7 @@ import { type CliRun, addVerb, choice, repeated } from "./verb.ts";
 export function addUp(program: Command, cli: CliRun): void {
   addVerb(program, cli, {
     usage: "up",
-    summary: "Run Temporal (if none is configured), the workers and the API on this machine. Ctrl-C ends all.",
+    summary: "Start Temporal (if none is configured), the workers, the API and the console. Ctrl-C stops them.",
     examples: ["tenure up", "TENURE_HOME=/srv/tenure tenure up", "TEMPORAL_ADDRESS=127.0.0.1:7233 tenure up"],
     run: () => runProgram("up", []),
   });
@@ -27,7 +27,7 @@ export function addPrograms(program: Command, cli: CliRun): void {
     summary: "Run one worker against a Temporal server that runs elsewhere.",
     examples: ["tenure worker --role devices", "tenure worker --role devices --site ams", "tenure worker --role all"],
     options: [
-      choice("--role <role>", "which task queues it serves", [
+      choice("--role <role>", "the task queues to serve", [
         "graph",
         "devices",
         "workflows",
@@ -42,19 +42,19 @@ export function addPrograms(program: Command, cli: CliRun): void {
     },
   });
 
-  const journal = program.command("journal").description("verify the journal");
+  const journal = program.command("journal").description("Verify the journal");
   addVerb<{ readonly json?: true }>(journal, cli, {
     usage: "verify",
     summary:
-      "Prove every record of the journal and the snapshot that stands for pruned ones, and compare the graph with it. Only while nobody owns the data folder.",
+      "Verify every journal record and the snapshot, and compare the graph with them. The server must be stopped.",
     examples: ["tenure journal verify"],
     run: ({ session, options }) => runOnJournal(session, "verify-journal", jsonFlag(options)),
   });
 
-  const graph = program.command("graph").description("rebuild the graph");
+  const graph = program.command("graph").description("Rebuild the graph");
   addVerb<{ readonly json?: true }>(graph, cli, {
     usage: "rebuild",
-    summary: "Throw the graph database away and build it from the journal. Only while nobody owns the data folder.",
+    summary: "Rebuild the graph database from the journal. The server must be stopped.",
     examples: ["tenure graph rebuild"],
     run: ({ session, options }) => runOnJournal(session, "rebuild-graph", jsonFlag(options)),
   });
@@ -75,8 +75,8 @@ export async function runOnJournal(
   if (!existsSync(dataPaths(dataFolder).journal)) {
     throw new CliError({
       code: "not-found",
-      message: `there is no journal in data folder ${dataFolder}`,
-      remedy: "set TENURE_HOME to a data folder",
+      message: `there is no journal in data directory ${dataFolder}`,
+      remedy: "set TENURE_HOME to a data directory",
     });
   }
   return runProgram(name, args);

@@ -11,7 +11,7 @@ export function proposalText(proposal: ProposalDocument): string {
   const names = new Map(proposal.wishes.map((wish) => [wish.device, wish.name]));
   const services = proposal.services.map((each) => `service ${each.name} is ${each.effect}`);
   const definitions = proposal.definitions.map(
-    (each) => `definition ${each.name} ${each.version}${each.effect === "removed" ? " goes" : ""}`,
+    (each) => `definition ${each.name} ${each.version}${each.effect === "removed" ? " is removed" : ""}`,
   );
   const head = proposal.to === undefined ? [] : [`back to revision ${proposal.to}`];
   const lines = [...head, ...definitions, ...services];
@@ -31,8 +31,8 @@ export function proposalText(proposal: ProposalDocument): string {
   for (const { service, status } of proposal.statuses) lines.push(`service ${service} becomes ${status}`);
   for (const each of proposal.findings ?? []) lines.push(findingText(each));
   if (proposal.moreFindings !== undefined)
-    lines.push(`and ${String(proposal.moreFindings)} more rules of the devices' modules that this would break`);
-  if (explained.length === 0) lines.push("no item changes");
+    lines.push(`and ${String(proposal.moreFindings)} more violated YANG constraints`);
+  if (explained.length === 0) lines.push("no configuration changes");
   return linesText(lines);
 }
 
@@ -44,8 +44,8 @@ function findingText({ severity, name, path, message, code }: ProposalFinding): 
 /** What an item without an owner's claim has to do with the one it keeps. */
 const HOLDING: Readonly<Partial<Record<Extract<Explanation, { readonly kind: "kept" }>["reason"], string>>> = {
   referenced: "refers to it",
-  "holds-others": "stays in it",
-  "holds-unowned": "stands in it and is nobody's",
+  "holds-others": "is kept below it",
+  "holds-unowned": "is below it and has no owner",
 };
 
 /** One explanation in a line. */
@@ -60,7 +60,7 @@ export function explanationText(each: Explanation): string {
     case "placed":
       return `> ${each.path}: ${placementText(each.insert)} (${each.service})`;
     case "taken":
-      return `@ ${each.path}: ${each.service} owns it from now on, as it is since revision ${String(each.since)}`;
+      return `@ ${each.path}: ${each.service} takes ownership; unchanged since revision ${String(each.since)}`;
     case "overrides":
       if (each.after === undefined)
         return `! ${each.path}: no longer ${each.requirement ?? valueText(each.before)}, ${each.service} overrides ${each.overridden}`;
@@ -75,9 +75,9 @@ export function explanationText(each: Explanation): string {
       return `- ${each.path} (${each.service}${existed})`;
     }
     case "swept":
-      return `- ${each.path}: owned by nobody, goes with ${each.with}`;
+      return `- ${each.path}: has no owner, deleted with ${each.with}`;
     case "case-ended":
-      return `- ${each.path}: the other case of a choice, ended by ${each.by}`;
+      return `- ${each.path}: deleted implicitly, because ${each.by} selects another case`;
     case "kept": {
       const keepers = [
         ...each.keepers.map(
@@ -89,7 +89,7 @@ export function explanationText(each: Explanation): string {
       const why = keepers.length === 0 ? each.reason : keepers.join("; ");
       const value = each.value === undefined ? "" : ` at ${valueText(each.value)}`;
       const setter = each.setBy === undefined ? "" : `; set by ${setByText(each.setBy)}`;
-      return `= ${each.path} stays${value}: ${why}${setter}`;
+      return `= ${each.path} is kept${value}: ${why}${setter}`;
     }
     case "missing":
       return each.found === undefined
@@ -120,7 +120,7 @@ function restoredText(each: Extract<Explanation, { readonly kind: "restored" }>)
     case "changed":
       return after === undefined ? `~ ${path} ${why}` : `~ ${path}: ${valueText(before)} -> ${valueText(after)} ${why}`;
     case "flag":
-      return `= ${path} stays, retained or not as at revision ${revision}`;
+      return `= ${path}: retained flag restored to revision ${revision}`;
   }
 }
 

@@ -20,13 +20,11 @@ const FINGERPRINT = /[">]secret [^\s:]+:[0-9a-f]{12}["<]/;
 export function addRead(program: Command, cli: CliRun): void {
   addVerb<ShowOptions>(program, cli, {
     usage: "show <device> [path]",
-    summary: "The desired configuration of a device, or the part of it at a path, now or as it was.",
+    summary: "Show a device's desired configuration, or the subtree at a path.",
     examples: ["tenure show r1", "tenure show r1 /ietf-interfaces:interfaces --as xml", "tenure show r1 --revision 7"],
     options: [
       ...atRevision(),
-      choice("--as <form>", "the goal file byte by byte, XML, or indented JSON", ["goal", "xml", "json"]).default(
-        "goal",
-      ),
+      choice("--as <form>", "canonical goal file, XML or JSON", ["goal", "xml", "json"]).default("goal"),
     ],
     run: async ({ session, args, options }) => {
       const device = argument(args, 0);
@@ -51,7 +49,7 @@ export function addRead(program: Command, cli: CliRun): void {
 
   addVerb(program, cli, {
     usage: "history [device] [path]",
-    summary: "Every version of one item, newest first; without arguments the newest revisions.",
+    summary: "List the versions of a data node, newest first. Without arguments, list recent revisions.",
     examples: ["tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"", "tenure history"],
     run: async ({ session, args }) => {
       const [device, path] = args;
@@ -67,7 +65,7 @@ export function addRead(program: Command, cli: CliRun): void {
         session.result(revisions, () => table(["revision", "time", "actor", "cause", "devices"], rows, "no revisions"));
         return ExitCode.ok;
       }
-      if (path === undefined) throw usageError("history of one item needs DEVICE and PATH");
+      if (path === undefined) throw usageError("the history of a node needs DEVICE and PATH");
       const lines = await session.api.get<readonly HistoryLine[]>(`/devices/${encodeURIComponent(device)}/history`, {
         path,
       });
@@ -83,7 +81,7 @@ export function addRead(program: Command, cli: CliRun): void {
 
   addVerb<AtRevisionOptions>(program, cli, {
     usage: "blame <device> [path]",
-    summary: "Who set each item, who owns it, who depends on it.",
+    summary: "Show the author, owners and dependants of each data node.",
     examples: ["tenure blame r1", "tenure blame r1 /ietf-interfaces:interfaces --revision 7"],
     options: atRevision(),
     run: async ({ session, args, options }) => {
@@ -109,8 +107,7 @@ export function addRead(program: Command, cli: CliRun): void {
 
   addVerb(program, cli, {
     usage: "diff <from> <to>",
-    summary:
-      "What differs in desired state between two revisions: items, owners and dependants, services, statuses, definitions.",
+    summary: "Compare desired state between two revisions: configuration, ownership, services and definitions.",
     examples: ["tenure diff 3 7", "tenure diff 7 3"],
     run: async ({ session, args }) => {
       const diff = await session.api.get<DiffView>("/diff", { from: revision(args, 0), to: revision(args, 1) });
@@ -121,7 +118,7 @@ export function addRead(program: Command, cli: CliRun): void {
 
   addVerb(program, cli, {
     usage: "check",
-    summary: "Verify the graph's invariants and that it says what the journal says.",
+    summary: "Check the graph's invariants and compare it with the journal.",
     examples: ["tenure check"],
     run: async ({ session }) => {
       const { findings } = await session.api.get<CheckView>("/check");
@@ -135,9 +132,9 @@ export function addRead(program: Command, cli: CliRun): void {
       if (findings.length === 0) return ExitCode.ok;
       throw new CliError({
         code: "check-failed",
-        message: `${findings.length} invariant(s) do not hold`,
+        message: `integrity checks failed: ${findings.length}`,
         remedy: findings.some(({ code }) => code.startsWith("document-"))
-          ? "bring the named documents back from a backup (its documents folder) before anything else; the graph cannot be rebuilt without them"
+          ? "copy the named documents from a backup's documents directory first; the graph cannot be rebuilt without them"
           : "stop Tenure and run: tenure graph rebuild",
       });
     },

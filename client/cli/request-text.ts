@@ -18,13 +18,14 @@ export const PROTOCOL_NAMES: Readonly<Record<ProtocolForm, string>> = {
 export function printRequests(session: Session, form: ProtocolForm, devices: readonly DeviceRequests[]): ExitCode {
   const protocol = PROTOCOL_NAMES[form];
   session.remark(
-    `the plan as it reads in ${protocol}, whatever the devices speak; secrets are fingerprints: to read, not to send`,
+    `The plan as ${protocol} requests, for reading only: secrets are redacted, and devices may use another protocol.`,
   );
   session.result(devices, () =>
     devices.map(({ name, requests }) => (form === "netconf" ? `<!-- ${name} -->\n` : "") + requests.join("")).join(""),
   );
   for (const { name, requests, wholeLists, problems } of devices) {
-    for (const problem of problems) session.remark(`${name}: ${protocol} cannot say this: ${findingLine(problem)}`);
+    for (const problem of problems)
+      session.remark(`${name}: ${protocol} cannot express this change: ${findingLine(problem)}`);
     for (const line of wholeListLines({ wholeLists })) session.remark(`${name}: ${line}`);
     if (problems.length === 0 && requests.length === 0) session.remark(`${name}: nothing would be sent`);
   }
@@ -33,5 +34,5 @@ export function printRequests(session: Session, form: ProtocolForm, devices: rea
 
 /** What a reader has to know of a list that is sent whole. */
 export function wholeListLines({ wholeLists }: Pick<ProtocolText, "wholeLists">): readonly string[] {
-  return wholeLists.map((path) => `${path} is set as a whole: gNMI has no words for a part of it`);
+  return wholeLists.map((path) => `${path} is set as a whole: gNMI cannot address a part of it`);
 }

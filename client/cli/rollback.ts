@@ -12,8 +12,7 @@ interface RollbackFlags extends ChangeFlags {
 export function addRollback(program: Command, cli: CliRun): void {
   addVerb<RollbackFlags>(program, cli, {
     usage: "rollback",
-    summary:
-      "Plan the return to a revision: configuration, links, instances and definitions as they were. Approved and applied like a put.",
+    summary: "Plan a return to the configuration, services and definitions of an earlier revision.",
     examples: [
       "tenure rollback --to 7 --preview",
       "tenure rollback --to 7",

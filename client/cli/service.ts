@@ -13,12 +13,11 @@ import { requirementText } from "../../services/ownership/list-order.ts";
 import { linesText } from "./output/terminal-text.ts";
 
 export function addService(program: Command, cli: CliRun): void {
-  const service = program.command("service").description("put, remove, pause, compile and show network services");
+  const service = program.command("service").description("Put, remove, pause, compile and show network services");
 
   addVerb<ChangeFlags & DirectoryOptions>(service, cli, {
     usage: "put <files...>",
-    summary:
-      "Compile definitions and instances and plan the change. Prints plan id and digest; nothing is applied before it is approved.",
+    summary: "Create or update services and show the plan. Nothing is applied until it is approved.",
     examples: [
       "tenure service put mtu.yaml",
       "tenure service put network/ --prune",
@@ -43,7 +42,7 @@ export function addService(program: Command, cli: CliRun): void {
 
   addVerb<ChangeFlags>(service, cli, {
     usage: "remove <name>",
-    summary: "Plan the removal of a service: only what no other service needs goes.",
+    summary: "Plan the removal of a service. Configuration that other services use is kept.",
     examples: ["tenure service remove mtu-core", "tenure service remove mtu-core --preview"],
     options: changeFlags(),
     run: async ({ session, args, options }) => {
@@ -53,11 +52,8 @@ export function addService(program: Command, cli: CliRun): void {
   });
 
   for (const [verb, summary] of [
-    [
-      "pause",
-      "Stop writes for a service, until it is resumed; imports and drift checks go on, and it can be put and planned.",
-    ],
-    ["resume", "Let writes for a service go on."],
+    ["pause", "Pause writes for a service. Imports, drift checks and planning continue."],
+    ["resume", "Resume writes for a service."],
   ] as const) {
     addVerb(service, cli, {
       usage: `${verb} <name>`,
@@ -75,7 +71,7 @@ export function addService(program: Command, cli: CliRun): void {
 
   addVerb<AtRevisionOptions>(service, cli, {
     usage: "list",
-    summary: "All service instances.",
+    summary: "List service instances.",
     examples: ["tenure service list", "tenure service list --revision 12"],
     options: atRevision(),
     run: async ({ session, options }) => {
@@ -102,7 +98,7 @@ export function addService(program: Command, cli: CliRun): void {
 
   addVerb<AtRevisionOptions>(service, cli, {
     usage: "show <name>",
-    summary: "Parameters, status, and every item that a service owns or depends on.",
+    summary: "Show a service's parameters, status and the nodes that it owns or depends on.",
     examples: ["tenure service show mtu-core", "tenure service show mtu-core --at 2030-01-31T12:00:00Z"],
     options: atRevision(),
     run: async ({ session, args, options }) => {

@@ -24,7 +24,7 @@ function statusText(status: StatusView): string {
   const { health } = status;
   const ui = health.temporal.ui === undefined ? "" : `, web UI ${health.temporal.ui}`;
   const parts = [
-    `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\ndata folder ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n`,
+    `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\ndata directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n`,
     table(
       ["device", "state", "sync"],
       status.devices.map((each) => [each.name, each.state, syncText(each.sync)]),
@@ -34,7 +34,7 @@ function statusText(status: StatusView): string {
   ];
   if (status.inconsistentServices.length > 0)
     parts.push(
-      `inconsistent services: ${status.inconsistentServices.join(", ")} (tenure service show NAME says why)\n`,
+      `inconsistent services: ${status.inconsistentServices.join(", ")} (for details: tenure service show NAME)\n`,
     );
   if (status.pausedServices.length > 0) parts.push(`paused services: ${status.pausedServices.join(", ")}\n`);
   for (const { device, type, message } of status.attention ?? [])

@@ -88,7 +88,7 @@ function accepted({ findings }: PlanSection): Changes {
     cause: drift.length === 0 ? undefined : "accepted drift",
     changes: drift.map(acceptedChange),
     notes: [
-      ...findings.filter((finding) => !isTouchedDrift(finding)).map(findingNote),
+      ...findings.flatMap((finding) => (isTouchedDrift(finding) ? [] : findingNote(finding))),
       ...(discards ? [warning("discards recorded changes that were never sent to the device.")] : []),
     ],
   };

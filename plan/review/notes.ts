@@ -22,10 +22,10 @@ const UNVERIFIABLE = {
   "trimmed-default": "the device omits defaults, and this one selects a case",
 } as const;
 
-export function findingNote(finding: Finding): Note {
+export function findingNote(finding: Finding, pathText: (path: string) => string = pathWords): Note {
   if (finding.kind === "reference-cycle")
-    return note(`Sent in one edit because they refer to each other: ${finding.paths.map(pathWords).join(", ")}`);
-  const path = pathWords(finding.path);
+    return note(`Sent in one edit because they refer to each other: ${finding.paths.map(pathText).join(", ")}`);
+  const path = pathText(finding.path);
   switch (finding.kind) {
     case "explicitness": {
       const side = finding.desired === "set" ? "in the desired configuration" : "on the device";

@@ -15,7 +15,9 @@ export async function commandLines(tenure: Installation, words: readonly string[
       .flatMap(flagLines)
       .map((flag) => `${command} ${flag}`),
   ];
-  for (const entry of entries("Commands")) {
+  // The top level lists its commands under several headings.
+  const headings = words.length > 0 ? ["Commands"] : (text.match(/^(?!Options)\S.*(?=:$)/gmu) ?? []);
+  for (const entry of headings.flatMap(entries)) {
     const [name = ""] = entry.split(/[ |]/u);
     if (name !== "help") lines.push(...(await commandLines(tenure, [...words, name])));
   }

@@ -1,4 +1,5 @@
 import { runCli } from "../../client/cli/main.ts";
+import type { Terminal } from "../../client/cli/terminal.ts";
 
 export interface CliOutcome {
   readonly code: number;
@@ -6,10 +7,11 @@ export interface CliOutcome {
   readonly err: string;
 }
 
-/** One `tenure` command line in this process; neither stream is a terminal. */
+/** One `tenure` command line in this process; by default neither stream is a terminal. */
 export async function runInProcess(
   argv: readonly string[],
   environment: Readonly<Record<string, string>>,
+  terminal: Partial<Terminal> = {},
 ): Promise<CliOutcome> {
   let out = "";
   let err = "";
@@ -23,6 +25,7 @@ export async function runInProcess(
     environment,
     outIsTerminal: false,
     errIsTerminal: false,
+    ...terminal,
   });
   return { code, out, err };
 }

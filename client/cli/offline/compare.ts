@@ -50,8 +50,8 @@ export function addCompare(program: Command, cli: CliRun): void {
   addVerb<CompareOptions>(program, cli, {
     usage: "compare <desired> <observed>",
     summary:
-      "What has to change so that the observed configuration becomes the desired one, in an order that is safe step by " +
-      "step. Both files are XML or JSON, goal files too; one may be -, standard input. Exit code 3: they differ.",
+      "List the operations that turn the observed configuration into the desired one, in execution order. " +
+      "Files are XML, JSON or goal files; - is standard input. Exit code 3 if they differ.",
     examples: [
       "tenure compare --yang ./models desired.json running.xml",
       "tenure show r1 | tenure compare --yang ./models - running.xml",
@@ -67,7 +67,7 @@ export function addCompare(program: Command, cli: CliRun): void {
       choice("--defaults <mode>", "how the server reported defaults in OBSERVED (RFC 6243)", DEFAULTS).default(
         "explicit",
       ),
-      choice("--as <form>", "one JSON object an operation, or what a protocol would send", [
+      choice("--as <form>", "one JSON object per operation, or the requests of a protocol", [
         "ops",
         ...PROTOCOL_FORMS,
       ]).default("ops"),
@@ -101,7 +101,7 @@ export function addCompare(program: Command, cli: CliRun): void {
         printRequests(session, shown, options.as, { observed, operations: sendable(clear, shown), patchId: "compare" });
       const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
-      for (const finding of shown.findings) session.remark(findingNote(finding).text);
+      for (const finding of shown.findings) session.remark(findingNote(finding, (path) => path).text);
       return differs ? ExitCode.drift : ExitCode.ok;
     },
   });
@@ -163,7 +163,7 @@ function compareFiles(
   };
 }
 
-const UNKNOWN = ", but for what cannot be compared";
+const UNKNOWN = ", but some nodes cannot be compared";
 
 function isAllKnown({ findings }: Compared): boolean {
   return findings.every(({ kind }) => kind !== "unverifiable" && kind !== "unmanaged");
@@ -177,8 +177,8 @@ function sendable(clear: Compared, shown: Compared): readonly Operation[] {
   const unknown = new Set(shown.findings.flatMap((each) => (each.kind === "unverifiable" ? [each.path] : [])));
   const operations = clear.operations.filter((operation) => !unknown.has(operationPath(operation)));
   for (const { path } of sentSecrets(operations)) {
-    const message = `of the secret at ${path} only the fingerprint is known, which no request can carry`;
-    const remedy = "put the text in its place; or leave --as out, to see the differences";
+    const message = `the secret at ${path} is redacted, so no request can be written`;
+    const remedy = "supply the secret's value, or omit --as to list the differences";
     throw new CliError({ code: "not-expressible", message, remedy });
   }
   return operations;
@@ -197,12 +197,13 @@ function printOperations(session: Session, { operations, findings }: Compared): 
 function printRequests(session: Session, shown: Compared, form: ProtocolForm, planned: PlannedOperations): void {
   const written = writeInProtocol(form, planned);
   if (written.kind === "error") {
-    const message = `${PROTOCOL_NAMES[form]} has no words for this`;
+    const message = `${PROTOCOL_NAMES[form]} cannot express this change`;
     throw new CliError({ code: "not-expressible", message, diagnostics: written.diagnostics });
   }
   const { requests, wholeLists } = written.value;
   const operations = shown.operations.map(operationToLine);
   session.result({ operations, findings: shown.findings, requests, wholeLists }, () => requests.join(""));
-  if (JSON.stringify(operations).includes('"keyId":"this-run"')) session.remark("secrets stand in clear in it");
+  if (JSON.stringify(operations).includes('"keyId":"this-run"'))
+    session.remark("warning: the output contains secrets in clear text");
   for (const line of wholeListLines(written.value)) session.remark(line);
 }

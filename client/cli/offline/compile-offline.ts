@@ -302,12 +302,12 @@ function textOf({ devices, services }: CompiledServices, refusedBy: string | und
     const changes = explanations.map(explanationText);
     lines.push(
       ...(changes.length === 0
-        ? ["  changes nothing of the base"]
+        ? ["  no changes to the base configuration"]
         : ["  changes", ...changes.map((each) => `    ${each}`)]),
     );
     if (findings.length > 0) lines.push("  breaks", ...findings.map((each) => `    ${findingLine(each)}`));
   }
-  if (services.length === 0) lines.push("no instances: the definitions are right as far as can be told without one");
+  if (services.length === 0) lines.push("no instances: the definitions are valid, but their rules were not evaluated");
   if (refusedBy !== undefined) lines.push("", `refused by validation policy ${refusedBy}`);
   return lines.map((line) => `${line}\n`).join("");
 }

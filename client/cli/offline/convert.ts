@@ -43,19 +43,19 @@ export function addConvert(program: Command, cli: CliRun): void {
       moduleOption(),
       featuresOption(),
       capabilitiesOption(),
-      choice("--from <format>", "how the file is written; without it the file's first character tells", DATA_FORMATS),
-      choice("--to <format>", "how to write it; goal leaves out state and defaults", [
+      choice("--from <format>", "input format (default: detected)", DATA_FORMATS),
+      choice("--to <format>", "output format; goal omits state data and defaults", [
         ...DATA_FORMATS,
         "goal",
       ]).makeOptionMandatory(),
       choice(
         "--envelope <element>",
-        "with --to xml, what stands around the data (default: none for one top-level node, data for more)",
+        "with --to xml: the enclosing element (default: none for one top-level node, otherwise data)",
         ENVELOPES,
       ),
     ],
     run: async ({ session, args, options }) => {
-      if (options.envelope !== undefined && options.to !== "xml") throw usageError("--envelope goes with --to xml");
+      if (options.envelope !== undefined && options.to !== "xml") throw usageError("--envelope requires --to xml");
       const profile = await chosenProfile(options);
       const file = await readDeviceFile(argument(args, 0), profile);
       const schema = await loadSchema(session, options);
@@ -65,7 +65,7 @@ export function addConvert(program: Command, cli: CliRun): void {
       const text = written(tree, options, file.name);
       if (read.kind === "ok") reportWarnings(session, [...read.warnings, ...scopeWarnings(tree)]);
       const secrets = countSecrets(tree, profile);
-      if (secrets > 0) session.remark(`${String(secrets)} secret(s) stand in clear in it`);
+      if (secrets > 0) session.remark(`warning: the output contains secrets in clear text (${String(secrets)})`);
       // A goal is the bytes that a digest is of; only a reader gets a final newline.
       if (options.to === "goal" && session.form === "text") {
         printDocument(session.terminal, text);

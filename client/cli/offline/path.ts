@@ -28,8 +28,8 @@ export function addPath(program: Command, cli: CliRun): void {
   addVerb<PathOptions>(program, cli, {
     usage: "path <path>",
     summary:
-      "Write the path of one instance in the words of another protocol. Every key must be there; a path that means " +
-      "several nodes is refused.",
+      "Convert an instance path between XPath, RESTCONF and gNMI. The path must have " +
+      "all list keys and no wildcards.",
     examples: [
       "tenure path --yang ./models --from instance --to restconf \"/ietf-interfaces:interfaces/interface[name='eth0/1']\"",
       "tenure path --yang ./models --from gnmi --to xpath '/interfaces/interface[name=eth0]/config/mtu'",
@@ -42,7 +42,7 @@ export function addPath(program: Command, cli: CliRun): void {
       featuresOption(),
       capabilitiesOption(),
       choice("--from <form>", "how the path is written; instance includes short paths", PATH_FORMS).default("instance"),
-      choice("--to <form>", "how to write it", PATH_FORMS).makeOptionMandatory(),
+      choice("--to <form>", "output format", PATH_FORMS).makeOptionMandatory(),
     ],
     run: async ({ session, args, options }) => {
       const text = argument(args, 0);
@@ -82,7 +82,7 @@ export function addPath(program: Command, cli: CliRun): void {
 }
 
 function refused(diagnostics: readonly Diagnostic[], form: PathForm): CliError {
-  return new CliError({ code: "invalid-path", message: `not a path of one instance (${form})`, diagnostics });
+  return new CliError({ code: "invalid-path", message: `invalid ${form} path`, diagnostics });
 }
 
 /** The place in the text that was given instead of the text. */

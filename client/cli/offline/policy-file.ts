@@ -10,7 +10,7 @@ export async function readPolicyFile(path: string): Promise<ValidationPolicy> {
   if (policy.kind === "ok") return policy.value;
   throw new CliError({
     code: "invalid-policy",
-    message: `${name} is no validation policy`,
+    message: `invalid validation policy: ${name}`,
     diagnostics: policy.diagnostics,
   });
 }

@@ -16,16 +16,10 @@ export interface SchemaOptions extends ModuleOptions {
 }
 
 export const yangOption = (): Option =>
-  option(
-    "--yang <dir>",
-    "the folder with the YANG modules, looked through with all folders in it",
-  ).makeOptionMandatory();
+  option("--yang <dir>", "directory of YANG modules, searched recursively").makeOptionMandatory();
 
 export const moduleOption = (): Option =>
-  repeated(
-    "--module <name>",
-    "implement this module, NAME or NAME@REVISION; again for more (default: all in the folder)",
-  );
+  repeated("--module <name>", "implement this module, NAME or NAME@REVISION; repeatable (default: all)");
 
 /** As pyang has it: a module that is not named supports all of its features. */
 export const featuresOption = (): Option =>

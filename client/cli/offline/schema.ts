@@ -50,7 +50,7 @@ export async function loadYang(folder: string, given: ModuleOptions, mode: "stri
 export function moduleSelector(text: string): ModuleSelector {
   const at = text.indexOf("@");
   if (at < 0) return { name: text };
-  if (at === 0 || at === text.length - 1) throw usageError(`${text} is no module: write NAME or NAME@REVISION`);
+  if (at === 0 || at === text.length - 1) throw usageError(`invalid module ${text}: expected NAME or NAME@REVISION`);
   return { name: text.slice(0, at), revision: text.slice(at + 1) };
 }
 

@@ -13,8 +13,8 @@ export function addServiceCompile(service: Command, cli: CliRun): void {
   addVerb<ServiceCompileOptions>(service, cli, {
     usage: "compile <files...>",
     summary:
-      "Compile definitions and instances without a server: what every instance yields on its targets, by which rule, and " +
-      "what it changes there. Every target is taken to have the modules of --yang and the configuration of --base. " +
+      "Compile services without a server, and list each rule's data nodes and changes. " +
+      "Every target gets the modules of --yang and the configuration of --base. " +
       "Exit code 1: the submission would be refused.",
     examples: [
       "tenure service compile --yang examples/yang --base examples/base/two-ports.xml examples/services/trunks.yaml",
@@ -28,9 +28,9 @@ export function addServiceCompile(service: Command, cli: CliRun): void {
       featuresOption(),
       capabilitiesOption(),
       ...metadataOptions(),
-      option("--base <file>", "the configuration that the targets have; without it they have none"),
-      choice("--from <format>", "how the base is written; without it its first character tells", BASE_FORMATS),
-      option("--policy <file>", "a validation policy: its errors refuse, as they would on the pipeline"),
+      option("--base <file>", "initial configuration of the targets (default: empty)"),
+      choice("--from <format>", "format of the base (default: detected)", BASE_FORMATS),
+      option("--policy <file>", "validation policy file; its errors refuse the change"),
     ],
     run: async ({ session, args, options }) => {
       const { compileOffline } = await import("./compile-offline.ts");

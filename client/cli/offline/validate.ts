@@ -40,7 +40,7 @@ export function addValidate(program: Command, cli: CliRun): void {
     usage: "validate <file>",
     summary:
       "Check a whole configuration against its modules: names, types, keys, mandatory, choices, counts, unique, " +
-      "references, when and must. FILE - is standard input. Exit code 1: something is wrong.",
+      "references, when and must. FILE - is standard input. Exit code 1 if it is invalid.",
     examples: [
       "tenure validate --yang ./models running.xml",
       "tenure validate --yang ./models --module ietf-interfaces --json - < config.json",
@@ -52,15 +52,10 @@ export function addValidate(program: Command, cli: CliRun): void {
       moduleOption(),
       featuresOption(),
       capabilitiesOption(),
-      choice("--from <format>", "how the file is written; without it the file's first character tells", DATA_FORMATS),
-      choice("--nodes <which>", "config leaves state data alone; all holds it to its constraints too", [
-        "config",
-        "all",
-      ]).default("config"),
+      choice("--from <format>", "input format (default: detected)", DATA_FORMATS),
+      choice("--nodes <which>", "config ignores state data; all validates it too", ["config", "all"]).default("config"),
       option("--policy <file>", "a validation policy: severities, and exemptions with their reasons"),
-      choice("--fail-on <severity>", "the least severity that makes the exit code 1", ["warning", "error"]).default(
-        "warning",
-      ),
+      choice("--fail-on <severity>", "lowest severity that gives exit code 1", ["warning", "error"]).default("warning"),
     ],
     run: async ({ session, args, options }) => {
       const profile = await chosenProfile(options);
@@ -94,7 +89,7 @@ function reportText(name: string, { findings, exempted, ignored, unused, constra
   const lines = [
     ...findings.map(findingLine),
     ...exempted.map(({ finding, reason }) => `exempted (${reason}): ${findingLine(finding)}`),
-    ...unused.map(({ reason }) => `no finding needs this exemption any more: ${reason}`),
+    ...unused.map(({ reason }) => `unused exemption: ${reason}`),
     `${name}: ${counts.join(", ")}`,
   ];
   return lines.map((line) => `${line}\n`).join("");

@@ -18,11 +18,11 @@ interface CheckOptions extends ModuleOptions {
 }
 
 export function addYang(program: Command, cli: CliRun): void {
-  const yang = program.command("yang").description("check YANG modules and draw their trees");
+  const yang = program.command("yang").description("Check YANG modules and draw their trees");
 
   addVerb<CheckOptions>(yang, cli, {
     usage: "check <dir>",
-    summary: "Compile the modules of a folder and say everything that is wrong with them, with file, line and column.",
+    summary: "Compile the modules in a directory and report every error with file, line and column.",
     examples: [
       "tenure yang check ./models",
       "tenure yang check ./models --module ietf-ip --json",
@@ -33,7 +33,7 @@ export function addYang(program: Command, cli: CliRun): void {
       featuresOption(),
       capabilitiesOption(),
       option("--tolerant", "report mistakes as warnings and continue, as every other command does"),
-      option("--profile <file>", "a device profile: warn of what it names and the modules do not have"),
+      option("--profile <file>", "device profile: warn about its paths that the modules lack"),
     ],
     run: async ({ session, args, options }) => {
       const folder = argument(args, 0);

@@ -37,17 +37,18 @@ export function addCompile(site: Command, cli: CliRun, name: "compile" | "buildf
     options: [
       option("--services <file>", "domains, bundles and services").makeOptionMandatory(),
       option("--roles <file>", "roles and the hosts that hold them").makeOptionMandatory(),
-      option("--writers <file>", "who writes which launchd labels").makeOptionMandatory(),
-      option("--host <name>", "the host, as the site model calls it").makeOptionMandatory(),
-      choice("--platform <platform>", "what the host runs; only macos is settled", PLATFORMS).makeOptionMandatory(),
+      option("--writers <file>", "owners of launchd labels").makeOptionMandatory(),
+      option("--host <name>", "host name in the site model").makeOptionMandatory(),
+      choice(
+        "--platform <platform>",
+        "the host's operating system; only macos is supported",
+        PLATFORMS,
+      ).makeOptionMandatory(),
       option("--host-key <key>", "the host's public key, ed25519: and 64 hexadecimal digits").makeOptionMandatory(),
-      option("--device-trust <file>", "the domain device-trust, copied as it stands").makeOptionMandatory(),
-      option("--tendcf <dir>", "a checkout of the tendcf contract, whose schemas decide; else TENDCF_DIR"),
-      option(
-        "--project",
-        "print what the host would read instead of the goal, as the contract's own projector has it (needs the contract)",
-      ),
-      option("--out <file>", "write the goal file there instead"),
+      option("--device-trust <file>", "the device-trust domain, copied unchanged").makeOptionMandatory(),
+      option("--tendcf <dir>", "checkout of the tendcf contract to validate against (default: TENDCF_DIR)"),
+      option("--project", "print the host's view of the goal, using the contract's projector"),
+      option("--out <file>", "write the goal to this file"),
     ],
     run: ({ session, options }) =>
       orUnreadable(session, async () => {

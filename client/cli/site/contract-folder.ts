@@ -13,6 +13,6 @@ export async function readContractFolder(folder: string): Promise<ContractSchema
   const files = names.filter((name) => name.endsWith(".schema.json")).sort();
   const read = readContractSchemas(await Promise.all(files.map((name) => readTextFile(join(schemas, name)))));
   if (read.kind === "ok") return read.value;
-  const message = `${folder} is no usable checkout of the tendcf contract`;
+  const message = `${folder} is not a usable checkout of the tendcf contract`;
   throw new CliError({ code: "site-contract", message, diagnostics: read.diagnostics });
 }

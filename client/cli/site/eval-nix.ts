@@ -17,14 +17,12 @@ export function addEvalNix(site: Command, cli: CliRun): void {
   addVerb<EvalOptions>(site, cli, {
     usage: "eval-nix <file>",
     summary:
-      "Evaluate a site model that is written in Nix and print it as JSON. Nix has to be installed. Exit code 1: Nix refuses it, 2: no Nix, no file.",
+      "Evaluate a Nix site model and print it as JSON. Exit code 1 if evaluation fails, 2 if Nix or the file is missing.",
     examples: [
       "tenure site eval-nix examples/site/site.nix",
       "tenure site eval-nix site.nix --part services > services.json",
     ],
-    options: [
-      choice("--part <part>", "only this attribute, as compile takes it", ["services", "roles", "launchd-writers"]),
-    ],
+    options: [choice("--part <part>", "evaluate only this attribute", ["services", "roles", "launchd-writers"])],
     run: ({ session, args, options }) =>
       orUnreadable(session, async () => {
         const model = await evaluate(session, argument(args, 0), options);
@@ -52,5 +50,8 @@ async function evaluate({ terminal }: Session, name: string, { part }: EvalOptio
       message: `${name} cannot be evaluated: Nix is not installed (there is no nix-instantiate on PATH)`,
       remedy: "install Nix, or write the site model in YAML",
     });
-  throw new CliError({ code: "refused", message: `Nix refuses ${name}:\n${err.trim()}` });
+  throw new CliError({
+    code: "refused",
+    message: `Nix cannot evaluate ${name}: ${err.trim().replaceAll(/\s*\n\s*/gu, " ")}`,
+  });
 }

@@ -13,8 +13,7 @@ import { presentPlan } from "../plan/new-plan.ts";
 export function addExported(site: Command, cli: CliRun): void {
   addVerb(site, cli, {
     usage: "put <host> <file>",
-    summary:
-      "Plan that a host gets this goal file: compared with the one that it may fetch now, approved like any plan. - is standard input.",
+    summary: "Plan a new goal file for a host. FILE - is standard input.",
     examples: ["tenure site put studio studio.json"],
     run: async ({ session, args }) => {
       const { text: goal } = await readTextFile(argument(args, 1));
@@ -27,7 +26,7 @@ export function addExported(site: Command, cli: CliRun): void {
 
   addVerb(site, cli, {
     usage: "list",
-    summary: "The hosts with a goal file that was approved for them to fetch.",
+    summary: "List hosts that have an approved goal file.",
     examples: ["tenure site list"],
     run: async ({ session }) => {
       const hosts = await session.api.get<readonly HostView[]>("/hosts");
@@ -41,10 +40,9 @@ export function addExported(site: Command, cli: CliRun): void {
 
   addVerb<{ readonly out?: string }>(site, cli, {
     usage: "export <host>",
-    summary:
-      "The approved goal file of a host, to the last byte. Whether the host takes it is for its own owner to say.",
+    summary: "Print the approved goal file of a host, byte for byte.",
     examples: ["tenure site export studio --out studio.json"],
-    options: [option("--out <file>", "write it there instead of to standard output")],
+    options: [option("--out <file>", "write it to this file")],
     run: async ({ session, args, options }) => {
       const host = argument(args, 0);
       const text = await session.api.getText(`/hosts/${encodeURIComponent(host)}/goal`);

@@ -6,9 +6,7 @@ import { addExported } from "./exported.ts";
 
 /** Verbs about hosts instead of devices. Compiling needs no server; what is approved and exported does. */
 export function addSite(program: Command, cli: CliRun): void {
-  const site = program
-    .command("site")
-    .description("compile goal files of hosts from a site model, have them approved, and export them");
+  const site = program.command("site").description("Compile, approve and export goal files of hosts");
   addCompile(site, cli, "compile");
   addCompile(site, cli, "buildfile");
   addEvalNix(site, cli);

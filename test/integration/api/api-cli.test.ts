@@ -175,16 +175,16 @@ describe("import and drift", () => {
     });
     expect(await found).toMatchObject({ code: 1 });
     expect((await found).out).toMatch(
-      /r1 +not recorded +9 items, 2 changed, 1 removed; affects mtu\n.*wrong password \[AuthenticationFailed\]\n/,
+      /r1 +not recorded +9 nodes, 2 changed, 1 removed; affects mtu\n.*wrong password \[AuthenticationFailed\]\n/,
     );
     expect((await found).out).toContain(
       [
-        "r1: what would change",
+        "r1: changes to desired state",
         `  - ${mtu}: was 9000`,
-        "  and 2 more; --json names the report that has them",
-        "r1: what services require",
+        "  and 2 more; --json gives the digest of the full report",
+        "r1: unmet service requirements",
         `  disappeared ${mtu}, required 9000: affects mtu, lan`,
-        "r1: what is gone and no service requires",
+        "r1: deleted nodes that no service requires",
         `  not-deployed ${note}`,
         "r1: services",
         "  mtu becomes inconsistent",
@@ -204,11 +204,11 @@ describe("import and drift", () => {
       ],
     });
     expect(await recorded).toMatchObject({ code: 0 });
-    expect((await recorded).out).toMatch(/r1 +revision 1 +9 items/);
+    expect((await recorded).out).toMatch(/r1 +revision 1 +9 nodes/);
     expect((await recorded).out).toContain(
-      `r1: what services require\n  disappeared ${mtu}, required 9000: affects mtu, lan\n`,
+      `r1: unmet service requirements\n  disappeared ${mtu}, required 9000: affects mtu, lan\n`,
     );
-    expect((await recorded).out).not.toContain("what would change");
+    expect((await recorded).out).not.toContain("changes to desired state");
   });
 });
 
@@ -272,7 +272,7 @@ describe("services", () => {
     );
     const preview = api.cli("service", "remove", "mtu", "--preview");
     await endRun(api, { proposal });
-    expect((await preview).out).toContain(`= ${MTU_PATH} stays at 9000: other depends on it; set by service mtu`);
+    expect((await preview).out).toContain(`= ${MTU_PATH} is kept at 9000: other depends on it; set by service mtu`);
     expect((await preview).out).toContain("device r1\n");
     const record = api.cli("service", "remove", "mtu", "--record", "--json");
     await expect.poll(() => api.temporal.started.length).toBe(2);
@@ -290,7 +290,7 @@ describe("services", () => {
     await endRun(api, { proposal });
     expect(await again).toMatchObject({
       code: 0,
-      out: "desired state says all of this already; nothing was recorded\n",
+      out: "No changes. Desired state already matches; nothing was recorded\n",
     });
   });
 });
@@ -313,7 +313,7 @@ describe("plans", () => {
     });
     const netconf = await api.cli("plan", "show", PLAN, "--as", "netconf");
     expect(netconf.out).toMatch(/^<!-- r1 -->\n<config /);
-    expect(netconf.err).toContain("as it reads in NETCONF, whatever the devices speak");
+    expect(netconf.err).toContain("as NETCONF requests, for reading only");
     const patch = await api.cli("plan", "show", PLAN, "--as", "restconf");
     expect(JSON.parse(patch.out)).toMatchObject({ "ietf-yang-patch:yang-patch": { "patch-id": `${PLAN}/r1` } });
     expect(json(await api.cli("plan", "show", PLAN, "--as", "gnmi", "--json"))).toMatchObject([{ name: "r1" }]);
@@ -376,7 +376,7 @@ describe("plans", () => {
     await move(state);
     const ended = await approved;
     expect(ended.code).toBe(code);
-    expect(ended.out).toContain(`plan ${PLAN} is ${state}`);
+    expect(ended.out).toContain(`Plan ${PLAN} is ${state}`);
     expect(ended.out).toContain(`device r1: ${kind}`);
     expect(ended.err).toContain("author-may-approve");
   });
@@ -393,7 +393,7 @@ describe("plans", () => {
       err: "",
     });
     expect((await api.cli("plan", "approve", PLAN, "--digest", digest, "--no-wait")).out).toBe(
-      `plan ${PLAN} is applying\n`,
+      `Plan ${PLAN} is applying.\n`,
     );
     api.temporal.answer = () => ({ kind: "rejected", code: "wrong-digest", message: "another digest" });
     const refused = await api.cli("plan", "approve", PLAN, "--digest", sha256("x"));
@@ -425,7 +425,7 @@ describe("plans", () => {
     const progress = "1 of 2 approvals (tester); still needed: 1 of group core";
     expect(await api.cli("plan", "approve", PLAN, "--digest", digest)).toMatchObject({
       code: 0,
-      out: `plan ${PLAN} is waiting, waits for ${progress}\n`,
+      out: `Plan ${PLAN} is waiting: ${progress}.\n`,
     });
     expect(await shown()).toEqual([progress, progress, progress]);
     expect((await api.cli("plan", "show", PLAN)).out).toMatch(/^approval \(approve\) by tester at /m);
@@ -463,7 +463,7 @@ describe("plans", () => {
     };
     const watched = await api.cli("plan", "watch", PLAN);
     expect(looks).toBe(3);
-    expect(watched.err.match(/commitRevision fails and is tried again: only 1 bytes are free\n/gu)).toHaveLength(1);
+    expect(watched.err.match(/commitRevision failed, retrying: only 1 bytes are free\n/gu)).toHaveLength(1);
   });
 
   test("create makes a drift plan and can save it", async () => {

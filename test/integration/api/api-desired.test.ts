@@ -286,6 +286,6 @@ test("a check that finds a document gone says what brings it back, and that a re
   rmSync(join(api.store.paths.documents, digest.slice(0, 2), digest.slice(2)));
   const { code, out, err } = await api.cli("check");
   expect([code, out]).toEqual([1, expect.stringContaining(`document-missing  ${digest}`)]);
-  expect(err).toContain("bring the named documents back from a backup");
+  expect(err).toContain("copy the named documents from a backup");
   expect(err).not.toContain("tenure graph rebuild");
 });

@@ -121,7 +121,7 @@ describe("devices that were renamed or removed", () => {
     await importDevice(api.store, { id: "d-bbbbbbbb", name: "r2" });
     expect(await api.cli("device", "rename", "r1", "core-1")).toMatchObject({
       code: 0,
-      out: "device r1 is called core-1 now\n",
+      out: "renamed device r1 to core-1\n",
     });
     expect((await api.store.device(R1.id))?.formerNames).toEqual(["r1"]);
     expect((await api.cli("show", "r1", "--revision", "1")).out).toBe(renderGoal(labTree(BEFORE)));

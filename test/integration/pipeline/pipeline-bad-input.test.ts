@@ -244,10 +244,8 @@ describe.concurrent("an import", () => {
     const view = await site.submit(both, { policy: "per-device" });
     if (view.kind !== "planned") throw new Error(view.kind);
     const { out } = await runInProcess(["plan", "show", view.plan.plan], { TENURE_HOME: site.folder });
-    expect(out).toContain(
-      "\nq2 could not be read: nothing is sent to it, and its desired state changes all the same\n",
-    );
-    expect(out).toContain("\ndefinitions\n  + mtu-each 1\n");
+    expect(out).toContain("\nWarning: q2: could not be read. Desired state changes, but nothing is sent.\n");
+    expect(out).toContain("\nServices\n  + definition mtu-each 1\n");
   });
 
   test("an unreachable device makes an all-or-nothing plan fail with its name", async () => {

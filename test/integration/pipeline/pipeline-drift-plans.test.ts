@@ -127,8 +127,8 @@ test("a plan is saved, read without a server, and approved by the digest that th
   expect(await tenure("plan", "create", "--device", "f1", "--out", file)).toMatchObject({ code: 0 });
   const elsewhere = (...args: readonly string[]) => runInProcess(args, { TENURE_HOME: "/nonexistent" });
   const { out } = await elsewhere("plan", "show", file);
-  expect(out).toContain(`- ${mtuPath()}: 1400  (then 1500 by default)`);
-  const [, approve = ""] = /^approve it: tenure (.*)$/mu.exec(out) ?? [];
+  expect(out).toMatch(/- +mtu 1400 +\(reverts to default 1500\)/u);
+  const [, approve = ""] = /^To approve:\n +tenure (.*)$/mu.exec(out) ?? [];
 
   writeFileSync(`${file}.changed`, readFileSync(file, "utf8").replace("1400", "1401"));
   const changed = await elsewhere("plan", "show", `${file}.changed`);

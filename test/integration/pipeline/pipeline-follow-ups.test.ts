@@ -110,7 +110,7 @@ test.concurrent("cases 158, 159: a plan overtaken by another says so, unless it 
   await site.apply(first);
 
   const { out } = await tenure("plan", "show", doomed.plan);
-  expect(out).toContain(`it is stale and will be refused: c1 was changed by plan ${first.plan}`);
+  expect(out).toContain(`the plan is stale and will be refused: c1 was changed by plan ${first.plan}`);
   expect(out).not.toContain("plan approve");
   expect((await tenure("plan", "list")).out).toMatch(new RegExp(`${doomed.plan} +waiting \\(stale\\)`, "u"));
   const refused = await approve(doomed);
@@ -203,9 +203,9 @@ test.concurrent("management access on a direct device is changed only with an ex
   expect(failureOf(await site.submit(jumbo("h", ["h1"]))).message).toMatch(/^h1: .*--allow-management-path/u);
   const plan = await site.put(jumbo("h", ["h1"]), { managementPath: "allow" });
   const { out } = await tenure("plan", "show", plan.plan);
-  expect(out).toContain("netconf, commit class direct (no automatic rollback)");
+  expect(out).toContain("netconf, commit class direct");
   expect(out).toContain("Warning: h1: no automatic rollback");
   expect((await approve(plan, "--at", "+2h", "--until", "+3h")).out).toContain(
-    "held, waits for the maintenance window from",
+    "held, waiting for the maintenance window from",
   );
 });

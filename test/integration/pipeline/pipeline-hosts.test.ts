@@ -67,7 +67,7 @@ test("a plan says what differs from the exported file, and is stale once that is
   expect(await approve("bob", await put("desk", first))).toMatchObject({ code: 0 });
   const [port, user] = [await put("desk", otherPort), await put("desk", otherUser)];
   const shown = (await as("bob", "plan", "show", port.plan)).out;
-  expect(shown).toContain("goal file for host desk to fetch, in place of ");
+  expect(shown).toMatch(/Replaces goal file [0-9a-f]{64} of host desk/u);
   expect(shown).toContain(
     '~ /domains/supervision/entries/service/net.harbour.web/command: ["/usr/local/bin/webd","--port","8080"] -> ["/usr/local/bin/webd","--port","443"]',
   );

@@ -197,7 +197,7 @@ describe.concurrent("the pipeline", () => {
     const shown = (...more: readonly string[]) =>
       runInProcess(["plan", "show", accept.plan, ...more], { TENURE_HOME: site.folder, TENURE_ACTOR: "alice" });
     expect((await shown()).out).toContain(
-      `services\n  uplink becomes inconsistent\n    contradicted: d1 ${mtuPath()}: required 9000, found 1300\n`,
+      "service uplink becomes inconsistent (d1: requires interfaces interface eth0 mtu 9000, finds 1300)",
     );
     const because = [{ device: "d1", path: mtuPath(), reason: "contradicted", required: 9000, found: 1300 }];
     expect(JSON.parse((await shown("--json")).out)).toMatchObject({

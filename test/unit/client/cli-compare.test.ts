@@ -111,7 +111,7 @@ describe("compare", () => {
       },
     });
     const gnmi = await compare(...pair, "--as", "gnmi");
-    expect(gnmi.err).toBe("/lab-rules:rules/rule is set as a whole: gNMI has no words for a part of it\n");
+    expect(gnmi.err).toBe("/lab-rules:rules/rule is set as a whole: gNMI cannot address a part of it\n");
     expect(JSON.parse(gnmi.out)).toEqual({
       replace: [{ path: "/rules", val: { "lab-rules:rule": [{ name: "c" }, { name: "a" }, { name: "b" }] } }],
     });

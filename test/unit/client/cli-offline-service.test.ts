@@ -68,7 +68,7 @@ describe("what the instances yield", () => {
       "  changes",
       "",
       "  + /lab-net:net/uplink: e0 (core)",
-      "  @ /lab-net:net/port[name='e0']: core owns it from now on, as it is since revision 1",
+      "  @ /lab-net:net/port[name='e0']: core takes ownership; unchanged since revision 1",
       "  ~ /lab-net:net/port[name='e0']/mtu: 1500 -> 9000 (core)",
     ]);
     expect(out).toContain("device r2\n");

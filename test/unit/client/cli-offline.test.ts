@@ -445,7 +445,7 @@ describe("validate", () => {
     expect(code).toBe(1);
     expect(out).toMatch(/mtu: error: 1000 is no MTU here/);
     expect(out).toMatch(/^exempted \(built next week\): \/lab-net:net\/uplink: /m);
-    expect(out).toContain("no finding needs this exemption any more: long gone\n");
+    expect(out).toContain("unused exemption: long gone\n");
     expect(out).toMatch(/broken\.xml: 1 error, 0 warnings, 1 exempted, 1 ignored\n$/);
   });
 
@@ -548,14 +548,14 @@ test.each([
     code: 1,
     body: {
       code: "unreadable",
-      message: expect.stringMatching(/missing.*: there is no such file or folder$/) as unknown,
+      message: expect.stringMatching(/missing.*: no such file or directory$/) as unknown,
     },
   });
 });
 
 test("a folder for a file, and a file for a folder, are told as such", async () => {
-  expect((await lab.run(["validate", ...yang, "models"])).err).toContain("it is a folder, and a file is needed");
-  expect((await lab.run(["yang", "check", "good.xml"])).err).toContain("it is no folder, and a folder is needed");
+  expect((await lab.run(["validate", ...yang, "models"])).err).toContain("it is a directory, not a file");
+  expect((await lab.run(["yang", "check", "good.xml"])).err).toContain("it is not a directory");
 });
 
 test("nothing of a server is needed or made", () => {
@@ -578,10 +578,10 @@ describe("secrets, offline", () => {
 
     const request = await lab.run(["compare", ...examples, "--as", "netconf", "new.xml", "old.xml"]);
     expect(request.out).toContain("new secret");
-    expect(request.err).toContain("secrets stand in clear in it");
+    expect(request.err).toContain("secrets in clear text");
     const goal = await lab.run(["convert", ...examples, "--to", "goal", "new.xml"]);
     expect(goal.out).toContain("new secret");
-    expect(goal.err).toContain("1 secret(s) stand in clear in it");
+    expect(goal.err).toContain("secrets in clear text (1)");
   });
 
   test("without its key nobody can say whether a fingerprint is of this secret; all else of a goal file is compared", async () => {
@@ -596,7 +596,7 @@ describe("secrets, offline", () => {
     lab.write("running.xml", system("a secret").replace("<management>", "<hostname>d1</hostname><management>"));
     const told = await lab.run(["compare", ...examples, "goal.json", "running.xml"]);
     expect(told).toMatchObject({ code: 0, out: "" });
-    expect(told.err).toMatch(/^no difference, but for what cannot be compared\n.*shared-secret/u);
+    expect(told.err).toMatch(/^no difference, but some nodes cannot be compared\n.*shared-secret/u);
     expect(told.err).not.toContain("a secret");
     // A device would take the fingerprint for the secret.
     lab.write("empty.json", "{}");

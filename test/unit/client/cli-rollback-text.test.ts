@@ -68,7 +68,7 @@ const proposal: ProposalDocument = {
     { kind: "relinked", device: "d-1", path: "/m:mtu", service: "ring", relation: "owns", change: "added" },
     { kind: "relinked", device: "d-1", path: "/m:name", service: "spur", relation: "depends", change: "ended" },
     { kind: "relinked", device: "d-1", path: "/m:late", service: "ring", relation: "owns", change: "ended" },
-    { kind: "left-alone", device: "d-2", path: "/", name: "r2", reason: "imported-later" },
+    { kind: "left-alone", device: "d-2", path: "/", name: "r2", reason: "imported-later", importedAt: 6 },
     { kind: "left-alone", device: "d-3", path: "/", name: "r3", reason: "removed" },
   ],
   wishes: [{ device: "d-1", name: "r1", wish: "0".repeat(64) }],
@@ -79,16 +79,16 @@ const proposal: ProposalDocument = {
 test("each item with why; what is left alone by its name; definitions that go", () => {
   expect(proposalText(proposal)).toBe(`back to revision 4
 definition mtu 1
-definition late 3 goes
+definition late 3 is removed
 service ring is put
 service spur is removed
-= device r2 was first imported later: left alone
-= device r3 was removed since: left alone
+Warning: r2: first imported at revision 6, after the rollback target. It loses whatever its removed services own. To return to its imported configuration, use --to 6.
+= device r3 has been removed and is not changed
 device r1
   ~ /m:mtu: 9000 -> 1500 (as at revision 4, set by import)
   + /m:port[name='a'] (as at revision 4, set by service ring)
   ~ /m:list (as at revision 4, set by import)
-  = /m:kept stays, retained or not as at revision 4
+  = /m:kept: retained flag restored to revision 4
   - /m:name: x: not there at revision 4 (set by service spur)
   @ /m:mtu: ring owns it again
   @ /m:late: ring owns it no longer
@@ -120,7 +120,7 @@ test("devices stand in the order of their names, a value that was not there come
 test("a way back that changes no item says so", () => {
   const explanations = proposal.explanations.filter(({ kind }) => kind === "left-alone");
   const text = proposalText({ ...proposal, explanations, services: [], definitions: [], statuses: [], wishes: [] });
-  expect(text).toMatch(/left alone\nno item changes\n$/);
+  expect(text).toMatch(/--to 6\.\nno configuration changes\n$/);
 });
 
 test("what was recorded names the devices that lack it, and only those", () => {

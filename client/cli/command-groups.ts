@@ -1,0 +1,167 @@
+/** The top-level commands. Their code is loaded only when one is typed, so that `--help` stays fast. */
+import type { Command } from "commander";
+import type { CliRun } from "./verb.ts";
+
+interface VerbGroup {
+  readonly words: Readonly<Record<string, string>>;
+  readonly load: () => Promise<(program: Command, cli: CliRun) => void>;
+}
+
+/** By their heading in help. */
+const GROUPS: Readonly<Record<string, readonly VerbGroup[]>> = {
+  "Getting started": [
+    {
+      words: { demo: "Run a guided tour on simulated devices" },
+      load: async () => (await import("./demo.ts")).addDemo,
+    },
+    {
+      words: { up: "Start Temporal, the workers, the API and the console" },
+      load: async () => (await import("./programs.ts")).addUp,
+    },
+    {
+      words: { status: "Show open plans, locks and device sync status" },
+      load: async () => (await import("./status.ts")).addStatus,
+    },
+    {
+      words: { completion: "Print a shell completion script" },
+      load: async () => (await import("./completion.ts")).addCompletion,
+    },
+  ],
+  Devices: [
+    {
+      words: { device: "Add, change, list and remove devices" },
+      load: async () => (await import("./device.ts")).addDevice,
+    },
+    {
+      words: { import: "Store running configuration as desired state", drift: "Compare devices with desired state" },
+      load: async () => (await import("./observe.ts")).addObserve,
+    },
+    {
+      words: { watch: "Check for drift on a schedule and when devices report changes" },
+      load: async () => (await import("./watch.ts")).addWatch,
+    },
+    {
+      words: {
+        resource: "Show the status of interfaces and BGP sessions",
+        state: "Read operational data from a device",
+      },
+      load: async () => (await import("./health/state.ts")).addState,
+    },
+  ],
+  Changes: [
+    {
+      words: {
+        set: "Set a leaf, entry or subtree",
+        delete: "Delete a node",
+        load: "Merge or replace configuration from a file",
+      },
+      load: async () => (await import("./changes/edit.ts")).addEdit,
+    },
+    {
+      words: { service: "Put, remove, compile and show network services" },
+      load: async () => (await import("./service.ts")).addService,
+    },
+    {
+      words: { definition: "List, show and remove service definitions" },
+      load: async () => (await import("./definition.ts")).addDefinition,
+    },
+    {
+      words: { plan: "Create, review, approve and follow plans" },
+      load: async () => (await import("./plan.ts")).addPlan,
+    },
+    {
+      words: { rollback: "Plan a return to an earlier revision" },
+      load: async () => (await import("./rollback.ts")).addRollback,
+    },
+  ],
+  "Desired state": [
+    {
+      words: {
+        show: "Show a device's desired configuration",
+        history: "List revisions, or the versions of a data node",
+        blame: "Show the author, owners and dependants of each node",
+        diff: "Compare two revisions",
+        check: "Check the integrity of stored data",
+      },
+      load: async () => (await import("./read.ts")).addRead,
+    },
+  ],
+  Team: [
+    {
+      words: {
+        console: "Print a sign-in link for the web console",
+        login: "Save a personal token",
+        logout: "Delete the saved token",
+        whoami: "Show your name and roles",
+      },
+      load: async () => (await import("./identity/login.ts")).addLogin,
+    },
+    { words: { user: "Add, list and remove users" }, load: async () => (await import("./identity/user.ts")).addUser },
+    {
+      words: { token: "Create, list and revoke personal tokens" },
+      load: async () => (await import("./identity/token.ts")).addToken,
+    },
+    {
+      words: { audit: "List decisions and refusals" },
+      load: async () => (await import("./identity/audit.ts")).addAudit,
+    },
+    { words: { webhook: "List and test webhooks" }, load: async () => (await import("./webhook.ts")).addWebhook },
+  ],
+  Administration: [
+    {
+      words: { backup: "Back up the data directory", restore: "Restore a backup into a new data directory" },
+      load: async () => (await import("./history-verbs.ts")).addBackup,
+    },
+    {
+      words: { worker: "Run one worker", journal: "Verify the journal", graph: "Rebuild the graph" },
+      load: async () => (await import("./programs.ts")).addPrograms,
+    },
+    {
+      words: { secrets: "Rotate or export the key that encrypts secrets" },
+      load: async () => (await import("./secrets.ts")).addSecrets,
+    },
+    {
+      words: { temporal: "Set up and check a Temporal server" },
+      load: async () => (await import("./temporal.ts")).addTemporal,
+    },
+  ],
+  "Files (no server needed)": [
+    {
+      words: { yang: "Check YANG modules and draw their trees" },
+      load: async () => (await import("./offline/yang.ts")).addYang,
+    },
+    {
+      words: { convert: "Convert data between XML, JSON and goal files" },
+      load: async () => (await import("./offline/convert.ts")).addConvert,
+    },
+    {
+      words: { validate: "Check a configuration against its YANG modules" },
+      load: async () => (await import("./offline/validate.ts")).addValidate,
+    },
+    {
+      words: { compare: "Compare two configuration files" },
+      load: async () => (await import("./offline/compare.ts")).addCompare,
+    },
+    {
+      words: { path: "Convert a path between XPath, RESTCONF and gNMI" },
+      load: async () => (await import("./offline/path.ts")).addPath,
+    },
+  ],
+  Hosts: [
+    {
+      words: { site: "Compile goal files of hosts from a site model" },
+      load: async () => (await import("./site/site.ts")).addSite,
+    },
+  ],
+};
+
+/** Loads the group of the typed command; the others get only their summaries. */
+export async function addGroups(program: Command, cli: CliRun, word: string | undefined): Promise<void> {
+  for (const [heading, groups] of Object.entries(GROUPS)) {
+    program.commandsGroup(`${heading}:`);
+    for (const group of groups) {
+      if (word !== undefined && Object.hasOwn(group.words, word)) (await group.load())(program, cli);
+      else for (const [name, summary] of Object.entries(group.words)) program.command(name).description(summary);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+import { execFileSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { CliError } from "../../../client/cli-error.ts";
+import { outcomeLines } from "../../../client/cli/plan-text.ts";
+import { reportError } from "../../../client/cli/session.ts";
+import { table } from "../../../client/cli/table.ts";
+import { runInProcess } from "../../support/run-cli.ts";
+
+test("case 162: one long value does not widen a table", () => {
+  const rows = [
+    ["1", "x"],
+    ["2".repeat(150), "y"],
+    ["3\n", "z"],
+  ];
+  expect(table(["value", "by"], rows, "").split("\n")).toEqual([
+    "VALUE  BY",
+    "1      x",
+    `${rows[1][0]}  y`,
+    "3\\n    z",
+    "",
+  ]);
+});
+
+test("case 150: no part of an error starts a line", () => {
+  const diagnostics = [{ code: "c", message: "c\nd", places: [], expected: "\u009b" }];
+  const written = [];
+  reportError(
+    new CliError({ code: "x", message: "a\nb", diagnostics, remedy: "\r" }),
+    { err: (text) => written.push(text) },
+    "text",
+  );
+  expect(written).toEqual(["error: a\\nb\nc\\nd [c]\n  expected: \\u{9b}\ntry: \\r\n"]);
+});
+
+test("many devices with the same outcome share a line", () => {
+  const outcomes = [1, 2, 3, 4, 5, 6].map((index) => ({ name: `r${index}`, kind: "applied", differences: [] }));
+  expect(
+    outcomeLines([...outcomes, { name: "r7", kind: "not-applied", message: "r7: locked", differences: [] }]),
+  ).toEqual(["devices r1..r6: applied", "device r7: not-applied, locked", "  state: not changed by this plan"]);
+});
+
+test.each([
+  ["ro", "rollback\n"],
+  ["plan app", "approve\napply\n"],
+  ["plan approve p-1 --dig", "--digest\n"],
+  ["plan show p-1 --as m", "markdown\n"],
+  ["service put ", ""],
+  ["plan show ", ""],
+])("completes %j without a server", async (line, out) => {
+  expect(await runInProcess(["__complete", ...line.split(" ")], { TENURE_HOME: "/nonexistent" })).toEqual({
+    code: 0,
+    out,
+    err: "",
+  });
+});
+
+test("the completion script runs in bash", async () => {
+  const { out } = await runInProcess(["completion", "bash"], {});
+  const script = `${out} COMP_WORDS=(tenure plan re); COMP_CWORD=2; _tenure "$0"; echo "\${COMPREPLY[*]}"`;
+  const launcher = fileURLToPath(new URL("../../../bin/tenure", import.meta.url));
+  expect(execFileSync("bash", ["-c", script, launcher], { encoding: "utf8" })).toBe("retry refresh revert reject\n");
+});
