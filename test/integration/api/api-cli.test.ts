@@ -302,8 +302,8 @@ describe("plans", () => {
     const { code, out } = await api.cli("plan", "show", PLAN);
     expect(code).toBe(0);
     expect(out).toContain(`digest ${digest}`);
-    expect(out).toContain(`~ ${MTU_PATH}: 1500 -> 9000`);
-    expect(out).toContain("- /lab:ports/port[name='b']");
+    expect(out).toContain("port a/1\n  ~     mtu 1500 -> 9000");
+    expect(out).toContain("-   port b");
     expect(json(await api.cli("plan", "show", PLAN, "--json"))).toMatchObject({
       plan: PLAN,
       digest,
@@ -330,7 +330,7 @@ describe("plans", () => {
     await api.close();
     const shown = await api.cli("plan", "show", file);
     expect(shown.out).toContain(`digest ${digest}`);
-    expect(shown.out).toContain(`~ ${MTU_PATH}: 1500 -> 9000`);
+    expect(shown.out).toContain("port a/1\n  ~     mtu 1500 -> 9000");
     expect(error(await api.cli("plan", "show", file, "--as", "gnmi", "--json"))).toMatchObject({
       code: "needs-owner",
       remedy: `tenure plan show ${PLAN} --as gnmi`,
@@ -410,11 +410,11 @@ describe("plans", () => {
       const texts = await Promise.all(
         [["status"], ["plan", "list"], ["plan", "show", PLAN]].map((each) => api.cli(...each)),
       );
-      return texts.map(({ out }) => /\d (of \d )?approvals.*/.exec(out)?.[0].trim() ?? out);
+      return texts.map(({ out }) => /\d (of \d )?approvals[^,.\n]*/.exec(out)?.[0].trim() ?? out);
     };
     const needs = "2 approvals: 1 of group core";
     expect(await shown()).toEqual([needs, needs, needs]);
-    expect((await api.cli("plan", "show", PLAN)).out).toContain(`needs ${needs}, not by its author (policy site)`);
+    expect((await api.cli("plan", "show", PLAN)).out).toContain(`Needs ${needs}, not from its author (policy site)`);
 
     api.temporal.answer = async ({ args }) => {
       const { approver } = args as ApproveArgs;
@@ -428,7 +428,7 @@ describe("plans", () => {
       out: `Plan ${PLAN} is waiting: ${progress}.\n`,
     });
     expect(await shown()).toEqual([progress, progress, progress]);
-    expect((await api.cli("plan", "show", PLAN)).out).toMatch(/^approval \(approve\) by tester at /m);
+    expect((await api.cli("plan", "show", PLAN)).out).toMatch(/^Approved by tester, /m);
   });
 
   test("apply of a stale plan is exit code 4", async () => {

@@ -80,7 +80,7 @@ describe("a device's configuration", () => {
   test("as XML in one element, and as JSON with 64-bit numbers as strings", async () => {
     const api = await openLab();
     const { text } = await config(api, { as: "xml" });
-    expect(text).toMatch(/^<config xmlns="urn:ietf:params:xml:ns:netconf:base:1.0"><.*<\/config>$/);
+    expect(text).toMatch(/^<config xmlns="urn:ietf:params:xml:ns:netconf:base:1.0">\n {2}<.*\n<\/config>$/s);
     expect(text).toContain("<speed>18446744073709551615</speed>");
     const json = await config(api, { as: "json" });
     expect(json.text.endsWith("}\n")).toBe(true);

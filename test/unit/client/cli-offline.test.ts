@@ -602,7 +602,7 @@ describe("secrets, offline", () => {
     lab.write("empty.json", "{}");
     const request = await lab.run(["compare", ...examples, "--as", "netconf", "goal.json", "empty.json"]);
     expect(request).toMatchObject({ code: 1, out: "" });
-    expect(request.err).toContain("only the fingerprint is known");
+    expect(request.err).toContain("is redacted, so no request can be written");
     const goals = await lab.run(["compare", ...examples, "goal.json", "other-goal.json"]);
     expect(goals).toMatchObject({ code: 3, err: "" });
     expect(goals.out).toMatch(/^\{"op":"replace","path":"[^"]*hostname"[^\n]*\n$/u);

@@ -120,7 +120,7 @@ test("devices stand in the order of their names, a value that was not there come
 test("a way back that changes no item says so", () => {
   const explanations = proposal.explanations.filter(({ kind }) => kind === "left-alone");
   const text = proposalText({ ...proposal, explanations, services: [], definitions: [], statuses: [], wishes: [] });
-  expect(text).toMatch(/--to 6\.\nno configuration changes\n$/);
+  expect(text).toMatch(/is not changed\nno configuration changes\n$/);
 });
 
 test("what was recorded names the devices that lack it, and only those", () => {
