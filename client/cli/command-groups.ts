@@ -33,6 +33,10 @@ const GROUPS: Readonly<Record<string, readonly VerbGroup[]>> = {
       load: async () => (await import("./device.ts")).addDevice,
     },
     {
+      words: { inventory: "Add and update devices from CSV, Ansible or Nornir" },
+      load: async () => (await import("./inventory/inventory.ts")).addInventory,
+    },
+    {
       words: { import: "Store running configuration as desired state", drift: "Compare devices with desired state" },
       load: async () => (await import("./observe.ts")).addObserve,
     },

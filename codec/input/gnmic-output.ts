@@ -40,7 +40,7 @@ export function gnmicDocument(schema: Schema, text: string, { source, nodes, roo
     for (const { path, value } of updates) document.update(path, () => value, { origin: path.origin, isIetf: false });
   } catch (error) {
     if (!(error instanceof MalformedReply)) throw error;
-    return inputProblem("gnmic-output", source, `cannot read this gnmic output: ${error.message}`, REMEDY);
+    return inputProblem("wrong-json-type", source, `cannot read this gnmic output: ${error.message}`, REMEDY);
   }
   return ok(document.json());
 }
