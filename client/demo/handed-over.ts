@@ -1,24 +1,20 @@
 import { isClone, packageRoot } from "../../runtime/package-root.ts";
 import type { SimulatedDevice } from "./simulated-device.ts";
 
-/** What a person needs who goes on alone: in another terminal, with the same Tenure and the same devices. */
+const quoted = (text: string): string => (/^[\w@:./-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
+/** The shell commands that connect another terminal to the lab. */
 export function handedOver(devices: readonly SimulatedDevice[], dataFolder: string): string {
-  const [first] = devices;
-  const change = `<system xmlns="urn:tenure:demo:system"><contact>somebody else</contact></system>`;
-  const tenure = isClone() ? "bin/tenure" : "tenure";
   const lines = [
     "",
-    `The lab runs until you press Ctrl-C. In another terminal, in ${packageRoot}:`,
+    "The lab runs until you press Ctrl-C. In another terminal:",
     "",
-    `  export TENURE_HOME=${dataFolder}`,
-    `  ${tenure} status`,
-    `  ${tenure} service put examples/services/jumbo.yaml`,
+    `  cd ${quoted(packageRoot)}`,
+    ...(isClone() ? ['  export PATH="$PWD/bin:$PATH"'] : []),
+    `  export TENURE_HOME=${quoted(dataFolder)}`,
+    ...devices.map(({ name, editUrl }) => `  export ${name.toUpperCase()}_EDIT=${editUrl}`),
     "",
-    "Change a device out of band:",
-    "",
-    ...(first === undefined ? [] : [`  curl --data '${change}' ${first.editUrl}`]),
-    `  ${tenure} drift --all`,
-    "",
+    "Then run tenure status, or follow docs/tutorial.md.",
   ];
   return lines.map((line) => `${line}\n`).join("");
 }
