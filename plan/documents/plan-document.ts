@@ -295,19 +295,19 @@ export function needsApproval(header: PlanHeader, sections: readonly PlanSection
 
 function canonicalText(document: PlanHeader | PlanSection): string {
   const canonical = serialize(document);
-  if (canonical === undefined) throw new RangeError("a plan document has a JSON form");
+  if (canonical === undefined) throw new RangeError("the plan document cannot be encoded as JSON");
   return canonical;
 }
 
 function parseDocument<T>(bytes: string, check: DigestCheck, format: string, shape: Shape): Result<T> {
   if (check.actual !== check.expected) {
-    return refused("document-digest", "the document has other bytes than the digest says", check.expected);
+    return refused("document-digest", "the document does not match its digest", check.expected);
   }
   let value: unknown;
   try {
     value = JSON.parse(bytes);
   } catch {
-    return refused("document-syntax", "the document is no JSON", "canonical JSON (RFC 8785)");
+    return refused("document-syntax", "the document is not valid JSON", "canonical JSON (RFC 8785)");
   }
   const found = typeof value === "object" && value !== null && "format" in value ? value.format : undefined;
   if (found !== format) {
@@ -356,7 +356,7 @@ export const headerShape = objectOf(
     sections: described(recordOf(digest), "Digests of the sections, by the names of the devices."),
   },
   {
-    proposal: described(digest, "The compiled proposal of a change, or the goal file that a host is to have."),
+    proposal: described(digest, "The compiled proposal of a change, or the new goal file of a host."),
     changes: described(
       arrayOf(
         objectOf({ op: oneOf(["create", "replace", "delete"]), path: text }, { before: anyJson, after: anyJson }),
@@ -434,7 +434,7 @@ const lineShape = unionOf("kind", {
 export const sectionShape = objectOf(
   {
     format: oneOf([sectionFormat]),
-    device: described(text, "The id of the device, which no rename changes."),
+    device: described(text, "The immutable device id."),
     name: text,
     goalBefore: described(digest, "The device goal file that the plan starts from."),
     goalAfter: described(digest, "The device goal file after the plan."),
