@@ -62,7 +62,7 @@ export function unreachable({ dataFolder, environment = {} }: ServerChoice, addr
   const remedy = /SELF_SIGNED|UNABLE_TO/u.test(code)
     ? "set NODE_EXTRA_CA_CERTS to the certificate of your CA"
     : "check TENURE_URL, and that the server is running";
-  const reason = code.startsWith("ERR_SSL") ? "the TLS handshake failed" : errorMessage(cause) || code;
+  const reason = /^(ERR_SSL|EPROTO)/u.test(code) ? "the TLS handshake failed" : errorMessage(cause) || code;
   return new CliError({ code: "not-running", message: `cannot reach ${address}: ${reason}`, remedy }, error);
 }
 
