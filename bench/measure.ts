@@ -10,7 +10,7 @@ export interface ProgramRun extends Sample {
 }
 
 /** Longest time for one program; a bench that waits longer is of no use to anybody. */
-const TIME_LIMIT_MS = 10 * 60_000;
+const TIME_LIMIT_MS = 30 * 60_000;
 
 /**
  * Runs a program to its end and takes its wall and processor time, children included. Needs bash, whose `time` asks the

@@ -4,6 +4,7 @@
  */
 import { closeSync, existsSync, fsync, ftruncate, openSync, readFileSync, statSync, write, writeSync } from "node:fs";
 import { open, readFile, readdir, rename, rm } from "node:fs/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { promisify } from "node:util";
 import { errorCode, makeDurableFolder, syncFolder } from "../runtime/durable-folder.ts";
 
@@ -39,17 +40,24 @@ export interface FileOperations {
 /** Larger reads and writes go to the thread pool. */
 const INLINE_BYTES = 256 * 1024;
 
-/** For system calls that the page cache answers: a trip through the thread pool costs more than they do. */
-export function inline<T>(call: () => T): Promise<T> {
-  return new Promise((resolve) => {
-    resolve(call());
-  });
+const MAX_TURN_MS = 50;
+let turn: { readonly began: number; readonly ended: Promise<void> } | undefined;
+
+/**
+ * For system calls that the page cache answers: a trip through the thread pool costs more than they do. A long run of
+ * them yields to the event loop, or a loop over a fleet's documents would stop heartbeats.
+ */
+export async function inline<T>(call: () => T): Promise<T> {
+  turn ??= { began: performance.now(), ended: nextTurn().then(() => (turn = undefined)) };
+  if (performance.now() - turn.began > MAX_TURN_MS) await turn.ended;
+  return call();
 }
 
 /** The operating system's files. Folders are private to the user (0700), files too (0600). */
 export const realFiles: FileOperations = {
   openForWriting: (path) => inline(() => openFile(openSync(path, existsSync(path) ? "r+" : "wx+", 0o600))),
-  read: async (path) => (statSync(path).size <= INLINE_BYTES ? readFileSync(path) : await readFile(path)),
+  read: async (path) =>
+    (await inline(() => statSync(path).size)) <= INLINE_BYTES ? readFileSync(path) : await readFile(path),
   size: (path) => inline(() => statSync(path, { throwIfNoEntry: false })?.size),
   modified: (path) => inline(() => statSync(path, { throwIfNoEntry: false })?.mtimeMs),
   async touch(path) {

@@ -8,7 +8,7 @@ import { type FleetLab, withFleet } from "./lab.ts";
 const MAX_COST_GROWTH = 1.3;
 const MAX_WORKER_MB = 2048;
 const MAX_MEMORY_GROWTH = 1.1;
-const SIZE_RATIO = 20;
+const SMALL_FLEET = 100;
 const PLANS = 20;
 
 /** In the order in which they run. */
@@ -30,7 +30,7 @@ interface Measured {
 }
 
 export async function scaleFigures(shape: FleetShape): Promise<readonly Figure[]> {
-  const small = await withFleet({ ...shape, devices: Math.ceil(shape.devices / SIZE_RATIO) }, runSteps);
+  const small = await withFleet({ ...shape, devices: Math.min(SMALL_FLEET, Math.ceil(shape.devices / 4)) }, runSteps);
   const large = await withFleet(shape, runSteps);
   const costs = (step: string): ReadonlyMap<number, number> =>
     new Map([small, large].map(({ devices, cpuByStep }) => [devices, (cpuByStep.get(step) ?? Number.NaN) / devices]));

@@ -1,10 +1,8 @@
 /** `tenure up` on a new data directory, a fleet of simulated devices, and timed commands against them. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { createApiClient } from "../../client/api-client.ts";
 import { launcher } from "../../client/demo/run-tenure.ts";
 import { startTenure } from "../../client/demo/tenure-up.ts";
-import { MAX_WAIT_SECONDS, type RunView, type StartedRun } from "../../contract/api.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import type { Sample } from "../figure.ts";
 import { withFolder } from "../folder.ts";
@@ -12,8 +10,6 @@ import { interfaceName } from "../graph/network.ts";
 import { runProgram } from "../measure.ts";
 import { type FleetDevice, type FleetShape, LOGIN, startDevices } from "./devices.ts";
 import { type ProcessUsage, descendantWith, usageOf } from "./process-usage.ts";
-
-const PARALLEL_ADDS = 20;
 
 export class FleetLab {
   readonly folder: string;
@@ -95,7 +91,7 @@ export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<
     try {
       devices = await startDevices(shape);
       const lab = new FleetLab(folder, devices);
-      await lab.timed("add", () => addDevices(home, devices));
+      await lab.timed("add", () => addDevices(lab));
       return await use(lab);
     } finally {
       await tenure.stop();
@@ -104,21 +100,11 @@ export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<
   });
 }
 
-async function addDevices(dataFolder: string, devices: readonly FleetDevice[]): Promise<void> {
-  const api = createApiClient({ dataFolder, actor: "bench" });
-  const queue = devices.values();
-  const addNext = async (): Promise<void> => {
-    for (const { simulator, port } of queue) {
-      const { name, host } = simulator;
-      const settings = { name, address: `${host}:${port}`, credentials: "env:BENCH", hostKey: { kind: "accept-new" } };
-      const { run } = await api.post<StartedRun>("/devices", { ...settings, provider: "netconf" });
-      let view: RunView<unknown>;
-      do view = await api.get(`/runs/${run}`, { wait: MAX_WAIT_SECONDS });
-      while (view.kind === "running" && view.retrying.length === 0);
-      if (view.kind !== "completed") throw new Error(`${name} was not added: ${JSON.stringify(view)}`);
-    }
-  };
-  await Promise.all(Array.from({ length: PARALLEL_ADDS }, addNext));
+async function addDevices(lab: FleetLab): Promise<void> {
+  const file = join(lab.folder, "devices.csv");
+  const rows = lab.devices.map(({ simulator: { name, host }, port }) => `${name},${host}:${port},netconf\n`);
+  await writeFile(file, `name,address,provider\n${rows.join("")}`);
+  await lab.tenure("inventory", "load", file, "--credentials", "env:BENCH", "--accept-new-host-key");
 }
 
 function serviceDocument(mtu: number): string {
