@@ -15,7 +15,8 @@ import { attributeOperations } from "../../plan/attribute.ts";
 import { compare } from "../../plan/compare/compare.ts";
 import { classifyOperations, noImpactRules } from "../../plan/impact.ts";
 import { orderOperations } from "../../plan/order/order.ts";
-import { planHeader, planSection } from "../../plan/documents/plan-document.ts";
+import type { OperationCause } from "../../plan/operation.ts";
+import { type PlanSection, planHeader, planSection } from "../../plan/documents/plan-document.ts";
 import { renderEditConfig } from "../../plan/render/render-edit-config.ts";
 import { planText } from "../support/plan-text.ts";
 import { GoldenFolder } from "../support/golden-folder.ts";
@@ -26,6 +27,11 @@ const root = join(import.meta.dirname, "plan");
 const none = "0".repeat(64);
 const reading = { unknown: "error", nodes: "config", defaultsMode: "explicit", dialect: "tenure" } as const;
 
+/** What a story may add to its plan. */
+interface Terms extends Pick<PlanSection, "write" | "checks"> {
+  readonly cause?: OperationCause;
+}
+
 for (const name of readdirSync(root).sort()) {
   it(`plan of ${name}`, () => {
     const folder = new GoldenFolder(join(root, name));
@@ -35,12 +41,12 @@ for (const name of readdirSync(root).sort()) {
     const json = valueOf(parseJson(folder.input("02-input-observed.json"), { source: "02-input-observed.json" }));
     const observed = valueOf(dataFromJson(schema, json, reading));
 
+    const { cause = { kind: "drift" }, ...terms } = JSON.parse(
+      folder.optionalInput("00-input-terms.json") ?? "{}",
+    ) as Terms;
     const compared = compare(desired, observed, { defaultsMode: "explicit" });
     const ordered = orderOperations(schema, compared.operations);
-    const operations = classifyOperations(
-      attributeOperations(ordered.operations, [], { kind: "drift" }),
-      noImpactRules,
-    );
+    const operations = classifyOperations(attributeOperations(ordered.operations, [], cause), noImpactRules);
     const section = planSection({
       device: "device-1",
       name: "r1",
@@ -54,6 +60,7 @@ for (const name of readdirSync(root).sort()) {
       defaultsMode: "explicit",
       completeness: "complete",
       operations,
+      ...terms,
       services: [],
       findings: [...compared.findings, ...ordered.findings],
     });
