@@ -63,7 +63,7 @@ async function onboard({ vendor, world, job, row }: Run): Promise<void> {
   });
   await row.step("import", async () => {
     const output = await job.tenure("import", "r1");
-    const items = Number(/(\d+) (?:items|data nodes)/u.exec(output)?.[1]);
+    const items = Number(/(\d+) nodes/u.exec(output)?.[1]);
     expect.soft(items, output).toBe(vendor.items);
     return `${String(items)} nodes, ${/(\d+) unmanaged/u.exec(output)?.[1] ?? "0"} unmanaged`;
   });
