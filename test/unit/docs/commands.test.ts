@@ -13,7 +13,7 @@ This page is generated from \`--help\`, which also shows examples. \`--json\` an
 
 /** The rows of the help's tables, each as a term and its description. */
 function rowsOf(help: string, heading: RegExp): readonly (readonly string[])[] {
-  const tables = help.split("\n\n").filter((block) => /^[A-Z][\w ,]*:\n {2}\S/u.test(block) && heading.test(block));
+  const tables = help.split("\n\n").filter((block) => /^[A-Z].*:\n {2}\S/u.test(block) && heading.test(block));
   return tables.flatMap((table) =>
     table
       .trim()
