@@ -1,7 +1,8 @@
 /**
  * Every statement that writes, each one constant text. Shapes were chosen by measurement: `UNWIND` with one `MATCH` a
  * node goes through the primary key, where the key is a name (an expression in braces scans, hence `WITH`; two names
- * made by one `WITH` scan too, hence one `WITH` each); a pattern with an edge after `UNWIND` scans the whole edge table;
+ * made by `WITH` scan too, and with one `WITH` each every edge starts at the first row's node,
+ * hence edges take structs); a pattern with an edge after `UNWIND` scans the whole edge table;
  * `MERGE` scans always; `SET`/`CREATE` on matched keys stay fast on a full table. Otherwise tables with a row for each
  * item take their rows as lines.
  */
@@ -77,8 +78,8 @@ export const UPDATE_NODES: Readonly<Record<UpdatableNode, BatchStatement>> = {
 
 /** New edges between standing nodes. Each returns how many it made, for a row whose node is missing makes none. */
 export const CONNECT: Readonly<Record<EdgeName, BatchStatement>> = {
-  deviceVersion: lines(
-    "UNWIND string_split($rows, '\u001e') AS r WITH r, split_part(r, '\u001f', 1) AS source MATCH (a:Device {id: source}) WITH a, split_part(r, '\u001f', 2) AS target MATCH (b:Version {id: target}) CREATE (a)-[:HAS_VERSION]->(b) RETURN count(*) AS met",
+  deviceVersion: structs(
+    "UNWIND $rows AS r MATCH (a:Device {id: r.from}) MATCH (b:Version {id: r.to}) CREATE (a)-[:HAS_VERSION]->(b) RETURN count(*) AS met",
   ),
   serviceVersion: structs(
     "UNWIND $rows AS r MATCH (a:Service {id: r.from}) MATCH (b:ServiceVersion {id: r.to}) CREATE (a)-[:HAS_VERSION]->(b) RETURN count(*) AS met",
@@ -100,11 +101,12 @@ export const CONNECT: Readonly<Record<EdgeName, BatchStatement>> = {
 /**
  * Ends spans: of what leads from one service to some items or devices. An edge that has ended before keeps its end. The
  * cost follows the edges of that service; the same for many services at once (`UNWIND`) scans the whole table.
+ * `l.valid_to < 0` is never true. It keeps the list test behind the join, or it would run on every item of a fleet.
  */
 export const CLOSE: Readonly<Record<SpanEdge, string>> = {
-  owns: "MATCH (s:Service {id: $from})-[l:OWNS]->(b:Item) WHERE l.valid_to > $valid_to AND b.id IN $to HINT (s JOIN l) JOIN b SET l.valid_to = $valid_to",
+  owns: "MATCH (s:Service {id: $from})-[l:OWNS]->(b:Item) WHERE l.valid_to > $valid_to AND (b.id IN $to OR l.valid_to < 0) HINT (s JOIN l) JOIN b SET l.valid_to = $valid_to",
   dependsOn:
-    "MATCH (s:Service {id: $from})-[l:DEPENDS_ON]->(b:Item) WHERE l.valid_to > $valid_to AND b.id IN $to HINT (s JOIN l) JOIN b SET l.valid_to = $valid_to",
+    "MATCH (s:Service {id: $from})-[l:DEPENDS_ON]->(b:Item) WHERE l.valid_to > $valid_to AND (b.id IN $to OR l.valid_to < 0) HINT (s JOIN l) JOIN b SET l.valid_to = $valid_to",
   targets:
     "MATCH (s:Service {id: $from})-[l:TARGETS]->(b:Device) WHERE l.valid_to > $valid_to AND b.id IN $to HINT (s JOIN l) JOIN b SET l.valid_to = $valid_to",
 };

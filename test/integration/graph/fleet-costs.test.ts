@@ -108,6 +108,7 @@ describe("devices that share a service", () => {
     await importMtu("r2", 9000);
     expect(await inconsistentOn()).toEqual(["r1", "r3"]);
     await store.commitRevision(commit(await proposed("all", ["r1", "r2"], 8000), "fewer"));
+    expect(await store.check()).toEqual([]);
     const cached = await wholeState(store);
     await store.rebuild();
     expect(await wholeState(store)).toBe(cached);
