@@ -4,6 +4,8 @@ import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import type { ScopeReport } from "../../plan/device/scope-report.ts";
 import { scopeLines } from "../../plan/device/scope-text.ts";
 import type { Session } from "./session.ts";
+import { deviceRanges } from "../../plan/review/device-ranges.ts";
+import { groupBy } from "../../plan/review/group-by.ts";
 
 /** If the report cannot be fetched, the outcome still has the count and the digest. */
 export async function withScope<T extends ScopeSummary>(
@@ -22,13 +24,17 @@ export function scopeDetails(
   outcomes: readonly { readonly name: string; readonly scope?: ScopeReport }[],
   command: "import" | "drift",
 ): readonly string[] {
-  const blocks = new Map<string, string[]>();
-  for (const { name, scope } of outcomes) {
-    if (scope === undefined) continue;
-    const text = scopeLines(command === "import" ? scope : { ...scope, possibleSecrets: [] }).join("\n  ");
-    if (text !== "" && blocks.get(text)?.push(name) === undefined) blocks.set(text, [name]);
-  }
-  return [...blocks].map(([text, names]) => `${names.join(", ")}:\n  ${text}`);
+  const reports = outcomes.flatMap(({ name, scope }) =>
+    scope === undefined
+      ? []
+      : { name, lines: scopeLines(command === "import" ? scope : { ...scope, possibleSecrets: [] }) },
+  );
+  return groupBy(reports, ({ lines }) => lines.join("\n"))
+    .filter(([{ lines }]) => lines.length > 0)
+    .flatMap((group) => [
+      `${deviceRanges(group.map(({ name }) => name))}:`,
+      ...group[0].lines.map((line) => `  ${line}`),
+    ]);
 }
 
 export function unmanagedSuffix({ unmanaged = 0 }: ScopeSummary): string {

@@ -290,7 +290,7 @@ describe("services", () => {
     await endRun(api, { proposal });
     expect(await again).toMatchObject({
       code: 0,
-      out: "No changes. Desired state already matches; nothing was recorded\n",
+      out: "No changes. Desired state already matches; nothing was recorded.\n",
     });
   });
 });
