@@ -1,7 +1,8 @@
 /** What a worker process is told: by arguments first, then by environment, then by `config.yaml` of the data folder. */
 import { lstat } from "node:fs/promises";
 import { resolve } from "node:path";
-import { parse } from "yaml";
+import { parse, parseDocument } from "yaml";
+import { syntaxMistake } from "../codec/yaml/syntax-mistake.ts";
 import { z } from "zod";
 import { readValidationPolicy } from "../codec/yaml/read-policy.ts";
 import { type Result, formatDiagnostic } from "../model/diagnostic.ts";
@@ -102,7 +103,7 @@ export async function readConfig(dataFolder: string): Promise<TenureConfig> {
 /** Only an absent file means defaults: ignoring an unreadable one would switch its approval policy off. */
 async function readSettings(file: string): Promise<unknown> {
   try {
-    return (await exists(file)) ? parse(await readUserFile(file), { merge: true }) : undefined;
+    return (await exists(file)) ? parseSettings(await readUserFile(file)) : undefined;
   } catch (error) {
     throw new ConfigError(file, `cannot read the settings: ${error instanceof Error ? error.message : String(error)}`);
   }
@@ -183,4 +184,11 @@ export function timingOf(config: TenureConfig): TransactionTiming {
     reserveMs: reserve * 1000,
     ...(heartbeatTimeout === undefined ? {} : { heartbeatMs: heartbeatTimeout * 1000 }),
   };
+}
+
+function parseSettings(saved: string): unknown {
+  const text = saved.replace(/\r(?!\n)/gu, "\n");
+  const mistake = syntaxMistake(text, parseDocument(text));
+  if (mistake === undefined) return parse(text, { merge: true });
+  throw new Error(`line ${String(text.slice(0, mistake.offset).split("\n").length)}: ${mistake.message}`);
 }

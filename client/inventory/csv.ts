@@ -14,6 +14,9 @@ interface Row {
 
 const SEPARATORS = [",", ";", "\t", "|"];
 const TITLE_LINES = 30;
+/** Ambiguous: `100,200` may be two VLANs, and `65.001` an AS number. */
+const FORMATTED_NUMBER =
+  /^-?(?:\d{1,3}(?:[,'\s]\d{3})+|\d{1,3}(?:\.\d{3}){1,2}|\d+[.,]0+|\d[.,]\d+E\+\d+|[\uFF10-\uFF19]+)$/u;
 const FORMULA_ERROR = /^#(?:N\/A|REF!|VALUE!|NAME\?|DIV\/0!|NUM!)$/u;
 
 export function csvHosts(file: TextFile, mapped: ReadonlyMap<string, string>, skip: Skip): readonly Host[] {
@@ -114,7 +117,10 @@ function hostOfRow({ source, cells }: Row, columns: readonly Column[], skip: Ski
   const { name = "", ...settings } = valuesOf("field", String);
   const secrets = valuesOf("secret", String);
   const labels = Object.entries(withoutSecrets(valuesOf("label", String), secrets, skip));
+  const formatted = Object.entries(valuesOf("var", String)).find(([, cell]) => FORMATTED_NUMBER.test(cell))?.[0];
   return {
+    warning:
+      formatted && `var.${formatted} is read as a string; if it is an integer, remove the number format of the cell`,
     source,
     name,
     settings,

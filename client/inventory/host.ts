@@ -27,6 +27,7 @@ export interface Host {
   readonly variables: Variables;
   /** Never quotes a value, which could be a password in the wrong column. */
   readonly problem?: string | undefined;
+  readonly warning?: string | undefined;
 }
 
 /** Records the name of a column, variable or file that is not imported. */

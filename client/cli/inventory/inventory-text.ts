@@ -5,6 +5,7 @@ export interface ReportedRow extends Omit<InventoryRow, "contact"> {
   readonly source: string;
   /** Empty if the row has no valid name. */
   readonly name: string;
+  readonly warning?: string | undefined;
 }
 
 export interface InventoryReport extends Omit<Inventory, "hosts"> {
@@ -22,6 +23,7 @@ export function inventoryText({ devices, skipped, preview }: InventoryReport): r
     ...having("update").map(({ name, changes }) => `~ ${name}: ${changes.join(", ")}`),
     ...Object.entries(skipped).map(([reason, names]) => `Not imported (${reason}): ${names.join(", ")}`),
     ...("unknown column" in skipped ? ["To import a column: --column 'HEADER=label.KEY' or 'HEADER=var.NAME'"] : []),
+    ...devices.flatMap(({ source, warning }) => (warning === undefined ? [] : [`Warning: ${source}: ${warning}`])),
     ...having("failed").map(
       ({ source, name, error }) => `! ${[source, name, error?.message].filter(Boolean).join(": ")}`,
     ),

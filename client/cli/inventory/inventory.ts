@@ -66,12 +66,13 @@ async function load({ session, args, options }: VerbCall<LoadOptions>): Promise<
   const { rows, moduleFolder } = await session.api.post<InventoryAnswer>("/inventory", request);
   for (const [index, entry] of entries.entries()) entry.row = rows[index] ?? entry.row;
   if (options.preview !== true) await applyInventory(session, entries, { replace, moduleFolder });
-  const devices = all.map(({ host: { source, name }, row: { action, changes, error } }) => ({
+  const devices = all.map(({ host: { source, name, warning }, row: { action, changes, error } }) => ({
     source,
     name: DEVICE_NAME.test(name) ? name : "",
     action,
     changes,
     error,
+    warning,
   }));
   const report: InventoryReport = { format, preview: options.preview === true, devices, skipped };
   session.result(report, () => inventoryText(report));

@@ -7,6 +7,8 @@ import { type Vars, layered, numberOrText, variableOf } from "../variables.ts";
 import type { AnsibleGroups } from "./groups.ts";
 
 const SECTION = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/u;
+/** No setting contains a space, so the rest of its line is a comment. */
+const COMMENTED_SETTING = /^((?:ansible_(?:host|port|connection|network_os)|tenure_\w+)\s*=\s*\S+)\s+[#;].*/u;
 const WORD = /(?:[^\s"'\\#]|\\.|"(?:\\.|[^"\\])*"|'[^']*')+|#.*|\S/gu;
 
 export function readIni({ name, text }: TextFile, groups: AnsibleGroups): void {
@@ -22,7 +24,8 @@ export function readIni({ name, text }: TextFile, groups: AnsibleGroups): void {
       [, group = "", kind = "hosts"] = section;
       if (!["hosts", "vars", "children"].includes(kind))
         throw invalidInventory(source, "expected [GROUP], [GROUP:vars] or [GROUP:children]");
-    } else if (kind === "vars") groups.addGroup(group, source, assignment(line, source));
+    } else if (kind === "vars")
+      groups.addGroup(group, source, assignment(line.replace(COMMENTED_SETTING, "$1"), source));
     else {
       const [first = "", ...rest] = wordsOf(line, source);
       if (kind === "children") groups.addGroup(first, source, {}, group);

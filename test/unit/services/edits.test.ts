@@ -40,6 +40,14 @@ const load = (text: string, ...replace: readonly string[]): Edit => ({
 });
 
 describe("edits", () => {
+  test("load reads a saved reply, and refuses an edit-config operation", () => {
+    const saved = (attribute: string): string =>
+      `<config xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0"><vlans xmlns="urn:tenure:test:net"><vlan ${attribute}><id>7</id><name>n</name></vlan></vlans></config>]]>]]>`;
+    expect(edited(imported(), load(saved(""))).item(at.vlanName("7"))).toContain("set by edit");
+    for (const attribute of ['nc:operation="delete"', 'operation="remove"'])
+      expect(() => edited(imported(), load(saved(attribute)))).toThrow("edit attribute");
+  });
+
   test.each(["010", "${x}", "[a]", "a: b", ""])("a leaf takes %j as typed", (value) => {
     const story = edited(imported(), { kind: "set", path: "/vlans/vlan[id=01]/name", value });
     expect(story.item(at.vlanName("1"))).toBe(`${value}, set by edit, since 2`);

@@ -35,6 +35,11 @@ describe("CSV", () => {
     ]);
   });
 
+  it("warns of a formatted number", async () => {
+    const { hosts } = await read({ "d.csv": "name;var.x\na;65,001\nb;4.2E+09\nc;192.168.100.200" });
+    expect(hosts.map(({ warning }) => warning !== undefined)).toEqual([true, true, false]);
+  });
+
   it("reports each bad row at its line, without its values", async () => {
     const inventory = await read({
       "d.csv":
