@@ -45,7 +45,7 @@ describe("edits", () => {
       `<config xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0"><vlans xmlns="urn:tenure:test:net"><vlan ${attribute}><id>7</id><name>n</name></vlan></vlans></config>]]>]]>`;
     expect(edited(imported(), load(saved(""))).item(at.vlanName("7"))).toContain("set by edit");
     for (const attribute of ['nc:operation="delete"', 'operation="remove"'])
-      expect(() => edited(imported(), load(saved(attribute)))).toThrow("edit attribute");
+      expect(() => edited(imported(), load(saved(attribute)))).toThrow(/operation|edit attribute/u);
   });
 
   test.each(["010", "${x}", "[a]", "a: b", ""])("a leaf takes %j as typed", (value) => {

@@ -24,7 +24,7 @@ test.each<[string, (file: string) => void]>([
   ["a directory", (file) => mkdirSync(file)],
   ["invalid YAML", (file) => writeFileSync(file, "approval: {author: ")],
   ["a repeated key", (file) => writeFileSync(file, "approval: {author: may-not-approve}\napproval: {}\n")],
-  ["UTF-16", (file) => writeFileSync(file, Buffer.from("\ufeffapproval: {author: may-not-approve}", "utf16le"))],
+  ["a no-break space", (file) => writeFileSync(file, "approval:\u00a0x\n  author: may-not-approve\n")],
 ])("%s is an error, not the default approval policy", async (_, create) => {
   await expect(configWith(create)).rejects.toMatchObject({
     name: "ConfigError",
@@ -38,4 +38,12 @@ test("approval.expiresAfter takes a duration or seconds, also with a BOM and CRL
     expect((await readConfiguredApproval(testFolder(), config)).expiresAfterMs).toBe(7_200_000);
   }
   await expect(configOf("approval: {expiresAfter: soon}")).rejects.toThrow("expiresAfter: expected a duration");
+});
+
+test("reads UTF-16 and merge keys", async () => {
+  const text = "\ufeffapproval:\r\n  <<: { author: may-not-approve }\r\n";
+  const config = await configWith((file) => {
+    writeFileSync(file, Buffer.from(text, "utf16le"));
+  });
+  expect(config.approval.author).toBe("may-not-approve");
 });
