@@ -1,4 +1,7 @@
 /** What a plan makes of service instances, as its reviewer reads it. */
+import { grouped } from "../../model/grouped.ts";
+import { namesOf } from "../../services/compile/device-results.ts";
+import { waitingConditions } from "../../services/resources/conditions.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import { redactParameters } from "../../services/compile/secret-parameters.ts";
 import type { GraphContext } from "./graph-context.ts";
@@ -27,9 +30,15 @@ export function instanceChanges(
       const was = before === undefined ? {} : { before: textOf(before) };
       if (write.kind === "remove") return [{ service: write.name, ...was }];
       if (before !== undefined && instanceDifferences(before, write).length === 0) return [];
-      return [{ service: write.name, ...was, after: textOf(write) }];
+      return [{ service: write.name, ...was, after: textOf(write), ...waitingOf(write, names) }];
     })
     .sort((a, b) => compareText(a.service, b.service));
+}
+
+function waitingOf(instance: InstanceContent, names: ReadonlyMap<string, string>): Pick<PlannedInstance, "waiting"> {
+  const causes = grouped(waitingConditions(instance), ({ message, source, path, reason }) => `${message} (${reason} at ${source}, ${path})`);
+  const waiting = [...causes].map(([cause, conditions]) => `${namesOf(conditions.map(({ device }) => names.get(device) ?? device).sort(compareText))}: ${cause}`);
+  return waiting.length === 0 ? {} : { waiting };
 }
 
 /** `instanceChanges` without the parameters that hold secrets. */
@@ -42,13 +51,13 @@ export async function redactedInstanceChanges(
   const rulesOf = secretRules(context);
   const put = new Map(body.services.flatMap((write) => (write.kind === "put" ? [[write.name, write] as const] : [])));
   const changes: PlannedInstance[] = [];
-  for (const { service, before, after } of instanceChanges(body, present, names)) {
+  for (const { service, before, after, ...rest } of instanceChanges(body, present, names)) {
     const rules = [...(await rulesOf(present.get(service))), ...(await rulesOf(put.get(service)))];
     const redact = (text: InstanceText): InstanceText => ({
       ...text,
       parameters: redactParameters(text.parameters, rules),
     });
-    changes.push({ service, ...(before && { before: redact(before) }), ...(after && { after: redact(after) }) });
+    changes.push({ service, ...rest, ...(before && { before: redact(before) }), ...(after && { after: redact(after) }) });
   }
   return changes;
 }

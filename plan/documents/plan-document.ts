@@ -123,6 +123,8 @@ export interface PlannedInstance {
   readonly service: string;
   readonly before?: InstanceText;
   readonly after?: InstanceText;
+  /** The failed preconditions of its resources, each with the devices on which the instance therefore changes nothing. */
+  readonly waiting?: readonly string[];
 }
 
 export interface InstanceText {
@@ -365,7 +367,7 @@ export const headerShape = objectOf(
     ),
     revisionBody: described(digest, "The new revision of desired state; absent if it does not change."),
     instances: described(
-      arrayOf(objectOf({ service: text }, { before: instanceShape, after: instanceShape })),
+      arrayOf(objectOf({ service: text }, { before: instanceShape, after: instanceShape, waiting: arrayOf(text) })),
       "Service instances that are created, updated or deleted.",
     ),
     definitions: described(

@@ -55,7 +55,7 @@ test("a terminal error is a condition of the refusal, and nothing is stored", as
 test("a missing VRF is a condition that clears when a put or an edit creates the VRF", async () => {
   const port = resource("Interface", "port", { name: "eth1", vrf: "red", ipv4: ["10.0.0.1/24"] }, { targets: ["r*"] });
   const waiting = await site.put(yaml(port));
-  expect.soft(await job.tenure("plan", "show", waiting.plan)).toContain("VRF red");
+  expect(await job.tenure("plan", "show", waiting.plan)).toContain("service port waits and changes nothing on r1, r2");
   await job.approve(waiting);
   expect(await job.tenure("service", "show", "port")).toMatch(
     /FailedPrecondition .*:7:8, spec.vrf: on r1: .*VRF red is not configured/u,
