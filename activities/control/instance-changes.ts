@@ -36,8 +36,14 @@ export function instanceChanges(
 }
 
 function waitingOf(instance: InstanceContent, names: ReadonlyMap<string, string>): Pick<PlannedInstance, "waiting"> {
-  const causes = grouped(waitingConditions(instance), ({ message, source, path, reason }) => `${message} (${reason} at ${source}, ${path})`);
-  const waiting = [...causes].map(([cause, conditions]) => `${namesOf(conditions.map(({ device }) => names.get(device) ?? device).sort(compareText))}: ${cause}`);
+  const causes = grouped(
+    waitingConditions(instance),
+    ({ message, source, path, reason }) => `${message} (${reason} at ${source}, ${path})`,
+  );
+  const waiting = [...causes].map(
+    ([cause, conditions]) =>
+      `${namesOf(conditions.map(({ device }) => names.get(device) ?? device).sort(compareText))}: ${cause}`,
+  );
   return waiting.length === 0 ? {} : { waiting };
 }
 
@@ -57,7 +63,12 @@ export async function redactedInstanceChanges(
       ...text,
       parameters: redactParameters(text.parameters, rules),
     });
-    changes.push({ service, ...rest, ...(before && { before: redact(before) }), ...(after && { after: redact(after) }) });
+    changes.push({
+      service,
+      ...rest,
+      ...(before && { before: redact(before) }),
+      ...(after && { after: redact(after) }),
+    });
   }
   return changes;
 }

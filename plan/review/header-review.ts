@@ -60,7 +60,9 @@ export function headerWarnings(header: PlanHeader): readonly string[] {
     ...(unread.length === 0 ? [] : [`${deviceRanges(unread)}: could not be read. ${effect}.`]),
     ...Object.entries(header.importedLater ?? {}).map(([name, revision]) => importedLaterText(name, revision)),
     ...affected.filter(({ status }) => status === "inconsistent").map(inconsistencyText),
-    ...(header.instances ?? []).flatMap(({ service, waiting = [] }) => waiting.map((each) => `service ${service} waits and changes nothing on ${each}.`)),
+    ...(header.instances ?? []).flatMap(({ service, waiting = [] }) =>
+      waiting.map((each) => `service ${service} waits and changes nothing on ${each}.`),
+    ),
   ];
 }
 
