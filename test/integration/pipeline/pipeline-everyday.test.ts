@@ -78,6 +78,24 @@ describe.concurrent("everyday changes", () => {
         expect(await readFile(join(documents, name), "utf8")).not.toContain("never-on-disk");
   });
 
+  test("rules place entries and delete a node that only the device has; an edit that overrides them says so", async () => {
+    const initialConfigXml =
+      '<system xmlns="urn:tenure:demo:system"><dns-server>z</dns-server><syslog><server><host>h</host></server></syslog></system>';
+    await site.imported(["ruled"], { initialConfigXml });
+    await json("delete", "ruled", "/system/syslog", "--record");
+    const rules =
+      "[{path: /system/syslog, absent: true}, {path: /system/dns-server, value: [a, b], insert: {before: z}}]";
+    const text = `{kind: definition, name: base, version: 1, rules: ${rules}}\n---\n{kind: service, name: base, definition: base, targets: [ruled]}`;
+    await applied("service", "put", await file("base.yaml", text));
+    expect(JSON.parse(await site.goal("ruled"))).toEqual({
+      "tenure-demo-system:system": { "dns-server": ["a", "b", "z"] },
+    });
+    expect(await json("drift", "ruled")).toMatchObject({ outcomes: [{ kind: "in-sync" }] });
+    const move = await applied("set", "ruled", "/system/dns-server", "z", "--first");
+    expect((await tenure("plan", "show", move)).out).toContain("overrides service base");
+    expect((await tenure("service", "show", "base")).out).toContain("must be before dns-server[.='z']");
+  });
+
   test("a directory targets devices by label, and --prune removes only its own instances", async () => {
     const [first] = await site.imported(["leaf1"]);
     const second = await site.start("leaf2");
@@ -109,7 +127,7 @@ describe.concurrent("everyday changes", () => {
     expect((await tenure("definition", "remove", "mtu")).err).toContain("is used by other");
     await json("service", "remove", "other", "--record");
     await json("definition", "remove", "mtu");
-    expect(await json("definition", "list")).toEqual([]);
-    expect(await json("check")).toEqual({ findings: [] });
+    expect(await json("definition", "list")).not.toContainEqual(expect.objectContaining({ name: "mtu" }));
+    expect(await site.api.get("/check")).toEqual({ findings: [] });
   });
 });
