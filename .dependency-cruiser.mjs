@@ -132,9 +132,9 @@ export default {
       "activities",
       [
         ...folders([...pureBesidesWorkflows, "graph", "runtime"]),
-        "^providers/(capability|read|read-state|write|error|registry)\\.ts$",
+        "^providers/(capability|read|read-state|subscribe|write|error|registry)\\.ts$",
       ],
-      "Activities see providers through providers/{capability,read,read-state,write,error,registry}.ts only; worker/ chooses the providers.",
+      "Activities see providers through providers/{capability,read,read-state,subscribe,write,error,registry}.ts only; worker/ chooses the providers.",
     ),
     {
       name: "devices-compare-by-profile",

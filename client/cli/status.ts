@@ -5,7 +5,7 @@ import { planTable } from "./plan-text.ts";
 import { table } from "./table.ts";
 import { type CliRun, addVerb } from "./verb.ts";
 import { syncText, timeText } from "./words.ts";
-import { visibleText } from "../../plan/text/value-text.ts";
+import { visibleText } from "../../model/visible-text.ts";
 
 export function addStatus(program: Command, cli: CliRun): void {
   addVerb(program, cli, {

@@ -17,9 +17,9 @@ const reading = new Map<string, Promise<object>>();
 
 /** The parsed JSON document. All callers get the same object. */
 export async function sharedDocument<T extends object>(read: ReadDocument, digest: string): Promise<T> {
-  const known = parsed.get(digest) ?? reading.get(digest);
-  if (known !== undefined) return (await known) as T;
-  const loading = load(read, digest).finally(() => reading.delete(digest));
+  const known = parsed.get(digest);
+  if (known !== undefined) return known as T;
+  const loading = reading.get(digest) ?? load(read, digest).finally(() => reading.delete(digest));
   reading.set(digest, loading);
   return (await loading) as T;
 }

@@ -1,7 +1,7 @@
 /** The managed scope of a device as terminal text. */
 import type { ReadWarning } from "../../model/unmanaged.ts";
 import type { ScopeReport } from "./scope-report.ts";
-import { visibleText } from "../text/value-text.ts";
+import { visibleText } from "../../model/visible-text.ts";
 
 const SHOWN_NODES = 20;
 const SHOWN_MODULES = 3;

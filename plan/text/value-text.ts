@@ -2,8 +2,6 @@
 import { longestIncreasing } from "../compare/longest-increasing.ts";
 import type { PlainJson, PlainJsonObject } from "../documents/plain-json.ts";
 
-export { visibleText } from "../../model/visible-text.ts";
-
 /** `1 operation`, `2 operations`. */
 export function counted(count: number, noun: string): string {
   return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;

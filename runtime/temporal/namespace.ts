@@ -1,13 +1,13 @@
 /** Checks and prepares the namespace. A workflow that sets an unregistered search attribute hangs without an error. */
 import { status } from "@grpc/grpc-js";
 import { type Client, isGrpcServiceError } from "@temporalio/client";
-import { msToTs } from "@temporalio/common";
+import proto from "@temporalio/proto";
 import { SEARCH_ATTRIBUTES } from "../../contract/task-queue.ts";
 import { TemporalServerError } from "./temporal-server-error.ts";
 
 /** IndexedValueType of Temporal's API. */
 const VALUE_TYPES = { Keyword: 2, KeywordList: 7 } as const;
-const RETENTION = "30 days";
+const RETENTION_SECONDS = 30 * 86_400;
 
 type Attribute = readonly [name: string, type: keyof typeof VALUE_TYPES];
 
@@ -34,7 +34,7 @@ export async function createNamespace(client: Client): Promise<boolean> {
   if (await namespaceExists(client)) return false;
   await client.workflowService.registerNamespace({
     namespace: client.options.namespace,
-    workflowExecutionRetentionPeriod: msToTs(RETENTION),
+    workflowExecutionRetentionPeriod: proto.google.protobuf.Duration.fromObject({ seconds: RETENTION_SECONDS }),
   });
   return true;
 }

@@ -1,11 +1,8 @@
 import type { Client, WorkflowExecutionDescription } from "@temporalio/client";
-import { optionalTsToMs } from "@temporalio/common";
+import proto from "@temporalio/proto";
 import type { RetriedStep } from "../../contract/api.ts";
 
-/** TASK_QUEUE_TYPE_ACTIVITY of Temporal's API. */
-const ACTIVITY_TASKS = 2;
-/** PENDING_ACTIVITY_STATE_SCHEDULED. */
-const SCHEDULED = 1;
+const { PendingActivityState, TaskQueueType } = proto.temporal.api.enums.v1;
 const NOTABLE_WAIT_MS = 5000;
 
 /** Whether a worker asked this queue for activities in the last five minutes. */
@@ -13,7 +10,7 @@ export async function hasPollers(client: Client, name: string): Promise<boolean>
   const { pollers } = await client.workflowService.describeTaskQueue({
     namespace: client.options.namespace,
     taskQueue: { name },
-    taskQueueType: ACTIVITY_TASKS,
+    taskQueueType: TaskQueueType.TASK_QUEUE_TYPE_ACTIVITY,
   });
   return pollers.length > 0;
 }
@@ -26,7 +23,8 @@ export async function unservedSteps(
 ): Promise<readonly RetriedStep[]> {
   const waiting = (pendingActivities ?? []).filter(
     ({ state, scheduledTime }) =>
-      Number(state) === SCHEDULED && now - (optionalTsToMs(scheduledTime) ?? 0) > NOTABLE_WAIT_MS,
+      state === PendingActivityState.PENDING_ACTIVITY_STATE_SCHEDULED &&
+      now - Number(scheduledTime?.seconds ?? 0) * 1000 > NOTABLE_WAIT_MS,
   );
   const steps: RetriedStep[] = [];
   for (const queue of new Set(waiting.flatMap(({ activityOptions }) => activityOptions?.taskQueue?.name ?? []))) {

@@ -12,7 +12,6 @@ import { type DataTemplate, readDataTemplate } from "./data-template.ts";
 import { type Rounds, compileRounds } from "./rounds.ts";
 import { ruleProblem } from "./rule-problem.ts";
 import { resourceTemplates } from "../resources/expand-resources.ts";
-import { fill } from "./expression.ts";
 
 export interface CompiledRule {
   readonly rule: Rule;

@@ -55,7 +55,7 @@ export async function joinServer(context: RoleContext, link: ServerLink): Promis
 }
 
 async function awaitSettings({ logger }: RoleContext, link: ServerLink): Promise<WorkerSettings> {
-  for (let reported = ""; ; await setTimeout(RETRY_MS)) {
+  for (let reported = ""; ; ) {
     try {
       return await fetchSettings(link);
     } catch (error) {
@@ -64,6 +64,7 @@ async function awaitSettings({ logger }: RoleContext, link: ServerLink): Promise
       if (reason !== reported) logger.warn({ reason }, "waiting for the Tenure server");
       reported = reason;
     }
+    await setTimeout(RETRY_MS);
   }
 }
 

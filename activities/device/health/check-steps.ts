@@ -1,7 +1,7 @@
 /** The two health steps of a transaction on one device. Each uses a new login. */
 import { cutText } from "../../../contract/cut-outcomes.ts";
 import { type HealthCheck, longestTiming } from "../../../plan/documents/health-check.ts";
-import { visibleText } from "../../../plan/text/value-text.ts";
+import { visibleText } from "../../../model/visible-text.ts";
 import type { DeviceState } from "../../../services/health/device-state.ts";
 import { type Baseline, checkFailures, readBaseline } from "../../../services/health/run-checks.ts";
 import { readFormat } from "../../documents.ts";

@@ -3,7 +3,8 @@ import type { ContactView, DeviceDetail, ProbeReport, DeviceView } from "../../.
 import { type TlsReference, formatAddress } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { scopeLines } from "../../../plan/device/scope-text.ts";
-import { counted, visibleText } from "../../../plan/text/value-text.ts";
+import { visibleText } from "../../../model/visible-text.ts";
+import { counted } from "../../../plan/text/value-text.ts";
 import { table } from "../table.ts";
 import { CONDITION_HEADS, conditionRow, hostKeyText, syncText } from "../words.ts";
 import { formatLabels } from "../../../model/device-metadata.ts";

@@ -4,7 +4,7 @@ import type { StartedRun } from "../../../contract/api.ts";
 import type { StateReport } from "../../../contract/api/state.ts";
 import type { StateQuery } from "../../../contract/workflows/state.ts";
 import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
-import { visibleText } from "../../../plan/text/value-text.ts";
+import { visibleText } from "../../../model/visible-text.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { table } from "../table.ts";

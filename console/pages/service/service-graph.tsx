@@ -5,7 +5,7 @@ import { Link } from "react-router";
 import type { Page, ServiceNode } from "../../../contract/api/browse.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
-import { visibleText } from "../../../plan/text/value-text.ts";
+import { visibleText } from "../../../model/visible-text.ts";
 import { useGet } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";
 import { Loaded } from "../../components/feedback.tsx";

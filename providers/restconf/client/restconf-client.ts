@@ -133,7 +133,7 @@ export function isSuccess({ status }: HttpReply): boolean {
   return status === 200 || status === 201 || status === 204;
 }
 
-export function isRefusal(error: unknown): error is ProviderError {
+export function isRefusal(error: unknown): boolean {
   return isProviderError(error) && error.code === ProviderErrorCode.DeviceRejected;
 }
 
