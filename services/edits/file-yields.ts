@@ -64,9 +64,9 @@ function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget)
   });
   if (tree.kind === "error") return tree;
   const { unmanaged = [], readWarnings = [] } = tree.value;
-  // Ignoring `operation="delete"` would create the node.
+  // Ignoring `operation="delete"`, or the `delete="delete"` of Junos, would create the node.
   const edit = readWarnings.find(
-    ({ code, message }) => code === "attribute-ignored" && /\b(?:operation|insert|tags) /u.test(message),
+    ({ code, message }) => code === "attribute-ignored" && /\b(?:operation|insert|tags|delete|replace|rename) /u.test(message),
   );
   if (edit !== undefined)
     return failure([

@@ -92,6 +92,8 @@ describe("edits", () => {
     [{ kind: "set", path: "/interfaces/interface[name=*]/mtu", value: "100" }, "path-wildcard"],
     [{ kind: "set", path: at.mtu("e0") }, "rule-value-missing"],
     [load("system: {hostname: r}", "/vlans"), "not-set"],
+    [load('<vlans xmlns="urn:tenure:test:net"><vlan delete="delete"><id>7</id></vlan></vlans>'), "rule-value"],
+    [load('<vlans xmlns="urn:tenure:test:net" replace="replace"><vlan><id>7</id></vlan></vlans>'), "rule-value"],
     [load('{"net:system": {"hostnam": "r"}}'), "unknown-node"],
     [load("system: {hostname: 'secret abc:0123456789ab'}"), "rule-value"],
   ])("%j is refused with %s", (edit, code) => {
