@@ -64,7 +64,7 @@ async function readHosts(
 }
 
 async function inventoryFiles(folder: string): Promise<readonly string[]> {
-  const paths = await listFiles(folder, /^[^.~]+$|\.(?:ya?ml|json|ini)$/u, "strict");
+  const paths = await listFiles(folder, /^[^.~]+$|\.(?:ya?ml|json|ini)$/u, "follow");
   return paths.filter((path) => !/(?:^|\/)(?:group|host)_vars\//u.test(relative(folder, path)));
 }
 

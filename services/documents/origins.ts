@@ -10,8 +10,9 @@ export interface SubmittedFiles {
   readonly prune?: boolean | undefined;
 }
 
+/** A hidden subdirectory is not read with its parent, so its instances are not gone. */
 function isSubmitted({ directories = [] }: SubmittedFiles, directory: string | undefined): boolean {
-  return directory !== undefined && directories.some((root) => isAtOrBelow(directory, root));
+  return directory !== undefined && directories.some((root) => isAtOrBelow(directory, root) && !directory.includes("/.", root.length));
 }
 
 export function prunedInstances(

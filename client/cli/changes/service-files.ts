@@ -41,7 +41,7 @@ export async function readServiceFiles(
 /** A file that holds only comments counts as deleted. */
 async function readDirectory(directory: string, root: string): Promise<readonly SubmittedFile[]> {
   const files: SubmittedFile[] = [];
-  for (const path of await listFiles(directory, /\.(?:ya?ml|json)$/iu, "strict")) {
+  for (const path of await listFiles(directory, /\.(?:ya?ml|json)$/iu, "follow")) {
     const file = await readTextFile(path);
     if (/^[ \t]*(?!---\s*$)[^\s#]/mu.test(file.text))
       files.push({ ...file, directory: [root, relative(directory, dirname(path))].filter(Boolean).join("/") });

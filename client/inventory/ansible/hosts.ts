@@ -63,7 +63,7 @@ async function varsFiles(
 ): Promise<ReadonlyMap<string, Vars>> {
   const found = new Map<string, Vars>();
   if (folder === undefined || !existsSync(folder)) return found;
-  for (const path of await listFiles(folder, /[^~]$/u, "strict")) {
+  for (const path of await listFiles(folder, /[^~]$/u, "follow")) {
     const [first = "", below] = relative(folder, path).split(sep);
     const name = below === undefined ? first.replace(EXTENSION, "") : first;
     if (!names.has(name) || (below !== undefined && basename(path).includes(".") && !EXTENSION.test(path))) continue;
