@@ -1,7 +1,7 @@
 /** Nornir's SimpleInventory: a hosts file, with groups.yaml and defaults.yaml beside it. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import { type PositionedValue, asTyped } from "../../codec/yaml/positioned-value.ts";
 import { readTextFile } from "../text-file.ts";
 import { hostOf } from "./grouped-host.ts";
 import type { Host, Skip } from "./host.ts";
@@ -34,11 +34,11 @@ export async function nornirHosts(
   skip: Skip,
 ): Promise<readonly Host[]> {
   const groups = new Map(
-    entriesOf(await beside(path, "groups"), "groups").map(({ key, value }) => [key, varsOf(value)]),
+    entriesOf(await beside(path, "groups"), "groups").map(({ key, value }) => [key, fieldsOf(value)]),
   );
-  const defaults = varsOf(await beside(path, "defaults"));
+  const defaults = fieldsOf(await beside(path, "defaults"));
   return entriesOf(document, "hosts").map(({ key: name, position, value }) => {
-    const own = varsOf(value);
+    const own = fieldsOf(value);
     const names = [...ancestors(own, groups, new Set())];
     const layers = [own, ...names.map((group) => groups.get(group) ?? {}), defaults].reverse();
     const connection = layered(layers.map(definedOf));
@@ -61,6 +61,11 @@ export async function nornirHosts(
       ? host
       : { ...host, problem: `group ${unknown} is not in groups.yaml beside the hosts file` };
   });
+}
+
+/** Nornir reads YAML 1.2, in which yes, no, on and off are strings. */
+function fieldsOf(data: PositionedValue | undefined): Vars {
+  return varsOf(data && asTyped(data, ({ written = "" }) => !/^(?:true|false)$/iu.test(written)));
 }
 
 async function beside(path: string, name: string): Promise<PositionedValue | undefined> {

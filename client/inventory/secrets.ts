@@ -1,13 +1,13 @@
 /** Keeps passwords out of labels and variables. They are dropped here, so they never reach the server. */
 import type { Variable, Variables } from "../../model/device-metadata.ts";
 import type { Skip } from "./host.ts";
-import { type Vars, definedOf, isList } from "./variables.ts";
+import { type Vars, definedOf, isList, mapOf, scalarText } from "./variables.ts";
 
 const SECRET_NAME =
-  /pass(?!ive)|pwd|secret|token|communit|credential|vault|kennwort|(?:key|psk)s?\d*(?:_|$)|(?:^|_)(?:pw|pin|auth|authentication|priv|md5|hash|creds|snmp_?r[ow])\d*(?:_|$)|^enable$/u;
+  /pass(?!ive)|pwd|secret|token|communit|credential|vault|kennwort|key_?string|(?:key|psk|pw)s?\d*(?:_|$)|(?:^|_)(?:pin|auth|authentication|priv|md5|hash|creds|snmp_?(?:r[ow]|comm|string))\d*(?:_|$)|^enable$/u;
 /** Vault data, a password hash, a private key, a URL with a password, or a line of configuration that sets one. */
 const SECRET_VALUE =
-  /\$ANSIBLE_VAULT|\$\w{1,6}\$\S{6}|PRIVATE KEY|:\/\/[^\s/:]*:[^\s/]+@|\b(?:password|secret|community|key(?:-string)?)[ =:]+\S/iu;
+  /\$ANSIBLE_VAULT|\$\w{1,6}\$\S{6}|PRIVATE KEY|:\/\/[^\s/:]*:[^\s/]+@|\b(?:password|secret|community|md5|auth sha\S*|key(?:-string)?)[ =:]+\S/iu;
 const TEMPLATE = /\{[{%]/u;
 /** A shorter password is looked for only as a whole value. */
 const DISTINCTIVE_LENGTH = 8;
@@ -36,9 +36,9 @@ export function withoutSecrets(vars: Vars, all: Vars, skip: Skip): Variables {
       ),
     );
   const clean = (name: string, value: Variable, path: string): Variable | undefined => {
-    if (typeof value === "boolean") return value;
+    if (typeof value === "boolean" || isReference(value)) return value;
     const text = typeof value === "string" ? value : "";
-    if (isSecretName(name) || referenced.has(path) || SECRET_VALUE.test(text) || isCopy(text)) skip("secret", path);
+    if ([name, path].some(isSecretName) || referenced.has(path) || SECRET_VALUE.test(text) || isCopy(text)) skip("secret", path);
     else if (isTemplate(text)) skip("template", path);
     else if (!isList(value)) return typeof value === "object" ? cleanMap(value, `${path}.`) : value;
     else {
@@ -49,6 +49,12 @@ export function withoutSecrets(vars: Vars, all: Vars, skip: Skip): Variables {
     return undefined;
   };
   return cleanMap(vars, "");
+}
+
+/** `{ secretRef: env:NAME }` only says where a secret is. */
+function isReference(value: Variable): boolean {
+  const { secretRef, ...others } = mapOf(value);
+  return Object.keys(others).length === 0 && /^(?:env|file|command):\S+$/u.test(scalarText(secretRef) ?? "");
 }
 
 function secretTexts(vars: Vars | readonly Variable[]): readonly string[] {

@@ -17,6 +17,17 @@ async function read(files: Readonly<Record<string, string | Buffer>>): Promise<I
 }
 const devices = ({ hosts }: Inventory): readonly object[] => hosts.map((host) => deviceOf(host, {}));
 
+describe("variables of a Nornir host", () => {
+  it.each([
+    ["{lacp: on, country: NO, edge: True}", { lacp: "on", country: "NO", edge: true }],
+    ["{snmp: {ro: a1, contact: noc}, enablepw: b2, keystring: c3, line: user u auth sha d4}", { snmp: { contact: "noc" } }],
+    ["{bgp_key: {secretRef: 'env:BGP'}, ospf_key: {secretRef: e5}}", { bgp_key: { secretRef: "env:BGP" } }],
+  ])("%s gives %j", async (data, variables) => {
+    const { hosts } = await read({ "hosts.yaml": `r1: {data: ${data}}` });
+    expect(hosts[0]?.variables).toEqual(variables);
+  });
+});
+
 describe("CSV", () => {
   const PLAIN = "name,address,site,var.id\nr1,192.0.2.1,Köln–Süd,007\n";
 
