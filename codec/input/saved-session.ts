@@ -16,7 +16,7 @@ export function looksLikeXml(text: string): boolean {
 
 /** The message that holds data. Its lines and columns are those of the file, unless it came in chunks. */
 export function savedXml(text: string, source: string): Result<string> {
-  const parts = text.split(END_OF_MESSAGE);
+  const parts = splitMessages(text);
   const last = parts.pop() ?? "";
   const rest = CHUNKED.test(last) ? (joinChunks(last) ?? joinChunks(last.replaceAll("\r\n", "\n"))) : [last];
   if (rest === undefined)
@@ -40,6 +40,12 @@ export function savedXml(text: string, source: string): Result<string> {
       "keep exactly one reply to get-config",
     );
   return ok(blank(text.slice(0, Math.max(0, text.indexOf(only)))) + withoutDeclaration(only));
+}
+
+/** A file that has the marker only in comments is one message. */
+function splitMessages(text: string): string[] {
+  const isFramed = text.includes(END_OF_MESSAGE) && text.replace(/<!--[^]*?(?:-->|$)/gu, "").includes(END_OF_MESSAGE);
+  return isFramed ? text.split(END_OF_MESSAGE) : [text];
 }
 
 /** Pasted text often has white space before the declaration, and an editor does not update the declared encoding. */

@@ -93,7 +93,8 @@ export function readYaml(
     }
     const mistake = foreign ? undefined : syntaxMistake(text, document);
     if (mistake !== undefined) {
-      errors.push(problem("yaml-syntax", mistake.message, position(mistake.offset), mistake.expected));
+      const code = document.errors.length === 0 ? "yaml-key" : "yaml-syntax";
+      errors.push(problem(code, mistake.message, position(mistake.offset), mistake.expected));
       continue;
     }
     for (const error of [...document.errors, ...(foreign ? [] : document.warnings)]) {
