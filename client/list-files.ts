@@ -7,7 +7,12 @@ import { unreadable } from "./text-file.ts";
 export type Mode = "strict" | "tolerant" | "follow";
 
 /** The matching files below a directory, sorted. Skips names that start with a dot. `above` has the real paths of its parents. */
-export async function listFiles(folder: string, names: RegExp, mode: Mode, above: readonly string[] = []): Promise<readonly string[]> {
+export async function listFiles(
+  folder: string,
+  names: RegExp,
+  mode: Mode,
+  above: readonly string[] = [],
+): Promise<readonly string[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
     throw unreadable(folder, error);
   });
@@ -19,7 +24,8 @@ export async function listFiles(folder: string, names: RegExp, mode: Mode, above
     const path = join(folder, entry.name);
     const matches = names.test(entry.name);
     const kind = entry.isSymbolicLink() && (matches || mode === "follow") ? await linkTarget(path, mode) : entry;
-    if ((mode === "follow" ? kind : entry)?.isDirectory() === true) found.push(...(await listFiles(path, names, mode, [...above, real])));
+    if ((mode === "follow" ? kind : entry)?.isDirectory() === true)
+      found.push(...(await listFiles(path, names, mode, [...above, real])));
     else if (matches && kind?.isFile() === true) found.push(path);
   }
   return found;

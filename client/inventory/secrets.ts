@@ -38,7 +38,8 @@ export function withoutSecrets(vars: Vars, all: Vars, skip: Skip): Variables {
   const clean = (name: string, value: Variable, path: string): Variable | undefined => {
     if (typeof value === "boolean" || isReference(value)) return value;
     const text = typeof value === "string" ? value : "";
-    if ([name, path].some(isSecretName) || referenced.has(path) || SECRET_VALUE.test(text) || isCopy(text)) skip("secret", path);
+    if ([name, path].some(isSecretName) || referenced.has(path) || SECRET_VALUE.test(text) || isCopy(text))
+      skip("secret", path);
     else if (isTemplate(text)) skip("template", path);
     else if (!isList(value)) return typeof value === "object" ? cleanMap(value, `${path}.`) : value;
     else {

@@ -6,6 +6,7 @@ import { asTyped } from "../../codec/yaml/positioned-value.ts";
 import { plainData, roundedData } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import type { DefinitionDocument, InstanceDocument } from "./documents.ts";
+import { DEFAULT_AS_TYPED, withTypedDefaults } from "./default-spellings.ts";
 import { linearPattern } from "./linear-pattern.ts";
 import { parameterHint } from "./common-mistakes.ts";
 
@@ -58,6 +59,7 @@ function compileSchema(definition: DefinitionDocument): Result<ValidateFunction>
     validateSchema: false,
     allErrors: true,
     useDefaults: true,
+    keywords: [DEFAULT_AS_TYPED],
     // A keyword that is misspelled would be no rule at all.
     strict: true,
     strictTypes: false,
@@ -97,8 +99,13 @@ export function checkParameters(definition: DefinitionDocument, instance: Instan
     return failure((schema.value.errors ?? []).map((error) => parameterProblem(error, definition, instance)));
   const parameters = restoreIntegers(data, instance.parameters);
   const typed = instance.parametersSource && asTyped(instance.parametersSource);
-  if (typed !== undefined && typed !== instance.parametersSource && parameters instanceof Object)
-    spellings.set(parameters, restoreIntegers(data, plainData(typed)));
+  const isSpelled =
+    typed !== instance.parametersSource || JSON.stringify(definition.parameters).includes(DEFAULT_AS_TYPED);
+  if (isSpelled && parameters instanceof Object)
+    spellings.set(
+      parameters,
+      restoreIntegers(data, withTypedDefaults(definition.parameters, typed === undefined ? {} : plainData(typed))),
+    );
   return ok(parameters);
 }
 

@@ -2,6 +2,7 @@
 import { type PositionedValue, asTyped } from "../../codec/yaml/positioned-value.ts";
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { Placement } from "../desired-state.ts";
+import { withDefaultSpellings } from "./default-spellings.ts";
 
 export interface RuleValue {
   readonly data: PositionedValue;
@@ -38,6 +39,7 @@ export function withValuesAsTyped(data: PositionedValue): PositionedValue {
   if (data.kind === "scalar") return data;
   if (data.kind === "sequence") return { ...data, items: data.items.map(withValuesAsTyped) };
   const entries = data.entries.map((entry) => {
+    if (entry.key === "parameters") return { ...entry, value: withDefaultSpellings(entry.value) };
     if (entry.key === "rules") return { ...entry, value: withValuesAsTyped(entry.value) };
     return entry.key === "value" || entry.key === "insert" ? { ...entry, value: asTyped(entry.value) } : entry;
   });

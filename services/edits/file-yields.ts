@@ -66,7 +66,8 @@ function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget)
   const { unmanaged = [], readWarnings = [] } = tree.value;
   // Ignoring `operation="delete"`, or the `delete="delete"` of Junos, would create the node.
   const edit = readWarnings.find(
-    ({ code, message }) => code === "attribute-ignored" && /\b(?:operation|insert|tags|delete|replace|rename) /u.test(message),
+    ({ code, message }) =>
+      code === "attribute-ignored" && /\b(?:operation|insert|tags|delete|replace|rename) /u.test(message),
   );
   if (edit !== undefined)
     return failure([

@@ -4,6 +4,7 @@ import { keyPositionAt, valueAt } from "../../codec/yaml/document-fields.ts";
 import { type PositionedValue, positionAt, roundedData } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import type { FieldPath } from "../../model/document-fields.ts";
+import { fieldHint } from "../documents/common-mistakes.ts";
 
 type Issue = z.core.$ZodIssue;
 
@@ -41,7 +42,13 @@ function diagnosticsOf(schema: z.ZodType, spec: PositionedValue, issues: readonl
     // A misspelt required field is one mistake.
     if (hasUnknown && isMissing(issue)) return [];
     const message = isMissing(issue) ? "required field is missing" : issue.message.replace(/^Invalid \w+: /u, "");
-    return [specError("document-field", path, positionAt(spec, path), message)];
+    const expected = fieldHint(message);
+    return [
+      {
+        ...specError("document-field", path, positionAt(spec, path), message),
+        ...(expected !== undefined && { expected }),
+      },
+    ];
   });
 }
 

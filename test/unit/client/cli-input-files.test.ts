@@ -48,6 +48,7 @@ describe("data files (cases 152 to 155)", () => {
       "an end-of-message marker": `\n${DATA}]]>]]>\r\n`,
       "a whole session": `${HELLO}<rpc ${BASE}><get-config/></rpc>]]>]]>${DATA}]]>]]>${reply("<ok/>")}]]>]]>\nConnection closed`,
       "chunks with CRLF": (HELLO + chunked(DATA.slice(0, 50), DATA.slice(50))).replaceAll("\n", "\r\n"),
+      "a comment that mentions the marker": `<!-- send with ]]>]]> -->${NODE}`,
       "a bare config": `<config>${NODE}</config>`,
       "an NSO export": nso(1),
       "gnmic output of the root": JSON.stringify([notification("", { "desk:desk": { note: "5 €" } })]),
@@ -89,6 +90,26 @@ describe("data files (cases 152 to 155)", () => {
 });
 
 describe("unquoted scalars (case 151)", () => {
+  it.each([
+    ["{default: 0x10}", "{}", "${params.v} ${params.v + 1}", "0x10 17"],
+    ["{default: 0x10}", "{v: 16}", "${params.v}", "16"],
+    ["{default: [+49]}", "{}", "${params.v[0]}", "+49"],
+    ["{items: {properties: {t: {default: 0o17}}}}", "{v: [{}]}", "${params.v[0].t}", "0o17"],
+  ])("the parameter %s with %s", async (schema, given, value, expected) => {
+    const text = `{kind: definition, name: d, version: 1, parameters: {properties: {v: ${schema}}}, rules: [{path: /desk/note, value: "${value}"}]}\n---\n{kind: service, name: s, definition: d, targets: [r1], parameters: ${given}}`;
+    const { out, err } = await run(text, "service", "compile");
+    expect(err + out).toContain(`note = ${expected} `);
+  });
+
+  it.each([
+    ["description: 0x10", "in quotes"],
+    ["enabled: yes", "true or false"],
+    ["description: {{ x }}", "yaml-key"],
+  ])("a resource with %s is refused with %s", async (field, expected) => {
+    const text = `{kind: Interface, name: i, targets: [r1], spec: {name: e0, ${field}}}`;
+    expect((await run(text, "service", "compile")).err).toContain(expected);
+  });
+
   it.each([
     ["path: /desk/note, value: 0x88A8", "0", /note\W+0x88A8/u],
     ["path: /desk, value: {note: False, code: 0x10, on: True}", "0", /code\W+16.*note\W+False.*on\W+true/su],

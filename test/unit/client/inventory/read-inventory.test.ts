@@ -20,7 +20,10 @@ const devices = ({ hosts }: Inventory): readonly object[] => hosts.map((host) =>
 describe("variables of a Nornir host", () => {
   it.each([
     ["{lacp: on, country: NO, edge: True}", { lacp: "on", country: "NO", edge: true }],
-    ["{snmp: {ro: a1, contact: noc}, enablepw: b2, keystring: c3, line: user u auth sha d4}", { snmp: { contact: "noc" } }],
+    [
+      "{snmp: {ro: a1, contact: noc}, enablepw: b2, keystring: c3, line: user u auth sha d4}",
+      { snmp: { contact: "noc" } },
+    ],
     ["{bgp_key: {secretRef: 'env:BGP'}, ospf_key: {secretRef: e5}}", { bgp_key: { secretRef: "env:BGP" } }],
   ])("%s gives %j", async (data, variables) => {
     const { hosts } = await read({ "hosts.yaml": `r1: {data: ${data}}` });
