@@ -66,7 +66,7 @@ async function refuseWhileBusy(store: GraphStore): Promise<void> {
     ...(await store.devices())
       .filter(({ id }) => store.transactions.unresolved(id) !== undefined)
       .map(({ name }) => `${name} has an unresolved transaction`),
-    ...store.locks.list().holders.map(({ request }) => `${request} holds a lock`),
+    ...store.locks.list().holders.map(({ request }) => `${request.request} holds a lock`),
   ];
   if (reason === undefined) return;
   throw new StoreError(

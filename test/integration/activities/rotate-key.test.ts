@@ -70,6 +70,6 @@ it("changes nothing if a ciphertext is damaged or work is unfinished", async () 
     workflowId: "import/i-1",
     transaction: undefined,
   });
-  await expect(rotateKey(store, "operator1")).rejects.toThrow("holds a lock");
+  await expect(rotateKey(store, "operator1")).rejects.toThrow("import/i-1 holds a lock");
   expect(await keys()).toEqual(before);
 });
