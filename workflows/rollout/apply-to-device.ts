@@ -19,7 +19,7 @@ export async function applyToDevice(state: RolloutState, target: RolloutDevice):
     devices: [{ device, section, operations }],
   };
   const transaction = hostedState(input);
-  state.running.add(transaction);
+  state.running.set(transaction, target);
   const result = await runTransaction(transaction, { ...input, host: workflowId.rollOut(common.transaction) })
     .catch(() => recoveredResult(input, workflowId.planAndApply(common.plan)))
     .catch((error: unknown) => ({ kind: "partial" as const, reason: failureWords(error).message }));

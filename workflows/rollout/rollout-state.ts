@@ -15,14 +15,14 @@ import { countsText } from "../../plan/rollout/rollout-text.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { locks } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";
-import { CANCELLED, type TransactionState, literal } from "../transaction/transaction-state.ts";
+import { CANCELLED, type TransactionState, isAborting, literal } from "../transaction/transaction-state.ts";
 import { answering } from "../uncancellable.ts";
 import type { RolloutCounts } from "../../plan/rollout/rollout.ts";
 
 export interface RolloutState {
   readonly input: RolloutInput;
   readonly position: RolloutPosition;
-  readonly running: Set<TransactionState>;
+  readonly running: Map<TransactionState, RolloutDevice>;
   /** Names of the paused or unreachable devices that are being waited for. */
   readonly awaited: Set<string>;
   /** Devices to append to the queue. */
@@ -44,7 +44,7 @@ export function newRolloutState(input: RolloutInput): RolloutState {
       kinds: [],
       firstFailure: undefined,
     },
-    running: new Set(),
+    running: new Map(),
     awaited: new Set(),
     deferred: [],
     resumesAt: undefined,
@@ -53,7 +53,7 @@ export function newRolloutState(input: RolloutInput): RolloutState {
   setHandler(defineQuery<RolloutProgress>(Message.progress), () => progressOf(state));
   setHandler(defineSignal(Message.cancel), () => cancelRollout(state));
   setHandler(defineSignal(RESOLVE_SIGNAL), () => {
-    for (const transaction of state.running) transaction.wakeUps += 1;
+    for (const transaction of state.running.keys()) transaction.wakeUps += 1;
   });
   return state;
 }
@@ -66,13 +66,16 @@ export async function cancelRollout(state: RolloutState): Promise<void> {
     return locks.decide({ transaction: each.input.transaction, value: "abort", deadline: undefined });
   };
   await answering(() =>
-    Promise.allSettled([...state.running].filter(({ decided }) => decided === undefined).map(abort)),
+    Promise.allSettled([...state.running.keys()].filter(({ decided }) => decided === undefined).map(abort)),
   );
 }
 
 export function isStopped(state: RolloutState): boolean {
   const { until = Infinity } = state.input;
   if (workflowNow() >= until) state.stop ??= { kind: "expired", reason: `the approval expired at ${utcText(until)}` };
+  // A device that locked Tenure out has no outcome until its rollback timer fires. No other may start meanwhile.
+  const failing = [...state.running].filter(([transaction]) => isAborting(transaction));
+  for (const [, device] of failing) stopAtLimit(state, device, state.position.failed + failing.length);
   return state.stop !== undefined;
 }
 
@@ -86,21 +89,25 @@ export function countResult(
   position[kind === "applied" ? "applied" : "failed"] += 1;
   if (kind !== "applied") {
     position.firstFailure ??= cutText(reason, 600);
-    const limit = exceededLimit(state, device);
-    if (limit !== undefined && !isStopped(state))
-      state.stop = { kind: "aborted", reason: `the rollout stopped because ${limit}` };
+    if (!isStopped(state)) stopAtLimit(state, device, position.failed);
   }
   showRollout(state);
 }
 
+function stopAtLimit(state: RolloutState, device: RolloutDevice, failed: number): void {
+  const limit = exceededLimit(state, device, failed);
+  if (limit !== undefined) state.stop ??= { kind: "aborted", reason: `the rollout stopped because ${limit}` };
+}
+
 function exceededLimit(
-  { input, position }: RolloutState,
+  { input }: RolloutState,
   { name, batch, operations }: RolloutDevice,
+  failed: number,
 ): string | undefined {
   const { canary, maxFailures = Infinity } = input.schedule;
   if (operations === 0) return undefined;
   if (canary && batch === 0) return `canary ${name} failed`;
-  if (position.failed <= maxFailures) return undefined;
+  if (failed <= maxFailures) return undefined;
   return `${maxFailures === 0 ? name : `more than ${counted(maxFailures, "device")}`} failed`;
 }
 
@@ -114,7 +121,7 @@ function waitingFor({ resumesAt, awaited }: RolloutState): string | undefined {
 }
 
 function progressOf(state: RolloutState): RolloutProgress {
-  const runs = [...state.running].flatMap((transaction) => transaction.runs);
+  const runs = [...state.running.keys()].flatMap((transaction) => transaction.runs);
   return {
     counts: countsOf(state),
     waitingFor: waitingFor(state),

@@ -70,7 +70,7 @@ async function activitiesOf(
 
 function applied(handle: WorkflowHandle, count: number): Promise<RolloutProgress> {
   return eventually(`${count} applied`, async () =>
-    [await handle.query<RolloutProgress>(Message.progress)].find(({ counts }) => counts.applied === count),
+    [await handle.query<RolloutProgress>(Message.progress)].find(({ counts }) => counts.applied >= count),
   );
 }
 
@@ -146,6 +146,26 @@ test("a slow and a locked device hold up the next batch but not their own, and a
   expect((await handle.result()).stop?.kind).toBe("cancelled");
   expect(changed(ids)).toEqual([ids[0], ...ids.slice(3, 25)]);
   expect(world.locked()).toEqual(["other holds"]);
+});
+
+test("a device counts as failed while it is still being rolled back", async () => {
+  const ids = deviceIds("undo", 101);
+  const rollback = gate();
+  world.device("undo-r0").next("prepare", async (proceed) => {
+    await proceed();
+    return { kind: "failed", message: "locked out" };
+  });
+  const others = gate();
+  world.device("undo-r0").next("cancel", (proceed) => {
+    others.open();
+    return rollback.opened.then(proceed);
+  });
+  for (const id of ids.slice(1)) world.device(id).next("verify", (proceed) => others.opened.then(proceed));
+  const handle = await rollOut("undo", [ids], { maxFailures: 0 });
+  await applied(handle, 99);
+  rollback.open();
+  expect((await handle.result()).stop?.reason).toBe("the rollout stopped because undo-r0 failed");
+  expect(changed(ids)).toEqual(ids.slice(1, 100));
 });
 
 test("a device that is waited for goes last", async () => {
