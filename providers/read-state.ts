@@ -7,7 +7,8 @@ import { type Result, formatDiagnostic } from "../model/diagnostic.ts";
 import type { PathPattern } from "../model/paths/path-pattern.ts";
 import type { Schema } from "../model/schema.ts";
 import { UNMANAGED_REASONS } from "../model/unmanaged.ts";
-import { type DeviceProfile, isSecretLeaf } from "../plan/device/device-profile.ts";
+import type { DeviceProfile } from "../plan/device/device-profile.ts";
+import { isStateSecret } from "../plan/device/state-secrets.ts";
 import type { DeviceConnection } from "./capability.ts";
 import { ProviderError, ProviderErrorCode } from "./error.ts";
 
@@ -33,7 +34,7 @@ export function stateReadOptions(profile: DeviceProfile): ReadDataOptions {
     scope: {
       tolerated: new Set(UNMANAGED_REASONS),
       exclusionOf: () => undefined,
-      isSecret: (node) => isSecretLeaf(profile, node),
+      isSecret: (node) => isStateSecret(profile, node),
     },
   };
 }

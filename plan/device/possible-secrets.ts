@@ -12,7 +12,7 @@ const VALUE_NAME = /^(?:value|text|string|key|hash|encrypted|clear(?:-?text)?|as
 const SNMP_COMMUNITY = /snmp.*:community(?:-name|\/[^/]*:name)?$/i;
 const SECRET_VALUE = /^\$[0-9a-z]{1,6}\$\S{4}|-----BEGIN [A-Z ]*PRIVATE KEY-----/;
 
-function hasSecretName({ name, parent, schemaPath }: DataSchemaNode): boolean {
+export function hasSecretName({ name, parent, schemaPath }: DataSchemaNode): boolean {
   if (SECRET_NAME.test(name) || SNMP_COMMUNITY.test(schemaPath)) return true;
   return parent?.kind === "container" && VALUE_NAME.test(name) && SECRET_NAME.test(parent.name);
 }

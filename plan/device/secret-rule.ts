@@ -62,7 +62,11 @@ function applies(rule: SecretRule, node: LeafSchema | LeafListSchema): boolean {
   if ("extension" in rule) return node.extensions.some(({ module, name }) => `${module}:${name}` === rule.extension);
   if ("typedef" in rule)
     return someType(node.type, ({ typedefs }) => typedefs.some((each) => matchesWildcard(rule.typedef, each)));
-  return endsWith(node, rule.leaf) && someType(node.type, ({ kind }) => kind === "string" || kind === "binary");
+  return endsWith(node, rule.leaf) && isStringOrBinary(node);
+}
+
+export function isStringOrBinary({ type }: LeafSchema | LeafListSchema): boolean {
+  return someType(type, ({ kind }) => kind === "string" || kind === "binary");
 }
 
 function someType(type: TypeSchema, test: (type: TypeSchema) => boolean): boolean {

@@ -4,7 +4,8 @@ import type { Result } from "../../model/diagnostic.ts";
 import { formatInstancePath, isAtOrBelow } from "../../model/path.ts";
 import { type PathPattern, matchPattern } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
-import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profile.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { isStateSecret } from "../../plan/device/state-secrets.ts";
 import { managedRoots } from "../../plan/device/managed-scope.ts";
 import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import { familyOf } from "../../resources/families.ts";
@@ -38,7 +39,7 @@ export function subjectId({ name, vrf }: StatusSubject): string {
 export function devicePath({ schema, profile }: DeviceModel, text: string): Result<PathPattern> {
   return parseStatePath(text, {
     schema,
-    isSecret: (node) => isSecretLeaf(profile, node),
+    isSecret: (node) => isStateSecret(profile, node),
     roots: managedRoots(schema, profile),
   });
 }
@@ -64,7 +65,7 @@ export class DeviceState {
   async values(text: string): Promise<PathValues> {
     const pattern = this.#pattern(text);
     const { roots, unmanaged = [] } = await this.#read(pattern);
-    const isSecret: SecretTest = (node) => isSecretLeaf(this.model.profile, node);
+    const isSecret: SecretTest = (node) => isStateSecret(this.model.profile, node);
     const matches = matchPattern(roots, pattern);
     return {
       values: new Map(matches.map(({ path, node }) => [formatInstancePath(path), stateValue(node, isSecret)])),

@@ -15,8 +15,10 @@ const SHOWN_CHARACTERS = 200;
 /** Reads for every kind of check, so that an unreadable one fails before the first write. */
 export async function readBaseline(check: CheckSubject, state: DeviceState, running: DataTree): Promise<Baseline> {
   if (check.kind === "path") {
-    const { values } = await state.values(check.path);
-    return usesBefore(check.condition) ? [...values].map(([path, value]) => [path, encodeValue(value)]) : [];
+    const { values, unreadable } = await state.values(check.path);
+    if (!usesBefore(check.condition)) return [];
+    if (unreadable.length > 0) throw new Error(unreadable[0]);
+    return [...values].map(([path, value]) => [path, encodeValue(value)]);
   }
   const statuses = [...(await state.statuses(check.of))];
   if (check.kind === "status") return [];

@@ -27,9 +27,9 @@ type Ports = Readonly<Record<string, object>>;
 const ports = (states: Ports): object => ({
   "openconfig-interfaces:interfaces": { interface: Object.entries(states).map(([name, state]) => ({ name, state })) },
 });
-const device = (data: object): DeviceState =>
-  new DeviceState(model, () =>
-    Promise.resolve(stateFromJson(schema, JSON.stringify(data), { ...model, target: "r1" })),
+const device = (data: object, of = model): DeviceState =>
+  new DeviceState(of, () =>
+    Promise.resolve(stateFromJson(of.schema, JSON.stringify(data), { ...of, target: "r1" })),
   );
 
 async function failures(check: CheckSubject, before: Ports, after: Ports): Promise<readonly string[]> {
@@ -76,6 +76,30 @@ describe("path checks", () => {
       after,
     );
     expect(found.join(";")).toMatch(expected);
+  });
+
+  it("do not take an unreadable earlier value for a new node", async () => {
+    const check = { kind: "path", path: `${STATE}/in-errors`, condition: "before == null || value == before" } as const;
+    await expect(failures(check, { a: count("many") }, { a: count("7") })).rejects.toThrow("invalid value");
+  });
+
+  it("never see the state copy of a secret, or a leaf that is named like one", async () => {
+    const text = `module vpn { namespace "urn:vpn"; prefix v; container vpn {
+      container config { leaf pin { type string; } }
+      container state { config false; leaf pin { type string; } leaf peer-psk { type string; }
+        leaf ring-token { type string; } leaf has-secret { type boolean; } } } }`;
+    const secrets = [
+      { path: "/vpn:vpn/vpn:config/vpn:pin", returned: "stable" },
+      { leaf: "ring-token", returned: "clear" },
+    ] as const;
+    const vpn = {
+      schema: valueOf(compileYang([{ name: "vpn.yang", text }], { implement: "all", features: "all" })),
+      profile: { ...model.profile, quirks: { ...model.profile.quirks, secrets } },
+    };
+    const shown = { "ring-token": "held", "has-secret": true };
+    const state = device({ "vpn:vpn": { config: { pin: "1" }, state: { pin: "1", "peer-psk": "2", ...shown } } }, vpn);
+    expect([...(await state.values("/vpn")).values.values()]).toEqual([{ config: {}, state: shown }]);
+    expect(errors(devicePath(vpn, "/vpn/state/pin"))).toContain("cannot be checked");
   });
 
   it("never see a secret in state data", async () => {
