@@ -184,7 +184,7 @@ async function refresh(
   return startPlan(context, {
     actor,
     follows,
-    options,
+    options: { ...options, completes: proposal ?? options.completes },
     source: driftSource(view.plan, await storeList(store, devices), paths),
   });
 }

@@ -102,6 +102,8 @@ export interface OwnersDocument {
 export interface ChecksDocument {
   readonly format: "tenure-checks/1";
   readonly checks: readonly AssignedCheck[];
+  /** Services whose checks run only if the plan writes a node that they own. */
+  readonly ifWritten: readonly string[];
 }
 
 /** Nodes that a device made itself below what a plan created: they join desired state unowned. */

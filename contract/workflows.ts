@@ -80,6 +80,8 @@ export interface PlanOptions extends CheckOptions, PlanLabel {
   /** Paths of unmanaged nodes that the plan may delete. */
   readonly allowDeleteUnmanaged?: readonly string[] | undefined;
   readonly rollout?: RolloutRequest | undefined;
+  /** Digest of the proposal that a refreshed plan completes. The checks of its services still run. */
+  readonly completes?: string | undefined;
 }
 
 /** The earlier plan that a new one replaces or reverts. */

@@ -31,7 +31,7 @@ import {
 } from "../validation-policy.ts";
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import { compileRevert } from "./compile-revert.ts";
-import { linkedServices, targetChecks } from "./health/target-checks.ts";
+import { servicesOfDriftPlan, targetChecks } from "./health/target-checks.ts";
 import { redacted } from "./taken-from-devices.ts";
 import { storeList } from "../../graph/documents/stored-list.ts";
 import { compileStoredEdit } from "./changes/compile-edit.ts";
@@ -77,7 +77,8 @@ export function createProposalActivities(
         const moved = earlier !== undefined && earlier.goal !== goalBefore;
         const owned = ownersOf(desired);
         return {
-          ...(options && (await targetChecks(context, record, await linkedServices(context, desired), options))),
+          ...(options &&
+            (await targetChecks(context, record, await servicesOfDriftPlan(context, desired, options), options))),
           ...{ ...base, goalAfter: goalBefore, wish: undefined },
           ...(moved ? { earlier } : {}),
           ...(owned === undefined ? {} : { owners: await context.store.documents.put(canonicalText(owned)) }),
@@ -91,7 +92,7 @@ export function createProposalActivities(
         ...(await targetChecks(
           context,
           record,
-          body.services.filter((each) => each.kind === "put"),
+          { services: body.services.filter((each) => each.kind === "put"), ifWritten: [] },
           options,
         )),
         goalAfter: await context.goalOf(desired.moduleSet, items.values()),

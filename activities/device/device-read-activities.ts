@@ -28,7 +28,7 @@ export type DeviceReadActivities = Pick<
 
 export function createDeviceReadActivities({ registry, documents }: DeviceReadOptions): DeviceReadActivities {
   async function section(
-    wish: Pick<SectionRequest, "purpose" | "target" | "direction" | "options" | "paths">,
+    wish: Pick<SectionRequest, "purpose" | "target" | "direction" | "options" | "paths" | "decisionMs">,
   ): Promise<{ readonly planned: PlannedSection; readonly scope: ScopeSummary }> {
     const { device } = wish.target;
     const knowledge = await documents.knowledgeOf(device);

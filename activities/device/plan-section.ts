@@ -31,6 +31,7 @@ export interface SectionRequest {
   readonly options: PlanOptions;
   /** Narrows a drift plan. */
   readonly paths: readonly string[];
+  readonly decisionMs?: number;
   readonly knowledge: DeviceKnowledge;
   readonly access: ManagementAccess;
   readonly observed: KeptObservation;
@@ -149,12 +150,12 @@ async function storeSection(
     defaultsMode: observed.read.basicMode,
     completeness: "complete",
     operations,
-    ...sectionChecks(assigned?.checks ?? [], {
+    ...sectionChecks(assigned, {
       schema: observed.tree.schema,
       profile: request.knowledge.profile,
       before: observed.tree,
       after: plan.expected,
-      direction: request.direction,
+      decisionMs: request.decisionMs ?? Infinity,
       operations,
     }),
     services: proposal === undefined ? [] : servicesOf(proposal, target.device.id),

@@ -93,6 +93,8 @@ export interface DeviceReads {
     readonly direction: DevicePlanDirection;
     readonly options: PlanOptions;
     readonly paths: readonly string[];
+    /** From the first write to the decision. Health checks that may take longer are refused. */
+    readonly decisionMs?: number;
   }): Promise<PlannedSection>;
   /** Returns the digest of a StateDocument. */
   readDeviceState(request: { readonly device: DeviceReference; readonly query: StateQuery }): Promise<string>;

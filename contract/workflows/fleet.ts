@@ -16,6 +16,7 @@ export interface PlanJob {
   readonly proposal: string | undefined;
   readonly options: PlanOptions;
   readonly paths: readonly string[];
+  readonly decisionMs: number;
 }
 export type ImportJob = Omit<ImportDevicesInput, "devices"> & { readonly kind: "import" };
 export type DriftJob = Omit<CheckDriftInput, "devices"> & { readonly kind: "drift"; readonly isWatch?: true };

@@ -43,6 +43,14 @@ export function longestTiming(timings: readonly CheckTiming[]): CheckTiming {
   return { delaySeconds: longest("delaySeconds"), settleSeconds: longest("settleSeconds") };
 }
 
+/** Defined if the checks do not fit into the time from the first write to the decision. */
+export function timingRefusal(timings: readonly CheckTiming[], decisionMs: number): string | undefined {
+  const { delaySeconds, settleSeconds } = longestTiming(timings);
+  const [needed, available] = [delaySeconds + settleSeconds, decisionMs / 1000];
+  if (timings.length === 0 || needed < available) return undefined;
+  return `the health checks may take ${String(needed)}s, but the decision is due after ${String(available)}s; shorten their delay and settling time, or raise transaction.confirmWindow`;
+}
+
 function checkShape(members: Readonly<Record<string, Shape>>): Shape {
   return objectOf({ kind: text, ...members, delaySeconds: count, settleSeconds: count }, { service: text });
 }

@@ -25,8 +25,9 @@ export async function makePlan(run: PlanRun): Promise<MadePlan> {
   const direction = source.kind === "drift" ? source.direction : "change";
   const paths = source.kind === "drift" ? source.paths : [];
   const proposal = source.kind === "change" ? source.proposal : undefined;
+  const decisionMs = input.timing.confirmWindowMs - input.timing.reserveMs;
   const planned = await readEach(
-    { kind: "plan", plan: input.plan, direction, proposal, options, paths },
+    { kind: "plan", plan: input.plan, direction, proposal, options, paths, decisionMs },
     source.devices,
   );
   for (const { device, name } of headOf(planned)) run.names.set(device, name);

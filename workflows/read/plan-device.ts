@@ -9,13 +9,14 @@ import { recordSilent } from "../record-reach.ts";
 
 /** Throws if the request is refused, or if the plan is all-or-nothing and the device cannot be read. */
 export async function planDevice(
-  { proposal, direction, options, paths }: PlanJob,
+  { proposal, direction, options, paths, decisionMs }: PlanJob,
   device: string,
 ): Promise<PlannedDevice> {
   const target = await graph.planTarget({ device, proposal, options });
   const { name } = target.device;
   try {
-    const section = await readFrom(`plan ${name}`, target.device).planDevice({ target, direction, options, paths });
+    const request = { target, direction, options, paths, decisionMs };
+    const section = await readFrom(`plan ${name}`, target.device).planDevice(request);
     return { ...section, device, name };
   } catch (error) {
     const failure = failureWords(error);

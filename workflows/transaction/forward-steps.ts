@@ -2,7 +2,7 @@
 import { condition } from "@temporalio/workflow";
 import type { StepResult } from "../../contract/activities/transaction.ts";
 import type { DevicePhase } from "../../contract/messages.ts";
-import { longestTiming } from "../../plan/documents/health-check.ts";
+import { longestTiming, timingRefusal } from "../../plan/documents/health-check.ts";
 import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
 import { failureWords } from "../failure-words.ts";
@@ -97,13 +97,12 @@ export async function writeAll(state: TransactionState, token: number): Promise<
   return pass.deadline;
 }
 
+/** Planning checked each device alone, and a retry may have a shorter confirm window. */
 function refuseLongChecks(state: TransactionState, runs: readonly DeviceRun[]): void {
-  const { delaySeconds, settleSeconds } = longestTiming(runs.flatMap(({ health }) => health ?? []));
   const { confirmWindowMs, reserveMs } = state.input.timing;
-  const [needed, available] = [delaySeconds + settleSeconds, (confirmWindowMs - reserveMs) / 1000];
-  if (runs.length === 0 || needed < available) return;
-  const reason = `the health checks may take ${String(needed)}s, but the decision is due after ${String(available)}s; shorten their delay and settling time, or raise transaction.confirmWindow`;
-  state.abort ??= { kind: "aborted", reason };
+  const timings = runs.flatMap(({ health }) => health ?? []);
+  const reason = timingRefusal(timings, confirmWindowMs - reserveMs);
+  if (reason !== undefined) state.abort ??= { kind: "aborted", reason };
 }
 
 /** Repeats all health checks until they pass in the same round: a device that passed may fail while another settles. */

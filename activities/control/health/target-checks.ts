@@ -2,6 +2,8 @@
 import type { PlanTarget } from "../../../contract/activities/observation.ts";
 import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
 import type { ChecksDocument, ProposalDocument } from "../../../contract/documents.ts";
+import type { PlanOptions } from "../../../contract/workflows.ts";
+import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DesiredDevice, RevisionBody, ServiceState } from "../../../services/desired-state.ts";
 import {
@@ -14,23 +16,34 @@ import { canonicalText, readFormat } from "../../documents.ts";
 import { RefusedError } from "../../to-application-failure.ts";
 import type { GraphContext } from "../graph-context.ts";
 
+interface CheckedServices extends Pick<ChecksDocument, "ifWritten"> {
+  readonly services: readonly Pick<ServiceState, "name" | "details">[];
+}
+
 export async function targetChecks(
   { store }: GraphContext,
   device: DeviceRecord,
-  services: readonly Pick<ServiceState, "name" | "details">[],
+  { services, ifWritten }: CheckedServices,
   options: CheckOptions = {},
 ): Promise<Pick<PlanTarget, "checks">> {
-  const document: ChecksDocument = { format: "tenure-checks/1", checks: assignChecks(device, services, options) };
-  return document.checks.length === 0 ? {} : { checks: await store.documents.put(canonicalText(document)) };
+  const checks = assignChecks(device, services, options);
+  const document: ChecksDocument = { format: "tenure-checks/1", checks, ifWritten };
+  return checks.length === 0 ? {} : { checks: await store.documents.put(canonicalText(document)) };
 }
 
-export async function linkedServices(
-  { store }: GraphContext,
+/** A service no longer owns what it deletes, so ownership alone would drop the checks of the change being completed. */
+export async function servicesOfDriftPlan(
+  { store, read }: GraphContext,
   { links }: DesiredDevice,
-): Promise<readonly ServiceState[]> {
-  if (links.length === 0) return [];
-  const services = [...new Set(links.map(({ service }) => service))].sort();
-  return [...(await store.desiredState({ devices: [], services })).services.values()];
+  { completes }: PlanOptions,
+): Promise<CheckedServices> {
+  const proposal = completes === undefined ? undefined : await sharedDocument<ProposalDocument>(read, completes);
+  const changed = new Set(proposal?.services.map(({ name }) => name));
+  const linked = new Set(links.map(({ service }) => service));
+  return {
+    services: (await store.services()).filter(({ name }) => changed.has(name) || linked.has(name)),
+    ifWritten: [...linked].filter((name) => !changed.has(name)),
+  };
 }
 
 /** A requested check must not silently check nothing. */

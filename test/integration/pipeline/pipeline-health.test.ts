@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { PlanDetail, PlanSummary, StartedSubmission } from "../../../contract/api.ts";
 import type { StateReport } from "../../../contract/api/state.ts";
+import type { CheckSpec } from "../../../services/health/check-spec.ts";
 import { SimulatedNetwork } from "../../../simulator/operational/network.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { DEVICE_KINDS, type DeviceKind, TWO_PHASE } from "../../faults/device-kinds.ts";
@@ -185,6 +186,17 @@ it("keeps the commit pending until a service's check settles, also in a later dr
   expect((await site.waitForPlan(plan.plan)).state).toBe("applied");
 });
 
+it("keeps a service's checks when a failed change that only deletes is refreshed", async () => {
+  const [device] = await routers("less", [TWO_PHASE]);
+  const kept = { path: `${PORT}/config/type`, value: "ethernet" };
+  await site.apply(await site.put(service("less", [kept, DESCRIPTION])));
+  const check = { check: "path", path: DESCRIPTION.path, condition: "value == 'uplink'", ...AT_ONCE };
+  const { plan } = await site.apply(await site.put(service("less", [kept], [check]), { policy: "per-device" }));
+  const refreshed = await site.planOf(await site.api.post<StartedSubmission>(`/plans/${plan}/refresh`, {}));
+  expect(outcomes(await site.apply(refreshed))).toEqual(["rolled-back"]);
+  expect(device?.configXml("running")).toContain("uplink");
+});
+
 it.each([
   { name: "before", occurrence: 1, outcome: "not-applied" },
   { name: "after", occurrence: 2, outcome: "rolled-back" },
@@ -205,7 +217,7 @@ it.each([
 });
 
 it("refuses checks that cannot run, and writes nothing", async () => {
-  const devices = await routers("bad", [TWO_PHASE]);
+  const devices = await routers("bad");
   const text = service("bad", [DESCRIPTION]);
   const unknown = await site.submit(text, { checks: [{ check: "path", path: `${PORT}/stat`, condition: "true" }] });
   expect(failureOf(unknown).diagnostics).toMatchObject([{ code: "check-path" }]);
@@ -213,6 +225,12 @@ it("refuses checks that cannot run, and writes nothing", async () => {
     "health check for bad9",
   );
   expect((await site.refusal(site.startPut(text, { ...BGP_STAYS_UP, mode: "record" }))).message).toContain("--record");
-  expect((await site.apply(await site.put(text, { checks: [{ check: "bgp", settle: "1h" }] }))).state).toBe("aborted");
+  const tooLong = await site.submit(text, { policy: "per-device", checks: [{ check: "bgp", settle: "1h" }] });
+  expect(failureOf(tooLong).message).toContain("may take 3610s, but the decision is due after 480s");
+  const tooLongTogether = [
+    { check: "bgp", devices: ["bad1"], delay: "5m" },
+    { check: "bgp", devices: ["bad2"], settle: "5m" },
+  ] satisfies CheckSpec[];
+  expect((await site.apply(await site.put(text, { checks: tooLongTogether }))).state).toBe("aborted");
   expect(devices.flatMap(writesTo)).toEqual([]);
 });

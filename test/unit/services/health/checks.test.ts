@@ -28,9 +28,7 @@ const ports = (states: Ports): object => ({
   "openconfig-interfaces:interfaces": { interface: Object.entries(states).map(([name, state]) => ({ name, state })) },
 });
 const device = (data: object, of = model): DeviceState =>
-  new DeviceState(of, () =>
-    Promise.resolve(stateFromJson(of.schema, JSON.stringify(data), { ...of, target: "r1" })),
-  );
+  new DeviceState(of, () => Promise.resolve(stateFromJson(of.schema, JSON.stringify(data), { ...of, target: "r1" })));
 
 async function failures(check: CheckSubject, before: Ports, after: Ports): Promise<readonly string[]> {
   const baseline = await readBaseline(check, device(ports(before)), jsonTree(schema, ports({ a: {} })));
