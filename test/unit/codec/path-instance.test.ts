@@ -36,7 +36,10 @@ describe("our own text", () => {
     expect(formatInstancePath(valueOf(parseInstancePath(schema, text)).path)).toBe(
       "/path-net:net/route[target='a'][family='ipv4']",
     );
-    expect(refusal(parsePath(schema, "instance", text))).toBe("path-key-value 21");
+    expect(formatInstancePath(valueOf(parsePath(schema, "instance", text)).path)).toContain(
+      "[family='path-types:ipv4']",
+    );
+    expect(refusal(parsePath(schema, "instance", text.replace("ipv4", "ipx")))).toBe("path-key-value 21");
     const loose = "/path-net:net/peer[address='2001:DB8:0:0:0:0:0:1']";
     expect(formatInstancePath(valueOf(parsePath(schema, "instance", loose)).path)).toBe(
       "/path-net:net/peer[address='2001:db8::1']",

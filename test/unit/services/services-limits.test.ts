@@ -52,7 +52,7 @@ describe("documents", () => {
       `document-limit t.yaml:5:20 a list of ${String(listLength + 1)} items ${String(listLength)} at most`,
     ]);
     expect(read(instance(`{text: ${"x".repeat(textLength + 1)}}`))).toEqual([
-      `document-limit t.yaml:5:20 a text of ${String(textLength + 1)} characters ${String(textLength)} at most`,
+      `document-limit t.yaml:5:20 a string of ${String(textLength + 1)} characters ${String(textLength)} at most`,
     ]);
     expect(read(definition(many(rules + 1, () => "  - path: /net:system/hostname\n")))).toEqual([
       expect.stringMatching(`^document-field t.yaml:4:1 rules: .*${String(rules)}`),
