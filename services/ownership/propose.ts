@@ -84,8 +84,8 @@ export interface ProposeOptions {
  * Guarantees the same proposal, to the letter, whatever the order of changes, devices and yields by device: instances are
  * gone through by name.
  *
- * Needs in `state`: every device that an instance targets now or targeted before, and every device on which a service
- * with a link there has links (its status is judged whole). `schemas` has a schema for each of these devices.
+ * Needs in `state`: every device that an instance targets now or targeted before, and every device of a service
+ * whose status changes (the basis must cover them). `schemas` has a schema for each of these devices.
  *
  * Errors: `conflict` and `unknown-service`, all of them; else `dependency-cycle`, all of them; else `parent-missing`.
  */
