@@ -15,7 +15,7 @@ interface Term {
   readonly isNegated: boolean;
 }
 
-export type SelectorDiagnosticCode = "selector-syntax" | "selector-empty";
+export type SelectorDiagnosticCode = "selector-syntax" | "selector-empty" | "selector-label";
 
 const MAX_LENGTH = 4096;
 const SHOWN_VALUES = 12;
@@ -46,14 +46,30 @@ function parseTerm(text: string): Term | undefined {
   return { label, patterns, isNegated: operator === "!=" || operator === "notin" };
 }
 
-/** The matching devices in the given order. A selector that matches none is an error. */
+/** Applies an accepted selector to a part of the inventory, which may lack its labels. */
+export function filterDevices<D extends SelectableDevice>(selector: string, devices: readonly D[]): readonly D[] {
+  const terms = parseSelector(selector);
+  return terms.kind === "ok" ? devices.filter((device) => terms.value.every((term) => matches(term, device))) : [];
+}
+
+/** The matching devices of the whole inventory, in order. Errors: no match, or a label that no device has. */
 export function selectDevices<D extends SelectableDevice>(
   selector: string,
   devices: readonly D[],
 ): Result<readonly D[]> {
   const terms = parseSelector(selector);
   if (terms.kind === "error") return terms;
-  const selected = devices.filter((device) => terms.value.every((term) => matches(term, device)));
+  const unknown = terms.value.find(
+    ({ label, isNegated }) =>
+      isNegated && label !== undefined && devices.every((device) => labelOf(device, label) === undefined),
+  )?.label;
+  if (unknown !== undefined)
+    return selectorError(
+      "selector-label",
+      `selector ${selector}: no device has the label ${unknown}`,
+      knownValues(unknown, devices),
+    );
+  const selected = filterDevices(selector, devices);
   if (selected.length > 0) return ok(selected);
   const unmatched = terms.value.find((term) => !devices.some((device) => matches(term, device)));
   return selectorError(

@@ -3,7 +3,7 @@ import { PlanState } from "../../contract/plan-state.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { appliedDevices, planContents } from "../../graph/plans/stored-plan.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { isSelector, selectDevices } from "../../model/device-selector.ts";
+import { filterDevices, isSelector } from "../../model/device-selector.ts";
 
 export interface WatchedDevice {
   readonly record: DeviceRecord;
@@ -24,11 +24,8 @@ export async function watchedDevices(
 function selected({ devices }: DriftWatch, records: readonly DeviceRecord[]): readonly DeviceRecord[] {
   if (devices.length === 0) return records;
   const ids = new Set(devices);
-  const matches = devices.filter(isSelector).map((selector) => selectDevices(selector, records));
-  return [
-    ...records.filter(({ id }) => ids.has(id)),
-    ...matches.flatMap((each) => (each.kind === "ok" ? each.value : [])),
-  ];
+  const matches = devices.filter(isSelector).flatMap((selector) => filterDevices(selector, records));
+  return [...records.filter(({ id }) => ids.has(id)), ...matches];
 }
 
 /** A rollout changes desired state first, so a device that waits for its batch differs without having drifted. */

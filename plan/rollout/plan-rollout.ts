@@ -1,5 +1,5 @@
 /** Divides the devices of a plan into batches. */
-import { type SelectableDevice, isSelector, selectDevices } from "../../model/device-selector.ts";
+import { type SelectableDevice, filterDevices, isSelector } from "../../model/device-selector.ts";
 import { parseDuration } from "../../model/duration.ts";
 import { type Rollout, type RolloutRequest, amountOf } from "./rollout.ts";
 import { compareNames } from "../review/device-ranges.ts";
@@ -31,6 +31,5 @@ export function planRollout(request: RolloutRequest, devices: readonly ChangedDe
 
 export function matchingDevices(word: string, devices: readonly ChangedDevice[]): readonly ChangedDevice[] {
   if (!isSelector(word)) return devices.filter(({ id, name }) => name === word || id === word);
-  const selected = selectDevices(word, devices);
-  return selected.kind === "ok" ? selected.value : [];
+  return filterDevices(word, devices);
 }

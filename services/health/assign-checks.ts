@@ -1,5 +1,5 @@
 /** Which checks apply to one device: those of the request, and those of the services that the plan changes. */
-import { type SelectableDevice, isSelector, selectDevices } from "../../model/device-selector.ts";
+import { type SelectableDevice, filterDevices, isSelector } from "../../model/device-selector.ts";
 import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import { type StatusSubject, peerSubject } from "../../resources/status.ts";
 import type { DeviceId, ServiceState } from "../desired-state.ts";
@@ -39,7 +39,7 @@ export function assignChecks(
 
 export function selects(nameOrSelector: string, device: SelectableDevice): boolean {
   return isSelector(nameOrSelector)
-    ? selectDevices(nameOrSelector, [device]).kind === "ok"
+    ? filterDevices(nameOrSelector, [device]).length > 0
     : nameOrSelector === device.name;
 }
 

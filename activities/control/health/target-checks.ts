@@ -5,6 +5,7 @@ import type { ChecksDocument, ProposalDocument } from "../../../contract/documen
 import type { PlanOptions } from "../../../contract/workflows.ts";
 import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
+import { isSelector, selectDevices } from "../../../model/device-selector.ts";
 import type { DesiredDevice, RevisionBody, ServiceState } from "../../../services/desired-state.ts";
 import {
   type CheckOptions,
@@ -14,6 +15,7 @@ import {
 } from "../../../services/health/assign-checks.ts";
 import { canonicalText, readFormat } from "../../documents.ts";
 import { RefusedError } from "../../to-application-failure.ts";
+import { must } from "../compile-submission.ts";
 import type { GraphContext } from "../graph-context.ts";
 
 interface CheckedServices extends Pick<ChecksDocument, "ifWritten"> {
@@ -73,11 +75,13 @@ async function refuseUnknownDevices(
   const named = options.checks?.flatMap(({ devices = [] }) => devices) ?? [];
   if (named.length === 0) return;
   const ids = new Set([...sections, ...unreachable].map(({ device }) => device));
-  const planned = (await store.devices()).filter(({ id }) => ids.has(id));
+  const all = await store.devices();
+  const planned = all.filter(({ id }) => ids.has(id));
   const unused = named.find((each) => !planned.some((device) => selects(each, device)));
   if (unused !== undefined)
     throw new RefusedError(
       `health check for ${unused}: no device of this plan matches. Checks run only on the plan's devices. No plan was made.`,
       [],
     );
+  for (const selector of named.filter(isSelector)) must(selectDevices(selector, all));
 }

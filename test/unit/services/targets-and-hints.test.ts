@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { resolveTargets } from "../../../services/documents/targets.ts";
+import { selects } from "../../../services/health/assign-checks.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";
 
@@ -29,9 +30,15 @@ describe("selectors in targets", () => {
     ).toBe(names);
   });
 
+  test("a negated label still applies to a single device without it", () => {
+    expect(selects("role!=leaf", { name: "s1" })).toBe(true);
+  });
+
   test.each([
     ["role=laef", "selector-empty"],
     ["constructor=*", "selector-empty"],
+    ["rol!=spine", "selector-label"],
+    ["role=leaf,sit notin (ams)", "selector-label"],
     ["role=leaf,", "selector-syntax"],
     ["role=leaf site=ams", "selector-syntax"],
   ])("%s is one error with its location", (selector, code) => {
