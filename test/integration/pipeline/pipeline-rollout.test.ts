@@ -1,12 +1,13 @@
 /** Rollouts through the command line, on enough devices for stored lists and merged activities. The tests run in order. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { PlanDetail, PlanProgressView } from "../../../contract/api.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
-import { rejects } from "../../faults/cell.ts";
+import { rejects, fault } from "../../faults/cell.ts";
 import { eventually } from "../../support/eventually.ts";
-import { type Site, interfaceXml, mtuOn, mtuService, startSite } from "../../support/pipeline-site.ts";
+import { type Site, interfaceXml, mtuOn, mtuService, startSite, mtuPath, writesTo } from "../../support/pipeline-site.ts";
 import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
 
 const NAMES = Array.from({ length: 23 }, (_, index) => `r${index + 1}`);
@@ -105,4 +106,30 @@ test("all-or-nothing plans take stored lists too", async () => {
   for (const each of devices) each.edit(interfaceXml("eth1", "<mtu>1234</mtu>"));
   expect((await site.apply(await planBy("plan create --direction accept"))).state).toBe("applied");
   expect(await site.goal("r23")).toContain("1234");
+});
+
+test("a failed health check rolls its device back and stops the next batch", async () => {
+  const file = join(site.folder, "checks.json");
+  await writeFile(file, JSON.stringify({ checks: [{ check: "path", path: mtuPath("eth1"), condition: "value < 5000", settle: "0s" }] }));
+  const plan = await planBy(`set r1* ${mtuPath("eth1")} 5000 --batch-size 1 --checks ${file}`);
+  device("r10").clearRpcs();
+  expect((await site.apply(plan)).reason).toMatch(/stopped because r1 failed.*health check failed/u);
+  expect(mtuOn(device("r1"), "eth1")).toBe("1234");
+  expect(writesTo(device("r10"))).toEqual([]);
+});
+
+test("recovery undoes the open transaction of a terminated rollout, and a revert the applied one", async () => {
+  const plan = await planBy(`set r2* ${mtuPath("eth1")} 6000 --batch-size 1`);
+  device("r20").setFaults([fault("write", { kind: "hold", when: "after" })]);
+  await site.approve(plan);
+  await eventually("the commit", () => device("r20").heldBy("hold") > 0 || undefined);
+  const connection = await Connection.connect({ address: site.temporal.address });
+  await new Client({ connection }).workflow.getHandle(`rollout/${plan.plan}`).terminate();
+  await connection.close();
+  device("r20").releaseFault("hold");
+  const { outcomes } = await site.waitForPlan(plan.plan);
+  expect(Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]))).toMatchObject({ r2: "applied", r20: "rolled-back", r21: "not-applied" });
+
+  expect((await site.apply(await planBy(`plan revert ${plan.plan} --canary 1`))).state).toBe("applied");
+  expect(devices.map((each) => mtuOn(each, "eth1"))).toEqual(NAMES.map(() => "1234"));
 });
