@@ -4,16 +4,19 @@ import { againstPeer } from "./fleet/against-peer.ts";
 import type { FleetShape } from "./fleet/devices.ts";
 import { memoryFigures, scaleFigures } from "./fleet/growth.ts";
 import { withFleet } from "./fleet/lab.ts";
+import { rebuildFigures } from "./fleet/rebuild.ts";
 
 const DEFAULT_LEAFS = 500;
 
 export const fleetBench: Bench = {
   name: "fleet",
   about: "import, drift, plan and apply on many devices, against ncclient and Nornir",
-  sizes: {},
+  sizes: { items: 5_000_000 },
   parts: {
     change: changeFigures,
     latency: latencyFigures,
+"large-device": largeDeviceFigures,
+rebuild: rebuildFigures,
     scale: (options) => scaleFigures(shapeOf(options, 2000)),
     memory: (options) => withFleet(shapeOf(options, 100), memoryFigures),
   },
@@ -44,5 +47,14 @@ function latencyFigures(options: BenchOptions): Promise<readonly Figure[]> {
     return [
       await againstPeer(lab, { name, policy: "per-device", runner: "nornir", runs: 1, warmUp: "none", atMost: 1 }),
     ];
+  });
+}
+
+function largeDeviceFigures({ leafs: given, runs }: BenchOptions): Promise<readonly Figure[]> {
+  const leafs = given > 0 ? given : 100_000;
+  return withFleet({ devices: 1, leafs }, async (lab) => {
+    await lab.importAll();
+    const name = `one leaf on a device of ${leafs} leafs, against ncclient`;
+    return [await againstPeer(lab, { name, policy: "all-or-nothing", runner: "threads", runs, warmUp: "one", atMost: 3 })];
   });
 }

@@ -2,7 +2,7 @@
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { SnapshotEntry } from "../journal/record.ts";
-import { type GraphImage, createImage } from "../start/image.ts";
+import { type GraphImage, createImage, type ImageBase } from "../start/image.ts";
 import { writeSetOf } from "../start/replay.ts";
 import { loadSnapshot } from "./load-snapshot.ts";
 
@@ -34,16 +34,15 @@ export async function imageOfSnapshot(
   { documents }: Pick<ImageSource, "documents">,
   snapshot: SnapshotEntry,
 ): Promise<JournalImage> {
-  const image = createImage(documents, {
-    record: snapshot.record,
-    digest: snapshot.digest,
-    pruned: snapshot.revision,
-    prunedTime: snapshot.revisionTime ?? "-",
-  });
+  const image = createImage(documents, imageBaseOf(snapshot));
   const { times } = await loadSnapshot(snapshot, documents, (changes) => {
     image.apply(changes);
   });
   return { image, times: new Map(times), replayed: 0, revisions: 0 };
+}
+
+export function imageBaseOf({ record, digest, revision, revisionTime = "-" }: SnapshotEntry): ImageBase {
+return { record, digest, pruned: revision, prunedTime: revisionTime };
 }
 
 function emptyImage({ documents }: ImageSource): JournalImage {

@@ -38,7 +38,7 @@ export interface LoadedSnapshot {
 export async function loadSnapshot(
   { record, digest, manifest: name }: Pick<SnapshotEntry, "record" | "digest" | "manifest">,
   documents: DocumentStore,
-  take: (changes: readonly Change[]) => void,
+  take: (changes: readonly Change[], device?: string) => void | Promise<void>,
 ): Promise<LoadedSnapshot> {
   const read = (document: string) => documents.getText(document);
   const manifest = await readFormat<SnapshotManifest>(read, name, "tenure-snapshot/1");
@@ -47,16 +47,16 @@ export async function loadSnapshot(
       record,
     });
   }
-  const takeAll = async (changesOf: (overflow: Overflow) => readonly Change[] | Promise<readonly Change[]>) => {
+  const takeAll = async (changesOf: (overflow: Overflow) => readonly Change[] | Promise<readonly Change[]>, device?: string) => {
     const overflow: Overflow = new Map();
     const changes = await changesOf(overflow);
     await storeOverflow(overflow, documents);
-    take(changes);
+    await take(changes, device);
   };
 
   for (const { document } of manifest.devices) {
     const device = await readFormat<SnapshotDevice>(read, document, "tenure-snapshot-device/1");
-    await takeAll((overflow) => deviceChanges(device, overflow));
+    await takeAll((overflow) => deviceChanges(device, overflow), device.device.id);
   }
   const services = await readFormat<SnapshotServices>(read, manifest.services, "tenure-snapshot-services/1");
   await takeAll((overflow) => serviceChanges(services, overflow));
@@ -86,7 +86,7 @@ export async function loadSnapshot(
     return [{ kind: "create", node: "Revision", rows }];
   });
   const { keys } = await readFormat<SnapshotKeys>(read, manifest.keys, "tenure-snapshot-keys/1");
-  take([{ kind: "create", node: "Key", rows: keys.map(({ id, record: n, answer }) => ({ id, record: n, answer })) }]);
+  await take([{ kind: "create", node: "Key", rows: keys.map(({ id, record: n, answer }) => ({ id, record: n, answer })) }]);
   return { manifest, times: new Map(keys.map((key) => [key.record, key.time])) };
 }
 

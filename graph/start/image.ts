@@ -19,7 +19,7 @@ import { createImageItems } from "./image-items.ts";
 
 type Row = Record<string, PropertyValue>;
 
-/** The whole graph as rows in memory: what a rebuild replays the journal into before it loads the file in bulk. */
+/** Rows in memory: the whole graph for a check or a prune, and a part of it at a time for a rebuild. */
 export interface GraphImage {
   apply(changes: readonly Change[]): void;
   readonly readPrior: ReadPrior;

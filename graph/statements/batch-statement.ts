@@ -8,6 +8,8 @@ import type { ParameterRow, Parameters, PropertyValue } from "../ladybug.ts";
 export interface BatchStatement {
   readonly statement: string;
   readonly rows: "structs" | "lines";
+/** Default: by `rows`. */
+readonly batchRows?: number;
 }
 
 /** Rows of a batch: fewer cost more statements, more hold the event loop longer. */
@@ -29,7 +31,7 @@ export interface Batch {
  * empty nor hold a control character: forms are JSON, ids are ours, long or strange paths stand outside (`storedText`).
  */
 export function* batchesOf(
-  { rows: form }: BatchStatement,
+  { rows: form, batchRows = BATCH_ROWS[form] }: BatchStatement,
   rows: Iterable<object>,
   columns: readonly string[],
 ): Generator<Batch> {
@@ -37,7 +39,7 @@ export function* batchesOf(
   let batch: object[] = [];
   for (const row of rows) {
     batch.push(row);
-    if (batch.length < BATCH_ROWS[form]) continue;
+    if (batch.length < batchRows) continue;
     yield batchOf(batch, columns);
     batch = [];
   }
