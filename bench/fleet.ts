@@ -15,8 +15,8 @@ export const fleetBench: Bench = {
   parts: {
     change: changeFigures,
     latency: latencyFigures,
-"large-device": largeDeviceFigures,
-rebuild: rebuildFigures,
+    "large-device": largeDeviceFigures,
+    rebuild: rebuildFigures,
     scale: (options) => scaleFigures(shapeOf(options, 2000)),
     memory: (options) => withFleet(shapeOf(options, 100), memoryFigures),
   },
@@ -55,6 +55,8 @@ function largeDeviceFigures({ leafs: given, runs }: BenchOptions): Promise<reado
   return withFleet({ devices: 1, leafs }, async (lab) => {
     await lab.importAll();
     const name = `one leaf on a device of ${leafs} leafs, against ncclient`;
-    return [await againstPeer(lab, { name, policy: "all-or-nothing", runner: "threads", runs, warmUp: "one", atMost: 3 })];
+    return [
+      await againstPeer(lab, { name, policy: "all-or-nothing", runner: "threads", runs, warmUp: "one", atMost: 3 }),
+    ];
   });
 }

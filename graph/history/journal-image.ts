@@ -42,7 +42,7 @@ export async function imageOfSnapshot(
 }
 
 export function imageBaseOf({ record, digest, revision, revisionTime = "-" }: SnapshotEntry): ImageBase {
-return { record, digest, pruned: revision, prunedTime: revisionTime };
+  return { record, digest, pruned: revision, prunedTime: revisionTime };
 }
 
 function emptyImage({ documents }: ImageSource): JournalImage {

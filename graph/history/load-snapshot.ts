@@ -47,7 +47,10 @@ export async function loadSnapshot(
       record,
     });
   }
-  const takeAll = async (changesOf: (overflow: Overflow) => readonly Change[] | Promise<readonly Change[]>, device?: string) => {
+  const takeAll = async (
+    changesOf: (overflow: Overflow) => readonly Change[] | Promise<readonly Change[]>,
+    device?: string,
+  ) => {
     const overflow: Overflow = new Map();
     const changes = await changesOf(overflow);
     await storeOverflow(overflow, documents);
@@ -86,7 +89,9 @@ export async function loadSnapshot(
     return [{ kind: "create", node: "Revision", rows }];
   });
   const { keys } = await readFormat<SnapshotKeys>(read, manifest.keys, "tenure-snapshot-keys/1");
-  await take([{ kind: "create", node: "Key", rows: keys.map(({ id, record: n, answer }) => ({ id, record: n, answer })) }]);
+  await take([
+    { kind: "create", node: "Key", rows: keys.map(({ id, record: n, answer }) => ({ id, record: n, answer })) },
+  ]);
   return { manifest, times: new Map(keys.map((key) => [key.record, key.time])) };
 }
 

@@ -31,9 +31,9 @@ export async function bulkLoad(database: Ladybug, { shared, devices }: Partition
   async function copyTables(image: GraphImage, nodes: readonly NodeName[], edges: readonly EdgeName[]): Promise<void> {
     for (const node of nodes) await copy(COPY_NODES[node], image.nodes(node), NODE_COLUMNS[node]);
     for (const edge of edges) {
-const statement = { ...COPY_EDGES[edge], batchRows: EDGE_ROWS[COPY_EDGES[edge].rows] };
-await copy(statement, image.eachEdge(edge), EDGE_COLUMNS[edge]);
-}
+      const statement = { ...COPY_EDGES[edge], batchRows: EDGE_ROWS[COPY_EDGES[edge].rows] };
+      await copy(statement, image.eachEdge(edge), EDGE_COLUMNS[edge]);
+    }
   }
 
   for (const migration of MIGRATIONS) for (const statement of migration.statements) await database.direct(statement);

@@ -22,7 +22,9 @@ const IMAGE_VERSIONS = 50_000;
 type RevisionRecord = Extract<JournalRecord, { readonly kind: "revision" }>;
 
 /** A device's part of the snapshot or of a revision. Without `body`, the revision writes no other device. */
-type DevicePart = { readonly changes: readonly Change[] } | { readonly record: RevisionRecord; readonly body?: RevisionBody };
+type DevicePart =
+  | { readonly changes: readonly Change[] }
+  | { readonly record: RevisionRecord; readonly body?: RevisionBody };
 type DeviceHistory = (() => Promise<DevicePart>)[];
 
 export interface PartitionedJournal {
@@ -33,7 +35,10 @@ export interface PartitionedJournal {
   readonly devices: AsyncIterable<GraphImage>;
 }
 
-export async function partitionJournal({ journal, documents }: ImageSource, spill: SpillFile): Promise<PartitionedJournal> {
+export async function partitionJournal(
+  { journal, documents }: ImageSource,
+  spill: SpillFile,
+): Promise<PartitionedJournal> {
   const { base, last } = journal;
   const shared = createImage(documents, base && imageBaseOf(base.snapshot.body));
   const histories = new Map<string, DeviceHistory>();
@@ -83,7 +88,12 @@ function* deviceParts(record: RevisionRecord, body: RevisionBody): Iterable<read
   const empty = { format: body.format, services: [], definitions: [], statuses: [], basis };
   for (const device of devices) {
     const own = { ...empty, devices: writes.get(device) ?? [], evidence: evidence.get(device) ?? [] };
-    yield [device, devices.size === 1 ? { record } : { record: { ...record, body: { ...record.body, devices: [device] } }, body: own }];
+    yield [
+      device,
+      devices.size === 1
+        ? { record }
+        : { record: { ...record, body: { ...record.body, devices: [device] } }, body: own },
+    ];
   }
 }
 

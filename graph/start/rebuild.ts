@@ -9,15 +9,15 @@ import { partitionJournal } from "./partition-journal.ts";
 import { SpillFile } from "./spill-file.ts";
 
 interface RebuildOptions extends ImageSource {
-readonly file: string;
-readonly files: FileOperations;
-readonly standstill: StandstillWatch | undefined;
-readonly release: () => Promise<void>;
+  readonly file: string;
+  readonly files: FileOperations;
+  readonly standstill: StandstillWatch | undefined;
+  readonly release: () => Promise<void>;
 }
 
 interface Rebuilt {
-readonly records: number;
-readonly rows: number;
+  readonly records: number;
+  readonly rows: number;
 }
 
 /**
@@ -26,15 +26,15 @@ readonly rows: number;
  * fails. A process killed in the middle leaves `file` as it was, or absent.
  */
 export async function rebuildGraph(options: RebuildOptions): Promise<Rebuilt> {
-const { file, files, release } = options;
-const folder = join(dirname(file), "rebuild");
+  const { file, files, release } = options;
+  const folder = join(dirname(file), "rebuild");
   await files.remove(folder);
   await files.makeFolder(folder);
   const fresh = join(folder, "graph.lbug");
   const spill = await SpillFile.create(join(folder, "spill"));
-const rebuilt = await build(fresh, spill, options).finally(() => spill.close());
+  const rebuilt = await build(fresh, spill, options).finally(() => spill.close());
 
-await release();
+  await release();
   await removeDatabase(file, files);
   if (existsSync(`${fresh}.wal`)) await files.rename(`${fresh}.wal`, `${file}.wal`);
   await syncFile(files, fresh);
@@ -45,17 +45,17 @@ await release();
 }
 
 async function build(fresh: string, spill: SpillFile, options: RebuildOptions): Promise<Rebuilt> {
-const { files, standstill } = options;
-const partitioned = await partitionJournal(options, spill);
-const database = await openLadybug(fresh, files, { standstill });
-try {
-return { records: partitioned.records, rows: await bulkLoad(database, partitioned) };
-} catch (error) {
-await giveUp(fresh, files);
-throw error;
-} finally {
-await database.close();
-}
+  const { files, standstill } = options;
+  const partitioned = await partitionJournal(options, spill);
+  const database = await openLadybug(fresh, files, { standstill });
+  try {
+    return { records: partitioned.records, rows: await bulkLoad(database, partitioned) };
+  } catch (error) {
+    await giveUp(fresh, files);
+    throw error;
+  } finally {
+    await database.close();
+  }
 }
 
 /**

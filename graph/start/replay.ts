@@ -16,11 +16,17 @@ export async function writeSetOf(
 }
 
 export async function bodyOf(record: JournalRecord, documents: DocumentStore): Promise<RevisionBody | undefined> {
-return record.kind === "revision" ? (JSON.parse(await documents.getText(record.body.body)) as RevisionBody) : undefined;
+  return record.kind === "revision"
+    ? (JSON.parse(await documents.getText(record.body.body)) as RevisionBody)
+    : undefined;
 }
 
 /** `body` may be a part of the revision's body. */
-export async function writeSetOfBody({ record, body }: { readonly record: JournalRecord; readonly body: RevisionBody | undefined }, documents: DocumentStore, readPrior: ReadPrior): Promise<AppliedRecord> {
+export async function writeSetOfBody(
+  { record, body }: { readonly record: JournalRecord; readonly body: RevisionBody | undefined },
+  documents: DocumentStore,
+  readPrior: ReadPrior,
+): Promise<AppliedRecord> {
   // Each of these steps takes some 200 ms for 100,000 items: others may run in between.
   if (body !== undefined) await nextTurn();
   const keys = priorKeysOf(record, body);

@@ -8,8 +8,8 @@ import type { ParameterRow, Parameters, PropertyValue } from "../ladybug.ts";
 export interface BatchStatement {
   readonly statement: string;
   readonly rows: "structs" | "lines";
-/** Default: by `rows`. */
-readonly batchRows?: number;
+  /** Default: by `rows`. */
+  readonly batchRows?: number;
 }
 
 /** Rows of a batch: fewer cost more statements, more hold the event loop longer. */

@@ -1,6 +1,8 @@
 /** A server, a workflow worker and two device workers as separate processes, and a fleet of all commit classes. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
-import type { PlanDetail, StartedRun } from "../../../contract/api.ts";
+import type { PlanDetail } from "../../../contract/api.ts";
 import { generateTlsIdentity } from "../../../simulator/protocols/certificates.ts";
 import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
@@ -45,14 +47,15 @@ export class Fleet {
       hostKey: generateHostKey(),
       tls: generateTlsIdentity("fleet"),
     };
-    this.devices = await inWindows([...Array(count).keys()], 20, async (index) => {
-      const [name, kind] = [`r${index}`, kindOf(index)];
-      const device = await site.start(name, { ...shared, ...kind.simulator });
-      await site.run(
-        await site.api.post<StartedRun>("/devices", { name, credentials: site.credentials, ...kind.settings(device) }),
-      );
-      return device;
-    });
+    this.devices = await inWindows([...Array(count).keys()], 20, (index) =>
+      site.start(`r${index}`, { ...shared, ...kindOf(index).simulator }),
+    );
+    const file = join(site.folder, "inventory.csv");
+    await writeFile(
+      file,
+      ["name,address", ...this.devices.map(({ name, port }) => `${name},127.0.0.1:${port}`)].join("\n"),
+    );
+    await this.tenure(`inventory load ${file} --credentials ${site.credentials} --accept-new-host-key`);
   }
 
   /** Runs a command with `--json`. Throws if it prints an error instead of a result. */

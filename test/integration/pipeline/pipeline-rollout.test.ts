@@ -7,7 +7,15 @@ import type { PlanDetail, PlanProgressView } from "../../../contract/api.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { rejects, fault } from "../../faults/cell.ts";
 import { eventually } from "../../support/eventually.ts";
-import { type Site, interfaceXml, mtuOn, mtuService, startSite, mtuPath, writesTo } from "../../support/pipeline-site.ts";
+import {
+  type Site,
+  interfaceXml,
+  mtuOn,
+  mtuService,
+  startSite,
+  mtuPath,
+  writesTo,
+} from "../../support/pipeline-site.ts";
 import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
 
 const NAMES = Array.from({ length: 23 }, (_, index) => `r${index + 1}`);
@@ -110,7 +118,10 @@ test("all-or-nothing plans take stored lists too", async () => {
 
 test("a failed health check rolls its device back and stops the next batch", async () => {
   const file = join(site.folder, "checks.json");
-  await writeFile(file, JSON.stringify({ checks: [{ check: "path", path: mtuPath("eth1"), condition: "value < 5000", settle: "0s" }] }));
+  await writeFile(
+    file,
+    JSON.stringify({ checks: [{ check: "path", path: mtuPath("eth1"), condition: "value < 5000", settle: "0s" }] }),
+  );
   const plan = await planBy(`set r1* ${mtuPath("eth1")} 5000 --batch-size 1 --checks ${file}`);
   device("r10").clearRpcs();
   expect((await site.apply(plan)).reason).toMatch(/stopped because r1 failed.*health check failed/u);
@@ -128,7 +139,11 @@ test("recovery undoes the open transaction of a terminated rollout, and a revert
   await connection.close();
   device("r20").releaseFault("hold");
   const { outcomes } = await site.waitForPlan(plan.plan);
-  expect(Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]))).toMatchObject({ r2: "applied", r20: "rolled-back", r21: "not-applied" });
+  expect(Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]))).toMatchObject({
+    r2: "applied",
+    r20: "rolled-back",
+    r21: "not-applied",
+  });
 
   expect((await site.apply(await planBy(`plan revert ${plan.plan} --canary 1`))).state).toBe("applied");
   expect(devices.map((each) => mtuOn(each, "eth1"))).toEqual(NAMES.map(() => "1234"));
