@@ -3,18 +3,18 @@ import type { ContactView, DeviceDetail, ProbeReport, DeviceView } from "../../.
 import { type TlsReference, formatAddress } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { scopeLines } from "../../../plan/device/scope-text.ts";
-import { visibleText } from "../../../model/visible-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { table } from "../table.ts";
 import { CONDITION_HEADS, conditionRow, hostKeyText, syncText } from "../words.ts";
 import { formatLabels } from "../../../model/device-metadata.ts";
+import { linesText } from "../output/terminal-text.ts";
 
 /** A label and its value; left out if the value is undefined or empty. */
 type Fact = readonly [string, string | undefined];
 
 export function addedText(detail: DeviceDetail, modules: number): string {
   const trust = detail.tls === undefined ? `host key ${hostKeyText(detail.hostKey)}` : `TLS ${tlsText(detail.tls)}`;
-  return joined([
+  return linesText([
     `device ${detail.name} (${detail.id}): ${counted(modules, "module")}, profile ${detail.profile.name ?? "none"}, ${trust}`,
     ...factLines([["provider", `${detail.provider} at ${detail.address}`], ...writeFacts(detail)]),
     ...discoveryLines(detail.discovery),
@@ -43,13 +43,13 @@ export function deviceText(detail: DeviceDetail): string {
     ["open plans", detail.openPlans.join(", ") || "none"],
   ]);
   const scope = detail.scope === undefined ? [] : scopeLines(detail.scope, Infinity);
-  const text = joined([...facts, ...discoveryLines(detail.discovery), ...scope]);
+  const text = linesText([...facts, ...discoveryLines(detail.discovery), ...scope]);
   if (detail.conditions.length === 0) return text;
   return `${text}\n${table(CONDITION_HEADS, detail.conditions.map(conditionRow), "")}`;
 }
 
 export function metadataTable(devices: readonly DeviceView[]): string {
-  const rows = devices.map((each) => [each.name, formatLabels(each.labels), visibleText(variablesText(each))]);
+  const rows = devices.map((each) => [each.name, formatLabels(each.labels), variablesText(each)]);
   return table(["name", "labels", "variables"], rows, "no devices");
 }
 
@@ -63,7 +63,7 @@ export function probeText(report: ProbeReport): string {
   const { discovery, scope, problem } = report;
   const unmanaged = scope && scopeLines(scope);
   const fromFolder = report.modules.filter(({ source }) => source === "folder").length;
-  return joined([
+  return linesText([
     ...factLines([
       ...connectionFacts(report),
       ["modules", `${String(discovery.modules)}${fromFolder === 0 ? "" : ` (${String(fromFolder)} from --yang)`}`],
@@ -164,9 +164,5 @@ function assignments(values: Readonly<Record<string, string | number>> = {}): st
 }
 
 function factLines(facts: readonly Fact[]): readonly string[] {
-  return facts.flatMap(([label, value = ""]) => (value === "" ? [] : [`${label.padEnd(12)}${value}`]));
-}
-
-function joined(lines: readonly string[]): string {
-  return lines.map((line) => `${visibleText(line)}\n`).join("");
+  return facts.flatMap(([label, value = ""]) => (value === "" ? [] : [`${label.padEnd(11)} ${value}`]));
 }

@@ -41,6 +41,7 @@ import { readData } from "../../../plan/device/read-data-file.ts";
 import { readServiceFiles } from "../changes/service-files.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
+import { linesText } from "../output/terminal-text.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
 
@@ -309,7 +310,7 @@ function textOf({ devices, services }: CompiledServices, refusedBy: string | und
   }
   if (services.length === 0) lines.push("no instances: the definitions are valid, but their rules were not evaluated");
   if (refusedBy !== undefined) lines.push("", `refused by validation policy ${refusedBy}`);
-  return lines.map((line) => `${line}\n`).join("");
+  return linesText(lines);
 }
 
 function indented(text: string): readonly string[] {

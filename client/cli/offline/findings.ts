@@ -1,4 +1,5 @@
 import { type Diagnostic, formatPlace } from "../../../model/diagnostic.ts";
+import { visibleText } from "../../../model/visible-text.ts";
 import type { Session } from "../session.ts";
 
 /**
@@ -16,12 +17,7 @@ export function findingLine(finding: Diagnostic): string {
   const expected = finding.expected === undefined ? "" : `; expected: ${finding.expected}`;
   const remedy = finding.remedy === undefined ? "" : `; try: ${finding.remedy}`;
   const place = where.length === 0 ? "" : `${where.join(", ")}: `;
-  return oneLine(`${place}${finding.severity}: ${finding.message} [${finding.code}${tag}]${rule}${expected}${remedy}`);
-}
-
-/** Messages may quote what stands in a text. */
-function oneLine(text: string): string {
-  return text.replace(/[\u0000-\u001f\u007f]/g, (character) => JSON.stringify(character).slice(1, -1));
+  return visibleText(`${place}${finding.severity}: ${finding.message} [${finding.code}${tag}]${rule}${expected}${remedy}`);
 }
 
 /** Every warning as a remark. */

@@ -27,6 +27,7 @@ import {
 } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
+import { linesText } from "../output/terminal-text.ts";
 
 interface ValidateOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;
@@ -92,7 +93,7 @@ function reportText(name: string, { findings, exempted, ignored, unused, constra
     ...unused.map(({ reason }) => `unused exemption: ${reason}`),
     `${name}: ${counts.join(", ")}`,
   ];
-  return lines.map((line) => `${line}\n`).join("");
+  return linesText(lines);
 }
 
 /** `unread`: the data does not fit its modules, so that no constraint could be looked at. */

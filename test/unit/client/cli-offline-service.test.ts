@@ -233,3 +233,10 @@ test("the examples compile, from the launcher and without any data folder", () =
     expect(run.out).not.toMatch(/inconsistent|breaks/);
   }
 });
+
+test("case 150: control characters in a value are escaped", async () => {
+  const text = readFileSync("plain.yaml", "utf8").replace("value: x", String.raw`value: "a\nb\rc\x9b\u202e"`);
+  lab.write("control.yaml", `${text}---\nkind: service\nname: control\ndefinition: plain\ntargets: [r1]\n`);
+  const { out } = await lab.run([...COMPILE, "control.yaml"]);
+  expect(out).toContain(String.raw`+ /lab-net:net/nickname: a\nb\rc\u{9b}\u{202e} (control)`);
+});
