@@ -116,9 +116,9 @@ function isUntrusted(error: Error): boolean {
 function noAnswer(misses: readonly Miss[]): Error {
   const [first] = misses;
   if (first !== undefined && misses.every(({ error }) => error instanceof CredentialsError)) return first.error;
-  const lines = misses.map(({ device, error }) => {
+  const reasons = misses.map(({ device, error }) => {
     const remedy = isProviderError(error) && error.code !== ProviderErrorCode.Unreachable ? ` (${error.remedy})` : "";
-    return `\n  ${device.provider}${device.tls === undefined ? " over SSH" : ""}: ${error.message}${remedy}`;
+    return `${device.provider}${device.tls === undefined ? " over SSH" : ""}: ${error.message}${remedy}`;
   });
-  return new RefusedError(`no provider could connect:${lines.join("")}`, [], FailureType.unreachable);
+  return new RefusedError(`no provider could connect: ${reasons.join("; ")}`, [], FailureType.unreachable);
 }
