@@ -38,7 +38,7 @@ async function prepare(store: GraphStore, digest: string): Promise<PreparedRevie
   const sections: PlanSection[] = [];
   for (const section of Object.values(header.sections)) sections.push(await readSection(store, section));
   const review = reviewPlan(header, sections);
-  const [warnings, notes] = [review.warnings.slice(0, MOST_WARNINGS), review.warnings.slice(MOST_WARNINGS)];
+  const [warnings, notes] = [review.warnings.slice(-MOST_WARNINGS), review.warnings.slice(0, -MOST_WARNINGS)];
   const blocks = review.blocks.concat(
     notes.length === 0 ? [] : { title: "More warnings", devices: [], lines: [], notes },
   );

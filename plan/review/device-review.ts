@@ -8,7 +8,7 @@ import { checkText } from "../text/check-text.ts";
 import { valueText } from "../text/value-text.ts";
 import { SEQUENCE_WARNINGS } from "../text/write-text.ts";
 import { type Change, changeKind, nestedDiff, withImpliedDeletes } from "./nested-diff.ts";
-import { type Note, findingNote, note, ownershipNote, warning } from "./notes.ts";
+import { type Note, findingNote, note, ownershipNote, risk, warning } from "./notes.ts";
 import { pathWords } from "./path-words.ts";
 import type { ChangeKind, ReviewBlock } from "./review.ts";
 
@@ -107,15 +107,15 @@ function acceptedChange({ op, path, expected, found, insert, undoes }: Drift): C
 }
 
 function writeNotes({ operations, impact, write }: PlanSection): readonly Note[] {
-  const risks = IMPACT_CLASSES.flatMap((each) => (each in impact ? (RISKS[each]?.text ?? []) : [])).map(warning);
+  const risks = IMPACT_CLASSES.flatMap((each) => (each in impact ? (RISKS[each]?.text ?? []) : [])).map(risk);
   if (write === undefined || operations.length === 0) return risks;
   return [
     note(`Protocol ${write.protocol}, commit class ${write.commitClass}`),
     ...risks,
     ...(write.commitClass === "direct"
-      ? [warning("no automatic rollback; Tenure can undo the change only while it can reach the device.")]
+      ? [risk("no automatic rollback; Tenure can undo the change only while it can reach the device.")]
       : []),
-    ...(write.sequence === undefined ? [] : [warning(`${SEQUENCE_WARNINGS[write.sequence]}.`)]),
-    ...(write.saving === "saved" ? [] : [warning("the change is not saved and will not survive a reboot.")]),
+    ...(write.sequence === undefined ? [] : [risk(`${SEQUENCE_WARNINGS[write.sequence]}.`)]),
+    ...(write.saving === "saved" ? [] : [risk("the change is not saved and will not survive a reboot.")]),
   ];
 }

@@ -6,12 +6,14 @@ import { counted, valueText } from "../text/value-text.ts";
 import { pathWords } from "./path-words.ts";
 
 export interface Note {
-  readonly level: "note" | "warning";
+  /** A `risk` is a warning about the device as a whole. */
+  readonly level: "note" | "warning" | "risk";
   readonly text: string;
 }
 
 export const note = (text: string): Note => ({ level: "note", text });
 export const warning = (text: string): Note => ({ level: "warning", text });
+export const risk = (text: string): Note => ({ level: "risk", text });
 
 type FindingOf<Kind> = Extract<Finding, { readonly kind: Kind }>;
 
@@ -65,7 +67,7 @@ export function findingNote(finding: Finding, pathText: (path: string) => string
       return warning(`violates a YANG constraint${policy}: ${path}: ${finding.message}${tag}`);
     }
     case "management-path-unknown":
-      return warning(
+      return risk(
         `cannot identify the management ${finding.missing.join(" and ")}. Check that this plan keeps management access.`,
       );
     case "validation-standing":

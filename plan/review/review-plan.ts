@@ -23,8 +23,9 @@ export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[])
     blocks: blocks.filter(
       (block) => block.lines.length + block.notes.length > 0 || (block.devices.length > 0 && totals.devices > 0),
     ),
+    // The most serious come last, beside the totals.
     warnings: [
-      ...sharedNotes(devices, "warning").map(({ names, text }) => `${deviceRanges(names)}: ${text}`),
+      ...[...sharedNotes(devices, "warning"), ...sharedNotes(devices, "risk")].map(({ names, text }) => `${deviceRanges(names)}: ${text}`),
       ...headerWarnings(header),
     ],
     totals,

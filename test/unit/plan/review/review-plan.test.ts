@@ -96,6 +96,14 @@ describe("review", () => {
     expect(review.summary).toBe("Plan: 0 to create, 5 to update, 0 to delete on 5 devices.");
   });
 
+  test("a risk to a device comes after the warnings about single nodes", () => {
+    const { warnings } = reviewPlan(header, [
+      section("a", [mtu(9000)], { impact: { "management-path": 1 } }),
+      section("b", [mtu(9000)], { findings: [{ ...drift, scope: "touched", path: MTU }] }),
+    ]);
+    expect(warnings).toEqual([expect.stringContaining("b: overwrites"), "a: this change may cut management access."]);
+  });
+
   test("an empty plan claims a match only without drift", () => {
     expect(reviewPlan(header, [section("a", []), section("b", [])])).toMatchObject({
       blocks: [],
