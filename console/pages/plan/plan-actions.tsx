@@ -31,6 +31,8 @@ const ACTIONS: readonly PlanAction[] = [
   { label: "Cancel", name: "cancel", applies: ({ state }) => state === "applying" },
 ];
 
+const APPROVER_ACTIONS: ReadonlySet<string> = new Set(["apply", "retry", "cancel"]);
+
 export function PlanActions({ plan }: { readonly plan: PlanDetail }): ReactNode {
   const act = useAction((path: string) => request("POST", path, {}));
   const newPlan = useNewPlan();
@@ -39,7 +41,10 @@ export function PlanActions({ plan }: { readonly plan: PlanDetail }): ReactNode 
     if (makesPlan === true) newPlan.mutate({ path, body: {} });
     else act.mutate(path);
   };
-  const actions = useRole("operator") ? ACTIONS.filter(({ applies }) => applies(plan)) : [];
+  const [isOperator, isApprover] = [useRole("operator"), useRole("approver")];
+  const actions = ACTIONS.filter(
+    ({ name, applies }) => applies(plan) && (isOperator || (isApprover && APPROVER_ACTIONS.has(name))),
+  );
   return (
     <fieldset className="row" disabled={act.isPending || newPlan.isPending}>
       {plan.workflowUrl !== undefined && (
