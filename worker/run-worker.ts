@@ -23,6 +23,7 @@ import type { Closer, RoleContext } from "./roles/role-context.ts";
 import { type ServerLink, joinServer, localLink, remoteLink } from "./roles/server-link.ts";
 import { startServer } from "./roles/server.ts";
 import { workflowWorker } from "./roles/workflows.ts";
+import { dataPaths } from "../runtime/paths.ts";
 
 export const ROLES = ["graph", "devices", "workflows", "all"] as const;
 export type Role = (typeof ROLES)[number];
@@ -114,7 +115,7 @@ async function serverSettings(
   role: Role,
 ): Promise<Pick<WorkerSettings, "scope"> | WorkerSettings> {
   // Workflow code touches no data, so a worker that knows of no server can safely run the plain queue.
-  const isStandalone = role === "workflows" && !existsSync(context.dataFolder);
+  const isStandalone = role === "workflows" && !existsSync(dataPaths(context.dataFolder).journal);
   if (!link.isRemote && (isStandalone || context.temporal.shared !== true)) return { scope: "" };
   const settings = await joinServer(context, link);
   context.registry.enableOnly(settings.providers ?? context.config.providers);
