@@ -15,6 +15,7 @@ import { lockWait } from "./lock-waits.ts";
 import { loadList, storeList } from "../graph/documents/stored-list.ts";
 import type { ListedOutcomes } from "../contract/workflows/observation.ts";
 import type { GraphStore } from "../graph/store.ts";
+import { readProgress } from "./devices/read-progress.ts";
 
 const devices = z.array(z.string().min(1)).optional();
 const importSchema = z.strictObject({
@@ -103,7 +104,7 @@ export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {
         signal: context.closing,
       });
       return view.kind === "running"
-        ? { ...view, retrying: await temporal.retrying(run), waitsFor: await lockWait(store, run) }
+        ? { ...view, retrying: await temporal.retrying(run), waitsFor: await lockWait(store, run), progress: await readProgress(temporal, kind.data, params.id) }
         : view;
     },
   });

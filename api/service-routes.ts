@@ -27,6 +27,7 @@ import { changeOptionsShape, startChange } from "./start-change.ts";
 import { conditionLine, deviceNames, serviceView } from "./views.ts";
 import { lockWait } from "./lock-waits.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
+import { readProgress } from "./devices/read-progress.ts";
 
 const putSchema = z
   .strictObject({
@@ -175,7 +176,8 @@ export function addServiceRoutes(app: FastifyInstance, context: ApiContext): voi
       // A plan is a child of the change that it is made for, and stands alone when it is of drift.
       const change = await context.temporal.retrying(workflowId.changeService(submission));
       const retrying = change.length > 0 ? change : await context.temporal.retrying(workflowId.planAndApply(view.plan));
-      return { ...view, retrying, waitsFor: await lockWait(store, workflowId.changeService(submission)) };
+      const progress = await readProgress(context.temporal, "plan", view.plan);
+      return { ...view, retrying, progress, waitsFor: await lockWait(store, workflowId.changeService(submission)) };
     },
   });
 }

@@ -16,6 +16,7 @@ import type { PlanLabel } from "./workflows.ts";
 import type { DeviceView } from "./api/devices.ts";
 import type { RolloutCounts, RolloutRequest } from "../plan/rollout/rollout.ts";
 import type { SubmittedFiles } from "../services/documents/origins.ts";
+import type { DevicesRead } from "./workflows/read-progress.ts";
 
 /** Header that names the acting person, percent-encoded, until there are users. */
 export const ACTOR_HEADER = "x-tenure-actor";
@@ -57,6 +58,7 @@ export type RunView<T> =
       readonly run: string;
       readonly retrying: readonly RetriedStep[];
       readonly waitsFor?: string | undefined;
+      readonly progress?: DevicesRead | undefined;
     }
   | { readonly kind: "completed"; readonly run: string; readonly result: T }
   | { readonly kind: "failed"; readonly run: string; readonly error: ApiErrorBody };
@@ -67,6 +69,7 @@ export type SubmissionView =
       readonly plan: string;
       readonly retrying: readonly RetriedStep[];
       readonly waitsFor?: string | undefined;
+      readonly progress?: DevicesRead | undefined;
     }
   | { readonly kind: "planned"; readonly submission: string; readonly plan: PlanDetail }
   /** A preview, or a record: then with the revision that it became. */

@@ -1,5 +1,6 @@
 import type { ApiErrorBody, PlanDetail, RetriedStep, RunView, SubmissionView } from "../../contract/api.ts";
 import { CliError } from "../cli-error.ts";
+import { remoteOrigin } from "../remote/server-access.ts";
 import type { Session } from "./session.ts";
 
 /** Short, so that a wait for a lock is reported promptly. */
@@ -16,7 +17,7 @@ export async function waitForRun<T>(session: Session, run: string, what: string)
     if (view.kind === "failed") throw new CliError(view.error);
     if (view.kind === "completed") return view.result;
     tellRetries(session, view.retrying);
-    session.progress.show(view.waitsFor === undefined ? what : `waiting for ${view.waitsFor}`);
+    session.progress.show(runningText(what, view));
   }
 }
 
@@ -33,8 +34,15 @@ export async function waitForSubmission(
     if (view.kind === "failed") throw new CliError(view.error);
     if (view.kind !== "running") return view;
     tellRetries(session, view.retrying);
-    session.progress.show(view.waitsFor === undefined ? "planning" : `waiting for ${view.waitsFor}`);
+    session.progress.show(runningText("planning", view));
   }
+}
+
+type Running = Pick<Extract<SubmissionView, { readonly kind: "running" }>, "waitsFor" | "progress">;
+
+function runningText(what: string, { waitsFor, progress }: Running): string {
+  const text = waitsFor === undefined ? what : `waiting for ${waitsFor}`;
+  return progress === undefined ? text : `${text}: ${String(progress.done)} of ${String(progress.total)} devices done`;
 }
 
 /** The same for what can only become a plan. */
@@ -49,7 +57,11 @@ export function tellRetries(session: Session, retrying: readonly RetriedStep[]):
   for (const { step, message } of retrying) session.progress.tell(`${step} failed, retrying: ${message}`);
 }
 
-const PASSING: ReadonlySet<ApiErrorBody["code"]> = new Set(["not-running", "temporal-unavailable", "unauthorized"]);
+function isTransient({ code }: ApiErrorBody, { terminal }: Session): boolean {
+  // Only the token in the data directory changes when the server restarts.
+  if (code === "unauthorized") return remoteOrigin(terminal.environment) === undefined;
+  return code === "not-running" || code === "temporal-unavailable";
+}
 
 /** Repeats a read while nobody answers, for a while: whoever owns the graph may be starting again. */
 export async function patiently<T>(session: Session, ask: () => Promise<T>): Promise<T> {
@@ -58,7 +70,7 @@ export async function patiently<T>(session: Session, ask: () => Promise<T>): Pro
     try {
       return await ask();
     } catch (error) {
-      if (!(error instanceof CliError) || !PASSING.has(error.body.code) || performance.now() > end) throw error;
+      if (!(error instanceof CliError) || !isTransient(error.body, session) || performance.now() > end) throw error;
       session.progress.show("waiting for the server");
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     }

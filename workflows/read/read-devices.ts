@@ -1,6 +1,7 @@
 /** Runs an import, a drift check, a state read or planning on each device of a list. */
-import { ParentClosePolicy, continueAsNew, executeChild, patched, setCurrentDetails } from "@temporalio/workflow";
+import { ParentClosePolicy, continueAsNew, defineQuery, executeChild, patched, setCurrentDetails, setHandler } from "@temporalio/workflow";
 import { type List, isStored } from "../../contract/list.ts";
+import { DEVICES_READ_QUERY, type DevicesRead } from "../../contract/workflows/read-progress.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { ReadDevicesInput, ReadJob, ReadResult, ReadResults } from "../../contract/workflows/fleet.ts";
 import { enableBatching } from "../fleet/batching.ts";
@@ -39,6 +40,7 @@ export async function readDevices(input: ReadDevicesInput): Promise<List<ReadRes
 
 function reader({ job, devices, results }: ReadDevicesInput): (device: string) => Promise<ReadResult> {
   let done = results.length;
+  setHandler(defineQuery<DevicesRead>(DEVICES_READ_QUERY), () => ({ done, total: devices.length }));
   return async (device) => {
     const result = await readDevice(job, device);
     done += 1;

@@ -1,0 +1,7 @@
+/** Answered by a workflow while it reads a list of devices. */
+export const DEVICES_READ_QUERY = "devicesRead";
+
+export interface DevicesRead {
+  readonly done: number;
+  readonly total: number;
+}
