@@ -14,6 +14,7 @@ import type { PlanAttempt } from "../../contract/activities/fleet.ts";
 import type { NamedDevice } from "../../contract/workflows/fleet.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
 import type { rollOut } from "../rollout/roll-out.ts";
+import { markdownText } from "../../plan/review/markdown.ts";
 
 export interface PlanRun {
   readonly input: PlanAndApplyInput;
@@ -208,7 +209,5 @@ function deviceLines(run: PlanRun): readonly string[] {
 
 /** Text from people and devices must not become markup. */
 function plain(text: string): string {
-  return cutText(text, 300)
-    .replaceAll(/\s+/gu, " ")
-    .replaceAll(/[\\`*_[\]<>|~&]/gu, "\\$&");
+  return markdownText(cutText(text, 300));
 }
