@@ -104,7 +104,12 @@ export function addRunRoutes(app: FastifyInstance, context: ApiContext): void {
         signal: context.closing,
       });
       return view.kind === "running"
-        ? { ...view, retrying: await temporal.retrying(run), waitsFor: await lockWait(store, run), progress: await readProgress(temporal, kind.data, params.id) }
+        ? {
+            ...view,
+            retrying: await temporal.retrying(run),
+            waitsFor: await lockWait(store, run),
+            progress: await readProgress(temporal, kind.data, params.id),
+          }
         : view;
     },
   });

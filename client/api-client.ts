@@ -1,7 +1,7 @@
 /** The client of the HTTP API. */
 import { ACTOR_HEADER, type ApiErrorBody } from "../contract/api.ts";
 import { CliError } from "./cli-error.ts";
-import { type ServerChoice, serverAccess, unreachable } from "./remote/server-access.ts";
+import { type ServerChoice, serverAccess, unreachable, withLogoutAdvice } from "./remote/server-access.ts";
 import { type HttpResponse, httpRequest } from "./remote/http-request.ts";
 
 export type Query = Readonly<Record<string, string | number | undefined>>;
@@ -51,6 +51,7 @@ export function createApiClient({ actor, ...server }: ApiClientOptions): ApiClie
     } catch (error) {
       throw unreachable(server, access.address, error);
     }
+    if (response.status === 401) throw new CliError(await withLogoutAdvice(server, await errorBody(response)));
     if (response.status >= 300) throw new CliError(await errorBody(response));
     return response;
   }

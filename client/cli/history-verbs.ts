@@ -46,7 +46,11 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
         mode,
         key: options.key ?? randomUUID(),
       });
-      const report = await waitForRun<PruneView>(session, run, mode === "preview" ? "scanning history" : "pruning history");
+      const report = await waitForRun<PruneView>(
+        session,
+        run,
+        mode === "preview" ? "scanning history" : "pruning history",
+      );
       session.result(report, () => pruneText(report, mode));
       return ExitCode.ok;
     },

@@ -9,9 +9,13 @@ export interface HttpResponse {
   readonly text: () => Promise<string>;
 }
 
+/** A command may ask for one document for each device of a fleet. */
+const MAX_CONNECTIONS = 16;
+
 /** Follows no redirect. */
 export async function httpRequest(url: URL, options: RequestOptions, body: string | undefined): Promise<HttpResponse> {
-  const { request } = url.protocol === "https:" ? await import("node:https") : await import("node:http");
+  const { request, globalAgent } = url.protocol === "https:" ? await import("node:https") : await import("node:http");
+  globalAgent.maxSockets = MAX_CONNECTIONS;
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     request(url, options, resolve).on("error", reject).end(body);
   });

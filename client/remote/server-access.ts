@@ -1,4 +1,5 @@
 /** Finds the server and the token for a command: by `TENURE_URL`, or in the data directory. */
+import type { ApiErrorBody } from "../../contract/api.ts";
 import { readApiAccess } from "../../runtime/api-access.ts";
 import { errorCode } from "../../runtime/durable-folder.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
@@ -56,7 +57,7 @@ export function environmentToken({ environment = {} }: ServerChoice): string | u
 /** The error for a request that got no response. */
 export function unreachable({ dataFolder, environment = {} }: ServerChoice, address: string, error: unknown): CliError {
   if (remoteOrigin(environment) === undefined)
-    return notRunning(`nobody answers at ${address} (data folder ${dataFolder})`, error);
+    return notRunning(`the Tenure server at ${address} does not respond (data directory ${dataFolder})`, error);
   const cause = error instanceof Error ? (error.cause ?? error) : error;
   const code = String(errorCode(cause));
   const remedy = /SELF_SIGNED|UNABLE_TO/u.test(code)
@@ -66,6 +67,13 @@ export function unreachable({ dataFolder, environment = {} }: ServerChoice, addr
   return new CliError({ code: "not-running", message: `cannot reach ${address}: ${reason}`, remedy }, error);
 }
 
+/** A saved token hides the data directory's own, even after its user is gone. */
+export async function withLogoutAdvice(choice: ServerChoice, body: ApiErrorBody): Promise<ApiErrorBody> {
+  const given = choice.token ?? environmentToken(choice) ?? remoteOrigin(choice.environment ?? {});
+  if (given !== undefined || (await savedToken(choice).read()) === undefined) return body;
+  return { ...body, remedy: "tenure login with a new token, or tenure logout to use the data directory's token" };
+}
+
 /** For commands that open the data directory themselves. */
 export function refuseRemote(environment: NodeJS.ProcessEnv): void {
   if (variable("TENURE_URL", environment) !== undefined)
@@ -73,6 +81,6 @@ export function refuseRemote(environment: NodeJS.ProcessEnv): void {
 }
 
 function notRunning(message: string, cause?: unknown): CliError {
-  const remedy = "start `tenure up`, or set TENURE_HOME to the data folder of the one that runs";
+  const remedy = "start `tenure up`, or set TENURE_HOME to the data directory of a running server";
   return new CliError({ code: "not-running", message, remedy }, cause);
 }

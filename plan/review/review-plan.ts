@@ -25,7 +25,9 @@ export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[])
     ),
     // The most serious come last, beside the totals.
     warnings: [
-      ...[...sharedNotes(devices, "warning"), ...sharedNotes(devices, "risk")].map(({ names, text }) => `${deviceRanges(names)}: ${text}`),
+      ...[...sharedNotes(devices, "warning"), ...sharedNotes(devices, "risk")].map(
+        ({ names, text }) => `${deviceRanges(names)}: ${text}`,
+      ),
       ...headerWarnings(header),
     ],
     totals,

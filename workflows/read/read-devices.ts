@@ -1,5 +1,13 @@
 /** Runs an import, a drift check, a state read or planning on each device of a list. */
-import { ParentClosePolicy, continueAsNew, defineQuery, executeChild, patched, setCurrentDetails, setHandler } from "@temporalio/workflow";
+import {
+  ParentClosePolicy,
+  continueAsNew,
+  defineQuery,
+  executeChild,
+  patched,
+  setCurrentDetails,
+  setHandler,
+} from "@temporalio/workflow";
 import { type List, isStored } from "../../contract/list.ts";
 import { DEVICES_READ_QUERY, type DevicesRead } from "../../contract/workflows/read-progress.ts";
 import { workflowId } from "../../contract/workflows.ts";

@@ -17,7 +17,9 @@ export function findingLine(finding: Diagnostic): string {
   const expected = finding.expected === undefined ? "" : `; expected: ${finding.expected}`;
   const remedy = finding.remedy === undefined ? "" : `; try: ${finding.remedy}`;
   const place = where.length === 0 ? "" : `${where.join(", ")}: `;
-  return visibleText(`${place}${finding.severity}: ${finding.message} [${finding.code}${tag}]${rule}${expected}${remedy}`);
+  return visibleText(
+    `${place}${finding.severity}: ${finding.message} [${finding.code}${tag}]${rule}${expected}${remedy}`,
+  );
 }
 
 /** Every warning as a remark. */

@@ -150,3 +150,13 @@ test.each([
   "https://user:password@tenure.example",
   "https://tenure.example/x",
 ])("TENURE_URL=%s is refused", (url) => expect(() => remoteOrigin({ TENURE_URL: url })).toThrow("TENURE_URL"));
+
+test("on the server, a saved token that no longer works points to logout", async () => {
+  const api = await openApiWithUsers();
+  const environment = { HOME: testFolder(), TENURE_HOME: api.folder };
+  await runInProcess(["login"], { ...environment, TENURE_TOKEN: api.tokens.viewer });
+  await api.as("admin", "DELETE /v1/users/viewer1");
+  expect((await runInProcess(["user", "list"], environment)).err).toContain("tenure logout");
+  await runInProcess(["logout"], environment);
+  expect((await runInProcess(["user", "list"], environment)).code).toBe(0);
+});
