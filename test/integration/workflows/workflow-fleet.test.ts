@@ -203,3 +203,9 @@ test("every device activity goes to the queues of the device's site", async () =
     expect(new Set(routes), workflow).toEqual(new Set(["north north", "undefined undefined"]));
   }
 });
+
+test("the child workflow that reads devices counts them", async () => {
+  await checkDrift("counted", deviceIds("counted", 21));
+  const child = environment.client.workflow.getHandle("read/drift/counted");
+  expect(await child.query("devicesRead")).toEqual({ done: 21, total: 21 });
+});
