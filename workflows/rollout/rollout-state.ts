@@ -15,9 +15,10 @@ import { countsText } from "../../plan/rollout/rollout-text.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { locks } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";
-import { CANCELLED, type TransactionState, isAborting, literal } from "../transaction/transaction-state.ts";
+import { CANCELLED, type TransactionState, isAborting } from "../transaction/transaction-state.ts";
 import { answering } from "../uncancellable.ts";
 import type { RolloutCounts } from "../../plan/rollout/rollout.ts";
+import { markdownText } from "../../plan/review/markdown.ts";
 
 export interface RolloutState {
   readonly input: RolloutInput;
@@ -139,7 +140,9 @@ export function showRollout(state: RolloutState): void {
   setCurrentDetails(
     [
       `**Rollout of plan ${state.input.common.plan}**: ${countsText(countsOf(state))}`,
-      ...Object.entries(facts).flatMap(([label, text]) => (text === undefined ? [] : [`${label}: ${literal(text)}`])),
+      ...Object.entries(facts).flatMap(([label, text]) =>
+        text === undefined ? [] : [`${label}: ${markdownText(text)}`],
+      ),
     ].join("\n\n"),
   );
 }

@@ -9,6 +9,7 @@ import {
   RESOLVE_SIGNAL,
   type RecoverTransactionInput,
 } from "../../contract/workflows/transaction.ts";
+import { markdownText } from "../../plan/review/markdown.ts";
 
 export interface DeviceRun extends Participant {
   phase: DevicePhase;
@@ -135,7 +136,7 @@ function show({ input, step, decided, abort, runs, isHosted }: TransactionState)
       `**Transaction ${input.transaction}** of plan ${input.plan}: ${step}, ${decided === undefined ? "undecided" : `decided ${decided}`}`,
       ...(abort === undefined || decided === "confirm"
         ? []
-        : [`Reason: ${literal(cutText(abort.reason, TROUBLE_CHARACTERS))}`]),
+        : [`Reason: ${markdownText(cutText(abort.reason, TROUBLE_CHARACTERS))}`]),
       `Devices done: ${done} of ${runs.length}`,
       lines.join("\n"),
     ].join("\n\n"),
@@ -143,11 +144,6 @@ function show({ input, step, decided, abort, runs, isHosted }: TransactionState)
 }
 
 function deviceLine({ name, commitClass, phase, outcome, failures, trouble }: DeviceRun): string {
-  const retry = trouble === undefined ? "" : `, attempt ${failures} failed: ${literal(trouble)}`;
+  const retry = trouble === undefined ? "" : `, attempt ${failures} failed: ${markdownText(trouble)}`;
   return `- ${name}: ${outcome?.kind ?? phase} (${commitClass})${retry}`;
-}
-
-/** The UI renders Markdown; a device's text must stay text. */
-export function literal(text: string): string {
-  return `\`${text.replace(/[`\s]+/gu, " ")}\``;
 }
