@@ -12,6 +12,11 @@ export type SaveMethod = (typeof SAVE_METHODS)[number];
 export const WRITE_SEQUENCES = ["ordered", "delete-first"] as const;
 export type WriteSequence = (typeof WRITE_SEQUENCES)[number];
 
+/** A change may be sent in a safer way than approved, never in a riskier one. Undefined: one atomic commit. */
+export function isSequenceApproved(used: WriteSequence | undefined, approved: WriteSequence | undefined): boolean {
+  return used === undefined || used === approved || approved === "delete-first";
+}
+
 export interface WriteTraits {
   readonly sequence?: WriteSequence | undefined;
   readonly commitClass: CommitClass;

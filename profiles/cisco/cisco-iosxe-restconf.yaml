@@ -12,6 +12,8 @@ yangLibrary: modules-state
 options:
   # The datastore resource also holds the IETF and OpenConfig views of the same configuration.
   read: top-level
+  # A device may advertise YANG Patch and still refuse it.
+  write: prefer-yang-patch
 advice:
   - text: RESTCONF has no confirmed commit. For automatic rollback, use NETCONF with the candidate datastore.
 

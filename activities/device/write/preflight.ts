@@ -1,7 +1,7 @@
 /** Preflight: everything that can be checked without a commit. A write repeats it under the locks that it commits with. */
 import { changesSince, rebased } from "../../../plan/apply/verify-change.ts";
 import { unmanagedStaleness } from "../../../plan/device/unmanaged-guard.ts";
-import { COMMIT_CLASSES } from "../../../plan/device/write-rules.ts";
+import { COMMIT_CLASSES, isSequenceApproved } from "../../../plan/device/write-rules.ts";
 import { type Change, commitClassOf } from "../../../providers/write.ts";
 import { fewReasons, staleReasons } from "../../stale-reasons.ts";
 import { refuseOtherModules } from "../device-documents.ts";
@@ -26,7 +26,7 @@ export async function withStagedChange(session: WriteSession, next: (change: Cha
   const { attempt, writer, connection } = session;
   refuseOtherModules(attempt.device, connection);
   refuseLowerClass(session);
-  refuseUnapprovedDeletes(session);
+  refuseUnapprovedSequence(session);
   await tryLocks(session, async (refusal) => {
     if (refusal?.retryable === false) throw refusal;
     const running = await session.readRunning();
@@ -55,12 +55,12 @@ function refuseLowerClass({ attempt: { progress, base, job }, writer }: WriteSes
   );
 }
 
-function refuseUnapprovedDeletes({ attempt: { base, job }, writer }: WriteSession): void {
-  if (writer.sequence !== "delete-first" || base.section.write?.sequence === "delete-first") return;
-  throw new StepError(
-    "stale",
-    `the plan was not approved for sending its deletes as a separate commit. Run: tenure plan refresh ${job.plan}`,
-  );
+function refuseUnapprovedSequence({ attempt: { base, job }, writer }: WriteSession): void {
+  // Plans of earlier versions state gNMI's two Sets only in their profile.
+  const implied = base.profile.options?.["setFirst"] === undefined ? undefined : "ordered";
+  if (isSequenceApproved(writer.sequence, base.section.write?.sequence ?? implied)) return;
+  const how = writer.sequence === "ordered" ? "its change as several requests" : "its deletes as a separate commit";
+  throw new StepError("stale", `the plan was not approved for sending ${how}. Run: tenure plan refresh ${job.plan}`);
 }
 
 async function refuseStale(attempt: DeviceAttempt, running: Snapshot): Promise<void> {

@@ -1,6 +1,6 @@
 /** The write primitives of RESTCONF: one YANG Patch, or a sequence of single edits. */
 import { textOf } from "../../../codec/xml/xml-element.ts";
-import { isProviderError } from "../../error.ts";
+import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
 import { partlyApplied } from "../../transport/request-errors.ts";
 import { RpcEffect } from "../../transport/classify-error.ts";
 import type { Change, DeviceWriter, Saving, WriteReply } from "../../write.ts";
@@ -19,24 +19,37 @@ export function restconfWriter(session: RestconfSession): DeviceWriter {
       else requests.singleEdits();
     },
     commit: (change) => commit(session, change),
-    sequence: usesYangPatch(session) ? undefined : "ordered",
+    sequence: isAtomic(session) ? undefined : "ordered",
     saving: savingOf(session),
   };
 }
 
 function usesYangPatch(session: RestconfSession): boolean {
   const { write } = session.options;
-  return write === "auto" ? capabilityOf(session, "yang-patch") !== undefined : write === "yang-patch";
+  return write === "yang-patch" || (write !== "single-edits" && capabilityOf(session, "yang-patch") !== undefined);
+}
+
+function isAtomic(session: RestconfSession): boolean {
+  return usesYangPatch(session) && session.options.write !== "prefer-yang-patch";
 }
 
 async function commit(session: RestconfSession, change: Change): Promise<WriteReply> {
   const requests = new EditRequests(session, change);
   const edits = new ConditionalEdits(session, change);
   const patched = usesYangPatch(session) ? await edits.send(requests.yangPatch(), 0) : undefined;
-  const isRefused = patched !== undefined && session.options.write === "auto" && lacksYangPatch(patched);
+  const isRefused = patched !== undefined && lacksYangPatch(patched);
+  if (isRefused && isAtomic(session)) throw patchRefusal(session.client.rejection(patched));
   if (patched === undefined || isRefused) await sendEach(session, edits, requests.singleEdits());
   else checkPatched(session, patched);
   return { warnings: isRefused ? [PATCH_REFUSED] : [], conditional: await edits.wereGuarded() };
+}
+
+function patchRefusal({ message, reports }: ProviderError): ProviderError {
+  return new ProviderError({
+    code: ProviderErrorCode.DeviceRejected,
+    message: `${message}. The device refused YANG Patch. To allow a change that is not atomic, run tenure device set with --provider-option write=single-edits, then refresh the plan`,
+    reports,
+  });
 }
 
 const PATCH_REFUSED = {

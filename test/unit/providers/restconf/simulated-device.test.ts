@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { PathPattern } from "../../../../model/paths/path-pattern.ts";
+import { isSequenceApproved } from "../../../../plan/device/write-rules.ts";
 import type { Fault, FaultAction } from "../../../../simulator/faults/faults.ts";
 import type { Simulator } from "../../../../simulator/simulator.ts";
 import {
@@ -34,7 +35,9 @@ describe.each(["json", "xml"] as const)("a server with only %s", (encoding) => {
     "takes every kind of operation with YANG Patch %s",
     async (yangPatch) => {
       const { device, port } = await simulated({ encodings, yangPatch });
-      const { read, write } = await connect(port);
+      const { read, write } = await connect(port, {
+        options: { write: yangPatch === "advertised-only" ? "prefer-yang-patch" : "auto" },
+      });
       for (const content of [FIRST, SECOND, FIRST, {}]) {
         expect(await write(content)).toMatchObject({ conditional: true });
         expect(await read()).toEqual(content);
@@ -192,4 +195,22 @@ it("logs in with a token or a client certificate, and reports a rejected login",
   await expect(connect(port, { endpoint, credentials })).rejects.toMatchObject({ code: "AuthenticationFailed" });
   await expect(connect(port)).rejects.toThrow("a client certificate");
   await expect(connect(port, { endpoint: { mode: "plaintext" } })).rejects.toThrow("may require TLS");
+});
+
+it("does not fall back to single edits by default", async () => {
+  const { device, port } = await simulated({ yangPatch: "advertised-only" });
+  const { write } = await connect(port);
+  await expect(write(THREE_LEAFS)).rejects.toThrow("write=single-edits");
+  expect(writes(device)).toEqual(["PATCH"]);
+});
+
+it.each([
+  ["auto", true],
+  ["prefer-yang-patch", false],
+  ["single-edits", false],
+])("write=%s may send a plan that was approved as atomic: %s", async (write, isAllowed) => {
+  const { port } = await simulated();
+  const { sequence } = (await connect(port, { options: { write } })).writer;
+  expect(isSequenceApproved(sequence, undefined)).toBe(isAllowed);
+  expect(isSequenceApproved(sequence, "ordered")).toBe(true);
 });
