@@ -15,7 +15,7 @@ const PLANS = 20;
 const STEPS: Readonly<Record<string, (lab: FleetLab) => Promise<Sample>>> = {
   "first import": (lab) => lab.importAll(),
   "plan and apply": (lab) => lab.changeLeaf("per-device"),
-  drift: (lab) => lab.timed("drift", () => lab.tenure("drift")),
+  drift: (lab) => lab.timed("drift", () => lab.tenure("drift", "--all")),
   "import of one changed leaf": (lab) => {
     for (const { simulator } of lab.devices) simulator.edit(mtuEdit(1400, 1));
     return lab.importAll();
