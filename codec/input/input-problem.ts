@@ -1,6 +1,6 @@
 import { type Result, failure } from "../../model/diagnostic.ts";
 
-export type InputDiagnosticCode = "saved-session" | "no-data" | "several-devices" | "wrong-json-type";
+export type InputDiagnosticCode = "saved-session" | "no-data" | "unknown-node" | "several-devices" | "wrong-json-type";
 
 /** A problem with a file as a whole. */
 export function inputProblem(

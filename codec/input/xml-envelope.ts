@@ -29,6 +29,7 @@ export class EnvelopeReader implements XmlHandler {
   readonly #skipped: string[] = [];
   readonly #errors: Map<string, string>[] = [];
   #devices = 0;
+  #isOk = false;
 
   constructor(data: XmlDataReader, schema: Schema, dialectNamespaces: readonly string[]) {
     this.#data = data;
@@ -57,7 +58,9 @@ export class EnvelopeReader implements XmlHandler {
   }
 
   /** Why the document is not the configuration of one device, whatever data it has. */
-  refusal(source: string): Result<never> | undefined {
+  refusal(source: string, unknown: "error" | "warn"): Result<never> | undefined {
+    // To a strict read, <ok> and <rpc-error> are unknown nodes.
+    const code = unknown === "error" ? "unknown-node" : "no-data";
     const error = this.#errors.find((each) => each.get("error-severity") !== "warning");
     if (error !== undefined) {
       const said = JSON.stringify(
@@ -67,12 +70,14 @@ export class EnvelopeReader implements XmlHandler {
           .slice(0, 500),
       );
       return inputProblem(
-        "no-data",
+        code,
         source,
         `the device answered with an error: ${said}`,
         "correct the cause and save the reply again",
       );
     }
+    if (this.#isOk && !this.hasData)
+      return inputProblem(code, source, "the reply is <ok> and contains no data", "save the reply to <get-config>");
     return this.#devices > 1
       ? inputProblem(
           "several-devices",
@@ -89,6 +94,7 @@ export class EnvelopeReader implements XmlHandler {
     const id = `${this.#likeBase.includes(namespace) ? base : namespace} ${name}`;
     const inNso = ["devices", "device"].includes(this.#envelopes.at(-1) ?? "");
     if (id === `${base} rpc-error`) this.#errors.push(new Map());
+    if (id === `${base} ok`) this.#isOk = true;
     if (id === `${NSO} device`) this.#devices += 1;
     if (DATA_ENVELOPES.has(id) || [`${base} rpc-reply`, `${NSO} devices`, `${NSO} device`].includes(id)) {
       this.hasData = DATA_ENVELOPES.has(id);
