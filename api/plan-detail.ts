@@ -9,7 +9,7 @@ import { type SectionCounts, planRemarks } from "../plan/text/plan-remarks.ts";
 import { isLarge, reviewOf } from "./browse/review-cache.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
 import { planApproval, planOutcomes, planSummary } from "./views.ts";
-import { planWindow } from "../graph/plans/stored-plan.ts";
+import { planContents, planWindow } from "../graph/plans/stored-plan.ts";
 import type { ApiContext } from "./context.ts";
 import { nextCommands } from "./plan-next.ts";
 import { knownStaleness } from "./plan-staleness.ts";
@@ -44,7 +44,7 @@ export async function planDetail(context: ApiContext, view: PlanView): Promise<P
   );
   const isUndecided = UNDECIDED.has(view.state);
   const { risks, cautions } = isUndecided
-    ? await remarksOn(store, Object.values(sections))
+    ? await remarksOn(store, view, Object.values(sections))
     : { risks: [], cautions: [] };
   if (isUndecided && isLarge(view.plan)) await reviewOf(store, digest);
   return {
@@ -78,6 +78,7 @@ function staleRemarks({ staleBecause, policy }: PlanSummary): readonly string[] 
 
 async function remarksOn(
   store: GraphStore,
+  { plan }: PlanView,
   digests: readonly string[],
 ): Promise<Record<"risks" | "cautions", readonly string[]>> {
   const sections: SectionCounts[] = [];
@@ -86,9 +87,14 @@ async function remarksOn(
   const written = sections.flatMap(({ device, operations }, index) =>
     operations === 0 ? [] : [{ device, section: digests[index] ?? "" }],
   );
+  const skipsChecks = written.length > 0 && (await planContents(store, plan)).options.serviceChecks === "skip";
   return {
     risks: planRemarks(sections),
-    cautions: [...(await transportRemarks(store, written)), ...(await pausedReasons(store, written))],
+    cautions: [
+      ...(skipsChecks ? ["the health checks of services are skipped"] : []),
+      ...(await transportRemarks(store, written)),
+      ...(await pausedReasons(store, written)),
+    ],
   };
 }
 

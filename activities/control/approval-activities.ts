@@ -12,6 +12,7 @@ import { type TimedApproval, timedApproval, windowRefusal } from "../../plan/app
 import { type ApproveArgs, Message } from "../../contract/messages.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import { UNVERIFIED, unsignedRefusal } from "./admission/access-control.ts";
+import { firstAuthor } from "../../graph/plans/stored-plan.ts";
 
 export function createApprovalActivities(
   context: GraphContext,
@@ -38,7 +39,8 @@ export function createApprovalActivities(
       }
       const { author, approval: needs = { approvals: 1, author: context.approvalPolicy.author } } = view.plan;
       const { approver } = approve;
-      if (needs.author === "may-not-approve" && author === approver)
+      const requester = context.access?.hasUsers() ? await firstAuthor(context.store, view.plan) : author;
+      if (needs.author === "may-not-approve" && [author, requester].includes(approver))
         return refuse("author", `${approver} is the author of plan ${plan}; another person must approve it`);
       // A repeat finds its record whatever key it was written under: those of earlier versions named no approver.
       const earlier = (await context.store.approvals(plan)).filter((entry) => entry.kind === "approval");

@@ -14,6 +14,8 @@ import { route } from "../http/route.ts";
 import { planDetail, planLine } from "../plan-detail.ts";
 import { pageOf, pageQuery } from "./page.ts";
 import { isLarge, reviewOf } from "./review-cache.ts";
+import { firstAuthor } from "../../graph/plans/stored-plan.ts";
+import { callerOf } from "../identity/caller.ts";
 
 export function addReviewRoutes(app: FastifyInstance, context: ApiContext): void {
   const { store } = context;
@@ -28,10 +30,11 @@ export function addReviewRoutes(app: FastifyInstance, context: ApiContext): void
   route(app, "GET /v1/inbox", {
     role: "approver",
     summary: "List the plans that need the caller's approval",
-    handle: async ({ actor }): Promise<readonly PlanSummary[]> => {
+    handle: async ({ actor, request }): Promise<readonly PlanSummary[]> => {
+      const isUser = ["token", "oidc"].includes(callerOf(request).credential.kind);
       const plans: PlanSummary[] = [];
       for (const view of await waitingPlans())
-        if (await awaits(context, view, actor)) plans.push(await planLine(context, view));
+        if (await awaits(context, view, { approver: actor, isUser })) plans.push(await planLine(context, view));
       return plans;
     },
   });
@@ -49,8 +52,13 @@ export function addReviewRoutes(app: FastifyInstance, context: ApiContext): void
   });
 }
 
-async function awaits({ store, approvalPolicy }: ApiContext, { plan }: PlanView, approver: string): Promise<boolean> {
-  if (plan.approval?.author === "may-not-approve" && plan.author === approver) return false;
+async function awaits(
+  { store, approvalPolicy }: ApiContext,
+  { plan }: PlanView,
+  { approver, isUser }: { readonly approver: string; readonly isUser: boolean },
+): Promise<boolean> {
+  const requester = isUser ? await firstAuthor(store, plan) : plan.author;
+  if (plan.approval?.author === "may-not-approve" && [plan.author, requester].includes(approver)) return false;
   const given = givenApprovals(await store.approvals(plan.plan));
   if (given.some((each) => each.approver === approver)) return false;
   const groups = approvalPolicy === undefined ? [] : groupsOf(approvalPolicy, approver);

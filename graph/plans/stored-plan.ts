@@ -31,3 +31,9 @@ export async function appliedDevices(store: GraphStore, plan: string): Promise<R
   const outcomes = await store.outcomes(plan);
   return new Set(outcomes.filter(({ outcome }) => outcome.kind === "applied").map(({ device }) => device));
 }
+
+/** Who requested the change: a refresh repeats the request of an earlier plan. */
+export async function firstAuthor(store: GraphStore, { author, follows, followsAs }: PlanRecord): Promise<string> {
+  const earlier = follows !== undefined && followsAs === "refresh" ? await store.plan(follows) : undefined;
+  return earlier === undefined ? author : firstAuthor(store, earlier.plan);
+}

@@ -153,3 +153,12 @@ test("a workflow started directly runs nothing, even with the signature of anoth
   }
   expect(await as("approver1", "audit", "--action", "workflow.start")).toHaveLength(starts.length);
 });
+
+test("a refresh by somebody else does not let the original author approve", async () => {
+  await site.api.post("/users", { name: "operator2", roles: ["operator"] });
+  tokens["operator2"] = (await site.api.post("/tokens", { user: "operator2" })).token;
+  const first = await newPlan(service("r1", 4000));
+  const { plan, digest, cautions } = await as("operator2", "plan", "refresh", first.plan, "--skip-service-checks");
+  expect(cautions).toEqual(["the health checks of services are skipped"]);
+  expect(await as("engineer1", "plan", "approve", plan, "--digest", digest)).toMatchObject({ code: "author" });
+});
