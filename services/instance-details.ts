@@ -1,6 +1,7 @@
 /** What a put records of an instance besides its definition, parameters and targets. A stored format: add optional fields only. */
 import type { CheckSpec } from "./health/check-spec.ts";
 import type { SourcePosition } from "../model/diagnostic.ts";
+import type { Spellings } from "./documents/parameter-spellings.ts";
 import type { DeviceId } from "./desired-state.ts";
 
 export interface InstanceDetails {
@@ -9,6 +10,8 @@ export interface InstanceDetails {
   /** The directory that the instance was put from. */
   readonly origin?: string;
   readonly resources?: readonly DeviceResources[];
+  /** Of its parameters. Only with resources, which may be retried. */
+  readonly spellings?: Spellings;
 }
 
 /** The resources of an instance on one device. */

@@ -37,6 +37,7 @@ import { prunedInstances, withOrigins } from "../../services/documents/origins.t
 import { removeDefinition } from "../../services/ownership/remove-definition.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { providerConfigs } from "./resources/provider-configs.ts";
+import { includableServices } from "./resources/retry-options.ts";
 import { retryWaiting, waitingWarnings } from "./resources/retry-waiting.ts";
 import type { AccessControl } from "./admission/access-control.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
@@ -97,7 +98,7 @@ export async function compilePut(context: CompileContext, submission: Submission
     store,
     state,
     devices: submission.retry === undefined ? ids : new Set(state.devices.keys()),
-    only: submission.retry,
+    only: submission.retry ?? (await includableServices(context.store, waiting)),
     alongside: [...puts, ...pruned],
   });
   const changes = [...puts, ...retried];

@@ -4,6 +4,7 @@ import { compileInstance } from "./compile-instance.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
 import type { DesiredDevice, DeviceId } from "../desired-state.ts";
 import type { DefinitionDocument, InstanceDocument } from "../documents/documents.ts";
+import { spellingEntries } from "../documents/parameter-spellings.ts";
 import { checkParameters } from "../documents/parameters.ts";
 import { withChecks } from "../health/compile-checks.ts";
 import type { PutInstance } from "../ownership/propose.ts";
@@ -63,6 +64,7 @@ export async function compileInstances(
       errors.push(...yields.diagnostics);
       continue;
     }
+    const spellings = (definition.resources && instance.parametersSource && spellingEntries(instance.parametersSource)) ?? [];
     const change: PutInstance = {
       kind: "put",
       name: instance.name,
@@ -70,6 +72,7 @@ export async function compileInstances(
       parameters: canonicalText(instance.parametersJson),
       yields: yields.value,
       position: instance.position,
+      ...(spellings.length > 0 && { details: { spellings: Object.fromEntries(spellings) } }),
     };
     const checked = withChecks(change, { definition, parameters }, targets);
     if (checked.kind === "ok") changes.push(checked.value);

@@ -10,6 +10,7 @@ import {
 } from "../../../services/compile/compile-targets.ts";
 import type { DesiredState, DeviceId, ServiceState } from "../../../services/desired-state.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
+import { withSpellings } from "../../../services/documents/parameter-spellings.ts";
 import type { Change, PutInstance } from "../../../services/ownership/propose.ts";
 import { waitingConditions, waitingDevices } from "../../../services/resources/conditions.ts";
 import type { DesiredNow } from "../desired-now.ts";
@@ -19,8 +20,7 @@ interface RetryOptions extends CompileOptions {
   readonly store: DesiredNow;
   readonly state: DesiredState;
   readonly devices: ReadonlySet<DeviceId>;
-  /** Default: every waiting instance. */
-  readonly only: readonly string[] | undefined;
+  readonly only: readonly string[];
   readonly alongside: readonly Change[];
 }
 
@@ -34,7 +34,7 @@ export async function retryWaiting(options: RetryOptions): Promise<readonly PutI
       devices.length === 0 ||
       service.paused ||
       submitted.has(service.name) ||
-      options.only?.includes(service.name) === false
+      !options.only.includes(service.name)
     )
       continue;
     const put = await retry(service, devices, { ...options, alongside: [...options.alongside, ...retried] });
@@ -51,7 +51,7 @@ async function retry(
   options: RetryOptions,
 ): Promise<PutInstance | undefined> {
   const names = devices.flatMap((id) => options.state.devices.get(id)?.name ?? []);
-  const prepared = await prepareStored(options.store, service, names);
+  const prepared = prepareStored(await options.store.documents.getText(service.definition.document), service, names);
   const compiled = prepared.kind === "ok" ? await compileInstances(prepared.value, options) : prepared;
   const [put] = compiled.kind === "ok" ? compiled.value : [];
   const ready = new Set(devices.filter((id) => put?.yields.has(id) === true && put.waitingOn?.has(id) !== true));
@@ -69,19 +69,22 @@ async function retry(
   };
 }
 
-async function prepareStored(
-  store: DesiredNow,
-  service: ServiceState,
+export function prepareStored(
+  definitionText: string,
+  service: Pick<ServiceState, "name" | "definition" | "parameters" | "details">,
   targets: readonly string[],
-): Promise<Result<readonly PreparedInstance[]>> {
+): Result<readonly PreparedInstance[]> {
   const { name, document } = service.definition;
-  const definition = storedDefinition(await store.documents.getText(document), name);
+  const definition = storedDefinition(definitionText, name);
   const parameters: unknown = KINDS.has(name) ? {} : JSON.parse(service.parameters);
   const text = JSON.stringify({ kind: "service", name: service.name, definition: "stored", parameters, targets });
   const read = readSubmission([{ name: `service ${service.name}`, text }]);
-  return read.kind === "ok"
-    ? prepareInstances(read.value.instances.map((instance) => [instance, { definition, document }]))
-    : read;
+  if (read.kind === "error") return read;
+  const instances = read.value.instances.map((each) => ({
+    ...each,
+    parametersSource: each.parametersSource && withSpellings(each.parametersSource, service.details?.spellings ?? {}),
+  }));
+  return prepareInstances(instances.map((instance) => [instance, { definition, document }]));
 }
 
 export function waitingWarnings(state: DesiredState, changes: readonly PutInstance[]): readonly ProposalFinding[] {

@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { prepareStored } from "../../../activities/control/resources/retry-waiting.ts";
 import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
 import { formatPlace } from "../../../model/diagnostic.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
+import { parametersAsTyped } from "../../../services/documents/parameters.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { ResourceLab, resource } from "../../support/resources/lab.ts";
 import { diagnosticsOf, valueOf } from "../../support/results.ts";
@@ -114,4 +116,14 @@ test("DNS servers follow the order of the spec", async () => {
     await lab.put([resource("DNS", "dns", { servers: order.map((address) => ({ address })) })]);
     expect(lab.text().match(/(?<=server )\S+/gu)).toEqual(order);
   }
+});
+
+test("a retry keeps the spelling of parameters", async () => {
+  const resources = [{ kind: "Interface", spec: { name: "eth0", vrf: "red" } }];
+  const definition = JSON.stringify({ kind: "definition", name: "d", version: "1", parameters: { type: "object" }, resources });
+  const puts = await new ResourceLab(schema).put(
+    `${definition}\n---\n{kind: service, name: s, definition: d, targets: [r1], parameters: {tags: [0x8100, 7]}}`,
+  );
+  const prepared = puts.flatMap((put) => valueOf(prepareStored(definition, put, ["r1"])));
+  expect(prepared.map(({ parameters }) => parametersAsTyped(parameters))).toEqual([{ tags: ["0x8100", 7n] }]);
 });
