@@ -80,7 +80,9 @@ async function planDue(options: RetryOptions, waiting: readonly ServiceState[], 
 
 async function scopeOf(store: GraphStore, { body, devices }: Proposal): Promise<RetryScope> {
   const ids = new Set(devices);
-  const written = new Set(body.devices.filter(({ put, remove }) => put.length + remove.length > 0).map(({ device }) => device));
+  const written = new Set(
+    body.devices.filter(({ put, remove }) => put.length + remove.length > 0).map(({ device }) => device),
+  );
   const planned = (await store.devices()).filter(({ id }) => ids.has(id));
   const services = body.services.filter((each) => each.kind === "put");
   return { services, planned, changed: planned.filter(({ id }) => written.has(id)) };

@@ -20,6 +20,7 @@ import type { GraphContext } from "./graph-context.ts";
 import { redactedInstanceChanges } from "./instance-changes.ts";
 import { refuseUnusedChecks } from "./health/target-checks.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
+import { refuseRetiredKeys } from "./rekey/retired-keys.ts";
 import { storedPlan } from "./stored-plan.ts";
 import { createTransactionActivities } from "./transaction-activities.ts";
 import { type SectionRisk, unguardedManagementRefusal } from "../../plan/text/write-text.ts";
@@ -54,6 +55,7 @@ export function createPlanActivities(
       const unread = await Promise.all(
         request.unreachable.map(async ({ device }) => (await context.device(device)).name),
       );
+      await refuseRetiredKeys(context, request, (sections[0] ?? request.unreachable[0])?.device);
       await refuseUnusedChecks(context, request);
       const risks = await reviewSections(context, request.direction, named);
       const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);

@@ -10,6 +10,7 @@ import { adoptableItems } from "./adoptable-items.ts";
 import { readFormat } from "../documents.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { fewReasons } from "../stale-reasons.ts";
+import { refuseRetiredKeys } from "./rekey/retired-keys.ts";
 import { learnFromRevision } from "./taken-from-devices.ts";
 
 export function createRevisionActivities(context: GraphContext): Pick<GraphActivities, "commitRevision"> {
@@ -20,6 +21,8 @@ export function createRevisionActivities(context: GraphContext): Pick<GraphActiv
 
 export async function commitBody(context: GraphContext, request: CommitRequest): Promise<CommitResult> {
   const body = request.body === undefined ? emptyBody : (JSON.parse(await context.read(request.body)) as RevisionBody);
+  if (request.cause.kind === "record")
+    await refuseRetiredKeys(context, { body: request.body, sections: [] }, body.devices[0]?.device);
   const adopted = await Promise.all(
     (request.adopted ?? []).map((digest) => readFormat<AdoptedDocument>(context.read, digest, "tenure-adopted/1")),
   );

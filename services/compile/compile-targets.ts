@@ -64,7 +64,8 @@ export async function compileInstances(
       errors.push(...yields.diagnostics);
       continue;
     }
-    const spellings = (definition.resources && instance.parametersSource && spellingEntries(instance.parametersSource)) ?? [];
+    const spellings =
+      (definition.resources && instance.parametersSource && spellingEntries(instance.parametersSource)) ?? [];
     const change: PutInstance = {
       kind: "put",
       name: instance.name,

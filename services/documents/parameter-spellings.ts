@@ -12,9 +12,11 @@ export function spellingEntries(data: PositionedValue, path: Path = []): readonl
 }
 
 export function withSpellings(data: PositionedValue, spellings: Spellings, path: Path = []): PositionedValue {
-  const below = (value: PositionedValue, step: string | number): PositionedValue => withSpellings(value, spellings, [...path, step]);
+  const below = (value: PositionedValue, step: string | number): PositionedValue =>
+    withSpellings(value, spellings, [...path, step]);
   if (data.kind === "sequence") return { ...data, items: data.items.map(below) };
-  if (data.kind === "map") return { ...data, entries: data.entries.map((each) => ({ ...each, value: below(each.value, each.key) })) };
+  if (data.kind === "map")
+    return { ...data, entries: data.entries.map((each) => ({ ...each, value: below(each.value, each.key) })) };
   const written = spellings[JSON.stringify(path)];
   return written === undefined ? data : { ...data, written };
 }

@@ -19,7 +19,10 @@ export async function originalOptions(store: GraphStore, revision: number): Prom
 }
 
 /** The services that another request's plan may include. The others get a plan of their own. */
-export async function includableServices(store: GraphStore, waiting: readonly Pick<ServiceState, "name" | "revision">[]): Promise<string[]> {
+export async function includableServices(
+  store: GraphStore,
+  waiting: readonly Pick<ServiceState, "name" | "revision">[],
+): Promise<string[]> {
   const names: string[] = [];
   for (const { name, revision } of waiting) {
     const { checks = [], rollout } = await originalOptions(store, revision);

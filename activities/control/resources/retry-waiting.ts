@@ -30,12 +30,7 @@ export async function retryWaiting(options: RetryOptions): Promise<readonly PutI
   const retried: PutInstance[] = [];
   for (const service of options.state.services.values()) {
     const devices = waitingDevices(service).filter((id) => options.devices.has(id));
-    if (
-      devices.length === 0 ||
-      service.paused ||
-      submitted.has(service.name) ||
-      !options.only.includes(service.name)
-    )
+    if (devices.length === 0 || service.paused || submitted.has(service.name) || !options.only.includes(service.name))
       continue;
     const put = await retry(service, devices, { ...options, alongside: [...options.alongside, ...retried] });
     if (put !== undefined) retried.push(put);

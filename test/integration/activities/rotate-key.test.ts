@@ -3,10 +3,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { refuseRetiredKeys } from "../../../activities/control/rekey/retired-keys.ts";
 import { rotateKey } from "../../../activities/control/rekey/rotate-key.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { sectionFormat } from "../../../plan/documents/plan-document.ts";
 import { readKeyRing } from "../../../runtime/secret-keys.ts";
 import { type Sealed, type SecretBox, openSecretBox } from "../../../runtime/secrets.ts";
+import { importDevice } from "../../support/api-lab.ts";
 
 const SECRET = { device: "d-1", path: "/m:password", type: "string", text: "clear" } as const;
 let store: GraphStore;
@@ -72,4 +75,24 @@ it("changes nothing if a ciphertext is damaged or work is unfinished", async () 
   });
   await expect(rotateKey(store, "operator1")).rejects.toThrow("import/i-1 holds a lock");
   expect(await keys()).toEqual(before);
+});
+
+it("refuses work that was compiled or read before the rotation", async () => {
+  await importDevice(store, { id: "d-1", name: "r1" }, { "lab:system": { hostname: "core" } });
+  const put = (json: object): Promise<string> => store.documents.put(JSON.stringify(json));
+  const context = { store, read: (digest: string) => store.documents.getText(digest) };
+  const check = async (body: string, goal: string, content: string): Promise<void> => {
+    const observation = await put({ format: "tenure-observation/1", content });
+    const section = await put({ format: sectionFormat, goalBefore: goal, goalAfter: goal, observation });
+    await refuseRetiredKeys(context, { body, sections: [{ section }] }, "d-1");
+  };
+  const old = await put(sealed);
+  await check(old, old, old);
+  await rotateKey(store, "operator1");
+  await rotateKey(store, "operator1");
+  const fresh = await put((await openSecretBox(store.paths.secretKeys)).seal(SECRET).sealed);
+  await check(fresh, fresh, fresh);
+  await expect(check(old, fresh, fresh)).rejects.toThrow("key was rotated");
+  await expect(check(fresh, old, fresh)).rejects.toThrow("key was rotated");
+  await expect(check(fresh, fresh, old)).rejects.toThrow("key was rotated");
 });

@@ -120,7 +120,13 @@ test("DNS servers follow the order of the spec", async () => {
 
 test("a retry keeps the spelling of parameters", async () => {
   const resources = [{ kind: "Interface", spec: { name: "eth0", vrf: "red" } }];
-  const definition = JSON.stringify({ kind: "definition", name: "d", version: "1", parameters: { type: "object" }, resources });
+  const definition = JSON.stringify({
+    kind: "definition",
+    name: "d",
+    version: "1",
+    parameters: { type: "object" },
+    resources,
+  });
   const puts = await new ResourceLab(schema).put(
     `${definition}\n---\n{kind: service, name: s, definition: d, targets: [r1], parameters: {tags: [0x8100, 7]}}`,
   );
