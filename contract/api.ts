@@ -369,6 +369,8 @@ export interface DiffView {
     readonly service: string;
     readonly relation: LinkRelation;
     readonly change: "added" | "removed" | "changed";
+    /** The service requires the node to be absent. */
+    readonly absent?: true;
     /** What was and is required of the item. */
     readonly before: Value | undefined;
     readonly after: Value | undefined;

@@ -13,13 +13,13 @@ export function serviceNodes(
   const others = new Map<string, ServiceUse[]>(own.map(({ device, path }) => [device + path, []]));
   for (const link of links) {
     if (link.service !== service)
-      others.get(link.device + link.path)?.push({ service: link.service, relation: link.relation });
+      others.get(link.device + link.path)?.push({ service: link.service, relation: link.relation, absent: link.absent });
   }
   const nodes = new Map<string, ServiceNode & { readonly devices: string[] }>();
-  for (const { device, path, relation } of own) {
+  for (const { device, path, relation, absent } of own) {
     const sharedWith = others.get(device + path) ?? [];
-    const key = JSON.stringify([path, relation, sharedWith]);
-    const node = nodes.get(key) ?? { path, relation, sharedWith, devices: [] as string[] };
+    const key = JSON.stringify([path, relation, absent, sharedWith]);
+    const node = nodes.get(key) ?? { path, relation, absent, sharedWith, devices: [] as string[] };
     node.devices.push(deviceNames.get(device) ?? device);
     nodes.set(key, node);
   }

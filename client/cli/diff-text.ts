@@ -1,5 +1,6 @@
 /** The difference of two revisions as people read it: `+` comes, `-` goes, `~` changes. */
 import type { DiffView } from "../../contract/api.ts";
+import { linkVerb } from "../../plan/review/link-verb.ts";
 import type { Inconsistency, ServiceStatus } from "../../services/desired-state.ts";
 import { itemText, valueText } from "./words.ts";
 import { linesText } from "./output/terminal-text.ts";
@@ -49,8 +50,8 @@ function itemLine({ device, path, before, after }: DiffView["items"][number]): s
   return `~ ${device} ${path}: ${itemText(before)} -> ${itemText(after)}`;
 }
 
-function linkLine({ device, path, service, relation, change, before, after }: DiffView["links"][number]): string {
-  const what = `${service} ${relation === "owns" ? "owns" : "depends on"} ${device} ${path}`;
+function linkLine({ device, path, service, relation, absent, change, before, after }: DiffView["links"][number]): string {
+  const what = `${service} ${linkVerb(relation, absent)} ${device} ${path}`;
   switch (change) {
     case "added":
       return `+ ${what}${after === undefined ? "" : ` as ${valueText(after)}`}`;

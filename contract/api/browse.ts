@@ -31,12 +31,15 @@ export interface ConfigurationNode {
 export interface ServiceUse {
   readonly service: string;
   readonly relation: LinkRelation;
+  readonly absent?: true | undefined;
 }
 
 /** A path that a service owns or depends on, on all devices where the same other services use it. */
 export interface ServiceNode {
   readonly path: string;
   readonly relation: LinkRelation;
+  /** The service requires the node to be absent. */
+  readonly absent?: true | undefined;
   readonly devices: readonly string[];
   readonly sharedWith: readonly ServiceUse[];
 }

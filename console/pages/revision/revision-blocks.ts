@@ -7,6 +7,7 @@ import type { InstanceText } from "../../../plan/documents/plan-document.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { fieldLines, instanceLines } from "../../../plan/review/header-review.ts";
 import { type Change, nestedDiff } from "../../../plan/review/nested-diff.ts";
+import { linkVerb } from "../../../plan/review/link-verb.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { ReviewBlock } from "../../../plan/review/review.ts";
 import { itemLabel } from "../../components/text.tsx";
@@ -71,8 +72,8 @@ function itemJson(item: Item): PlainJson {
   return "value" in item ? valueToJson(item.value) : itemLabel(item) || {};
 }
 
-function linkText({ service, relation, change, path }: DiffView["links"][number]): string {
-  const verb = relation === "owns" ? "owns" : "depends on";
+function linkText({ service, relation, absent, change, path }: DiffView["links"][number]): string {
+  const verb = linkVerb(relation, absent);
   const phrase = { added: `now ${verb}`, removed: `no longer ${verb}`, changed: "changed its rule for" }[change];
   return `Service ${service} ${phrase} ${pathWords(path)}`;
 }

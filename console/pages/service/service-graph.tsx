@@ -4,6 +4,7 @@ import { type ReactNode, useState } from "react";
 import { Link } from "react-router";
 import type { Page, ServiceNode } from "../../../contract/api/browse.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { linkVerb } from "../../../plan/review/link-verb.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { useGet } from "../../api/queries.ts";
@@ -82,9 +83,10 @@ function Drawing({ service, nodes }: { readonly service: string; readonly nodes:
   );
 }
 
-function nodeDetail({ relation, devices, sharedWith }: ServiceNode): string {
-  const shared = sharedWith.map((use) => `${use.service} ${RELATIONS[use.relation]} it`);
-  return [`${relation === "owns" ? "owned" : "required"} on ${deviceRanges(devices)}`, ...shared].join("; ");
+function nodeDetail({ relation, absent, devices, sharedWith }: ServiceNode): string {
+  const shared = sharedWith.map((use) => `${use.service} ${linkVerb(use.relation, use.absent)} it`);
+  const state = absent ? "must be absent" : { owns: "owned", depends: "required" }[relation];
+  return [`${state} on ${deviceRanges(devices)}`, ...shared].join("; ");
 }
 
 function curve(from: Place, to: Place): string {

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { configurationLevel } from "../../../api/browse/configuration-level.ts";
 import { serviceNodes } from "../../../api/browse/service-nodes.ts";
+import { diffLinks } from "../../../api/diff-revisions.ts";
+import { diffText } from "../../../client/cli/diff-text.ts";
 
 test("a level keeps user order, sorts other entries naturally, and includes non-presence containers", () => {
   const entries = ["rule[name='deny']", "rule[name='permit']", "port[name='1/10']", "port[name='1/9']"];
@@ -29,4 +31,14 @@ test("a node is shared only on the devices where the other service uses it", () 
     { path: "/a:x", relation: "owns", devices: ["core"], sharedWith: [{ service: "log", relation: "depends" }] },
     { path: "/a:x", relation: "owns", devices: ["d1", "d3"], sharedWith: [] },
   ]);
+});
+
+test("a link that requires absence says so in the graph and in a diff", () => {
+  const owned = { service: "s", device: "d1", path: "/a:x", relation: "owns" };
+  const absent = { ...owned, absent: true };
+  expect(serviceNodes("s", [absent, { ...owned, device: "d2" }], new Map()).map((node) => node.absent)).toEqual([true, undefined]);
+  const links = diffLinks("r1", [owned], [absent]);
+  expect(diffText({ from: 1, to: 2, definitions: [], services: [], statuses: [], moduleSets: [], items: [], links })).toBe(
+    "- s owns r1 /a:x\n+ s requires the absence of r1 /a:x\n",
+  );
 });

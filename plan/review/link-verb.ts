@@ -1,0 +1,5 @@
+/** The verb between a service and a data node. */
+export function linkVerb(relation: "owns" | "depends", absent: true | undefined): string {
+  if (absent) return "requires the absence of";
+  return relation === "owns" ? "owns" : "depends on";
+}
