@@ -72,17 +72,19 @@ export function diffLinks(device: string, old: readonly ServiceLink[], now: read
   const [before, after] = [byKey(old), byKey(now)];
   const found = keysOf(before, after).flatMap((key): DiffView["links"] => {
     const [was, is] = [before.get(key), after.get(key)];
-    return was?.absent === is?.absent ? diffLink(device, was, is) : [...diffLink(device, was, undefined), ...diffLink(device, undefined, is)];
+    return was?.absent === is?.absent
+      ? diffLink(device, was, is)
+      : [...diffLink(device, was, undefined), ...diffLink(device, undefined, is)];
   });
   return [...found].sort((a, b) => compareText(a.path, b.path) || compareText(a.service, b.service));
 }
 
 function diffLink(device: string, was: ServiceLink | undefined, is: ServiceLink | undefined): DiffView["links"] {
-    const link = is ?? was;
-    if (link === undefined || (is !== undefined && linksEqual(was, is))) return [];
-    const { path, service, relation, absent } = link;
-    const change = was === undefined ? "added" : is === undefined ? "removed" : "changed";
-    return [{ device, path, service, relation, ...(absent && { absent }), change, before: was?.value, after: is?.value }];
+  const link = is ?? was;
+  if (link === undefined || (is !== undefined && linksEqual(was, is))) return [];
+  const { path, service, relation, absent } = link;
+  const change = was === undefined ? "added" : is === undefined ? "removed" : "changed";
+  return [{ device, path, service, relation, ...(absent && { absent }), change, before: was?.value, after: is?.value }];
 }
 
 function byKey(links: readonly ServiceLink[]): ReadonlyMap<string, ServiceLink> {

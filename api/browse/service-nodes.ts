@@ -13,7 +13,9 @@ export function serviceNodes(
   const others = new Map<string, ServiceUse[]>(own.map(({ device, path }) => [device + path, []]));
   for (const link of links) {
     if (link.service !== service)
-      others.get(link.device + link.path)?.push({ service: link.service, relation: link.relation, absent: link.absent });
+      others
+        .get(link.device + link.path)
+        ?.push({ service: link.service, relation: link.relation, absent: link.absent });
   }
   const nodes = new Map<string, ServiceNode & { readonly devices: string[] }>();
   for (const { device, path, relation, absent } of own) {

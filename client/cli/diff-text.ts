@@ -50,7 +50,16 @@ function itemLine({ device, path, before, after }: DiffView["items"][number]): s
   return `~ ${device} ${path}: ${itemText(before)} -> ${itemText(after)}`;
 }
 
-function linkLine({ device, path, service, relation, absent, change, before, after }: DiffView["links"][number]): string {
+function linkLine({
+  device,
+  path,
+  service,
+  relation,
+  absent,
+  change,
+  before,
+  after,
+}: DiffView["links"][number]): string {
   const what = `${service} ${linkVerb(relation, absent)} ${device} ${path}`;
   switch (change) {
     case "added":

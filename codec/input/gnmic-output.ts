@@ -10,11 +10,12 @@ import { type GnmiPath, parseGnmiPath } from "../path/gnmi-path-text.ts";
 import { inputProblem } from "./input-problem.ts";
 
 const NOTIFICATION = /^\s*(?:\[\s*)?\{\s*"(?:source|timestamp|time|prefix|target|updates|notifications)"\s*:/u;
+const UPDATES = /^\s*\[|"updates"\s*:\s*\[\s*\{\s*"(?:Path|values)"/u;
 const REMEDY = "save the output of gnmic get --type config -e json_ietf for one device, or RFC 7951 data from the root";
 
-/** RFC 7951 data never starts with an unqualified name. */
+/** RFC 7951 data never starts with an unqualified name, but an object without updates may just lack its module name. */
 export function isGnmicOutput(text: string): boolean {
-  return NOTIFICATION.test(text);
+  return NOTIFICATION.test(text) && UPDATES.test(text);
 }
 
 export interface GnmicReading {

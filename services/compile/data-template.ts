@@ -65,7 +65,16 @@ export function scalarAt(value: string | bigint | boolean, position: SourcePosit
   return { kind: "scalar", position, value };
 }
 
-function positioned(value: unknown, expression: Expression, asTyped: unknown): Result<PositionedValue> {
+/** Tells a list or map that an expression gave from one that is written in the document. */
+export function isComputed(data: PositionedValue): boolean {
+  return "expression" in data;
+}
+
+function positioned(
+  value: unknown,
+  expression: Expression,
+  asTyped: unknown,
+): Result<PositionedValue & { readonly expression?: Expression }> {
   const { position } = expression;
   const typedAt = (key: string | number): unknown =>
     typeof asTyped === "object" && asTyped !== null ? Reflect.get(asTyped, key) : undefined;
@@ -80,6 +89,7 @@ function positioned(value: unknown, expression: Expression, asTyped: unknown): R
       kind: "sequence",
       position,
       items,
+      expression,
     }));
   if (!isPlainObject(value)) {
     const message = `\`${expression.text}\` gives no string, number, boolean, list or map`;
@@ -88,7 +98,7 @@ function positioned(value: unknown, expression: Expression, asTyped: unknown): R
   const members = Object.entries(value).map(([key, member]) =>
     mapOk(positioned(member, expression, typedAt(key)), (each) => ({ key, position, value: each })),
   );
-  return mapOk(allOk(members), (entries) => ({ kind: "map", position, entries }));
+  return mapOk(allOk(members), (entries) => ({ kind: "map", position, entries, expression }));
 }
 
 function isPlainObject(value: unknown): value is object {

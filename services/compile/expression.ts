@@ -115,12 +115,19 @@ function endOfExpression(template: string, start: number): number | undefined {
   return undefined;
 }
 
-/** The value of an expression. Errors: `expression-value` where it names what is not there, `expression-limit`. */
+/** The value of an expression. Errors: `expression-name` for an unset device variable or label, `expression-value`, `expression-limit`. */
 export function evaluate(expression: Expression, scope: Scope, budget: CompileBudget): Read<unknown> {
   const context = { ...scope.variables, params: scope.params, device: scope.device };
   const outcome = expression.program(context, budget);
   if (outcome.kind === "value") return ok(outcome.value) as Read<unknown>;
-  return failure([celProblem(outcome.problem, expression.text, expression.position)]);
+  const kind = isUnsetVariable(outcome.problem, expression) ? "name" : outcome.problem.kind;
+  return failure([celProblem({ ...outcome.problem, kind }, expression.text, expression.position)]);
+}
+
+function isUnsetVariable({ message }: CelProblem, { text }: Expression): boolean {
+  const key = /^No such key: (.+)/u.exec(message)?.[1];
+  const reads = text.match(/(?<![\w.])(?:vars|labels)(?:\.\w+|\[[^\]]*\])+/gu) ?? [];
+  return key !== undefined && reads.some((read) => read.split(/[.[\]'"]/u).includes(key, 1));
 }
 
 /** Text of an evaluated template: scalars in their YANG-friendly spelling, joined. */

@@ -6,7 +6,7 @@ import { formatInstancePath } from "../../model/path.ts";
 import type { LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
 import type { PlainValue } from "../../model/value.ts";
 import { describeType, simpleTypesOf } from "../../model/values/canonical-value.ts";
-import { scalarAt } from "./data-template.ts";
+import { isComputed, scalarAt } from "./data-template.ts";
 import { atRule, ruleProblem } from "./rule-problem.ts";
 import { secretReferenceOf } from "./secret-reference.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
@@ -70,7 +70,8 @@ export function typedValue(
     failure([ruleProblem("rule-value", `${subject}: ${why}`, data.position, expected)]);
   if (data.kind !== "scalar") {
     const message = `${subject} takes one value, not a ${data.kind === "map" ? "map" : "list"}`;
-    return failure([ruleProblem("expression-value", message, data.position, describeType(leaf.type))]);
+    const code = isComputed(data) ? "expression-value" : "document-field";
+    return failure([ruleProblem(code, message, data.position, describeType(leaf.type))]);
   }
   if (data.value === null) return invalid("the value is missing");
   if (typeof data.value === "number") return invalid("an unquoted fraction may lose digits", "the number in quotes");

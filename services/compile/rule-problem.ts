@@ -1,6 +1,7 @@
 import { type Diagnostic, type Result, type SourcePosition, failure } from "../../model/diagnostic.ts";
 
 export type CompileDiagnosticCode =
+  | "document-field"
   | "expression-value"
   | "rule-path"
   | "rule-key"

@@ -36,9 +36,12 @@ test("a node is shared only on the devices where the other service uses it", () 
 test("a link that requires absence says so in the graph and in a diff", () => {
   const owned = { service: "s", device: "d1", path: "/a:x", relation: "owns" };
   const absent = { ...owned, absent: true };
-  expect(serviceNodes("s", [absent, { ...owned, device: "d2" }], new Map()).map((node) => node.absent)).toEqual([true, undefined]);
+  expect(serviceNodes("s", [absent, { ...owned, device: "d2" }], new Map()).map((node) => node.absent)).toEqual([
+    true,
+    undefined,
+  ]);
   const links = diffLinks("r1", [owned], [absent]);
-  expect(diffText({ from: 1, to: 2, definitions: [], services: [], statuses: [], moduleSets: [], items: [], links })).toBe(
-    "- s owns r1 /a:x\n+ s requires the absence of r1 /a:x\n",
-  );
+  expect(
+    diffText({ from: 1, to: 2, definitions: [], services: [], statuses: [], moduleSets: [], items: [], links }),
+  ).toBe("- s owns r1 /a:x\n+ s requires the absence of r1 /a:x\n");
 });

@@ -62,6 +62,13 @@ describe("data files (cases 152 to 155)", () => {
     }
   });
 
+  it.each(['{"time":{"zone":"UTC"}}', '{"source":"a","updates":[{"name":"b"}]}'])(
+    "%s is not gnmic output",
+    async (content) => {
+      expect((await convert(content)).err).toContain("unqualified-node");
+    },
+  );
+
   it("merges the updates of gnmic output", async () => {
     const { out } = await convert(
       JSON.stringify([notification("desk:desk/port[name=1/1]/speed", 10), notification("desk", { on: true })]),

@@ -110,6 +110,11 @@ describe("expressions", () => {
 
   test.each([
     ["value: ${params.nope}", "expression-value 6:12"],
+    ["value: [a, b]", "document-field 6:12"],
+    ["value: {a: b}", "document-field 6:12"],
+    ["value: ${[1]}", "expression-value 6:12"],
+    ["value: ${vars.x}", "expression-name 6:12"],
+    ["value: ${labels['a-b']}", "expression-name 6:12"],
     ["value: ${parms.x}", "expression-name 6:12"],
     ["value: ${size(device, 1).nope()}", "expression-name 6:12"],
     ["value: ${timestamp('2030-01-01T00:00:00Z')}", "expression-name 6:12"],
