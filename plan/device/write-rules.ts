@@ -1,5 +1,6 @@
 /** Profile fields that define how a device is locked, validated, committed and saved. */
 import { z } from "zod";
+import type { WriteSequence } from "./write-sequence.ts";
 
 export const COMMIT_CLASSES = ["two-phase", "self-guarded", "direct"] as const;
 export type CommitClass = (typeof COMMIT_CLASSES)[number];
@@ -7,15 +8,6 @@ export type CommitClass = (typeof COMMIT_CLASSES)[number];
 /** `by-commit`: a commit survives a reboot by itself. `none`: Tenure has no way to save on this device. */
 export const SAVE_METHODS = ["copy-config", "rpc", "by-commit", "none"] as const;
 export type SaveMethod = (typeof SAVE_METHODS)[number];
-
-/** Ways to send one change as several commits. `delete-first` also deletes nodes that it then writes again. */
-export const WRITE_SEQUENCES = ["ordered", "delete-first"] as const;
-export type WriteSequence = (typeof WRITE_SEQUENCES)[number];
-
-/** A change may be sent in a safer way than approved, never in a riskier one. Undefined: one atomic commit. */
-export function isSequenceApproved(used: WriteSequence | undefined, approved: WriteSequence | undefined): boolean {
-  return used === undefined || used === approved || approved === "delete-first";
-}
 
 export interface WriteTraits {
   readonly sequence?: WriteSequence | undefined;

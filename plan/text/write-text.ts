@@ -1,5 +1,5 @@
 /** What an approver is told about how devices are written. */
-import { WRITE_SEQUENCES, type WriteSequence } from "../device/write-rules.ts";
+import { WRITE_SEQUENCES, type WriteSequence } from "../device/write-sequence.ts";
 import type { PlanSection } from "../documents/plan-document.ts";
 import type { SectionWrite } from "../documents/section-write.ts";
 import { namesText } from "./value-text.ts";

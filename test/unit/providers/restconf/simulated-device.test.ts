@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { PathPattern } from "../../../../model/paths/path-pattern.ts";
-import { isSequenceApproved } from "../../../../plan/device/write-rules.ts";
+import { isSequenceApproved } from "../../../../plan/device/write-sequence.ts";
 import type { Fault, FaultAction } from "../../../../simulator/faults/faults.ts";
 import type { Simulator } from "../../../../simulator/simulator.ts";
 import {
