@@ -28,7 +28,8 @@ export function dataFromXmlText(schema: Schema, text: string, options: DataFromX
   const reader = new EnvelopeReader(data, schema, options.encoding?.xmlDialect?.namespaces ?? []);
   const read = readXml(text, reader, options.limits === undefined ? {} : { limits: options.limits });
   if (read.kind === "failed") return failure([xmlDiagnostic(read.error, options.source)]);
-  const result = reader.refusal(options.source, options.unknown) ?? data.result();
+  const unknown = options.scope?.tolerated.has("unknown-node") === true ? "warn" : options.unknown;
+  const result = reader.refusal(options.source, unknown) ?? data.result();
   if (!reader.hasData && result.kind === "ok") {
     const places = [{ kind: "source", position: lines.positionOf(0) }] as const;
     return failure([{ code: "no-data", severity: "error", message: "the reply contains no data", places }]);
