@@ -193,8 +193,8 @@ function changesNothing({ devices, statuses }: RevisionBody): boolean {
 
 const ATTEMPTS = 50;
 
-/** Imports that change the status of a service take turns, or each would make all the others stale. */
-const statusChanges = createMutex();
+/** Retries take turns: imports that change the status of one service would otherwise keep making each other stale. */
+const staleImports = createMutex();
 
 /** What an import changes, recorded unless that is nothing. It is computed again if a status that it changes has moved. */
 async function recordedChange(
@@ -202,22 +202,19 @@ async function recordedChange(
   observed: TypedObservation,
   commit: Omit<Parameters<GraphStore["commitRevision"]>[0], "body">,
 ): Promise<ImportChange> {
-  const record = async (change: ImportChange): Promise<ImportChange> => {
+  const record = async (): Promise<ImportChange> => {
+    const change = await changeOfImport(context, commit.key, observed);
     if (changesNothing(change.body)) return change;
     const { revision } = await context.store.commitRevision({ ...commit, body: change.body, statusesAt: change.base });
     return { ...change, recorded: revision };
   };
-  const first = await changeOfImport(context, commit.key, observed);
-  if (first.body.statuses.length === 0) return record(first);
-  return statusChanges.run(async () => {
-    for (let attempt = 1; ; attempt += 1) {
-      try {
-        return await record(await changeOfImport(context, commit.key, observed));
-      } catch (error) {
-        if (attempt === ATTEMPTS || !isStoreError(error, "stale-basis")) throw error;
-      }
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await (attempt === 1 ? record() : staleImports.run(record));
+    } catch (error) {
+      if (attempt === ATTEMPTS || !isStoreError(error, "stale-basis")) throw error;
     }
-  });
+  }
 }
 
 /**

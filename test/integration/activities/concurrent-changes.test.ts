@@ -12,7 +12,7 @@ import { createRegistry } from "../../../worker/providers.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";
 import type { ServiceLink } from "../../../services/desired-state.ts";
 import { importDevice, labSchema, labTree } from "../../support/api-lab.ts";
-import { body, commit, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
+import { PLAN_DOCUMENTS, body, commit, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
 
 const HOSTNAME = "/lab:system/hostname";
 const shows = (hostname: string) => ({ "lab:system": { hostname } });
@@ -160,6 +160,7 @@ test("a put of what desired state has already is stale too when that is another 
   const asserted = await store.documents.put(canonicalJson(proposal.body));
   const document = { format: "tenure-proposal/1", kind: "put", body: asserted };
   const record = planRecord("p-1", { proposal: await store.documents.put(canonicalJson(document)), body: undefined });
+  await store.documents.putAll(PLAN_DOCUMENTS);
   await store.putPlan({ plan: record, state: "waiting" });
   const request = { plan: "p-1", digest: record.digest, body: undefined, devices: [], writes: [] };
   const base = () => run(store, (graph) => graph.checkBase(request));
