@@ -29,6 +29,8 @@ export interface Stage {
   device(name: string): SimulatedDevice;
   /** Shows the command, runs it with `--json`, checks its exit code, and reads what it printed on standard output. */
   tenure<T>(words: readonly string[], shape: z.ZodType<T>, options?: CommandOptions): Promise<T>;
+  /** Prints the text output of a read-only command. */
+  print(words: readonly string[]): Promise<void>;
   takePlan(plan: PlanInHand): void;
   planInHand(): PlanInHand;
 }
@@ -41,6 +43,14 @@ export interface StageOptions {
 
 export function createStage({ narrator, devices, signal }: StageOptions): Stage {
   let inHand: PlanInHand | undefined;
+  const outputOf = async (words: readonly string[], exit: number): Promise<string> => {
+    const run = await runTenure(words, signal);
+    if (run.code === exit) return run.stdout;
+    const said = `${run.stdout}${run.stderr}`.trim();
+    throw new BrokenStory(
+      `tenure ${words.join(" ")} exited with code ${String(run.code)}, expected ${String(exit)}\n${said}`,
+    );
+  };
   return {
     narrator,
     device: (name) => {
@@ -50,15 +60,9 @@ export function createStage({ narrator, devices, signal }: StageOptions): Stage 
     },
     tenure: async (words, shape, { exit = 0 } = {}) => {
       narrator.command(words);
-      const run = await runTenure([...words, "--json"], signal);
-      if (run.code !== exit) {
-        const said = `${run.stdout}${run.stderr}`.trim();
-        throw new BrokenStory(
-          `tenure ${words.join(" ")} exited with code ${String(run.code)}, expected ${String(exit)}\n${said}`,
-        );
-      }
-      return readOutput(words, run.stdout, shape);
+      return readOutput(words, await outputOf([...words, "--json"], exit), shape);
     },
+    print: async (words) => narrator.say((await outputOf(words, 0)).trimEnd()),
     takePlan: (plan) => {
       inHand = plan;
     },

@@ -31,7 +31,6 @@ const operationSchema = z.object({
 const sectionSchema = z.object({ name: z.string(), operations: z.array(operationSchema) });
 const planShowSchema = z.object({
   digest: z.string(),
-  remarks: z.array(z.string()),
   sectionDocuments: z.array(sectionSchema),
 });
 
@@ -47,7 +46,7 @@ export function planSays(...expected: readonly string[]): Step {
       ),
     );
     checkFact("the operations of the plan", { expected, found });
-    for (const line of [...found, ...shown.remarks.map((remark) => `Warning: ${remark}`)]) stage.narrator.say(line);
+    await stage.print(["plan", "show", inHand.plan]);
   };
 }
 
