@@ -1,5 +1,4 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { batches } from "../../../graph/ladybug.ts";
 
 const GROUP_SIZE = 50;
 
@@ -9,9 +8,9 @@ export async function inGroups<T, Result>(
   work: (each: T) => Promise<Result>,
 ): Promise<readonly Result[]> {
   const results: Result[] = [];
-  for (const group of batches(list, GROUP_SIZE)) {
-    if (results.length > 0) await nextTurn();
-    results.push(...(await Promise.all(group.map(work))));
+  for (let start = 0; start < list.length; start += GROUP_SIZE) {
+    if (start > 0) await nextTurn();
+    results.push(...(await Promise.all(list.slice(start, start + GROUP_SIZE).map(work))));
   }
   return results;
 }

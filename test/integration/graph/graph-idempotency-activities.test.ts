@@ -58,6 +58,16 @@ async function startedPlan(store: GraphStore): Promise<void> {
   });
 }
 
+async function applyingPlan(store: GraphStore): Promise<void> {
+  await addDevice(store);
+  await store.documents.putAll(PLAN_DOCUMENTS);
+  const sections = [{ device: "d1", section: await store.documents.put("{}"), operations: 1 }];
+  const contents = await store.documents.put(
+    canonicalJson({ format: "tenure-plan-contents/1", sections, unreachable: [], options: {} }),
+  );
+  await store.putPlan({ plan: planRecord("p1", { contents }), state: "applying" });
+}
+
 async function abortedTransaction(store: GraphStore): Promise<void> {
   await startedPlan(store);
   await store.transactions.open({ ...transactionRecord({ state: "sent", commits: 1 }), decision: "abort" });
@@ -185,13 +195,7 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
   },
   reopenPlan: {
     prepare: async (store) => {
-      await addDevice(store);
-      await store.documents.putAll(PLAN_DOCUMENTS);
-      const sections = [{ device: "d1", section: await store.documents.put("{}"), operations: 1 }];
-      const contents = await store.documents.put(
-        canonicalJson({ format: "tenure-plan-contents/1", sections, unreachable: [], options: {} }),
-      );
-      await store.putPlan({ plan: planRecord("p1", { contents }), state: "applying" });
+      await applyingPlan(store);
       await store.recordPlanState({
         plan: "p1",
         state: "aborted",
@@ -202,6 +206,12 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
       });
     },
     run: (activities) => activities.reopenPlan({ plan: "p1", retry: "retry-1", actor: "t", devices: ["d1"] }),
+    records: 1,
+  },
+  concludeRollout: {
+    prepare: applyingPlan,
+    run: (activities) => activities.concludeRollout({ plan: "p1", reason: "too many failures" }),
+    // The outcome of the skipped device.
     records: 1,
   },
   commitDecision: {
@@ -291,10 +301,18 @@ test.each(Object.entries(ACTIVITIES))(
 );
 
 test("no activity that writes is left out", () => {
-  const readsOnly = ["deviceReference", "planTarget", "checkBase", "deviceToSave", "requireUnpaused"];
-  const documentsOnly = ["compileProposal", "compileAccept"];
+  const readsOnly = [
+    "deviceReference",
+    "planTarget",
+    "checkBase",
+    "deviceToSave",
+    "requireUnpaused",
+    "readPage",
+    "attemptDevices",
+  ];
+  const documentsOnly = ["compileProposal", "compileAccept", "appendPage", "groupPlanned", "scheduleRollout"];
   // In the transaction journal, whose events have tests of their own.
-  const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery"];
+  const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery", "forgetFinished"];
   const activities = createGraphActivities({
     // Never asked.
     store: Object.create(null) as GraphStore,

@@ -69,7 +69,7 @@ test("a plan says what differs from the exported file, and is stale once that is
   const shown = (await as("bob", "plan", "show", port.plan)).out;
   expect(shown).toMatch(/Replaces goal file [0-9a-f]{64} of host desk/u);
   expect(shown).toContain(
-    '~ /domains/supervision/entries/service/net.harbour.web/command: ["/usr/local/bin/webd","--port","8080"] -> ["/usr/local/bin/webd","--port","443"]',
+    '~ /domains/supervision/entries/service/net.harbour.web/command ["/usr/local/bin/webd","--port","8080"] -> ["/usr/local/bin/webd","--port","443"]',
   );
   const saved = join(folder, "desk.plan");
   expect(await as("bob", "plan", "show", port.plan, "--out", saved)).toMatchObject({ code: 0 });

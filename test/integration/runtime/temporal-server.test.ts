@@ -93,7 +93,7 @@ describe("the dev server", () => {
     await writeFile(broken, "#!/bin/sh\necho 'no disk today' >&2\nexit 3\n", { mode: 0o755 });
     await expect(startDevServer({ program: broken, storage: { kind: "memory" } })).rejects.toMatchObject({
       code: "start-failed",
-      message: expect.stringMatching(/exit code 3.*no disk today/s) as string,
+      message: expect.stringMatching(/exited with code 3.*no disk today/s) as string,
     });
   });
 
