@@ -26,7 +26,7 @@ await runCommand(async () => {
   const started = Date.now();
   for (const [name, ...command] of parts) {
     const start = Date.now();
-    const { code } = await run(process.execPath, command, { cwd: root });
+    const { code } = await run(process.execPath, ["--max-semi-space-size=128", ...command], { cwd: root });
     const seconds = ((Date.now() - start) / 1000).toFixed(1);
     process.stderr.write(`check: ${name}: ${code === 0 ? "passed" : "FAILED"} (${seconds} s)\n`);
     if (code !== 0) return code;

@@ -131,7 +131,8 @@ export async function build() {
   await step("compiling", async () => {
     const tsc = join(root, "node_modules", "typescript", "bin", "tsc");
     const commands = [
-      [tsc, "-b", "tsconfig.workflows.json", "tsconfig.node.json"],
+      // `npm run check` checks the types.
+      ["--max-semi-space-size=64", tsc, "-b", "--noCheck", "tsconfig.workflows.json", "tsconfig.node.json"],
       [join(root, "dist", "worker", "build-workflow-bundle.js")],
       [join(root, "scripts", "build-console.mjs")],
     ];
