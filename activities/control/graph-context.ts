@@ -133,4 +133,8 @@ export class GraphContext implements CompileContext {
   async goalOf(moduleSet: string, items: Iterable<Item>): Promise<string> {
     return this.#goals.store(moduleSet, await this.schemaOf(moduleSet), [...items]);
   }
+
+  async desiredGoal(desired: DesiredDevice): Promise<string> {
+    return this.#goals.storeDesired(desired, await this.schemaOf(desired.moduleSet));
+  }
 }

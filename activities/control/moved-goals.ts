@@ -73,7 +73,5 @@ export async function hasMovedGoal(
   { device, goalAfter, revision }: PlannedGoal,
 ): Promise<boolean> {
   const desired = await context.store.desiredDevice(device, revision === undefined ? undefined : { revision });
-  if (desired === undefined) return true;
-  const items = [...desired.items.values()].map((each) => each.item);
-  return (await context.goalOf(desired.moduleSet, items)) !== goalAfter;
+  return desired === undefined || (await context.desiredGoal(desired)) !== goalAfter;
 }

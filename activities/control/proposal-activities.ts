@@ -62,7 +62,7 @@ export function createProposalActivities(
       const desired = await context.imported(record);
       refuseOtherModules(record, desired);
       const items = new Map([...desired.items].map(([path, each]) => [path, each.item]));
-      const goalBefore = await context.goalOf(desired.moduleSet, items.values());
+      const goalBefore = await context.desiredGoal(desired);
       const revision = await context.store.currentRevision();
       const validationPolicy =
         context.validationPolicy === undefined
@@ -116,8 +116,7 @@ async function earlierGoal(
     throw error;
   });
   if (then?.moduleSet !== moduleSet) return undefined;
-  const items = [...then.items.values()].map(({ item }) => item);
-  return { since, goal: await context.goalOf(moduleSet, items) };
+  return { since, goal: await context.desiredGoal(then) };
 }
 
 /** Two module sets have no common difference: what becomes of desired state is decided by an import first. */
