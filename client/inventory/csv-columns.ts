@@ -34,8 +34,7 @@ export function columnsOf(given: readonly string[], mapped: ReadonlyMap<string, 
 export function columnOf(header: string): Column {
   const key = headerKey(header);
   const [, kind, name] = /^(label|var)s?\s*[.:]\s*(.+)$/iu.exec(header) ?? [];
-  if (name !== undefined)
-    return { kind: isSecretName(name) ? "secret" : kind?.toLowerCase() === "var" ? "var" : "label", name };
+  if (name !== undefined) return { kind: kind?.toLowerCase() === "var" ? "var" : "label", name };
   if (NAME.test(key)) return { kind: "field", name: "name" };
   const setting = ADDRESS.test(key)
     ? "address"

@@ -4,7 +4,7 @@ import type { Variable } from "../../model/device-metadata.ts";
 import type { TextFile } from "../text-file.ts";
 import { type Column, columnsOf, headerKey } from "./csv-columns.ts";
 import { type Host, type Skip, invalidInventory } from "./host.ts";
-import { withoutSecrets } from "./secrets.ts";
+import { type InventoryFilter, isSecretName } from "./secrets.ts";
 import { definedOf, numberOrText, scalarText } from "./variables.ts";
 
 interface Row {
@@ -19,17 +19,21 @@ const FORMATTED_NUMBER =
   /^-?(?:\d{1,3}(?:[,'\s]\d{3})+|\d{1,3}(?:\.\d{3}){1,2}|\d+[.,]0+|\d[.,]\d+E\+\d+|[\uFF10-\uFF19]+)$/u;
 const FORMULA_ERROR = /^#(?:N\/A|REF!|VALUE!|NAME\?|DIV\/0!|NUM!)$/u;
 
-export function csvHosts(file: TextFile, mapped: ReadonlyMap<string, string>, skip: Skip): readonly Host[] {
+export function csvHosts(
+  file: TextFile,
+  mapped: ReadonlyMap<string, string>,
+  filter: InventoryFilter,
+): readonly Host[] {
   const lines = file.text.split(/\r\n?|\n/u);
   const { at, separator } = findHeader(file.name, lines, mapped);
   const [header, ...rows] = rowsOf(file.name, lines.slice(at).join("\n"), separator, at + 1);
   if (header === undefined) return [];
-  const columns = checkedColumns(header, mapped, skip);
+  const columns = checkedColumns(header, mapped, filter.skip);
   return rows
     .filter(
       ({ cells }) => cells.some((cell) => cell !== "") && cells.join() !== header.cells.join() && !isComment(cells),
     )
-    .map((row) => hostOfRow(row, columns, skip));
+    .map((row) => hostOfRow(row, columns, filter));
 }
 
 function isComment([first = ""]: readonly string[]): boolean {
@@ -109,14 +113,14 @@ function checkedColumns({ source, cells }: Row, mapped: ReadonlyMap<string, stri
   return columns;
 }
 
-function hostOfRow({ source, cells }: Row, columns: readonly Column[], skip: Skip): Host {
+function hostOfRow({ source, cells }: Row, columns: readonly Column[], filter: InventoryFilter): Host {
   const valuesOf = <T>(kind: Column["kind"], read: (cell: string) => T): Readonly<Record<string, T>> =>
     Object.fromEntries(
       cells.flatMap((cell, at) => (cell !== "" && columns[at]?.kind === kind ? [[columns[at].name, read(cell)]] : [])),
     );
   const { name = "", ...settings } = valuesOf("field", String);
-  const secrets = valuesOf("secret", String);
-  const labels = Object.entries(withoutSecrets(valuesOf("label", String), secrets, skip));
+  const all = { ...valuesOf("label", String), ...valuesOf("var", String), ...valuesOf("secret", String) };
+  const labels = Object.entries(filter.clean(valuesOf("label", String), all));
   const formatted = Object.entries(valuesOf("var", String)).find(([, cell]) => FORMATTED_NUMBER.test(cell))?.[0];
   return {
     warning:
@@ -125,7 +129,7 @@ function hostOfRow({ source, cells }: Row, columns: readonly Column[], skip: Ski
     name,
     settings,
     labels: definedOf(Object.fromEntries(labels.map(([key, value]) => [key, scalarText(value)]))),
-    variables: withoutSecrets(valuesOf("var", cellVariable), secrets, skip),
+    variables: filter.clean(valuesOf("var", cellVariable), all),
     problem: rowProblem(cells, columns),
   };
 }
@@ -136,7 +140,7 @@ function cellVariable(cell: string): Variable {
 
 /** With shifted cells, a password could be taken for a label. */
 function rowProblem(cells: readonly string[], columns: readonly Column[]): string | undefined {
-  const hasSecrets = columns.some(({ kind }) => kind === "secret");
+  const hasSecrets = columns.some(({ kind, name }) => kind !== "field" && isSecretName(name));
   if (hasSecrets ? cells.length !== columns.length : cells.slice(columns.length).some((cell) => cell !== ""))
     return `the row has ${String(cells.length)} cells and the header ${String(columns.length)}; quote a cell that contains the separator`;
   const broken = columns.find(

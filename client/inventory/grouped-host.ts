@@ -1,8 +1,8 @@
 /** What Ansible and Nornir hosts have in common: groups, variables, and `tenure_*` variables for settings. */
 import { GROUP_LABEL } from "../../contract/api/inventory.ts";
 import { LABEL_KEY, LABEL_VALUE, VARIABLE_NAME } from "../../model/device-metadata.ts";
-import { type Host, SETTINGS, type Skip, USUAL_LABELS } from "./host.ts";
-import { isSecretName, isTemplate, withoutSecrets } from "./secrets.ts";
+import { type Host, SETTINGS, USUAL_LABELS } from "./host.ts";
+import { type InventoryFilter, isSecretName, isTemplate } from "./secrets.ts";
 import { type Vars, definedOf, mapOf, scalarText } from "./variables.ts";
 
 export interface GroupedHost extends Pick<Host, "source" | "name" | "settings"> {
@@ -13,7 +13,11 @@ export interface GroupedHost extends Pick<Host, "source" | "name" | "settings"> 
   readonly connection: Vars;
 }
 
-export function hostOf({ source, name, groups, platform, vars, connection, ...host }: GroupedHost, skip: Skip): Host {
+export function hostOf(
+  { source, name, groups, platform, vars, connection, ...host }: GroupedHost,
+  filter: InventoryFilter,
+): Host {
+  const { skip } = filter;
   const valid = (pattern: RegExp, key: string): boolean => {
     if (!pattern.test(key)) skip("invalid name", key);
     return pattern.test(key);
@@ -21,15 +25,20 @@ export function hostOf({ source, name, groups, platform, vars, connection, ...ho
   for (const key of Object.keys(connection).filter(isSecretName)) skip("secret", key);
   const own = Object.entries(vars).filter(([key]) => !key.startsWith("tenure_") && valid(VARIABLE_NAME, key));
   const all = { ...vars, ...connection };
-  const variables = withoutSecrets(Object.fromEntries(own), all, skip);
+  const variables = filter.clean(Object.fromEntries(own), all);
   const usual = [
     ["platform", platform] as const,
     ...USUAL_LABELS.map((key) => [key, scalarText(variables[key])] as const),
   ];
-  const given = Object.entries(withoutSecrets(mapOf(vars["tenure_labels"]), all, skip));
+  const given = Object.entries(filter.clean(mapOf(vars["tenure_labels"]), all));
+  const isLabel = (key: string, value: string): boolean => {
+    const isValid = LABEL_VALUE.test(value) && !isTemplate(value);
+    if (!isValid) skip("invalid label value", key);
+    return isValid;
+  };
   const labels = [
     ...groups.map((group) => [GROUP_LABEL + group, "true"] as const).filter(([key]) => valid(LABEL_KEY, key)),
-    ...usual.filter(([, value]) => value !== undefined && LABEL_VALUE.test(value) && !isTemplate(value)),
+    ...usual.filter(([key, value]) => value !== undefined && isLabel(key, value)),
     ...given.map(([key, value]) => [key, scalarText(value)] as const),
   ];
   const settings = SETTINGS.map((key) => {

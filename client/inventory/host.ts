@@ -31,7 +31,10 @@ export interface Host {
 }
 
 /** Records the name of a column, variable or file that is not imported. */
-export type Skip = (reason: "secret" | "template" | "unknown column" | "invalid name", name: string) => void;
+export type Skip = (
+  reason: "secret" | "template" | "unknown column" | "invalid name" | "invalid label value" | "control node",
+  name: string,
+) => void;
 
 /** The file cannot be used at all. */
 export function invalidInventory(source: string, message: string, remedy?: string): CliError {

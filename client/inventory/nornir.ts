@@ -1,10 +1,12 @@
-/** Nornir's SimpleInventory: a hosts file, with groups.yaml and defaults.yaml beside it. */
+/** Nornir's SimpleInventory: a hosts file with groups.yaml and defaults.yaml beside it, or a configuration that names them. */
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, isAbsolute, join } from "node:path";
+import { valueAt } from "../../codec/yaml/document-fields.ts";
 import { type PositionedValue, asTyped } from "../../codec/yaml/positioned-value.ts";
 import { readTextFile } from "../text-file.ts";
 import { hostOf } from "./grouped-host.ts";
-import type { Host, Skip } from "./host.ts";
+import { type Host, invalidInventory } from "./host.ts";
+import type { InventoryFilter } from "./secrets.ts";
 import {
   type Vars,
   definedOf,
@@ -23,25 +25,39 @@ const FIELDS = ["hostname", "port", "username", "password", "platform", "groups"
 const PLUGINS = { ncclient: "netconf", netconf: "netconf", scrapli_netconf: "netconf", pygnmi: "gnmi" };
 
 export function isNornir(document: PositionedValue | undefined): boolean {
-  return entriesOf(document, "hosts or groups").some(
-    ({ value }) => value.kind === "map" && value.entries.some(({ key }) => FIELDS.includes(key)),
+  return (
+    configOf(document) !== undefined ||
+    entriesOf(document, "hosts or groups").some(
+      ({ value }) => value.kind === "map" && value.entries.some(({ key }) => FIELDS.includes(key)),
+    )
   );
 }
 
 export async function nornirHosts(
   path: string,
   document: PositionedValue | undefined,
-  skip: Skip,
+  filter: InventoryFilter,
 ): Promise<readonly Host[]> {
+  const config = configOf(document);
+  const { plugin = "SimpleInventory", options } = config ?? {};
+  if (plugin !== "SimpleInventory")
+    throw invalidInventory(
+      path,
+      "this configures an inventory plugin, which Tenure does not run",
+      "export the devices as CSV",
+    );
+  const read = (name: string, option: string): Promise<PositionedValue | undefined> =>
+    readPart(path, name, scalarText(mapOf(options)[option]));
+  const hosts = config === undefined ? document : await read("hosts", "host_file");
   const groups = new Map(
-    entriesOf(await beside(path, "groups"), "groups").map(({ key, value }) => [key, fieldsOf(value)]),
+    entriesOf(await read("groups", "group_file"), "groups").map(({ key, value }) => [key, fieldsOf(value)]),
   );
-  const defaults = fieldsOf(await beside(path, "defaults"));
-  return entriesOf(document, "hosts").map(({ key: name, position, value }) => {
+  const defaults = fieldsOf(await read("defaults", "defaults_file"));
+  return entriesOf(hosts, "hosts").map(({ key: name, position, value }) => {
     const own = fieldsOf(value);
     const names = [...ancestors(own, groups, new Set())];
     const layers = [own, ...names.map((group) => groups.get(group) ?? {}), defaults].reverse();
-    const connection = layered(layers.map(definedOf));
+    const connection = layered([...layers.map(definedOf), { data: undefined }]);
     const vars = layered(layers.map((layer) => mapOf(layer["data"])));
     const settings = settingsOf(layers, { hostname: name, ...connection });
     const host = hostOf(
@@ -54,12 +70,15 @@ export async function nornirHosts(
         connection,
         settings,
       },
-      skip,
+      filter,
     );
     const unknown = names.find((group) => !groups.has(group));
     return unknown === undefined
       ? host
-      : { ...host, problem: `group ${unknown} is not in groups.yaml beside the hosts file` };
+      : {
+          ...host,
+          problem: `group ${unknown} is not defined; put groups.yaml beside the hosts file, or load Nornir's config.yaml`,
+        };
   });
 }
 
@@ -68,11 +87,20 @@ function fieldsOf(data: PositionedValue | undefined): Vars {
   return varsOf(data && asTyped(data, ({ written = "" }) => !/^(?:true|false)$/iu.test(written)));
 }
 
-async function beside(path: string, name: string): Promise<PositionedValue | undefined> {
-  const file = ["yaml", "yml"]
-    .map((extension) => join(dirname(path), `${name}.${extension}`))
-    .find((each) => existsSync(each));
-  return file === undefined || path === "-" ? undefined : foreignYaml(await readTextFile(file));
+/** The `inventory` section, if the document is Nornir's configuration. */
+function configOf(document: PositionedValue | undefined): Vars | undefined {
+  const section = document && valueAt(document, ["inventory"]);
+  const isConfig = section?.kind === "map" && section.entries.some(({ key }) => key === "plugin" || key === "options");
+  return isConfig ? varsOf(section) : undefined;
+}
+
+/** The file that the configuration names, else NAME.yaml beside `path`. As in Nornir, only the hosts file must exist. */
+async function readPart(path: string, name: string, given: string | undefined): Promise<PositionedValue | undefined> {
+  const paths = (given === undefined ? [`${name}.yaml`, `${name}.yml`] : [given]).map((each) =>
+    isAbsolute(each) ? each : join(dirname(path), each),
+  );
+  const file = paths.find((each) => path !== "-" && existsSync(each)) ?? (name === "hosts" ? paths[0] : undefined);
+  return file === undefined ? undefined : foreignYaml(await readTextFile(file, { fallback: "windows-1252" }));
 }
 
 /** Depth first, in the order of precedence. */

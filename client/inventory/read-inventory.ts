@@ -10,6 +10,7 @@ import { readYamlInventory } from "./ansible/yaml.ts";
 import { csvHosts } from "./csv.ts";
 import { type Host, type Skip, invalidInventory } from "./host.ts";
 import { isNornir, nornirHosts } from "./nornir.ts";
+import { InventoryFilter } from "./secrets.ts";
 import { foreignYaml } from "./variables.ts";
 
 export const FORMATS = ["csv", "ansible", "nornir"] as const;
@@ -19,6 +20,8 @@ export interface InventoryReading {
   readonly format?: Format | undefined;
   /** For CSV: the meaning of some headers, by `headerKey`. */
   readonly columns?: ReadonlyMap<string, string>;
+  /** Labels and variables to import although they look like secrets, as `skipped` names them. */
+  readonly notSecret?: readonly string[] | undefined;
 }
 
 export interface Inventory {
@@ -31,27 +34,28 @@ export interface Inventory {
 /** Throws CliError if the inventory as a whole cannot be read. */
 export async function readInventory(path: string, reading: InventoryReading = {}): Promise<Inventory> {
   const skipped = new Map<string, Set<string>>();
-  const read = await readHosts(path, reading, (reason, name) =>
-    skipped.set(reason, (skipped.get(reason) ?? new Set<string>()).add(name)),
-  );
+  const skip: Skip = (reason, name) => skipped.set(reason, (skipped.get(reason) ?? new Set<string>()).add(name));
+  const filter = new InventoryFilter(skip, reading.notSecret ?? []);
+  const read = await readHosts(path, reading, filter);
   if (read.hosts.length === 0) throw invalidInventory(path, `no devices found (read as ${read.format})`);
-  return { ...read, skipped: Object.fromEntries([...skipped].map(([reason, names]) => [reason, [...names]])) };
+  const hosts = read.hosts.map((host) => filter.finish(host));
+  return { ...read, hosts, skipped: Object.fromEntries([...skipped].map(([reason, names]) => [reason, [...names]])) };
 }
 
 async function readHosts(
   path: string,
   { format, columns = new Map() }: InventoryReading,
-  skip: Skip,
+  filter: InventoryFilter,
 ): Promise<Omit<Inventory, "skipped">> {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   const files = await Promise.all((isFolder ? await inventoryFiles(path) : [path]).map(readSource));
   const main = isFolder ? files.find(({ name }) => /^hosts\.ya?ml$/u.test(basename(name))) : files[0];
   if (main !== undefined && (format ?? syntaxOf(main)) === "csv")
-    return { format: "csv", hosts: csvHosts(main, columns, skip) };
+    return { format: "csv", hosts: csvHosts(main, columns, filter) };
   const documents = new Map(files.filter((file) => syntaxOf(file) === "yaml").map((file) => [file, foreignYaml(file)]));
   const document = main && documents.get(main);
   if (format === undefined ? isNornir(document) : format === "nornir")
-    return { format: "nornir", hosts: await nornirHosts(isFolder ? (main?.name ?? path) : path, document, skip) };
+    return { format: "nornir", hosts: await nornirHosts(isFolder ? (main?.name ?? path) : path, document, filter) };
   const groups = new AnsibleGroups();
   for (const file of files) {
     if (documents.has(file)) readYamlInventory(documents.get(file), groups);
@@ -59,7 +63,7 @@ async function readHosts(
   }
   return {
     format: "ansible",
-    hosts: await ansibleHosts(groups, isFolder ? path : path === "-" ? undefined : dirname(path), skip),
+    hosts: await ansibleHosts(groups, isFolder ? path : path === "-" ? undefined : dirname(path), filter),
   };
 }
 

@@ -1,15 +1,16 @@
 /** Keeps passwords out of labels and variables. They are dropped here, so they never reach the server. */
 import type { Variable, Variables } from "../../model/device-metadata.ts";
-import type { Skip } from "./host.ts";
-import { type Vars, definedOf, isList, mapOf, scalarText } from "./variables.ts";
+import type { Host, Skip } from "./host.ts";
+import { type Vars, definedOf, isList, mapOf, scalarText, textsOf } from "./variables.ts";
 
 const SECRET_NAME =
-  /pass(?!ive)|pwd|secret|token|communit|credential|vault|kennwort|key_?string|(?:key|psk|pw)s?\d*(?:_|$)|(?:^|_)(?:pin|auth|authentication|priv|md5|hash|creds|snmp_?(?:r[ow]|comm|string))\d*(?:_|$)|^enable$/u;
+  /(?<!by|com)pass(?!ive|_?through)|pwd|secret|token|communit|credential|vault|kennwort|key_?string|(?:key(?!_id$)|psk|pw)s?\d*(?:_|$)|(?:^|_)(?:pin|auth|authentication|priv|md5|hash|creds|snmp_?(?:r[ow]|comm|string))\d*(?:_|$)|^enable$/u;
 /** Vault data, a password hash, a private key, a URL with a password, or a line of configuration that sets one. */
 const SECRET_VALUE =
   /\$ANSIBLE_VAULT|\$\w{1,6}\$\S{6}|PRIVATE KEY|:\/\/[^\s/:]*:[^\s/]+@|\b(?:password|secret|community|md5|auth sha\S*|key(?:-string)?)[ =:]+\S/iu;
+const BGP_COMMUNITY = /^(?:(?:target|origin|large):)?\d+:\d+(?::\d+)?$|^no-(?:export|advertise)$/u;
 const TEMPLATE = /\{[{%]/u;
-/** A shorter password is looked for only as a whole value. */
+/** A shorter password is looked for only as a whole value, and only on its own host. */
 const DISTINCTIVE_LENGTH = 8;
 
 export function isSecretName(name: string): boolean {
@@ -20,47 +21,92 @@ export function isTemplate(text: string): boolean {
   return TEMPLATE.test(text);
 }
 
-/** Without secrets, copies of them, the variables that they refer to, and templates. `all` has the host's passwords. */
-export function withoutSecrets(vars: Vars, all: Vars, skip: Skip): Variables {
-  const secrets = secretTexts(all);
-  const referenced = new Set(secrets.filter(isTemplate).flatMap((text) => text.match(/\w+/gu) ?? []));
-  const isCopy = (text: string): boolean =>
-    secrets.some((each) => (each.length < DISTINCTIVE_LENGTH ? text === each : text.includes(each)));
-  const cleanMap = (map: Vars, above: string): Variables =>
-    definedOf(
-      Object.fromEntries(
-        Object.entries(map).map(([name, value]) => [
-          name,
-          value === undefined ? value : clean(name, value, above + name),
-        ]),
-      ),
+/** Decides and records what one inventory leaves out. A path is the names from a variable down to a value, joined by dots. */
+export class InventoryFilter {
+  readonly skip: Skip;
+  readonly #harmless: ReadonlySet<string>;
+  /** The distinctive passwords of all hosts so far. */
+  readonly #seen = new Set<string>();
+
+  /** `harmless` has the paths that the user declares not to be secret. */
+  constructor(skip: Skip, harmless: readonly string[]) {
+    this.skip = skip;
+    this.#harmless = new Set(harmless);
+  }
+
+  /** Without secrets, copies of them, the variables that they refer to, and templates. `all` has the host's passwords. */
+  clean(vars: Vars, all: Vars): Variables {
+    const secrets = this.#secretTexts(all, "");
+    for (const each of secrets) if (each.length >= DISTINCTIVE_LENGTH) this.#seen.add(each);
+    const referenced = new Set(secrets.filter(isTemplate).flatMap((text) => text.match(/\w+/gu) ?? []));
+    const isCopy = (text: string): boolean =>
+      secrets.some((each) => (each.length < DISTINCTIVE_LENGTH ? text === each : text.includes(each)));
+    return this.#without(vars, (value, path) => {
+      const text = typeof value === "string" ? value : "";
+      return this.#isNamedSecret(value, path) || referenced.has(path) || SECRET_VALUE.test(text) || isCopy(text);
+    });
+  }
+
+  /** Also without the passwords of the other hosts. Call it after all hosts have been cleaned. */
+  finish(host: Host): Host {
+    const isCopy = (value: Variable): boolean =>
+      typeof value === "string" && [value, ...value.split(/\s+/u)].some((word) => this.#seen.has(word));
+    if (!textsOf([host.labels, host.variables]).some(isCopy)) return host;
+    const kept = this.#without(host.labels, isCopy);
+    return {
+      ...host,
+      labels: Object.fromEntries(Object.entries(host.labels).filter(([key]) => Object.hasOwn(kept, key))),
+      variables: this.#without(host.variables, isCopy),
+    };
+  }
+
+  #without(vars: Vars, isSecret: (value: Variable, path: string) => boolean): Variables {
+    const cleanMap = (map: Vars, above: string): Variables =>
+      definedOf(
+        Object.fromEntries(
+          Object.entries(definedOf(map)).map(([name, value]) => [name, cleanValue(value, above + name)]),
+        ),
+      );
+    const cleanValue = (value: Variable, path: string): Variable | undefined => {
+      if (typeof value === "boolean" || isReference(value)) return value;
+      const text = typeof value === "string" ? value : "";
+      if (this.#harmless.has(path) ? text.includes("$ANSIBLE_VAULT") : isSecret(value, path)) this.skip("secret", path);
+      else if (isTemplate(text)) this.skip("template", path);
+      else if (!isList(value)) return typeof value === "object" ? cleanMap(value, `${path}.`) : value;
+      else {
+        // A list with gaps would silently configure less.
+        const items = value.map((item) => cleanValue(item, path));
+        if (items.every((item) => item !== undefined)) return items;
+      }
+      return undefined;
+    };
+    return cleanMap(vars, "");
+  }
+
+  /** By its own name, or by that together with its parent's, as in `snmp.ro`. */
+  #isNamedSecret(value: Variable, path: string): boolean {
+    if (!isSecretName(path) || this.#harmless.has(path)) return false;
+    if (/communit/iu.test(path) && !/snmp/iu.test(path) && areBgpCommunities(value)) return false;
+    const at = path.lastIndexOf(".") + 1;
+    return isSecretName(path.slice(at)) || !isSecretName(path.slice(0, at));
+  }
+
+  #secretTexts(value: Variable | Vars, path: string): readonly string[] {
+    if (typeof value === "string") return value !== "" && this.#isNamedSecret(value, path) ? [value] : [];
+    if (typeof value !== "object") return [];
+    return Object.entries(value).flatMap(([name, each = ""]) =>
+      this.#secretTexts(each, Array.isArray(value) ? path : [path, name].filter(Boolean).join(".")),
     );
-  const clean = (name: string, value: Variable, path: string): Variable | undefined => {
-    if (typeof value === "boolean" || isReference(value)) return value;
-    const text = typeof value === "string" ? value : "";
-    if ([name, path].some(isSecretName) || referenced.has(path) || SECRET_VALUE.test(text) || isCopy(text))
-      skip("secret", path);
-    else if (isTemplate(text)) skip("template", path);
-    else if (!isList(value)) return typeof value === "object" ? cleanMap(value, `${path}.`) : value;
-    else {
-      // A list with gaps would silently configure less.
-      const items = value.map((item) => clean("", item, path));
-      if (items.every((item) => item !== undefined)) return items;
-    }
-    return undefined;
-  };
-  return cleanMap(vars, "");
+  }
+}
+
+function areBgpCommunities(value: Variable): boolean {
+  const texts = textsOf(value);
+  return texts.length > 0 && texts.every((text) => BGP_COMMUNITY.test(text));
 }
 
 /** `{ secretRef: env:NAME }` only says where a secret is. */
 function isReference(value: Variable): boolean {
   const { secretRef, ...others } = mapOf(value);
   return Object.keys(others).length === 0 && /^(?:env|file|command):\S+$/u.test(scalarText(secretRef) ?? "");
-}
-
-function secretTexts(vars: Vars | readonly Variable[]): readonly string[] {
-  return Object.entries(vars).flatMap(([name, value]) => {
-    if (typeof value === "object") return secretTexts(value);
-    return typeof value === "string" && value !== "" && isSecretName(name) ? [value] : [];
-  });
 }

@@ -38,7 +38,11 @@ export function varsOf(data: PositionedValue | undefined): Vars {
 /** A number that would not keep its spelling, such as `010` or `65000.10`, stays a string. */
 export function variableOf(data: PositionedValue): Variable | undefined {
   if (data.kind === "sequence") return data.items.map(variableOf).filter((item) => item !== undefined);
-  if (data.kind === "map") return definedOf(varsOf(data));
+  if (data.kind === "map") {
+    // `ansible-inventory --list` wraps vault values, and the strings that plugins supply.
+    const wrapped = data.entries.find(({ key }) => key === "__ansible_unsafe" || key === "__ansible_vault");
+    return wrapped === undefined ? definedOf(varsOf(data)) : variableOf(wrapped.value);
+  }
   const { value, written = String(value) } = data;
   return typeof value === "bigint" || typeof value === "number" ? numberOrText(written) : (value ?? undefined);
 }
@@ -62,6 +66,11 @@ export function isList(value: Variable | undefined): value is readonly Variable[
 
 export function mapOf(value: Variable | undefined): Vars {
   return typeof value === "object" && !isList(value) ? value : {};
+}
+
+/** All scalars in a value, at any depth. */
+export function textsOf(value: Variable): readonly string[] {
+  return typeof value === "object" ? Object.values<Variable>(value).flatMap(textsOf) : [String(value)];
 }
 
 export function scalarText(value: Variable | undefined): string | undefined {

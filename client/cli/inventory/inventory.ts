@@ -26,6 +26,7 @@ interface LoadOptions extends SettingOptions, MetadataOptions {
   readonly column?: readonly string[];
   readonly select?: string;
   readonly skipVar?: readonly string[];
+  readonly notSecret?: readonly string[];
   readonly replace?: true;
 }
 
@@ -47,6 +48,7 @@ export function addInventory(program: Command, cli: CliRun): void {
       repeated("--column <header=meaning>", `meaning of a CSV column: ${COLUMN_FORMS}`),
       option("--select <selector>", "only devices whose name or labels in the inventory match"),
       repeated("--skip-var <name>", "do not import this variable; * is a wildcard"),
+      repeated("--not-secret <name>", "import this variable or label although it looks like a secret"),
       option("--replace", "remove labels and variables that the inventory does not give"),
       ...settingOptions("optional").filter(({ long }) => long !== "--address" && long !== "--host-key"),
       ...metadataOptions(),
@@ -57,7 +59,11 @@ export function addInventory(program: Command, cli: CliRun): void {
 
 async function load({ session, args, options }: VerbCall<LoadOptions>): Promise<ExitCode> {
   const columns = new Map(options.column?.map(mappedColumn));
-  const { hosts, format, skipped } = await readInventory(argument(args, 0), { format: options.format, columns });
+  const { hosts, format, skipped } = await readInventory(argument(args, 0), {
+    format: options.format,
+    columns,
+    notSecret: options.notSecret,
+  });
   const { modules, ...settings } = await settingsOf(options);
   const all = entriesOf(chosen(hosts, options), { ...settings, ...(await metadataOf(options)) });
   const entries = all.filter((each) => "device" in each);

@@ -5,33 +5,49 @@ import { listFiles } from "../../list-files.ts";
 import { readTextFile } from "../../text-file.ts";
 import { hostOf } from "../grouped-host.ts";
 import type { Host, Skip } from "../host.ts";
+import type { InventoryFilter } from "../secrets.ts";
 import { type Vars, foreignYaml, layered, scalarText, varsOf } from "../variables.ts";
 import type { AnsibleGroups } from "./groups.ts";
 
 const EXTENSION = /\.(?:ya?ml|json)$/u;
+const SUFFIXES = ["", ".yml", ".yaml", ".json"];
+
+interface FileVars {
+  readonly vars?: Vars;
+  /** The path of a vault file. */
+  readonly unread?: string;
+}
 
 /** `folder` is undefined for standard input. */
 export async function ansibleHosts(
   groups: AnsibleGroups,
   folder: string | undefined,
-  skip: Skip,
+  filter: InventoryFilter,
 ): Promise<readonly Host[]> {
+  const { skip } = filter;
   const members = [...groups.hosts.values()].map((host) => ({ ...host, groups: groups.groupsOf(host) }));
   const groupNames = new Set(members.flatMap((host) => host.groups.map(({ name }) => name)));
   const groupFiles = await varsFiles(folder && join(folder, "group_vars"), groupNames, skip);
   const hostFiles = await varsFiles(folder && join(folder, "host_vars"), groups.hosts, skip);
-  return members.map(({ name, source, ...host }) => {
+  return members.flatMap(({ name, source, ...host }) => {
     const names = host.groups.map((group) => group.name);
     const all = Object.entries(
       layered([
         ...host.groups.map(({ vars }) => vars),
-        ...names.map((each) => groupFiles.get(each)),
+        ...names.map((each) => groupFiles.get(each)?.vars),
         host.vars,
-        hostFiles.get(name),
+        hostFiles.get(name)?.vars,
       ]),
     );
     const connection = Object.fromEntries(all.filter(([key]) => key.startsWith("ansible_")));
-    return hostOf(
+    const hasAddress = ["ansible_host", "ansible_ssh_host", "tenure_address"].some((each) =>
+      all.some(([key]) => key === each),
+    );
+    if (name === "localhost" && !hasAddress && connection["ansible_connection"] === "local") {
+      skip("control node", name);
+      return [];
+    }
+    const read = hostOf(
       {
         name,
         source,
@@ -41,8 +57,10 @@ export async function ansibleHosts(
         platform: scalarText(connection["ansible_network_os"])?.split(".").at(-1),
         settings: settingsOf(name, connection),
       },
-      skip,
+      filter,
     );
+    const unread = hasAddress ? undefined : hostFiles.get(name)?.unread;
+    return { ...read, warning: unread && `${name} is addressed by its name, because ${unread} was not read` };
   });
 }
 
@@ -55,23 +73,26 @@ function settingsOf(name: string, vars: Vars): Host["settings"] {
   return { address, port: ["local", "pyez"].includes(plugin) && port !== "22" ? port : undefined };
 }
 
-/** By group or host: NAME, NAME.yaml, or all files in NAME/. */
+/** By group or host: the first of NAME, NAME.yml, NAME.yaml and NAME.json. A directory gives all its files. */
 async function varsFiles(
   folder: string | undefined,
   names: Pick<ReadonlySet<string>, "has">,
   skip: Skip,
-): Promise<ReadonlyMap<string, Vars>> {
-  const found = new Map<string, Vars>();
+): Promise<ReadonlyMap<string, FileVars>> {
+  const found = new Map<string, FileVars>();
   if (folder === undefined || !existsSync(folder)) return found;
   for (const path of await listFiles(folder, /[^~]$/u, "follow")) {
     const [first = "", below] = relative(folder, path).split(sep);
     const name = below === undefined ? first.replace(EXTENSION, "") : first;
     if (!names.has(name) || (below !== undefined && basename(path).includes(".") && !EXTENSION.test(path))) continue;
-    const file = await readTextFile(path);
+    if (first !== SUFFIXES.map((suffix) => name + suffix).find((each) => existsSync(join(folder, each)))) continue;
+    const file = await readTextFile(path, { fallback: "windows-1252" });
+    const earlier = found.get(name);
     // A vault file is sometimes left decrypted.
-    if (file.text.startsWith("$ANSIBLE_VAULT") || (below !== undefined && /vault|secret/iu.test(basename(path))))
+    if (file.text.startsWith("$ANSIBLE_VAULT") || (below !== undefined && /vault|secret/iu.test(basename(path)))) {
       skip("secret", path);
-    else found.set(name, layered([found.get(name), varsOf(foreignYaml(file))]));
+      found.set(name, { ...earlier, unread: path });
+    } else found.set(name, { ...earlier, vars: layered([earlier?.vars, varsOf(foreignYaml(file))]) });
   }
   return found;
 }

@@ -46,6 +46,18 @@ function wordsOf(line: string, source: string): readonly string[] {
   );
 }
 
+/** Outside its strings, a Python literal differs from YAML in None and tuples. Any other word makes it a string. */
+function asYaml(text: string): string {
+  const parts = text.split(/('[^']*'|"(?:\\.|[^"\\])*")/u);
+  const isLiteral = parts.every((part, at) => at % 2 === 1 || /^(?:[^\p{L}]|True|False|None)*$/u.test(part));
+  if (!isLiteral) return text.startsWith("(") ? JSON.stringify(text) : text;
+  return parts
+    .map((part, at) =>
+      at % 2 === 1 ? part : part.replaceAll("None", "null").replaceAll("(", "[").replaceAll(")", "]"),
+    )
+    .join("");
+}
+
 function assignment(text: string, source: string): Vars {
   const at = text.indexOf("=");
   if (at < 1) throw invalidInventory(source, "expected NAME=VALUE");
@@ -57,6 +69,6 @@ function literal(given: string): Variable | undefined {
   const text = given.replace(/^(-?\d+|True|False|None)\s*#.*/u, "$1");
   if (text === "None") return undefined;
   if (text === "True" || text === "False") return text === "True";
-  const read = /^[[{"']/u.test(text) ? readYamlDocument("", text, { foreign: true }) : undefined;
+  const read = /^[[{"']|^\(.*,.*\)$/u.test(text) ? readYamlDocument("", asYaml(text), { foreign: true }) : undefined;
   return read?.kind === "ok" ? variableOf(read.value) : numberOrText(text);
 }

@@ -6,14 +6,14 @@ import { deviceOf } from "../../../../client/inventory/device-request.ts";
 import { type Inventory, readInventory } from "../../../../client/inventory/read-inventory.ts";
 
 /** Reads the first file. */
-async function read(files: Readonly<Record<string, string | Buffer>>): Promise<Inventory> {
+async function read(files: Readonly<Record<string, string | Buffer>>, notSecret?: string[]): Promise<Inventory> {
   const folder = await mkdtemp(join(tmpdir(), "tenure-inventory-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   for (const [name, content] of Object.entries(files)) {
     await mkdir(dirname(join(folder, name)), { recursive: true });
     await writeFile(join(folder, name), content);
   }
-  return readInventory(join(folder, Object.keys(files)[0] ?? ""));
+  return readInventory(join(folder, Object.keys(files)[0] ?? ""), { notSecret });
 }
 const devices = ({ hosts }: Inventory): readonly object[] => hosts.map((host) => deviceOf(host, {}));
 
@@ -112,7 +112,76 @@ it("drops passwords wherever they are", async () => {
   expect(JSON.stringify(inventory)).not.toContain("hidden");
 });
 
+it("drops a copy of another host's password", async () => {
+  const { hosts } = await read({
+    hosts:
+      "r1 shared=hidden-one role=hidden-one lines=\"['user u hidden-one']\" mtu=9000\nr2 ansible_ssh_pass=hidden-one",
+  });
+  expect([hosts[0]?.labels, hosts[0]?.variables]).toEqual([{}, { mtu: 9000 }]);
+});
+
+it("keeps BGP communities, and what the user declares not to be secret", async () => {
+  const kept = "communities: {cust: ['65000:1', no-export]}, bypass_lsp: a, key_id: 3, lb: {hash: l3}, mode: l3";
+  const { hosts, skipped } = await read(
+    {
+      "hosts.yaml": `r1: {data: {${kept}, snmp_community: '1:2', auth: {order: local, key: b}, v: $ANSIBLE_VAULT;1.1}}`,
+    },
+    ["lb.hash", "auth", "v"],
+  );
+  expect(hosts[0]?.variables).toEqual({
+    communities: { cust: ["65000:1", "no-export"] },
+    bypass_lsp: "a",
+    key_id: 3,
+    lb: { hash: "l3" },
+    mode: "l3",
+    auth: { order: "local" },
+  });
+  expect(skipped).toEqual({ secret: ["snmp_community", "auth.key", "v"] });
+});
+
+it("drops a CSV variable that is named like a password, and its copies", async () => {
+  const { hosts } = await read({ "d.csv": "name,var.bgp_key,var.x,var.community\nr1,1234,y,65000:1\nr2,abc,abc," });
+  expect(hosts.map(({ variables }) => variables)).toEqual([{ x: "y", community: "65000:1" }, {}]);
+});
+
+it("unwraps the strings in the output of ansible-inventory", async () => {
+  const vault = { __ansible_vault: "$ANSIBLE_VAULT;1.1;AES256\n3132" };
+  const hostvars = {
+    r1: { ansible_host: { __ansible_unsafe: "192.0.2.1" }, site: { __ansible_unsafe: "ams" }, blob: vault },
+    r2: { ansible_host: vault },
+  };
+  expect(devices(await read({ "list.json": JSON.stringify({ _meta: { hostvars } }) }))).toEqual([
+    { name: "r1", address: "192.0.2.1", labels: { site: "ams" }, variables: { site: "ams" } },
+    { problem: "its address is a Jinja expression or encrypted; set tenure_address" },
+  ]);
+});
+
+it("reads only the first variables file of a name, and reports what it leaves out", async () => {
+  const { hosts, skipped } = await read({
+    hosts: `localhost ansible_connection=local\nr1 site="A (B)" d="{'a': None, 'b': (1, 'None')}" t="(1,2)" s="(a, b)"`,
+    "group_vars/all/main.yml": "mtu: 9000",
+    "group_vars/all.yml": "mtu: 1500",
+    "host_vars/r1.yml": "$ANSIBLE_VAULT;1.1;AES256\n3132",
+  });
+  expect(hosts.map(({ variables }) => variables)).toEqual([
+    { mtu: 9000, site: "A (B)", d: { b: [1, "None"] }, t: [1, 2], s: "(a, b)" },
+  ]);
+  expect(hosts[0]?.warning).toMatch(/addressed by its name, because .*r1\.yml was not read/u);
+  expect(skipped).toMatchObject({ "control node": ["localhost"], "invalid label value": ["site"] });
+});
+
+it("follows the file names in Nornir's configuration", async () => {
+  const inventory = await read({
+    "config.yaml": "inventory:\n  plugin: SimpleInventory\n  options: {host_file: inv/h.yml, group_file: inv/g.yml}",
+    "inv/h.yml": "r1: {hostname: 192.0.2.1, groups: [core]}",
+    "inv/g.yml": "core: {data: {mtu: 9000}}",
+  });
+  expect(devices(inventory)).toMatchObject([{ name: "r1", address: "192.0.2.1", variables: { mtu: 9000 } }]);
+});
+
 it.each([
+  ["config.yaml", "inventory: {plugin: NetBoxInventory2}", /inventory plugin/u],
+  ["config.yaml", "inventory: {options: {host_file: gone.yaml}}", /gone\.yaml cannot be read/u],
   ["d.csv", "r1,192.0.2.1", /no header row/u],
   ["d.csv", "name,ip,address\nr1,a,b", /:1: columns 2 and 3/u],
   ["d.csv", 'name,ip\nr1,a\nr2,"b', /:3: a quoted cell/u],
