@@ -26,21 +26,26 @@ export class OpenParent implements DataPlace {
   /** Of an entry of a list without keys. */
   readonly position: number | undefined;
   readonly mark: TextMark;
-  readonly names: NameIndex;
   /** Of the children, in their order: two of one identity are told with both places. */
-  readonly marks: TextMark[] = [];
+  marks: TextMark[] | undefined;
   /** Tolerant reading: the text of invalid keys by name, which identifies the entry in reports. */
   invalidKeys: Map<string, string> | undefined;
+  readonly #model: Schema;
+  #names: NameIndex | undefined;
   /** How many came so far, by what cannot tell them apart: keyless lists by schema node, repeated values by key. */
   #counts: Map<string, number> | undefined;
 
-  constructor(parent: OpenParent | undefined, schema: ParentSchemaNode | undefined, names: NameIndex, mark: TextMark) {
+  constructor(parent: OpenParent | undefined, schema: ParentSchemaNode | undefined, model: Schema, mark: TextMark) {
     this.parent = parent;
     this.schema = schema;
-    this.names = names;
+    this.#model = model;
     this.mark = mark;
     this.keys = schema?.kind === "list" ? schema.keys.map(() => undefined) : NO_KEYS;
     this.position = schema?.kind === "list" && schema.keys.length === 0 ? parent?.count(schema.id) : undefined;
+  }
+
+  get names(): NameIndex {
+    return (this.#names ??= namesBelow(this.#model, this.schema));
   }
 
   /** The name alone as long as a key is missing. */
@@ -80,7 +85,7 @@ export type NameIndex = ReadonlyMap<string, readonly DataSchemaNode[]>;
 const indexes = new WeakMap<Schema | ParentSchemaNode, NameIndex>();
 
 /** Built once for each parent: a text names nodes in its own way, and joining names to an id costs more than a look. */
-export function namesBelow(schema: Schema, parent: ParentSchemaNode | undefined): NameIndex {
+function namesBelow(schema: Schema, parent: ParentSchemaNode | undefined): NameIndex {
   const known = indexes.get(parent ?? schema);
   if (known !== undefined) return known;
   const index = new Map<string, DataSchemaNode[]>();

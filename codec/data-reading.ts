@@ -19,7 +19,7 @@ import { type Value, valuesEqual } from "../model/value.ts";
 import { describeType } from "../model/values/canonical-value.ts";
 import { type AnnotationRules, classifyAnnotation } from "./data-annotations.ts";
 import { mergeDuplicate } from "./data-duplicates.ts";
-import { OpenParent, REFUSED, type TextMark, isComplete, namesBelow } from "./data-parent.ts";
+import { OpenParent, REFUSED, type TextMark, isComplete } from "./data-parent.ts";
 import { type ReadScope, type ReadTree, ScopeLog } from "./data-scope.ts";
 import { UNREADABLE } from "./decode-text.ts";
 import type { XmlDialect } from "./xml/xml-dialect.ts";
@@ -89,7 +89,7 @@ export class TreeAssembler {
     this.#options = options;
     this.#locate = locate;
     this.#keepsMarks = !this.tolerates("duplicate");
-    this.root = new OpenParent(undefined, undefined, namesBelow(schema, undefined), 0);
+    this.root = new OpenParent(undefined, undefined, schema, 0);
   }
 
   result(): Result<ReadTree> {
@@ -226,17 +226,17 @@ export class TreeAssembler {
 
   /** Starts a container or an entry; `close` ends it. */
   open(parent: OpenParent, schema: ParentSchemaNode, mark: TextMark): OpenParent {
-    return new OpenParent(parent, schema, namesBelow(this.#schema, schema), mark);
+    return new OpenParent(parent, schema, this.#schema, mark);
   }
 
   close(open: OpenParent): void {
     const { parent, schema, children, keys, position, mark } = open;
     if (parent === undefined || schema === undefined) throw new RangeError("the top of the tree is not closed");
     if (schema.kind === "container") {
-      if (children.size > 0 || schema.presence) this.#add(parent, { kind: "container", schema, children }, mark);
+      if (children.size > 0 || schema.presence) this.add(parent, { kind: "container", schema, children }, mark);
     } else if (isComplete(keys)) {
       const entry = { kind: "entry", schema, keys, children } as const;
-      this.#add(parent, position === undefined ? entry : { ...entry, position }, mark);
+      this.add(parent, position === undefined ? entry : { ...entry, position }, mark);
     } else if (this.tolerates("invalid-value")) {
       if (open.invalidKeys !== undefined) return;
       open.invalidKeys = new Map();
@@ -267,19 +267,19 @@ export class TreeAssembler {
       if (known !== undefined) this.duplicate(namePlace(parent, schema), schema, mark);
       parent.keys[index] = value ?? REFUSED;
     } else if (value !== undefined) {
-      this.#add(parent, { kind: "leaf", schema, value, origin }, mark);
+      this.add(parent, { kind: "leaf", schema, value, origin }, mark);
     }
   }
 
   leafListEntry(parent: OpenParent, schema: LeafListSchema, value: Value, mark: TextMark): void {
     const node: DataNode = { kind: "leaf-list-entry", schema, value };
     if (schema.config) {
-      this.#add(parent, node, mark);
+      this.add(parent, node, mark);
       return;
     }
     // RFC 7950 section 7.7: state data may hold one value several times.
     const position = parent.count(nodeKey(node));
-    this.#add(parent, position === 1 ? node : { ...node, position }, mark);
+    this.add(parent, position === 1 ? node : { ...node, position }, mark);
   }
 
   opaque(
@@ -288,7 +288,7 @@ export class TreeAssembler {
     content: Pick<AnydataNode, "encoding" | "content">,
     mark: TextMark,
   ): void {
-    this.#add(parent, { kind: "anydata", schema, encoding: content.encoding, content: content.content }, mark);
+    this.add(parent, { kind: "anydata", schema, encoding: content.encoding, content: content.content }, mark);
   }
 
   /** For an origin that is told apart from the leaf. */
@@ -314,7 +314,8 @@ export class TreeAssembler {
     return value?.kind === "plain" && value.text === leaf.defaultText ? "unknown" : "set";
   }
 
-  #add(parent: OpenParent, node: DataNode, mark: TextMark): void {
+  /** Adds a finished node that is not a key. */
+  add(parent: OpenParent, node: DataNode, mark: TextMark): void {
     const key = nodeKey(node);
     const known = parent.children.get(key);
     if (known !== undefined && this.tolerates("duplicate")) {
@@ -323,11 +324,11 @@ export class TreeAssembler {
       for (const each of conflicts) this.#conflicting(this.placeOf(each.parent, each.node));
       if (conflicts.length === 0) this.#repeated(namePlace(parent, node.schema));
     } else if (known !== undefined) {
-      const first = this.#mayExplain() ? parent.marks[[...parent.children.keys()].indexOf(key)] : undefined;
+      const first = this.#mayExplain() ? parent.marks?.[[...parent.children.keys()].indexOf(key)] : undefined;
       this.duplicate(this.placeOf(parent, node), node.schema, mark, first);
     } else {
       parent.children.set(key, node);
-      if (this.#keepsMarks) parent.marks.push(mark);
+      if (this.#keepsMarks) (parent.marks ??= []).push(mark);
     }
   }
 

@@ -105,19 +105,19 @@ function positionOf({ position }: { readonly position?: number }): { readonly po
 /** The key of a node in its parent's children: `segmentKey(segmentOf(node))`, for most nodes a string that is there. */
 export function nodeKey(node: DataNode): string {
   const { id } = node.schema;
-  if (node.kind === "leaf-list-entry") return withPosition(id + predicate(".", pathText(node.value)), node);
-  if (node.kind !== "entry") return id;
-  let key = id;
-  for (const [index, { name }] of node.schema.keys.entries()) {
-    const value = node.keys[index];
-    if (value === undefined) throw new RangeError(`entry of ${node.schema.schemaPath} lacks key ${name}`);
-    key += predicate(name, pathText(value));
+  if (node.kind !== "entry" && node.kind !== "leaf-list-entry") return id;
+  const parts = [id];
+  if (node.kind === "leaf-list-entry") parts.push(predicate(".", pathText(node.value)));
+  else {
+    for (const { name } of node.schema.keys) {
+      const value = node.keys[parts.length - 1];
+      if (value === undefined) throw new RangeError(`entry of ${node.schema.schemaPath} lacks key ${name}`);
+      parts.push(predicate(name, pathText(value)));
+    }
   }
-  return withPosition(key, node);
-}
-
-function withPosition(key: string, { position }: { readonly position?: number }): string {
-  return position === undefined ? key : `${key}[${String(position)}]`;
+  if (node.position !== undefined) parts.push(`[${String(node.position)}]`);
+  // `join` makes one flat string. With `+`, V8 would keep all the pieces for as long as the tree lives.
+  return parts.join("");
 }
 
 export function entryKeys(entry: EntryNode): readonly KeyValue[] {

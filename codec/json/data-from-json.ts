@@ -2,7 +2,7 @@
 import { simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { type Result, ok } from "../../model/diagnostic.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
-import type { AnydataNode, LeafOrigin } from "../../model/tree.ts";
+import type { AnydataNode, LeafNode, LeafOrigin } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
 import { type DataPlace, namePlace } from "../data-findings.ts";
 import { type Locate, type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
@@ -10,7 +10,7 @@ import type { OpenParent } from "../data-parent.ts";
 import type { ReadTree } from "../data-scope.ts";
 import { type JsonCursor, JsonValueCursor } from "./json-cursor.ts";
 import { type JsonValue, formatJson, memberOf } from "./json-value.ts";
-import { type KnownMember, KnownMembers } from "./known-members.ts";
+import { type KnownMember, type KnownValue, KnownMembers } from "./known-members.ts";
 import { type JsonLimits, readJson } from "./parse-json.ts";
 import { builtInTypes, opaqueFromJson, originAnnotation, originFromJson, sealedFromJson } from "./tenure-form.ts";
 import { type JsonQuirk, JsonValueReader, describeKind } from "./value-from-json.ts";
@@ -159,16 +159,17 @@ class JsonDataReader {
         }
         return;
       case "leaf": {
-        const value = this.#value(cursor, schema, parent, member);
-        this.#assembler.leaf(parent, schema, value, this.#assembler.originOf(schema, value, "none"), mark);
+        const read = member.recall(cursor) ?? this.#value(cursor, schema, parent, member);
+        if (read === undefined || schema.isKey) this.#assembler.leaf(parent, schema, read?.value, "set", mark);
+        else this.#assembler.add(parent, (read.leaf ??= this.#leaf(schema, read.value)), mark);
         return;
       }
       case "leaf-list":
         if (!this.#enterArray(cursor, schema, parent)) return;
         while (cursor.nextItem()) {
           const at = cursor.mark();
-          const value = this.#value(cursor, schema, parent, member);
-          if (value !== undefined) this.#assembler.leafListEntry(parent, schema, value, at);
+          const read = member.recall(cursor) ?? this.#value(cursor, schema, parent, member);
+          if (read !== undefined) this.#assembler.leafListEntry(parent, schema, read.value, at);
         }
         return;
       case "anydata":
@@ -203,18 +204,25 @@ class JsonDataReader {
     schema: LeafSchema | LeafListSchema,
     parent: OpenParent,
     member: KnownMember,
-  ): Value | undefined {
+  ): KnownValue | undefined {
     const mark = cursor.mark();
     const kind = cursor.kind();
     const json = kind === "object" || kind === "array" ? cursor.value() : cursor.scalar();
-    const known = member.recall(json);
-    if (known !== undefined) return known;
     const result: Result<Value> =
       json.kind === "object" && this.#dialect === "tenure" && !(schema.kind === "leaf" && schema.isKey)
         ? sealedFromJson(json, builtInTypes(simpleTypesOf(schema.type)))
         : this.#values.read(schema, json);
-    if (result.kind === "ok" && result.warnings.length === 0) return member.remember(json, result.value);
-    return this.#assembler.leafValue(parent, schema, { result, text: scalarText(json) }, mark);
+    if (result.kind === "ok" && result.warnings.length === 0) {
+      const known = { mark, value: result.value, leaf: undefined };
+      member.remember(known);
+      return known;
+    }
+    const value = this.#assembler.leafValue(parent, schema, { result, text: scalarText(json) }, mark);
+    return value && { mark, value, leaf: undefined };
+  }
+
+  #leaf(schema: LeafSchema, value: Value): LeafNode {
+    return { kind: "leaf", schema, value, origin: this.#assembler.originOf(schema, value, "none") };
   }
 
   /** RFC 7952 section 5.2: `@` is about the object itself, `@name` about its member, wherever the two stand. */

@@ -28,7 +28,13 @@ export interface JsonCursor {
   scalar(): JsonScalar;
   /** The whole value, whatever it is. */
   value(): JsonValue;
+  /** A lookup key for the next value, which stays unread. Different scalars may share a key. Undefined if it has none. */
+  scalarKey(): ScalarKey | undefined;
+  /** After `scalarKey`: skips the scalar if it equals the one that had the same key at `mark`. */
+  skipRepeat(mark: number): boolean;
 }
+
+export type ScalarKey = string | number | boolean;
 
 type Level =
   | { readonly kind: "object"; readonly parts: readonly JsonMember[]; at: number }
@@ -103,6 +109,18 @@ export class JsonValueCursor implements JsonCursor {
     const value = this.#peek();
     this.#next = undefined;
     return value;
+  }
+
+  scalarKey(): ScalarKey | undefined {
+    const next = this.#peek();
+    if (next.kind === "string" || next.kind === "boolean") return next.value;
+    return next.kind === "number" && String(Number(next.text)) === next.text ? Number(next.text) : undefined;
+  }
+
+  /** No two scalars share a key here. */
+  skipRepeat(): boolean {
+    this.#next = undefined;
+    return true;
   }
 
   #peek(): JsonValue {

@@ -1,10 +1,11 @@
 /** What the JSON reader remembers during one read. The entries of a list repeat their member names and most of their values. */
 import type { DataSchemaNode } from "../../model/schema.ts";
+import type { LeafNode } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
-import type { JsonValue } from "./json-value.ts";
+import type { JsonCursor, ScalarKey } from "./json-cursor.ts";
 
-/** A leaf with more distinct values is a name or an address, and looking it up would only cost time. */
-const MAX_VALUES = 4096;
+/** A leaf whose new values outnumber its repeats by this many is a name or an address; lookups would only cost time. */
+const MAX_NEW_VALUES = 1024;
 
 /** The resolved names below one schema node. */
 export class KnownMembers {
@@ -30,14 +31,22 @@ export class KnownMembers {
   }
 }
 
+export interface KnownValue {
+  readonly mark: number;
+  readonly value: Value;
+  /** Shared by all entries that have this value: a smaller tree is much less work for the garbage collector. */
+  leaf: LeafNode | undefined;
+}
+
 export class KnownMember {
   readonly name: string;
   readonly schema: DataSchemaNode;
   next: KnownMember | undefined;
   #below: KnownMembers | undefined;
-  /** Only values of this JSON type are remembered, since "1" and 1 differ in a union. */
-  #kind: JsonValue["kind"] | undefined;
-  #values: Map<string | boolean, Value> | undefined;
+  #values: Map<ScalarKey, KnownValue> | undefined;
+  #credit = MAX_NEW_VALUES;
+  /** Of the value that `recall` last missed. */
+  #key: ScalarKey | undefined;
 
   constructor(name: string, schema: DataSchemaNode) {
     this.name = name;
@@ -48,23 +57,20 @@ export class KnownMember {
     return (this.#below ??= new KnownMembers());
   }
 
-  recall(json: JsonValue): Value | undefined {
-    const key = json.kind === this.#kind ? keyOf(json) : undefined;
-    return key === undefined ? undefined : this.#values?.get(key);
+  /** Consumes the next value if it is known. */
+  recall(cursor: JsonCursor): KnownValue | undefined {
+    this.#key = this.#credit > 0 ? cursor.scalarKey() : undefined;
+    const known = this.#key === undefined ? undefined : this.#values?.get(this.#key);
+    if (known === undefined || !cursor.skipRepeat(known.mark)) return undefined;
+    this.#credit += 1;
+    return known;
   }
 
-  remember(json: JsonValue, value: Value): Value {
-    if (this.#kind === undefined) {
-      this.#kind = json.kind;
-      this.#values = new Map();
-    }
-    const key = json.kind === this.#kind ? keyOf(json) : undefined;
-    if (key !== undefined && this.#values?.set(key, value).size === MAX_VALUES) this.#values = undefined;
-    return value;
+  /** Stores the value that `recall` last missed. */
+  remember(known: KnownValue): void {
+    if (this.#key === undefined) return;
+    this.#credit -= 1;
+    this.#values =
+      this.#credit > 0 ? (this.#values ?? new Map<ScalarKey, KnownValue>()).set(this.#key, known) : undefined;
   }
-}
-
-function keyOf(json: JsonValue): string | boolean | undefined {
-  if (json.kind === "number") return json.text;
-  return json.kind === "string" || json.kind === "boolean" ? json.value : undefined;
 }

@@ -74,7 +74,9 @@ class JsonFailure extends Error {
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 /** What ends a run of characters that stand in a string as they are. */
 const STRING_END = /["\\\u0000-\u001f]/g;
-/** Up to here a string is looked through unit by unit, which for a short one is quicker than to start an expression. */
+/** The rest of a short string without escapes. */
+const PLAIN_STRING = /[^"\\\u0000-\u001f]{0,255}"/y;
+/** Longer scalars get no key. */
 const SHORT_STRING = 64;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9A-Fa-f]{4})/y;
 /** More duplicate members are not listed. */
@@ -102,6 +104,15 @@ const Character = {
   CloseBrace: 125,
 } as const;
 
+function endsBareValue(unit: number): boolean {
+  return (
+    unit === Character.Comma ||
+    unit === Character.CloseBrace ||
+    unit === Character.CloseBracket ||
+    unit <= Character.Blank
+  );
+}
+
 class JsonReader implements JsonCursor {
   readonly duplicates: Diagnostic<JsonDiagnosticCode>[] = [];
   readonly lines: TextLines;
@@ -112,6 +123,8 @@ class JsonReader implements JsonCursor {
   readonly #open: (Set<string> | undefined)[] = [];
   #at = 0;
   #name = 0;
+  /** The end of the scalar that `scalarKey` looked at. */
+  #scalarEnd = 0;
   #values = 0;
   /** Right behind an opening bracket, where no comma stands. */
   #isFirst = false;
@@ -232,6 +245,37 @@ class JsonReader implements JsonCursor {
     return this.scalar();
   }
 
+  /** The length and a hash of the source text, so that no string is made for a value that was seen before. */
+  scalarKey(): number | undefined {
+    const text = this.#text;
+    const start = this.#at;
+    const first = text.charCodeAt(start);
+    if (first === Character.OpenBrace || first === Character.OpenBracket) return undefined;
+    const near = Math.min(text.length, start + SHORT_STRING - 1);
+    let hash = first;
+    for (let at = start + 1; at < near; at += 1) {
+      const unit = text.charCodeAt(at);
+      if (first === Character.Quote ? unit === Character.Quote : endsBareValue(unit)) {
+        this.#scalarEnd = first === Character.Quote ? at + 1 : at;
+        return (hash & 0xff_ffff) * SHORT_STRING + (this.#scalarEnd - start);
+      }
+      if (unit === Character.Backslash) break;
+      hash = (Math.imul(hash, 31) + unit) | 0;
+    }
+    return undefined;
+  }
+
+  skipRepeat(mark: number): boolean {
+    const text = this.#text;
+    const end = this.#scalarEnd;
+    for (let at = this.#at, earlier = mark; at < end; at += 1, earlier += 1) {
+      if (text.charCodeAt(at) !== text.charCodeAt(earlier)) return false;
+    }
+    this.#count();
+    this.#at = end;
+    return true;
+  }
+
   #noteDuplicate(name: string): void {
     if (this.#tolerant || this.duplicates.length === MAX_DUPLICATES) return;
     const message = `the member ${JSON.stringify(name)} occurs twice in one object`;
@@ -288,16 +332,10 @@ class JsonReader implements JsonCursor {
 
   #string(): string {
     const start = this.#at + 1;
-    const near = Math.min(this.#text.length, start + SHORT_STRING);
-    for (let at = start; at < near; at += 1) {
-      const unit = this.#text.charCodeAt(at);
-      if (unit === Character.Quote) {
-        this.#at = at + 1;
-        return this.#text.slice(start, at);
-      }
-      if (unit === Character.Backslash || unit < Character.Blank) break;
-    }
-    return this.#longString(start);
+    PLAIN_STRING.lastIndex = start;
+    if (!PLAIN_STRING.test(this.#text)) return this.#longString(start);
+    this.#at = PLAIN_STRING.lastIndex;
+    return this.#text.slice(start, this.#at - 1);
   }
 
   /**

@@ -9,6 +9,9 @@ import { patternMatcher } from "../patterns/xsd-pattern.ts";
 /** Outside of YANG's characters (RFC 7950 section 14, `yang-char`): controls, lone surrogates, noncharacters. */
 const FORBIDDEN = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\p{Cs}\p{Noncharacter_Code_Point}]/u;
 
+/** Almost every text has only characters of one UTF-16 unit that YANG allows. */
+const NOT_PLAIN = /[^\t\n\r -\ud7ff]/;
+
 export function stringReader(type: StringType): ValueReader {
   const lengths = rangeChecks(type.lengths, BigInt);
   const patterns = type.patterns.flatMap((restriction) => {
@@ -22,7 +25,7 @@ export function stringReader(type: StringType): ValueReader {
   const unlimited = type.lengths.length === 0;
 
   return (text) => {
-    const plain = isPlain(text);
+    const plain = !NOT_PLAIN.test(text);
     const forbidden = plain ? undefined : FORBIDDEN.exec(text)?.[0];
     if (forbidden !== undefined) return forbiddenCharacter(forbidden);
     const length = unlimited
@@ -32,15 +35,6 @@ export function stringReader(type: StringType): ValueReader {
     for (const { matches, invert, broken } of patterns) if (matches(text) === invert) return broken;
     return good("string", canonical === undefined ? text : canonical(text), warnings);
   };
-}
-
-/** Characters of one UTF-16 unit that YANG allows, almost every text. */
-function isPlain(text: string): boolean {
-  for (let at = 0; at < text.length; at += 1) {
-    const unit = text.charCodeAt(at);
-    if (unit < 0x20 ? unit !== 0x0a && unit !== 0x09 && unit !== 0x0d : unit >= 0xd800) return false;
-  }
-  return true;
 }
 
 function forbiddenCharacter(character: string): Result<never, ValueDiagnostic> {

@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { type DataFromJsonOptions, dataFromJsonText } from "../../../codec/json/data-from-json.ts";
+import { type DataFromJsonOptions, dataFromJson, dataFromJsonText } from "../../../codec/json/data-from-json.ts";
 import { dataToJson } from "../../../codec/json/data-to-json.ts";
 import { formatJson } from "../../../codec/json/json-value.ts";
+import { parseJson } from "../../../codec/json/parse-json.ts";
 import { itemsOf } from "../../../codec/items.ts";
 import { type Result, formatPlace } from "../../../model/diagnostic.ts";
-import type { DataTree } from "../../../model/tree.ts";
+import { type DataTree, type LeafNode, walkTree } from "../../../model/tree.ts";
 import { problemsOf, valueOf, warningsOf } from "../../support/results.ts";
 import { buildSchema, types } from "../../support/schema-builder.ts";
 
@@ -320,5 +321,52 @@ describe("our own documents", () => {
     expect(again('"any":{"n":123456789012345678901234567890.10,"a":[null,1e400]}')).toBe(
       '{"ex:c":{"any":{"n":123456789012345678901234567890.10,"a":[null,1e400]}}}',
     );
+  });
+});
+
+describe("repeated values", () => {
+  const rows = buildSchema([
+    {
+      name: "ex",
+      nodes: [
+        {
+          kind: "list",
+          name: "row",
+          keys: ["k"],
+          children: [
+            { kind: "leaf", name: "k", type: types.integer("uint16") },
+            { kind: "leaf", name: "v", type: types.union(types.integer("uint8"), types.boolean, types.string()) },
+          ],
+        },
+      ],
+    },
+  ]);
+  const textOf = (values: readonly string[]): string =>
+    `{"ex:row":[${values.map((value, index) => `{"k":${String(index)},"v":${value}}`).join(",")}]}`;
+  const readRows = (values: readonly string[], limits = {}): Result<DataTree> =>
+    dataFromJsonText(rows, textOf(values), { ...strict, source: "in.json", limits });
+  const leafsOf = (result: Result<DataTree>): readonly LeafNode[] =>
+    [...walkTree(valueOf(result))].flatMap(({ node }) => (node.kind === "leaf" ? [node] : []));
+
+  it("reads each as it reads it alone, from a text and from parsed values", () => {
+    // "Aa" and "BB" have one hash.
+    const distinct = ['"Aa"', '"BB"', "1", '"1"', "12", "1.0", "true", '"true"', '""', '"a\\"b"', '"a\\"c"', '"a,b"'];
+    const long = ["a", "b"].map((end) => `"${"x".repeat(300)}${end}"`);
+    const values = [...distinct, ...long].flatMap((value) => [value, value]).concat(distinct);
+    const alone = values.flatMap((value) => leafsOf(readRows([value])));
+    const parsed = valueOf(parseJson(textOf(values), { source: "in.json" }));
+    expect(leafsOf(readRows(values))).toEqual(alone);
+    expect(leafsOf(dataFromJson(rows, parsed, strict))).toEqual(alone);
+  });
+
+  it("keeps an annotation to its own leaf", () => {
+    const tagged = '7,"@v":{"ietf-netconf-with-defaults:default":true}';
+    expect(leafsOf(readRows(["7", tagged, "7"])).map(({ origin }) => origin)).toEqual(["set", "default", "set"]);
+  });
+
+  it("reports each invalid one, and counts each against the limit", () => {
+    expect(problemsOf(readRows(["300", "30", "300"]))).toHaveLength(2);
+    expect(problemsOf(readRows(["1", "1x"]))).toEqual([expect.stringContaining("json-syntax")]);
+    expect(problemsOf(readRows(["1", "1"], { maxValues: 7 }))).toEqual([expect.stringContaining("json-limit")]);
   });
 });
