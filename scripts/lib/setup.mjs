@@ -129,10 +129,8 @@ export async function build() {
   const current = fingerprintSources();
   if (existsSync(stamp) && readFileSync(stamp, "utf8") === current) return;
   await step("compiling", async () => {
-    const tsc = join(root, "node_modules", "typescript", "bin", "tsc");
     const commands = [
-      // `npm run check` checks the types.
-      ["--max-semi-space-size=64", tsc, "-b", "--noCheck", "tsconfig.workflows.json", "tsconfig.node.json"],
+      [join(root, "scripts", "compile.mjs")],
       [join(root, "dist", "worker", "build-workflow-bundle.js")],
       [join(root, "scripts", "build-console.mjs")],
     ];
