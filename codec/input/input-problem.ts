@@ -19,3 +19,22 @@ export function inputProblem(
     },
   ]);
 }
+
+/** A saved error reply. NETCONF and RESTCONF errors have the same fields. */
+export function deviceErrorProblem(
+  code: InputDiagnosticCode,
+  source: string,
+  fieldOf: (name: string) => string | undefined,
+): Result<never> {
+  const text = ["error-tag", "error-message"].flatMap((name) => fieldOf(name) ?? []).join(": ");
+  return inputProblem(
+    code,
+    source,
+    `the device answered with an error: ${JSON.stringify(text.slice(0, 500))}`,
+    "correct the cause and save the reply again",
+  );
+}
+
+export function severalNsoDevices(source: string, count: number): Result<never> {
+  return inputProblem("several-devices", source, `the NSO export has ${String(count)} devices`, "export one device");
+}

@@ -5,6 +5,7 @@ import { inputProblem } from "./input-problem.ts";
 const END_OF_MESSAGE = "]]>]]>";
 const CHUNKED = /^\s*#\d+\r?\n\s*</u;
 const DECLARATION = /^\s*<\?xml\s[^>]*\?>/u;
+const COMMENTS = /<!--[^]*?(?:-->|$)/gu;
 /** `decodeFile` has handled these. */
 const DECODED = /encoding\s*=\s*["'](?:utf-?8|utf-16(?:le|be)?|us-ascii|iso-8859-1|latin-?1|windows-1252)["']/iu;
 const NOT_DATA = /<\/(?:[\w.-]+:)?(?:hello|rpc)>$|<(?:[\w.-]+:)?ok\s*\/>\s*<\/(?:[\w.-]+:)?rpc-reply>$/u;
@@ -27,10 +28,7 @@ export function savedXml(text: string, source: string): Result<string> {
       "save the reply again, or remove the #SIZE and ## lines",
     );
   const messages = [...parts, ...rest];
-  const data =
-    messages.length === 1
-      ? messages
-      : messages.filter((each) => each.includes("<") && !NOT_DATA.test(each.trimEnd().slice(-200)));
+  const data = messages.length === 1 ? messages : messages.filter(hasData);
   const [only] = data;
   if (only === undefined || data.length > 1)
     return inputProblem(
@@ -42,9 +40,15 @@ export function savedXml(text: string, source: string): Result<string> {
   return ok(blank(text.slice(0, Math.max(0, text.indexOf(only)))) + withoutDeclaration(only));
 }
 
+/** Junos ends a session with a comment. */
+function hasData(message: string): boolean {
+  const xml = message.replace(COMMENTS, "").trimEnd();
+  return xml.includes("<") && !NOT_DATA.test(xml.slice(-200));
+}
+
 /** A file that has the marker only in comments is one message. */
 function splitMessages(text: string): string[] {
-  const isFramed = text.includes(END_OF_MESSAGE) && text.replace(/<!--[^]*?(?:-->|$)/gu, "").includes(END_OF_MESSAGE);
+  const isFramed = text.includes(END_OF_MESSAGE) && text.replace(COMMENTS, "").includes(END_OF_MESSAGE);
   return isFramed ? text.split(END_OF_MESSAGE) : [text];
 }
 

@@ -4,18 +4,26 @@ import type { Schema } from "../../model/schema.ts";
 import { netconfBaseNamespace as base } from "../netconf/namespaces.ts";
 import type { XmlDataReader } from "../xml/data-from-xml.ts";
 import type { XmlElementStart, XmlHandler } from "../xml/read-xml.ts";
-import { inputProblem } from "./input-problem.ts";
+import { deviceErrorProblem, inputProblem, severalNsoDevices } from "./input-problem.ts";
 
-const NSO = "http://tail-f.com/ns/ncs";
+export const NSO = "http://tail-f.com/ns/ncs";
+const RESTCONF = "urn:ietf:params:xml:ns:yang:ietf-restconf";
 
 /** RFC 6241 sections 7.1 and 7.2, RFC 8526 section 3.1, RFC 8040 section 3.3, ConfD and NSO. */
 const DATA_ENVELOPES: ReadonlySet<string> = new Set([
   `${base} data`,
   `${base} config`,
   "urn:ietf:params:xml:ns:yang:ietf-netconf-nmda data",
-  "urn:ietf:params:xml:ns:yang:ietf-restconf data",
+  `${RESTCONF} data`,
   "http://tail-f.com/ns/config/1.0 config",
   `${NSO} config`,
+]);
+
+const OUTER_ENVELOPES: ReadonlySet<string> = new Set([
+  `${base} rpc-reply`,
+  `${RESTCONF} errors`,
+  `${NSO} devices`,
+  `${NSO} device`,
 ]);
 
 /** Passes on what is inside the envelopes. */
@@ -30,6 +38,7 @@ export class EnvelopeReader implements XmlHandler {
   readonly #errors: Map<string, string>[] = [];
   #devices = 0;
   #isOk = false;
+  #isRequest = false;
 
   constructor(data: XmlDataReader, schema: Schema, dialectNamespaces: readonly string[]) {
     this.#data = data;
@@ -48,7 +57,8 @@ export class EnvelopeReader implements XmlHandler {
   text(value: string): void {
     const [outer, field] = this.#skipped;
     if (outer === undefined) this.#data.text(value);
-    else if (outer === "rpc-error" && field !== undefined) this.#errors.at(-1)?.set(field, value.trim());
+    else if ((outer === "rpc-error" || outer === "error") && field !== undefined)
+      this.#errors.at(-1)?.set(field, value.trim());
   }
 
   close(): void {
@@ -62,30 +72,12 @@ export class EnvelopeReader implements XmlHandler {
     // To a strict read, <ok> and <rpc-error> are unknown nodes.
     const code = unknown === "error" ? "unknown-node" : "no-data";
     const error = this.#errors.find((each) => each.get("error-severity") !== "warning");
-    if (error !== undefined) {
-      const said = JSON.stringify(
-        ["error-tag", "error-message"]
-          .flatMap((field) => error.get(field) ?? [])
-          .join(": ")
-          .slice(0, 500),
-      );
-      return inputProblem(
-        code,
-        source,
-        `the device answered with an error: ${said}`,
-        "correct the cause and save the reply again",
-      );
-    }
+    if (error !== undefined) return deviceErrorProblem(code, source, (field) => error.get(field));
+    if (this.#isRequest)
+      return inputProblem(code, source, "the file is an <rpc> request", "keep only its <config>, or save the reply");
     if (this.#isOk && !this.hasData)
       return inputProblem(code, source, "the reply is <ok> and contains no data", "save the reply to <get-config>");
-    return this.#devices > 1
-      ? inputProblem(
-          "several-devices",
-          source,
-          `the NSO export has ${String(this.#devices)} devices`,
-          "export one device",
-        )
-      : undefined;
+    return this.#devices > 1 ? severalNsoDevices(source, this.#devices) : undefined;
   }
 
   /** Otherwise the element is entered as an envelope, or skipped. */
@@ -93,13 +85,15 @@ export class EnvelopeReader implements XmlHandler {
     if (namespace === NSO && this.#schema.namespaces.has(NSO)) return true;
     const id = `${this.#likeBase.includes(namespace) ? base : namespace} ${name}`;
     const inNso = ["devices", "device"].includes(this.#envelopes.at(-1) ?? "");
-    if (id === `${base} rpc-error`) this.#errors.push(new Map());
+    const isError = id === `${base} rpc-error` || id === `${RESTCONF} error`;
+    if (isError) this.#errors.push(new Map());
+    if (id === `${base} rpc`) this.#isRequest = true;
     if (id === `${base} ok`) this.#isOk = true;
     if (id === `${NSO} device`) this.#devices += 1;
-    if (DATA_ENVELOPES.has(id) || [`${base} rpc-reply`, `${NSO} devices`, `${NSO} device`].includes(id)) {
+    if (DATA_ENVELOPES.has(id) || OUTER_ENVELOPES.has(id)) {
       this.hasData = DATA_ENVELOPES.has(id);
       this.#envelopes.push(name);
-    } else if (inNso || id === `${base} rpc-error` || id === `${base} ok`) this.#skipped.push(name);
+    } else if (inNso || isError || id === `${base} rpc` || id === `${base} ok`) this.#skipped.push(name);
     else return true;
     return false;
   }

@@ -2,8 +2,7 @@
 import { gnmicDocument, isGnmicOutput } from "../../codec/input/gnmic-output.ts";
 import { savedXml } from "../../codec/input/saved-session.ts";
 import { dataFromJson, dataFromJsonText } from "../../codec/json/data-from-json.ts";
-import { memberOf } from "../../codec/json/json-value.ts";
-import { parseJson } from "../../codec/json/parse-json.ts";
+import { hasJsonEnvelope, unwrappedJson } from "../../codec/input/json-envelope.ts";
 import { dataFromXmlText } from "../../codec/xml/data-from-xml-text.ts";
 import type { ReadDataOptions } from "../../codec/data-reading.ts";
 import type { Diagnostic, Result } from "../../model/diagnostic.ts";
@@ -22,7 +21,7 @@ interface TextFile {
  * content.
  */
 export function readDataOrGoal(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
-  if (options.format !== "json" || RESTCONF_DATA.test(file.text) || isGnmicOutput(file.text))
+  if (options.format !== "json" || hasJsonEnvelope(file.text) || isGnmicOutput(file.text))
     return readData(schema, file, options);
   const goal = dataFromJsonText(schema, file.text, { ...readingOf(file, options), dialect: "tenure" });
   const unread = ({ unmanaged = [] }: ReadTree): number => unmanaged.length;
@@ -37,7 +36,7 @@ export function readDataOrGoal(schema: Schema, file: TextFile, options: FileRead
  * Reads a file. A leaf without a tag that makes it a default is one that was set, unless `defaultsMode` says otherwise.
  * - XML: one top-level node, or several one after another as `yanglint` writes them, or what NETCONF and RESTCONF put
  *   around data.
- * - JSON: RFC 7951, or the datastore resource of RESTCONF (`ietf-restconf:data`), or the output of `gnmic get`.
+ * - JSON: RFC 7951, also in the envelope of RESTCONF or NSO, or the output of `gnmic get`.
  * An empty configuration is `<data/>` or `<config/>` of NETCONF, or `{}`, never an empty file.
  * Errors: those of the readers, each with its place in the file.
  */
@@ -57,7 +56,9 @@ export function readData(schema: Schema, file: TextFile, options: FileReading): 
       ? dataFromJson(schema, json.value, { ...reading, quirks: ["stringly", "loose-identity"] })
       : json;
   }
-  return RESTCONF_DATA.test(text) ? readRestconfJson(schema, text, reading) : dataFromJsonText(schema, text, reading);
+  if (!hasJsonEnvelope(text)) return dataFromJsonText(schema, text, reading);
+  const data = unwrappedJson(schema, text, file.name);
+  return data.kind === "ok" ? dataFromJson(schema, data.value, reading) : data;
 }
 
 function readXmlNodes(schema: Schema, text: string, reading: Reading): Result<ReadTree> {
@@ -70,8 +71,6 @@ function readXmlNodes(schema: Schema, text: string, reading: Reading): Result<Re
   if (several.kind === "ok") return several;
   return several.diagnostics[0]?.code === "xml-syntax" ? document : unshifted(several.diagnostics);
 }
-
-const RESTCONF_DATA = /^\s*\{\s*"ietf-restconf:data"/;
 
 export type FileReading = Pick<ReadDataOptions, "nodes"> &
   Partial<Pick<ReadDataOptions, "defaultsMode">> & {
@@ -97,13 +96,6 @@ function readingOf(
   return role === "desired"
     ? { ...strict, encoding: profile }
     : { ...deviceReadOptions(profile, defaultsMode), ...strict };
-}
-
-function readRestconfJson(schema: Schema, text: string, reading: Reading): Result<ReadTree> {
-  const json = parseJson(text, reading);
-  if (json.kind === "error") return json;
-  const data = json.value.kind === "object" ? memberOf(json.value, "ietf-restconf:data") : undefined;
-  return dataFromJson(schema, data ?? json.value, reading);
 }
 
 const WRAP_START = '<nc:data xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0">';

@@ -33,6 +33,12 @@ const chunked = (...chunks: readonly string[]): string =>
   `${chunks.map((each) => `\n#${String(Buffer.byteLength(each))}\n${each}`).join("")}\n##\n`;
 const nso = (count: number): string =>
   `<config xmlns="http://tail-f.com/ns/config/1.0"><devices xmlns="http://tail-f.com/ns/ncs">${`<device><name>r</name><config>${NODE}</config></device>`.repeat(count)}</devices></config>`;
+const nsoJson = (count: number): string =>
+  JSON.stringify({
+    data: {
+      "tailf-ncs:devices": { device: Array(count).fill({ name: "r", config: { "desk:desk": { note: "5 €" } } }) },
+    },
+  });
 const notification = (path: string, value: unknown, more: object = {}): object => ({
   source: "r1",
   ...more,
@@ -51,6 +57,9 @@ describe("data files (cases 152 to 155)", () => {
       "a comment that mentions the marker": `<!-- send with ]]>]]> -->${NODE}`,
       "a bare config": `<config>${NODE}</config>`,
       "an NSO export": nso(1),
+      "a session that ends with a comment": `<!-- hello -->${HELLO}${DATA}]]>]]>\n<!-- session end -->\n`,
+      "a ConfD export in JSON": '{"data":{"desk:desk":{"note":"5 €"}}}',
+      "an NSO export in JSON": nsoJson(1),
       "gnmic output of the root": JSON.stringify([notification("", { "desk:desk": { note: "5 €" } })]),
       "gnmic output with an origin": JSON.stringify(notification("note", "5 €", { prefix: "native:desk" })),
     }),
@@ -84,15 +93,27 @@ describe("data files (cases 152 to 155)", () => {
       "2 replies": `${DATA}]]>]]>${DATA}]]>]]>`,
       "chunked framing": chunked(DATA).slice(0, -20),
       "2 devices": nso(2),
+      "3 devices": nsoJson(3),
       "no data": nso(0),
+      "<rpc> request": `<rpc ${BASE}><edit-config><config>${NODE}</config></edit-config></rpc>`,
+      "lock-denied": '{"ietf-restconf:errors":{"error":[{"error-tag":"lock-denied"}]}}',
+      "in-use":
+        '<errors xmlns="urn:ietf:params:xml:ns:yang:ietf-restconf"><error><error-tag>in-use</error-tag></error></errors>',
+      "omit --format": '[{"name":"get-request","values":{"/desk/note":"a"}}]',
       "several devices": JSON.stringify([notification("desk", {}), notification("desk", {}, { source: "r2" })]),
       "invalid UTF-16": utf16(DATA).subarray(0, -1),
       "xml-syntax": "<desk",
     }),
   )("names the cause: %s", async (cause, content) => {
-    const { code, err } = await convert(content);
-    expect([code, err]).toEqual([1, expect.stringContaining(cause)]);
-    expect(err).not.toContain("does not fit");
+    for (const options of [[], ["--profile", "netconf-generic"]]) {
+      const { code, err } = await convert(content, ...options);
+      expect([code, err]).toEqual([1, expect.stringContaining(cause)]);
+      expect(err).not.toContain("does not fit");
+    }
+  });
+
+  it("does not drop the siblings of a JSON envelope", async () => {
+    expect((await convert('{"ietf-restconf:data":{},"desk:desk":{"note":"a"}}')).code).toBe(1);
   });
 });
 
