@@ -67,7 +67,7 @@ function requestEvent(request: FastifyRequest, status: number, error: unknown): 
     action: actionOf(request),
     result: status < 400 ? "ok" : status < 500 ? "refused" : "failed",
     actor: error instanceof AuthenticationError ? error.user : knownActor(request),
-    subject: Object.values(request.params as Readonly<Record<string, string>>)[0],
+    subject: Object.values(request.params as Readonly<Record<string, string>>)[0] ?? subjectOf(request.body),
     detail: optionsText(request.body),
     address: request.ip,
     ...request.audit,
@@ -85,6 +85,12 @@ function actionOf({ method, routeOptions: { url = "" } }: FastifyRequest): strin
   const [collection = "", ...rest] = url.split("/").filter((part) => /^[a-z-]+$/u.test(part));
   const verb = method === "POST" ? (rest.length === 0 ? ["create"] : []) : [method.toLowerCase()];
   return [collection.replace(/(?<!u)s$/u, ""), ...rest, ...verb].join(".");
+}
+
+/** A request that adds or edits one device names it in its body. */
+function subjectOf(body: unknown): string | undefined {
+  if (typeof body !== "object" || body === null) return undefined;
+  return ["name", "device"].map((name): unknown => Reflect.get(body, name)).find((value) => typeof value === "string");
 }
 
 /** Only these fields of a body are recorded: others may hold configuration and secrets. */

@@ -9,7 +9,7 @@ import type { Journal } from "../journal/journal.ts";
 import { createMutex } from "../mutex.ts";
 import { isStoreError } from "../store-error.ts";
 import { AuditSegments } from "./audit-segments.ts";
-import { DRIFT, IN_SYNC, journalEvent, syncResult } from "./journal-events.ts";
+import { DRIFT, IN_SYNC, journalEvent, syncResult, unplannedDevice } from "./journal-events.ts";
 
 interface AuditSources {
   readonly folder: string;
@@ -100,7 +100,9 @@ export class AuditLog {
     for await (const record of journal.recent(this.#position + 1) ?? journal.read(this.#position + 1)) {
       const origin = { time: record.time, record: record.n };
       const event = journalEvent(record);
-      if (event !== undefined) entries.push({ ...origin, ...event });
+      const written = unplannedDevice(record);
+      if (event !== undefined)
+        entries.push({ ...origin, ...event, ...(written === undefined ? {} : { subject: await deviceName(written) }) });
       const sync = syncResult(record);
       if (sync === undefined) continue;
       const { device, hasDrift } = sync;

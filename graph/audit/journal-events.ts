@@ -58,6 +58,11 @@ function planEvent(entry: PlanEntry): AuditEvent {
   return { action: entry.state === PlanState.applied ? "plan.empty" : action, result, actor, subject, digest };
 }
 
+/** The device that a revision without a plan changes, if it is only one, as in an import. */
+export function unplannedDevice({ kind, body }: JournalEntry): string | undefined {
+  return kind === "revision" && !("plan" in body.cause) && body.devices.length === 1 ? body.devices[0] : undefined;
+}
+
 /** Defined if the record is the result of comparing a device with its desired configuration. */
 export function syncResult({
   kind,

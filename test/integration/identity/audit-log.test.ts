@@ -71,3 +71,15 @@ test("callers without a credential cannot flood the log", async () => {
   for (let attempt = 0; attempt < 25; attempt++) await api.send("GET /v1/plans", { token: "wrong" });
   expect((await api.as("viewer", "GET /v1/audit?result=refused")).body).toHaveLength(20);
 });
+
+test("a device's entries include its import and a refused request to add it again", async () => {
+  const api = await openTestApi();
+  await importDevice(api.store, { id: "d-aaaaaaaa", name: "r1" });
+  await api.cli("device", "add", "r1", "--address", "127.0.0.1:1", "--credentials", "env:R1");
+  const entries = JSON.parse((await api.cli("audit", "--subject", "r1", "--json")).out);
+  expect(entries.map(({ action }: { action: string }) => action).sort()).toEqual([
+    "device.create",
+    "device.recorded",
+    "revision.import",
+  ]);
+});
