@@ -6,6 +6,7 @@ import type { Session } from "./session.ts";
 import { patiently, tellRetries } from "./wait.ts";
 import { MAX_INLINE } from "../../contract/list.ts";
 import { countsText } from "../../plan/rollout/rollout-text.ts";
+import { distinctWait } from "../../plan/review/redundant-status.ts";
 
 const WAIT_SECONDS = 20;
 /** While it is applied the phases of its devices are shown, so it is looked at more often. */
@@ -42,7 +43,8 @@ async function followProgress(session: Session, path: string): Promise<void> {
 }
 
 function progressText({ devices, counts, waitingFor }: PlanProgressView): string {
-  const waiting = waitingFor === undefined ? "" : `, waiting for ${waitingFor}`;
+  const wait = distinctWait(waitingFor);
+  const waiting = wait === undefined ? "" : `, waiting for ${wait}`;
   if (counts !== undefined) return `: ${countsText(counts)}${waiting}`;
   const isIdle =
     waiting === "" ? devices.length === 0 : devices.every(({ phase }) => phase === "waiting" || phase === "done");

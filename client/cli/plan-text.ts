@@ -6,6 +6,7 @@ import { timeText } from "./words.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { compareNames, deviceRanges } from "../../plan/review/device-ranges.ts";
 import { groupBy } from "../../plan/review/group-by.ts";
+import { distinctReason } from "../../plan/review/redundant-status.ts";
 
 export function planTable(plans: readonly PlanSummary[], empty: string): string {
   const rows = plans.map((plan) => [
@@ -73,11 +74,10 @@ function approvalText({ kind, what, actor, time, message }: PlanApproval): strin
   return message === undefined ? `Approved ${by}.` : `Approved ${by}: ${JSON.stringify(message)}`;
 }
 
-/** A reason that only repeats a device's error is left to that device's line. */
-export function resultLines({ reason, revision, outcomes }: PlanDetail): readonly string[] {
-  const isRepeated = outcomes.some(({ name, message }) => reason === message || reason === `${name}: ${message ?? ""}`);
+export function resultLines(plan: PlanDetail): readonly string[] {
+  const [reason, revision] = [distinctReason(plan), plan.revision];
   return [
-    ...(reason === undefined || isRepeated ? [] : [`Reason: ${reason}`]),
+    ...(reason === undefined ? [] : [`Reason: ${reason}`]),
     ...(revision === undefined ? [] : [`Recorded as revision ${revision}.`]),
   ];
 }

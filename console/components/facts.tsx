@@ -33,6 +33,7 @@ export function Conditions({ conditions }: { readonly conditions: readonly Condi
           Type: ({ type }) => type,
           Status: ({ status }) => status,
           Message: ({ message }) => <Text>{message}</Text>,
+          Revision: ({ revision }) => revision,
           Time: ({ time }) => <Time at={time} />,
         }}
       />

@@ -48,7 +48,8 @@ export function Lines({ lines }: { readonly lines: readonly string[] }): ReactNo
 export function Failure({ error }: { readonly error: Error | null }): ReactNode {
   if (error === null) return null;
   const { diagnostics = [], remedy = [] } = error instanceof RequestError ? error.body : {};
-  const lines = new Set([error.message, ...diagnostics.map(({ message }) => message), remedy].flat());
+  const details = [...diagnostics.map(({ message }) => message), remedy].flat();
+  const lines = new Set([error.message, ...details.filter((text) => !error.message.endsWith(text))]);
   return <Notice tone="bad" title="Error" lines={[...lines]} />;
 }
 

@@ -8,6 +8,7 @@ import { deviceRanges } from "./device-ranges.ts";
 import { pathWords } from "./path-words.ts";
 import type { DiffLine, ReviewBlock } from "./review.ts";
 import { rolloutLines } from "../rollout/rollout-text.ts";
+import { groupBy } from "./group-by.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
   const { scope, approval } = header;
@@ -71,10 +72,13 @@ export function importedLaterText(device: string, revision: number): string {
 }
 
 function inconsistencyText({ service, because, more }: AffectedService): string {
-  const reasons = because.map(({ device, path, required, found }) => {
+  const unmet = because.map(({ device, path, required, found }) => {
     const value = required === undefined ? "" : ` ${valueText(required)}`;
-    return `${device}: requires ${pathWords(path)}${value}, finds ${valueText(found)}`;
+    return { device, text: `requires ${pathWords(path)}${value}, finds ${valueText(found)}` };
   });
+  const reasons = groupBy(unmet, ({ text }) => text).map(
+    (group) => `${deviceRanges(group.map(({ device }) => device))}: ${group[0].text}`,
+  );
   const rest = more === undefined ? [] : [`and ${String(more)} more`];
   return `service ${service} becomes inconsistent (${[...reasons, ...rest].join("; ")}).`;
 }

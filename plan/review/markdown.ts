@@ -1,8 +1,8 @@
 /** The one place that escapes text for Markdown. */
 import { visibleText } from "../../model/visible-text.ts";
 
-/** Markup, and what a forge turns into a link, a mention or an emoji. */
-const ACTIVE = /[\\`*_~[\]<&|@#$^{]|:\/\/|www\.|:\w+:/iu;
+/** Markup, and what a forge turns into a link, a mention or an emoji. The minutes of a time are none. */
+const ACTIVE = /[\\`*_~[\]<&|@#$^{]|:\/\/|www\.|:(?!\d\d:)\w+:/iu;
 
 /** For use after the start of a line. A backslash does not stop a mention, so active words become code spans. */
 export function markdownText(text: string): string {

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from "react";
 import { useParams } from "react-router";
 import type { PlanDetail } from "../../../contract/api.ts";
 import type { PlanReviewPage } from "../../../contract/api/browse.ts";
+import { distinctReason } from "../../../plan/review/redundant-status.ts";
 import { useGet } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";
 import { DIFF_PAGE, Diff } from "../../components/diff.tsx";
@@ -61,6 +62,7 @@ export function PlanPage(): ReactNode {
 
 function Header({ plan }: { readonly plan: PlanDetail }): ReactNode {
   const state = shownState(plan);
+  const reason = state === "stale" ? plan.reason : distinctReason(plan);
   const about = (
     <>
       Plan {plan.plan}, created by <Text>{plan.author}</Text> on <Time at={plan.opened} />
@@ -74,7 +76,7 @@ function Header({ plan }: { readonly plan: PlanDetail }): ReactNode {
       <Notice
         tone={state === "applied" ? "good" : "warn"}
         title={state === "stale" ? "This plan is stale" : "Reason"}
-        lines={plan.staleBecause ?? (plan.reason === undefined ? [] : [plan.reason])}
+        lines={plan.staleBecause ?? (reason === undefined ? [] : [reason])}
       />
     </>
   );

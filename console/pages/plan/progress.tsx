@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import type { PlanDetail, PlanOutcome, PlanProgressView } from "../../../contract/api.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
+import { distinctWait } from "../../../plan/review/redundant-status.ts";
 import { useGet } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";
 import { Badge, Lines, Notice } from "../../components/feedback.tsx";
@@ -20,6 +21,7 @@ export function Progress({ plan }: { readonly plan: PlanDetail }): ReactNode {
   const enabled = plan.state === "applying";
   const { data } = useGet<PlanProgressView>(url`/plans/${plan.plan}/progress`, { enabled, refetchInterval: 700 });
   const live = enabled ? data : undefined;
+  const wait = distinctWait(live?.waitingFor);
   const rows = deviceRows(plan, live);
   const applied = rows.filter(({ state }) => state === "applied").length;
   const meter = (
@@ -29,7 +31,7 @@ export function Progress({ plan }: { readonly plan: PlanDetail }): ReactNode {
   );
   return (
     <Card title="Devices" tools={meter}>
-      <Notice tone="busy" title="Waiting for" lines={live?.waitingFor === undefined ? [] : [live.waitingFor]} />
+      <Notice tone="busy" title="Waiting for" lines={wait === undefined ? [] : [wait]} />
       <Notice
         tone="warn"
         title="Retrying"

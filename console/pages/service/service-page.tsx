@@ -6,7 +6,7 @@ import type { Inconsistency } from "../../../services/desired-state.ts";
 import { useGet } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";
 import { Conditions, Facts } from "../../components/facts.tsx";
-import { Badge, Loaded, Notice } from "../../components/feedback.tsx";
+import { Badge, Lines, Loaded, Notice } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { valueLabel } from "../../components/text.tsx";
@@ -29,7 +29,7 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): R
 function Service({ service }: { readonly service: ServiceDetail }): ReactNode {
   const { name, status, definition } = service;
   const parameters = Object.entries(service.parameters ?? {}).map(
-    ([key, value]) => [key, JSON.stringify(value)] as const,
+    ([key, value]) => [key, parameterValue(value)] as const,
   );
   return (
     <>
@@ -55,6 +55,12 @@ function Service({ service }: { readonly service: ServiceDetail }): ReactNode {
       <Conditions conditions={service.conditions} />
     </>
   );
+}
+
+/** A list of maps gets a line for each entry. */
+function parameterValue(value: unknown): ReactNode {
+  const isTable = Array.isArray(value) && value.some((each) => typeof each === "object");
+  return isTable ? <Lines lines={value.map((each) => JSON.stringify(each))} /> : JSON.stringify(value);
 }
 
 function requirementText({ device, path, reason, required, found }: Inconsistency): string {
