@@ -85,6 +85,8 @@ function statusOfFastify(error: unknown): number | undefined {
 /** The command that a message ends with is more specific than the advice for its code. */
 const COMMAND = /\. Run: (tenure (?:import|device set) [\w. -]+)$/u;
 
+const ADVICE = / \(([^()]+)\)$/u;
+
 const REMEDIES: Readonly<Record<string, string>> = {
   [FailureType.notImported]: "import it first: tenure import NAME",
   [FailureType.stale]: "create a new plan, or run: tenure plan refresh PLAN",
@@ -99,7 +101,10 @@ export function failureBody(failure: {
   readonly details: FailureDetails;
 }): ApiErrorBody {
   const { code, message, details } = failure;
-  const remedy = code === FailureType.hostKey ? hostKeyRemedy(details) : (COMMAND.exec(message)?.[1] ?? REMEDIES[code]);
+  const remedy =
+    code === FailureType.hostKey
+      ? hostKeyRemedy(details)
+      : (COMMAND.exec(message)?.[1] ?? ownAdvice(code, message) ?? REMEDIES[code]);
   return {
     code,
     message,
@@ -108,6 +113,11 @@ export function failureBody(failure: {
     ...(details.omitted === 0 ? {} : { omitted: details.omitted }),
     ...(remedy === undefined ? {} : { remedy }),
   };
+}
+
+/** A provider's error ends with its advice in parentheses, which fits the cause better than the advice for its code. */
+function ownAdvice(code: string, message: string): string | undefined {
+  return code === FailureType.unreachable ? ADVICE.exec(message)?.[1] : undefined;
 }
 
 /** The option that accepts the key which the device presented, for a person who knows that it is right. */

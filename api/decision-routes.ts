@@ -20,7 +20,7 @@ const approveSchema = z.strictObject({
   digest: z
     .string()
     .toLowerCase()
-    .regex(/^[0-9a-f]{64}$/, "the plan's digest: 64 hexadecimal digits"),
+    .regex(/^[0-9a-f]{64}$/, "all 64 hexadecimal digits of the plan's digest"),
   comment,
   hold: z.enum(["hold", "start"]).default("start"),
   at: z.string().optional(),

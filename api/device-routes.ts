@@ -116,7 +116,7 @@ async function refuseInUse(store: GraphStore, device: DeviceRecord): Promise<voi
   throw conflict(
     "device-in-use",
     `device ${device.name} is ${reasons.join(" and ")}`,
-    "first remove these services, and finish or withdraw these plans",
+    `first ${[...(services.length === 0 ? [] : ["remove it from the targets of these services"]), ...(plans.length === 0 ? [] : ["finish or withdraw these plans"])].join(", and ")}`,
   );
 }
 

@@ -9,7 +9,7 @@ import { LATEST_TIME } from "../plan/approval/approval-window.ts";
 export const durationField = z
   .string()
   .transform(parseDuration)
-  .pipe(z.number({ error: DURATION_FORM }));
+  .pipe(z.number({ error: `expected ${DURATION_FORM}` }));
 
 /** Epoch milliseconds of a time with an offset, or of `+DURATION` from now. */
 export function windowTime(text: string | undefined): number | undefined {

@@ -405,7 +405,7 @@ function refuseTakenName(others: readonly DeviceRecord[], device: DeviceRecord):
   if (device.state === "removed") return;
   const taken = others.find((other) => other.name === device.name && other.id !== device.id);
   if (taken === undefined) return;
-  throw new StoreError("name-taken", `the name ${device.name} belongs to device ${taken.id}`, {
+  throw new StoreError("name-taken", `another device (${taken.id}) already has the name ${device.name}`, {
     name: device.name,
     device: taken.id,
   });

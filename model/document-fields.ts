@@ -1,6 +1,7 @@
 /** Documents of people whose form a zod schema describes: what is wrong with one, field by field, with its place in the text. */
 import type { z } from "zod";
 import { type Diagnostic, type DiagnosticPlace, type Result, type SourcePosition, failure, ok } from "./diagnostic.ts";
+import { PLAIN_MESSAGES } from "./field-messages.ts";
 
 /** Field names and numbers from the top of the document. */
 export type FieldPath = readonly (string | number)[];
@@ -16,7 +17,7 @@ export function readFields<S extends z.ZodType>(
   document: unknown,
   positionOf: PositionOf,
 ): Result<z.output<S>, Diagnostic<PolicyDiagnosticCode>> {
-  const read = schema.safeParse(document);
+  const read = schema.safeParse(document, PLAIN_MESSAGES);
   if (read.success) return ok(read.data) as Result<z.output<S>, Diagnostic<PolicyDiagnosticCode>>;
   return failure(
     read.error.issues.map(({ path, message }) =>

@@ -1,7 +1,7 @@
 /** What a worker process is told: by arguments first, then by environment, then by `config.yaml` of the data folder. */
 import { lstat } from "node:fs/promises";
 import { resolve } from "node:path";
-import { parse, parseDocument } from "yaml";
+import { isNode, parse, parseDocument } from "yaml";
 import { syntaxMistake } from "../codec/yaml/syntax-mistake.ts";
 import { z } from "zod";
 import { readValidationPolicy } from "../codec/yaml/read-policy.ts";
@@ -16,6 +16,7 @@ import { webhooksSchema } from "../api/webhooks/settings.ts";
 import { authSchema } from "../runtime/auth-settings.ts";
 import { durationSetting } from "../runtime/setting-schemas.ts";
 import { readUserFile } from "../runtime/user-file.ts";
+import { PLAIN_MESSAGES } from "../model/field-messages.ts";
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
 const fileSchema = z.strictObject({
@@ -92,18 +93,37 @@ export class ConfigError extends Error {
 /** A missing file means all defaults; an unknown setting is an error that names it. */
 export async function readConfig(dataFolder: string): Promise<TenureConfig> {
   const file = dataPaths(dataFolder).configFile;
-  const parsed = fileSchema.safeParse((await readSettings(file)) ?? {});
+  const { text, settings } = await readSettings(file);
+  const parsed = fileSchema.safeParse(withoutEmptySections(settings ?? {}), PLAIN_MESSAGES);
   if (parsed.success) return parsed.data;
-  throw new ConfigError(
-    file,
-    parsed.error.issues.map((issue) => [...issue.path.map(String), issue.message].join(": ")).join("; "),
+  throw new ConfigError(file, parsed.error.issues.map((issue) => issueText(issue, text)).join("; "));
+}
+
+/** A section whose settings are all commented out is null in YAML. */
+function withoutEmptySections(settings: unknown): unknown {
+  if (typeof settings !== "object" || settings === null || Array.isArray(settings)) return settings;
+  return Object.fromEntries(
+    Object.entries(settings).filter(([name, value]) => value !== null || !(name in fileSchema.shape)),
   );
 }
 
+function issueText(issue: z.core.$ZodIssue, text: string): string {
+  const { path, message } = issue;
+  const node = parseDocument(text).getIn(issue.code === "unrecognized_keys" ? [...path, issue.keys[0]] : path, true);
+  // A nested block starts below its key.
+  const line = isNode(node) && node.range ? lineAt(text, text.slice(0, node.range[0]).search(/:\s*$|$/u)) : [];
+  return [line, path.length === 0 ? [] : path.join("."), message].flat().join(": ");
+}
+
+function lineAt(text: string, offset: number): string {
+  return `line ${String(text.slice(0, offset).split("\n").length)}`;
+}
+
 /** Only an absent file means defaults: ignoring an unreadable one would switch its approval policy off. */
-async function readSettings(file: string): Promise<unknown> {
+async function readSettings(file: string): Promise<{ readonly text: string; readonly settings: unknown }> {
   try {
-    return (await exists(file)) ? parseSettings(await readUserFile(file)) : undefined;
+    const text = (await exists(file)) ? (await readUserFile(file)).replace(/\r(?!\n)/gu, "\n") : "";
+    return { text, settings: parseSettings(text) };
   } catch (error) {
     throw new ConfigError(file, `cannot read the settings: ${error instanceof Error ? error.message : String(error)}`);
   }
@@ -186,9 +206,8 @@ export function timingOf(config: TenureConfig): TransactionTiming {
   };
 }
 
-function parseSettings(saved: string): unknown {
-  const text = saved.replace(/\r(?!\n)/gu, "\n");
+function parseSettings(text: string): unknown {
   const mistake = syntaxMistake(text, parseDocument(text));
   if (mistake === undefined) return parse(text, { merge: true });
-  throw new Error(`line ${String(text.slice(0, mistake.offset).split("\n").length)}: ${mistake.message}`);
+  throw new Error(`${lineAt(text, mistake.offset)}: ${mistake.message}`);
 }

@@ -17,6 +17,7 @@ import { errorCode } from "../runtime/durable-folder.ts";
 import { dataPaths } from "../runtime/paths.ts";
 import { ConfigError, type TenureConfig } from "./config.ts";
 import { readUserFile } from "../runtime/user-file.ts";
+import { PLAIN_MESSAGES } from "../model/field-messages.ts";
 
 /**
  * Throws `ConfigError` with file:line:column of everything that is wrong in any of them: a device must not be written to by less than somebody
@@ -88,8 +89,10 @@ function providerProblems(
     const message = `there are two profiles ${file.name}; rename one, and use \`extends\` for shared fields`;
     return [profileProblem(message, file.placeOf(["name"]))];
   }
-  return (profileOptions.safeParse(file.settings.options ?? {}).error?.issues ?? []).map(({ path, message }) => {
-    const field = ["options", ...path.filter((step) => typeof step !== "symbol")];
-    return profileProblem(`${field.join(".")}: ${message}`, file.placeOf(field));
-  });
+  return (profileOptions.safeParse(file.settings.options ?? {}, PLAIN_MESSAGES).error?.issues ?? []).map(
+    ({ path, message }) => {
+      const field = ["options", ...path.filter((step) => typeof step !== "symbol")];
+      return profileProblem(`${field.join(".")}: ${message}`, file.placeOf(field));
+    },
+  );
 }

@@ -16,7 +16,7 @@ export const rolloutSchema: z.ZodType<RolloutRequest> = z.strictObject({
   batchSize: amount(1).optional(),
   batchWait: z
     .string()
-    .refine((text) => parseDuration(text) !== undefined, DURATION_FORM)
+    .refine((text) => parseDuration(text) !== undefined, `expected ${DURATION_FORM}`)
     .optional(),
   maxFailures: amount(0).optional(),
 });

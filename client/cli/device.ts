@@ -14,7 +14,7 @@ import { syncText } from "./words.ts";
 import { type MetadataOptions, metadataOf, metadataOptions, metadataRemovalOptions } from "./device/metadata.ts";
 import { formatLabels } from "../../model/device-metadata.ts";
 import { isSelector } from "../../model/device-selector.ts";
-import { usageError } from "../cli-error.ts";
+import { CliError, usageError } from "../cli-error.ts";
 
 interface ContactOptions extends SettingOptions, MetadataOptions {
   readonly wait: boolean;
@@ -180,7 +180,11 @@ async function contact(session: Session, started: StartedDevice, options: Contac
     );
     return ExitCode.ok;
   }
-  const result = await waitForRun<AddDeviceResult>(session, started.run, `contacting ${started.name}`);
+  const result = await waitForRun<AddDeviceResult>(session, started.run, `contacting ${started.name}`).catch(
+    (error: unknown) => {
+      throw namingDevice(error, started.name);
+    },
+  );
   const detail = await session.api.get<DeviceDetail>(`/devices/${started.device}`);
   session.result({ ...detail, modules: result.modules }, () => addedText(detail, result.modules));
   for (const { name } of await sameHostKey(session, detail))
@@ -188,6 +192,12 @@ async function contact(session: Session, started: StartedDevice, options: Contac
       `${name} has the same host key. If it is the same device, remove one of the two, or their locks will block each other`,
     );
   return ExitCode.ok;
+}
+
+/** A provider knows only the address. */
+function namingDevice(error: unknown, name: string): unknown {
+  if (!(error instanceof CliError) || error.body.message.split(/[\s:,]+/u).includes(name)) return error;
+  return new CliError({ ...error.body, message: `${name}: ${error.body.message}` });
 }
 
 /** Images that were copied have one key as well, so this is no more than a sign. */

@@ -78,7 +78,7 @@ export function addBackup(program: Command, cli: CliRun): void {
   addVerb<{ readonly json?: true }>(program, cli, {
     usage: "backup <dir>",
     summary:
-      "Copy the journal, documents, settings and encrypted secrets into an empty folder, while writes go on. The keys of secrets are not in it.",
+      "Copy the journal, documents, settings and encrypted secrets into an empty directory while the server runs. Secret keys and Temporal's history are not included.",
     examples: ["tenure backup /backups/2030-01-31"],
     run: async ({ session, args, options }) => {
       const isRemote = remoteOrigin(session.terminal.environment) !== undefined;

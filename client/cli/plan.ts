@@ -42,7 +42,7 @@ interface ApproveOptions extends StartFlags {
 }
 
 export function addPlan(program: Command, cli: CliRun): void {
-  const plan = program.command("plan").description("Create, read, decide and watch plans");
+  const plan = program.command("plan").description("Create, review, approve and follow plans");
 
   addVerb<CreateOptions>(plan, cli, {
     usage: "create",
@@ -132,7 +132,7 @@ export function addPlan(program: Command, cli: CliRun): void {
       "optional",
     ],
   ] as const) {
-    const comment = option("--comment <text>", "why");
+    const comment = option("--comment <text>", "the reason, recorded with the plan");
     addVerb<{ readonly comment?: string }>(plan, cli, {
       usage: `${verb} <plan>`,
       summary,

@@ -65,13 +65,16 @@ export function addRead(program: Command, cli: CliRun): void {
         session.result(revisions, () => table(["revision", "time", "actor", "cause", "devices"], rows, "no revisions"));
         return ExitCode.ok;
       }
-      if (path === undefined) throw usageError("the history of a node needs DEVICE and PATH");
+      if (path === undefined)
+        throw usageError(
+          `the history of a node needs DEVICE and PATH; for the last change of each node, run: tenure blame ${device}`,
+        );
       const lines = await session.api.get<readonly HistoryLine[]>(`/devices/${encodeURIComponent(device)}/history`, {
         path,
       });
       const rows = lines.map(historyRow);
       session.result(lines, () =>
-        table(["revision", "time", "actor", "value", "set by", "why"], rows, "nothing was ever set there"),
+        table(["revision", "time", "actor", "value", "set by", "why"], rows, "no history at this path"),
       );
       return ExitCode.ok;
     },
@@ -99,7 +102,7 @@ export function addRead(program: Command, cli: CliRun): void {
         each.dependants.map((one) => one.service).join(" "),
       ]);
       session.result(lines, () =>
-        table(["path", "value", "set by", "since", "owners", "dependants"], rows, "nothing is set there"),
+        table(["path", "value", "set by", "since", "owners", "dependants"], rows, "no configuration at this path"),
       );
       return ExitCode.ok;
     },

@@ -11,7 +11,7 @@ import { type CliRun, addVerb } from "./verb.ts";
 import { refuseRemote } from "../remote/server-access.ts";
 
 export function addSecrets(program: Command, cli: CliRun): void {
-  const secrets = program.command("secrets").description("rotate or export the key that encrypts secrets");
+  const secrets = program.command("secrets").description("Rotate or export the key that encrypts secrets");
   addVerb<{ readonly json?: true }>(secrets, cli, {
     usage: "rotate",
     summary: "Encrypt all stored secrets with a new key. Stop Tenure first. Open plans become stale.",

@@ -55,14 +55,17 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
   if (form === "json") {
     terminal.err(`${JSON.stringify(body)}\n`);
   } else {
-    const diagnostics = (body.diagnostics ?? []).map(formatDiagnostic);
+    // The message of an invalid request already states its first field.
+    const diagnostics = (body.diagnostics ?? [])
+      .filter(({ code, message }, index) => index > 0 || code !== "field" || !body.message.endsWith(`: ${message}`))
+      .map(formatDiagnostic);
     // A stack trace and a usage message have line breaks of their own.
     const message =
       body.code === "internal" || body.code === "usage" ? blockText(body.message) : visibleText(body.message);
     const isSaidBelow = body.diagnostics?.[0]?.message === body.message;
     const lines = isSaidBelow ? [`error: ${diagnostics.join("\n")}`] : [`error: ${message}`, ...diagnostics];
     if (body.omitted !== undefined && body.omitted > 0) lines.push(`and ${body.omitted} more`);
-    if (body.remedy !== undefined && !body.message.endsWith(body.remedy))
+    if (body.remedy !== undefined && ![body.remedy, `(${body.remedy})`].some((end) => body.message.endsWith(end)))
       lines.push(`try: ${visibleText(body.remedy)}`);
     terminal.err(`${lines.join("\n")}\n`);
   }

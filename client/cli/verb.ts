@@ -87,7 +87,7 @@ export interface AtRevisionOptions {
 }
 
 function revisionNumber(text: string): string {
-  if (!/^[0-9]+$/.test(text)) throw new InvalidArgumentError("It is not a revision number.");
+  if (!/^[0-9]+$/.test(text)) throw new InvalidArgumentError("Expected a revision number.");
   return text;
 }
 
@@ -100,7 +100,7 @@ export function duration(text: string): string {
 export function time(text: string): string {
   if (/^\d{4}-\d{2}-\d{2}.+([Zz]|[+-]\d{2}(:?\d{2})?)$/.test(text.trim())) return text;
   throw new InvalidArgumentError(
-    "It is not a time with an offset, like 2030-01-31T12:00:00Z or 2030-01-31T14:00+02:00.",
+    "Expected a time with an offset, such as 2030-01-31T12:00:00Z or 2030-01-31T14:00+02:00.",
   );
 }
 

@@ -159,9 +159,9 @@ function copiedFaults(value: PositionedValue): readonly SiteError[] {
       return value.items.flatMap(copiedFaults);
     case "scalar": {
       const { value: scalar, position } = value;
-      if (typeof scalar === "string") return unwritableFaults("a text", scalar, position);
+      if (typeof scalar === "string") return unwritableFaults("a string", scalar, position);
       if (typeof scalar === "boolean" || Number.isSafeInteger(Number(scalar ?? Number.NaN))) return [];
-      return [fault("site-text", `${String(scalar)} is not allowed in a goal`, { position, expected: "a text" })];
+      return [fault("site-text", `${String(scalar)} is not allowed in a goal`, { position, expected: "a string" })];
     }
   }
 }

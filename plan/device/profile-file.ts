@@ -14,6 +14,7 @@ import { discoveryRules } from "./discovery-rules.ts";
 import { readRules } from "./read-rules.ts";
 import { writeRules } from "./write-rules.ts";
 import { SECRET_RETURNS, type SecretRule } from "./secret-rule.ts";
+import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 
 const NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
 const KEY = `\\[${NAME}=('([^']|'')*'|"([^"]|"")*")\\]`;
@@ -156,7 +157,7 @@ export function readProfileFile(source: string, text: string): Result<ProfileFil
   const [document, second] = documents.value;
   if (document === undefined || second !== undefined)
     return failure([profileProblem("a profile file must contain exactly one document", second?.position)]);
-  const read = fileSchema.safeParse(jsonData(document));
+  const read = fileSchema.safeParse(jsonData(document), PLAIN_MESSAGES);
   if (!read.success)
     return failure(
       fieldProblems(document, read.error).map(({ message, position }) => profileProblem(message, position)),

@@ -38,12 +38,12 @@ export function planRemarks(sections: readonly SectionCounts[]): readonly string
     ...remark(
       sections,
       (each) => each.undone,
-      (total) => `takes back ${counted(total, "change")} of desired state that the device never got`,
+      (total) => `discards ${counted(total, "recorded change")} never sent to the device`,
     ),
     ...remark(
       sections,
       (each) => each.broken,
-      (total) => `breaks ${counted(total, "rule")} of the modules`,
+      (total) => `violates ${counted(total, "YANG constraint")}`,
     ),
     ...writeWarnings(sections),
   ];

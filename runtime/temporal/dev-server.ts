@@ -80,7 +80,7 @@ async function startOnce(options: StartDevServerOptions, claim: DataClaim | unde
     throw new TemporalServerError(
       "start-failed",
       `The Temporal server ${options.program} did not become healthy: ${outcome.reason}.` +
-        (outcome.lastOutput === "" ? "" : ` It said:\n${outcome.lastOutput}`),
+        (outcome.lastOutput === "" ? "" : ` Its last output:\n${outcome.lastOutput}`),
     );
   }
 }

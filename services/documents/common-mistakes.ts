@@ -32,8 +32,7 @@ const FIELD_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [/^unknown field (?:hosts|devices|selector)$/u, "targets"],
   [/^unknown field (?:vars|params)$/u, "parameters"],
-  [/expected boolean, received string/u, "true or false"],
-  [/expected string, received (?:bigint|number|boolean)/u, "the value in quotes"],
+  [/expected a string, not a (?:number|boolean)/u, "the value in quotes"],
 ];
 
 export function fieldHint(message: string): string | undefined {

@@ -30,6 +30,7 @@ import {
   unknownKind,
 } from "../resources/resource-documents.ts";
 import { roundsOf } from "./round-fields.ts";
+import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 
 export interface Rule {
   /** Path template: `${..}` only in quoted key values. */
@@ -137,12 +138,12 @@ function documentOf(kind: string, value: PositionedValue): Result<ServiceDocumen
   if (kind === "definition") return definitionOf(withValuesAsTyped(value));
   if (kind === "service") return instanceOf(value);
   if (kind === "providerConfig") {
-    const config = providerConfigSchema.safeParse(plainData(value));
+    const config = providerConfigSchema.safeParse(plainData(value), PLAIN_MESSAGES);
     return config.success ? providerConfigDefinition(value, config.data) : fieldErrors(value, config.error);
   }
   if (!KINDS.has(kind))
     return failure([unknownKind(kind, positionAt(value, ["kind"]), ["definition", "service", "providerConfig"])]);
-  const resource = resourceSchema.safeParse(plainData(value));
+  const resource = resourceSchema.safeParse(plainData(value), PLAIN_MESSAGES);
   return resource.success ? resourceInstance(value, resource.data) : fieldErrors(value, resource.error);
 }
 
@@ -312,7 +313,7 @@ function fieldErrors(value: PositionedValue, error: z.ZodError): Result<never> {
 }
 
 function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
-  const parsed = definitionSchema.safeParse(plainData(value));
+  const parsed = definitionSchema.safeParse(plainData(value), PLAIN_MESSAGES);
   if (!parsed.success) return fieldErrors(value, parsed.error);
   const { data } = parsed;
   const parameters = memberOf(value, "parameters");
@@ -362,7 +363,7 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
 }
 
 function instanceOf(value: PositionedValue): Result<InstanceDocument> {
-  const parsed = instanceSchema.safeParse(plainData(value));
+  const parsed = instanceSchema.safeParse(plainData(value), PLAIN_MESSAGES);
   if (!parsed.success) return fieldErrors(value, parsed.error);
   const { data } = parsed;
   const parametersSource = memberOf(value, "parameters");

@@ -5,6 +5,7 @@ import { type PositionedValue, plainData, readYaml } from "../../codec/yaml/read
 import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { checkProblem } from "./check-problem.ts";
 import { type CheckSpec, checkListSchema } from "./check-spec.ts";
+import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 
 export const checkFileSchema = z
   .strictObject({ kind: z.literal("checks").optional(), checks: checkListSchema.min(1) })
@@ -20,7 +21,7 @@ export function readCheckFile(source: string, text: string): Result<readonly Che
 }
 
 export function readFields<T>(schema: z.ZodType<T>, document: PositionedValue): Result<T> {
-  const parsed = schema.safeParse(plainData(document));
+  const parsed = schema.safeParse(plainData(document), PLAIN_MESSAGES);
   if (parsed.success) return ok(parsed.data);
   return failure(
     fieldProblems(document, parsed.error).map(({ message, position }) =>

@@ -5,18 +5,19 @@ import { type PositionedValue, positionAt, roundedData } from "../../codec/yaml/
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import type { FieldPath } from "../../model/document-fields.ts";
 import { fieldHint } from "../documents/common-mistakes.ts";
+import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 
 type Issue = z.core.$ZodIssue;
 
 /** Errors: `document-field`, one for each field. */
 export function readSpec(schema: z.ZodType, spec: PositionedValue): Result<unknown> {
-  const parsed = schema.safeParse(roundedData(spec));
+  const parsed = schema.safeParse(roundedData(spec), PLAIN_MESSAGES);
   return parsed.success ? ok(parsed.data) : failure(diagnosticsOf(schema, spec, parsed.error.issues));
 }
 
 /** The errors that a spec has whatever its expressions give. */
 export function literalErrors(schema: z.ZodType, spec: PositionedValue): Diagnostic[] {
-  const issues = schema.safeParse(roundedData(spec)).error?.issues ?? [];
+  const issues = schema.safeParse(roundedData(spec), PLAIN_MESSAGES).error?.issues ?? [];
   const isComputed = (issue: Issue): boolean => {
     const value = valueAt(spec, pathOf(issue));
     return value?.kind === "scalar" && String(value.value).includes("${");
@@ -41,7 +42,7 @@ function diagnosticsOf(schema: z.ZodType, spec: PositionedValue, issues: readonl
       }));
     // A misspelt required field is one mistake.
     if (hasUnknown && isMissing(issue)) return [];
-    const message = isMissing(issue) ? "required field is missing" : issue.message.replace(/^Invalid \w+: /u, "");
+    const message = isMissing(issue) ? "required field is missing" : issue.message;
     const expected = fieldHint(message);
     return [
       {

@@ -18,6 +18,7 @@ import { type SessionRequest, profileOf, withDevice, withOverrides } from "../de
 import { readModuleFolder } from "./module-folder.ts";
 import { isProtocolModule } from "./resolve-modules.ts";
 import { endpointCandidates, firstAnswering } from "./select-provider.ts";
+import { PLAIN_MESSAGES } from "../../../model/field-messages.ts";
 
 export interface IdentifiedDevice extends ChosenProfile {
   /** With provider, port and host keys as they were found. */
@@ -110,7 +111,7 @@ function pinned(device: DeviceReference, { ssh }: DeviceConnection): DeviceRefer
 
 function checkOptions({ name, profileOptions }: Provider, { providerOptions = {} }: DeviceReference): void {
   if (Object.keys(providerOptions).length === 0) return;
-  const result = profileOptions?.safeParse(providerOptions);
+  const result = profileOptions?.safeParse(providerOptions, PLAIN_MESSAGES);
   if (result?.success === true) return;
   const problems = result?.error.issues.map(({ path, message }) => [...path.map(String), message].join(": "));
   throw new ProviderError({

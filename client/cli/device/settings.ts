@@ -54,8 +54,8 @@ export function settingOptions(login: "required" | "optional"): readonly Option[
     option("--no-save", "do not save; changes may be lost at a reboot"),
     option("--site <name>", "connect only from the device workers of this site"),
     option("--no-site", "connect from the workers without a site (default for a new device)"),
-    option("--yang <dir>", "folder with the YANG modules that the device does not serve"),
-    option("--prefer-yang", "use the folder's copy of a module even if the device serves it"),
+    option("--yang <dir>", "directory with the YANG modules that the device does not serve"),
+    option("--prefer-yang", "use a module from --yang even if the device serves it"),
     repeated("--module <name>", "implement a module that the device does not advertise; repeatable"),
     repeated("--features <list>", "MODULE:FEATURE,.. for a module without advertised features; repeatable"),
     option("--host-key <sha256>", "pin the SSH host key: SHA256:.. (default: look in known_hosts)").conflicts(

@@ -12,7 +12,7 @@ import { type CliRun, addVerb, argument, choice, deviceSelection, option } from 
 import { waitForRun } from "../wait.ts";
 
 export function addState(program: Command, cli: CliRun): void {
-  const resource = program.command("resource").description("show the status of interfaces and BGP sessions");
+  const resource = program.command("resource").description("Show the status of interfaces and BGP sessions");
   addVerb<StateQuery & { readonly all?: true }>(resource, cli, {
     usage: "status [devices...]",
     summary:

@@ -33,7 +33,7 @@ interface LoadOptions extends SettingOptions, MetadataOptions {
 type HostEntry = { readonly host: Host } & (Entry | { readonly row: InventoryRow });
 
 export function addInventory(program: Command, cli: CliRun): void {
-  const inventory = program.command("inventory").description("add and update devices from CSV, Ansible or Nornir");
+  const inventory = program.command("inventory").description("Add and update devices from CSV, Ansible or Nornir");
   addVerb<LoadOptions>(inventory, cli, {
     usage: "load <path>",
     summary:

@@ -1,6 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { z } from "zod";
+import { errorAnswer, failureBody } from "../../../api/api-error.ts";
+import { readInput } from "../../../api/request.ts";
+import { FailureType } from "../../../contract/failure.ts";
 import { CliError } from "../../../client/cli-error.ts";
 import { outcomeLines } from "../../../client/cli/plan-text.ts";
 import { reportError } from "../../../client/cli/session.ts";
@@ -31,6 +35,30 @@ test("case 150: no part of an error starts a line", () => {
     "text",
   );
   expect(written).toEqual(["error: a\\nb\nc\\nd [c]\n  expected: \\u{9b}\ntry: \\r\n"]);
+});
+
+function reported(body) {
+  let text = "";
+  reportError(new CliError(body), { err: (each) => (text += each) }, "text");
+  return text;
+}
+
+test("each invalid field of a request is reported once", () => {
+  const schema = z.object({ digest: z.string().regex(/^\d+$/u, "digits"), limit: z.coerce.number() });
+  expect.assertions(1);
+  try {
+    readInput(schema, { digest: "x", limit: "x" }, "query");
+  } catch (error) {
+    expect(reported(errorAnswer(error).body)).toBe(
+      "error: invalid digest: expected digits\nlimit: expected a number [field]\n",
+    );
+  }
+});
+
+test("an unreachable device gets its provider's advice only", () => {
+  const message = "no reply (raise the time-out)";
+  const body = failureBody({ code: FailureType.unreachable, message, details: { diagnostics: [], omitted: 0 } });
+  expect([body.remedy, reported(body)]).toEqual(["raise the time-out", `error: ${message}\n`]);
 });
 
 test("many devices with the same outcome share a line", () => {

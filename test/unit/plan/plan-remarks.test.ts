@@ -12,7 +12,7 @@ test("says what may cut Tenure off and which devices get a configuration that br
       section("r1", { "management-path": 2, delete: 3 }),
       section("r3", { ordinary: 1 }),
     ]),
-  ).toEqual(["3 operations on management access (management-path): r1, r2", "breaks 1 rule of the modules: r2"]);
+  ).toEqual(["3 operations on management access (management-path): r1, r2", "violates 1 YANG constraint: r2"]);
   expect(planRemarks([section("r1", { ordinary: 9, delete: 1 })])).toEqual([]);
 });
 

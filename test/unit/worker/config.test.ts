@@ -47,3 +47,19 @@ test("reads UTF-16 and merge keys", async () => {
   });
   expect(config.approval.author).toBe("may-not-approve");
 });
+
+test("a section whose settings are commented out has its defaults", async () => {
+  expect(await configOf("approval:\n  # author: may-not-approve\nwebhooks:\n")).toEqual(await configOf(""));
+});
+
+test.each([
+  ["api: {}\naproval:\n  author: x", "line 2: unknown field aproval"],
+  ["approval:\nauthor: may-not-approve", "line 2: unknown field author"],
+  ["approval:\n  author:", "line 2: approval.author: expected one of may-approve, may-not-approve"],
+  ["api:\n  plaintext: yes", "line 2: api.plaintext: expected true or false"],
+  ["transaction:\n  confirmWindow: 5", "line 2: transaction.confirmWindow: expected at least 10"],
+  ["auth:\n  publicUrl: tenure.example.net", "line 2: auth.publicUrl: expected a URL"],
+  ["api:\n  tls: {cert: a}", "api.tls.key: required field is missing"],
+])("%j is refused with its line and setting", async (text, message) => {
+  await expect(configOf(text)).rejects.toThrow(message);
+});
