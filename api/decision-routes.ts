@@ -181,7 +181,8 @@ function isCutExport({ plan, state }: PlanView): boolean {
 async function orphanText(store: GraphStore, plan: string): Promise<string> {
   const view = await findPlan(store, plan);
   const { state } = view;
-  const verb = isUndecided(state) ? "withdraw" : isCutExport(view) ? "cancel" : undefined;
+  const canCancel = isCutExport(view) || isBetweenTransactions(store, view);
+  const verb = isUndecided(state) ? "withdraw" : canCancel ? "cancel" : undefined;
   const way = verb === undefined ? "" : `; ${verb} it (tenure plan ${verb} ${plan}) and make it again`;
   return `plan ${plan} is ${state}, and its workflow has ended${way}`;
 }

@@ -1,4 +1,5 @@
 /** `tenure restore DIR`: proves a backup, puts it into the data folder, builds the graph and verifies the whole. */
+import { FINAL_PLAN_STATES, PlanState } from "../contract/plan-state.ts";
 import { restoreBackup } from "../graph/backup/restore-backup.ts";
 import { realFiles } from "../graph/files.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
@@ -23,8 +24,16 @@ await runReported(async () => {
     }
     lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
     if (findings.length === 0) lines.push(`next: TENURE_HOME=${dataFolder} tenure up`);
+    // Their workflows are not restored, so nothing else ends them.
+    const openPlans = (await store.plans())
+      .filter(({ state }) => !FINAL_PLAN_STATES.has(state))
+      .map(({ plan: { plan }, state }) => ({ plan, state }));
+    for (const { plan, state } of openPlans) {
+      const verb = state === PlanState.applying ? "cancel" : "withdraw";
+      lines.push(`then, since plan ${plan} was ${state}: tenure plan ${verb} ${plan}`);
+    }
     return {
-      value: { dataFolder, records, revision, secretKeys, findings },
+      value: { dataFolder, records, revision, secretKeys, findings, openPlans },
       text: lines.join("\n"),
       verdict: findings.length === 0 ? "sound" : "unsound",
     };

@@ -31,7 +31,7 @@ export class EarlyChecks {
     for (const id of this.#running.keys()) if ((await temporal.state(id))?.kind !== "running") this.#running.delete(id);
     if (this.#running.size >= MAX_RUNS) return;
     const watched = await watchedDevices(store, watches);
-    const busy = new Set([...(await devicesBeingChanged(store)), ...[...this.#running.values()].flat()]);
+    const busy = new Set([...(await devicesBeingChanged(store)).keys(), ...[...this.#running.values()].flat()]);
     const ready = due.filter((device) => !busy.has(device));
     // Before the read starts, so that a later notification asks for another check.
     for (const device of ready) this.#waiting.remove(device);

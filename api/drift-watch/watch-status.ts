@@ -2,7 +2,7 @@ import type { DriftWatch, DriftWatchStatus } from "../../contract/api/drift-watc
 import type { GraphStore } from "../../graph/store.ts";
 import { deviceNames, deviceViews } from "../views.ts";
 import type { WatchService } from "./watch-service.ts";
-import { watchedDevices } from "./watched-devices.ts";
+import { devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
 
 export async function watchStatus(store: GraphStore, service: WatchService): Promise<DriftWatchStatus> {
   const { watches, schedules } = service.registry;
@@ -31,10 +31,13 @@ async function deviceLines(store: GraphStore, service: WatchService): Promise<Dr
       subject.kind === "device" && type === "Reachable" && status !== "true" ? [[subject.id, message] as const] : [],
     ),
   );
+  const deferred = new Map(
+    [...(await devicesBeingChanged(store))].map(([id, plan]) => [id, `not checked while plan ${plan} is applying`]),
+  );
   return (await deviceViews(store, records)).map(({ id, name, sync }) => ({
     name,
     sync,
     notifications: subscribable.has(id) ? (reports.get(id)?.state ?? "unassigned") : "off",
-    problem: failedReads.get(id) ?? reports.get(id)?.error,
+    problem: deferred.get(id) ?? failedReads.get(id) ?? reports.get(id)?.error,
   }));
 }

@@ -28,13 +28,17 @@ function selected({ devices }: DriftWatch, records: readonly DeviceRecord[]): re
   return [...records.filter(({ id }) => ids.has(id)), ...matches];
 }
 
-/** A rollout changes desired state first, so a device that waits for its batch differs without having drifted. */
-export async function devicesBeingChanged(store: GraphStore): Promise<ReadonlySet<string>> {
-  const devices = new Set<string>();
+/**
+ * Plan ids by device id. A rollout changes desired state first, so a device that waits for its batch differs without
+ * having drifted.
+ */
+export async function devicesBeingChanged(store: GraphStore): Promise<ReadonlyMap<string, string>> {
+  const devices = new Map<string, string>();
   for (const { plan, state } of await store.plans()) {
     if (state !== PlanState.applying) continue;
     const done = plan.policy === "per-device" ? await appliedDevices(store, plan.plan) : undefined;
-    for (const { device } of (await planContents(store, plan)).sections) if (!done?.has(device)) devices.add(device);
+    for (const { device } of (await planContents(store, plan)).sections)
+      if (!done?.has(device)) devices.set(device, plan.plan);
   }
   return devices;
 }

@@ -50,7 +50,7 @@ export interface DriftWatchStatus {
     readonly name: string;
     readonly sync: SyncState;
     readonly notifications: SubscriptionReport["state"] | "unassigned" | "off";
-    /** Why the last check or the subscription failed. */
+    /** Why checks are deferred, or why the last check or the subscription failed. */
     readonly problem?: string | undefined;
   }[];
 }

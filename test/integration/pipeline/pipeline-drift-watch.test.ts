@@ -5,6 +5,7 @@ import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { DriftWatchStatus } from "../../../contract/api/drift-watch.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
+import { runIsolated } from "../../support/deployment/processes.ts";
 import { eventually } from "../../support/eventually.ts";
 import { startWorkerProcess } from "../../support/pipeline-process.ts";
 import { type Site, exampleModules, interfaceXml, mtuOn, mtuService, startSite } from "../../support/pipeline-site.ts";
@@ -104,6 +105,9 @@ test("a rollout is no drift, also on the devices that wait for their batch", asy
   await site.approve(plan);
   await eventually("the first write", () => netconf.heldBy("hold") || undefined);
   expect(await scheduledRound()).toEqual([]);
+  expect((await run("watch status")).out).toMatch(new RegExp(`r3 .* not checked while plan ${plan.plan} is applying`));
+  const backup = join(site.folder, "mid-rollout");
+  await run(`backup ${backup}`);
   // A check that chose its devices before the plan began.
   const args = [{ devices: [(await site.show("r3")).id] }];
   const late = await temporal.workflow.execute("watchDrift", {
@@ -116,6 +120,12 @@ test("a rollout is no drift, also on the devices that wait for their batch", asy
   expect((await site.waitForPlan(plan.plan)).state).toBe("applied");
   expect(await scheduledRound()).toMatchObject(Array(3).fill({ kind: "in-sync" }));
   expect(await driftReports()).toEqual([]);
+  // In a restored copy, nothing else would end the plan.
+  const restored = await runIsolated(["tenure", "restore", backup], {
+    HOME: site.folder,
+    TENURE_HOME: `${backup}-restored`,
+  });
+  expect(restored.output).toContain(`was applying: tenure plan cancel ${plan.plan}`);
 });
 
 test("notifications and the schedule find out-of-band changes, and nothing is written", async () => {
