@@ -50,15 +50,16 @@ export async function nornirHosts(
     readPart(path, name, scalarText(mapOf(options)[option]));
   const hosts = config === undefined ? document : await read("hosts", "host_file");
   const groups = new Map(
-    entriesOf(await read("groups", "group_file"), "groups").map(({ key, value }) => [key, fieldsOf(value)]),
+    entriesOf(await read("groups", "group_file"), "groups").map(({ key, value }) => [key, elementOf(value)]),
   );
-  const defaults = fieldsOf(await read("defaults", "defaults_file"));
+  const defaults = elementOf(await read("defaults", "defaults_file"));
   return entriesOf(hosts, "hosts").map(({ key: name, position, value }) => {
-    const own = fieldsOf(value);
+    const own = elementOf(value);
     const names = [...ancestors(own, groups, new Set())];
-    const layers = [own, ...names.map((group) => groups.get(group) ?? {}), defaults].reverse();
-    const connection = layered([...layers.map(definedOf), { data: undefined }]);
-    const vars = layered(layers.map((layer) => mapOf(layer["data"])));
+    const elements = [own, ...names.flatMap((group) => groups.get(group) ?? []), defaults].reverse();
+    const layers = elements.map(({ fields }) => fields);
+    const connection = layered(layers.map(definedOf));
+    const vars = layered(elements.map(({ data }) => data));
     const settings = settingsOf(layers, { hostname: name, ...connection });
     const host = hostOf(
       {
@@ -80,6 +81,16 @@ export async function nornirHosts(
           problem: `group ${unknown} is not defined; put groups.yaml beside the hosts file, or load Nornir's config.yaml`,
         };
   });
+}
+
+/** A host, a group or the defaults. A null field is inherited; a null in `data` overrides. */
+interface Element {
+  readonly fields: Vars;
+  readonly data: Vars;
+}
+
+function elementOf(value: PositionedValue | undefined): Element {
+  return { fields: { ...fieldsOf(value), data: undefined }, data: fieldsOf(value && valueAt(value, ["data"])) };
 }
 
 /** Nornir reads YAML 1.2, in which yes, no, on and off are strings. */
@@ -105,12 +116,13 @@ async function readPart(path: string, name: string, given: string | undefined): 
 
 /** Depth first, in the order of precedence. */
 function ancestors(
-  { groups: parents = [] }: Vars,
-  groups: ReadonlyMap<string, Vars>,
+  element: Element | undefined,
+  groups: ReadonlyMap<string, Element>,
   found: Set<string>,
 ): ReadonlySet<string> {
+  const parents = element?.fields["groups"] ?? [];
   for (const name of (isList(parents) ? parents : [parents]).flatMap((each) => scalarText(each) ?? [])) {
-    if (!found.has(name)) ancestors(groups.get(name) ?? {}, groups, found.add(name));
+    if (!found.has(name)) ancestors(groups.get(name), groups, found.add(name));
   }
   return found;
 }

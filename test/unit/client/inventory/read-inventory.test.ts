@@ -170,6 +170,14 @@ it("reads only the first variables file of a name, and reports what it leaves ou
   expect(skipped).toMatchObject({ "control node": ["localhost"], "invalid label value": ["site"] });
 });
 
+it("lets a null in Nornir's data override, and inherits a null field", async () => {
+  const inventory = await read({
+    "hosts.yaml": "r1: {hostname: h, port: ~, data: {mtu: ~}}",
+    "defaults.yaml": "{port: 2022, data: {mtu: 9000, asn: 1}}",
+  });
+  expect(devices(inventory)).toEqual([{ name: "r1", address: "h:2022", labels: {}, variables: { asn: 1 } }]);
+});
+
 it("follows the file names in Nornir's configuration", async () => {
   const inventory = await read({
     "config.yaml": "inventory:\n  plugin: SimpleInventory\n  options: {host_file: inv/h.yml, group_file: inv/g.yml}",
