@@ -7,6 +7,13 @@ import { dirname, join } from "node:path";
  */
 export const packageRoot = findPackageRoot(import.meta.dirname);
 
+/** The file of a module such as `graph/start/probe-database`: compiled or source, like the code that runs. */
+export function modulePath(name: string): string {
+  return import.meta.filename.endsWith(".ts")
+    ? join(packageRoot, `${name}.ts`)
+    : join(packageRoot, "dist", `${name}.js`);
+}
+
 /** False for an installed package, which has no sources. */
 export function isClone(folder: string = packageRoot): boolean {
   return existsSync(join(folder, "tsconfig.json"));

@@ -1,30 +1,40 @@
-// Compiles the TypeScript sources into dist/, one module for each file. Part of `npm run build`.
-// It only strips types, which takes a second; `npm run check` checks them.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+// Compiles the TypeScript sources into dist/. Part of `npm run build`. It only strips types; `npm run check` checks them.
+// Every source file becomes a module. The command line and the worker are bundled as well, because Node needs seconds
+// to load their hundreds of modules one by one.
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build } from "esbuild";
 import { root } from "./lib/setup.mjs";
 
-const patterns = ["pure", "workflows", "node"]
+const RELATIVE_IMPORT = /(\b(?:from |import |import\()"\.\.?\/[^"\n]+)\.ts"/g;
+
+const sources = ["pure", "workflows", "node"]
   .flatMap((project) => JSON.parse(readFileSync(join(root, `tsconfig.${project}.json`), "utf8")).include)
   .filter((pattern) => !pattern.endsWith(".d.ts"));
 
-const { outputFiles } = await build({
+const common = {
   absWorkingDir: root,
-  entryPoints: patterns,
-  outbase: ".",
-  outdir: "dist",
+  platform: "node",
   format: "esm",
   target: "es2022",
   tsconfig: "tsconfig.base.json",
   sourcemap: true,
   sourcesContent: false,
   write: false,
-});
+};
+const bundled = { ...common, bundle: true, packages: "external" };
 
-const RELATIVE_IMPORT = /(\b(?:from |import |import\()"\.\.?\/[^"\n]+)\.ts"/g;
+const builds = await Promise.all([
+  build({ ...common, entryPoints: sources, outbase: ".", outdir: "dist" }),
+  build({ ...bundled, entryPoints: ["worker/main.ts"], outdir: "dist/worker" }),
+  build({ ...bundled, entryPoints: ["client/cli/main.ts"], outdir: "dist/cli", splitting: true }),
+]);
 
-for (const { path, text } of outputFiles) {
+// The names of its chunks change with their content.
+rmSync(join(root, "dist", "cli"), { recursive: true, force: true });
+// The worker's bundle replaces its module.
+const files = new Map(builds.flatMap(({ outputFiles }) => outputFiles).map(({ path, text }) => [path, text]));
+for (const [path, text] of files) {
   const content = path.endsWith(".js") ? text.replace(RELATIVE_IMPORT, '$1.js"') : text;
   // A running process may be loading an unchanged module.
   if (existsSync(path) && readFileSync(path, "utf8") === content) continue;

@@ -1,8 +1,10 @@
 import { existsSync, realpathSync } from "node:fs";
 import { mkdir, rename, rm, writeFile } from "node:fs/promises";
-import { basename, dirname, extname, join } from "node:path";
+import { dirname } from "node:path";
 import { bundleWorkflowCode, DefaultLogger } from "@temporalio/worker";
+import { modulePath } from "../runtime/package-root.ts";
 import { dataConverterPaths } from "./data-converter.ts";
+import { workflowBundlePath } from "./workflow-bundle-path.ts";
 
 /**
  * Bundles `workflows/` for Temporal's sandbox ahead of time, which cuts a worker's start from seconds to half a second.
@@ -12,19 +14,13 @@ import { dataConverterPaths } from "./data-converter.ts";
  * runner's own process, and the worker that opens the graph only reads the file.
  */
 
-const here = import.meta.dirname;
-/** This file runs both compiled (`dist/worker/*.js`) and as source (`worker/*.ts`); it bundles what stands beside it. */
-const compiled = extname(import.meta.filename) === ".js" && basename(dirname(here)) === "dist";
-const distFolder = compiled ? dirname(here) : join(here, "..", "dist");
-
-/** Absolute path of the bundle, given to `Worker.create` as `workflowBundle: { codePath }`. */
-export const workflowBundlePath = join(distFolder, "workflow-bundle.js");
+export { workflowBundlePath };
 
 /** The module whose exported functions are the workflows. */
-export const defaultWorkflowsPath = join(here, "..", "workflows", compiled ? "index.js" : "index.ts");
+export const defaultWorkflowsPath = modulePath("workflows/index");
 
 /** Guards inside the sandbox: workflow results, query results and what cannot be read. */
-const interceptorsPath = join(here, "..", "workflows", compiled ? "interceptors.js" : "interceptors.ts");
+const interceptorsPath = modulePath("workflows/interceptors");
 
 export interface BuildWorkflowBundleOptions {
   /** Module that exports the workflow functions; default: `workflows/index` beside this file. */

@@ -1,19 +1,7 @@
 /** The converters that every worker and client of ours must share: payload guard and failure cutter. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-
-function beside(name: string): string | undefined {
-  for (const extension of [".js", ".ts"]) {
-    const path = join(import.meta.dirname, "..", "contract", name + extension);
-    if (existsSync(path)) return path;
-  }
-  return undefined;
-}
-
-const payloadConverterPath = beside("payload-converter");
-const failureConverterPath = beside("failure-converter");
+import { modulePath } from "../runtime/package-root.ts";
 
 export const dataConverterPaths = {
-  ...(payloadConverterPath === undefined ? {} : { payloadConverterPath }),
-  ...(failureConverterPath === undefined ? {} : { failureConverterPath }),
+  payloadConverterPath: modulePath("contract/payload-converter"),
+  failureConverterPath: modulePath("contract/failure-converter"),
 };

@@ -4,9 +4,9 @@
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { mkdir } from "node:fs/promises";
-import { join } from "node:path";
 import { SEARCH_ATTRIBUTES } from "../contract/task-queue.ts";
 import { type TenureConfig, readConfig } from "./config.ts";
+import { modulePath } from "../runtime/package-root.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { type DevServer, startDevServer } from "../runtime/temporal/dev-server.ts";
 import { checkNamespace } from "../runtime/temporal/namespace.ts";
@@ -53,21 +53,17 @@ async function startEngine(config: TenureConfig): Promise<Engine> {
 }
 
 function startWorker(engine: Engine): ChildProcess {
-  return fork(
-    join(import.meta.dirname, import.meta.filename.endsWith(".ts") ? "main.ts" : "main.js"),
-    ["--role", "all"],
-    {
-      stdio: ["ignore", "inherit", "inherit", "ipc"],
-      env: {
-        // Database calls and fsyncs share this pool; the default of 4 makes each wait for the other.
-        UV_THREADPOOL_SIZE: "16",
-        ...process.env,
-        TENURE_HOME: dataFolder,
-        TENURE_TEMPORAL_ADDRESS: engine.server?.address,
-        ...(engine.ui === undefined ? {} : { TENURE_TEMPORAL_UI: engine.ui }),
-      },
+  return fork(modulePath("worker/main"), ["--role", "all"], {
+    stdio: ["ignore", "inherit", "inherit", "ipc"],
+    env: {
+      // Database calls and fsyncs share this pool; the default of 4 makes each wait for the other.
+      UV_THREADPOOL_SIZE: "16",
+      ...process.env,
+      TENURE_HOME: dataFolder,
+      TENURE_TEMPORAL_ADDRESS: engine.server?.address,
+      ...(engine.ui === undefined ? {} : { TENURE_TEMPORAL_UI: engine.ui }),
     },
-  );
+  });
 }
 
 /** Shared with the signal handlers. */

@@ -1,7 +1,6 @@
 /** The `tenure` command: parses a command line and returns its exit code. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { Command, CommanderError } from "commander";
+import { packageVersion } from "../../runtime/package-version.ts";
 import { ExitCode } from "./exit-code.ts";
 import { type Terminal, processTerminal } from "./terminal.ts";
 import type { CliRun } from "./verb.ts";
@@ -25,7 +24,7 @@ export async function runCli(argv: readonly string[], terminal: Terminal = proce
   };
   const program = new Command("tenure")
     .description("Keep a network's configuration as desired state, and change it through approved plans.")
-    .version(readVersion())
+    .version(packageVersion())
     .showHelpAfterError("(add --help for usage)")
     .exitOverride()
     .configureOutput({
@@ -60,19 +59,4 @@ export async function runCli(argv: readonly string[], terminal: Terminal = proce
 function firstWord(argv: readonly string[]): string | undefined {
   const [first, second] = argv.filter((each) => !each.startsWith("-"));
   return first === "help" || first === COMPLETE ? second : first;
-}
-
-function readVersion(): string {
-  // This file runs as client/cli/main.ts and as dist/client/cli/main.js: package.json is two or three folders up.
-  for (const up of ["../..", "../../.."]) {
-    try {
-      const { version } = JSON.parse(readFileSync(join(import.meta.dirname, up, "package.json"), "utf8")) as {
-        version: string;
-      };
-      return version;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    }
-  }
-  throw new Error("package.json of tenure is missing: the installation is incomplete");
 }

@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
 import { createRequire } from "node:module";
-import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
+import { modulePath } from "../../runtime/package-root.ts";
 import { isLockedElsewhere } from "../ladybug.ts";
 import { StoreError } from "../store-error.ts";
 
@@ -63,9 +63,10 @@ async function probeOnce(file: string): Promise<Probe> {
 
 /** From a build the program is JavaScript; from a clone it is TypeScript and needs the loader. */
 function programArguments(name: string): readonly string[] {
-  if (import.meta.filename.endsWith(".js")) return [join(import.meta.dirname, `${name}.js`)];
+  const program = modulePath(`graph/start/${name}`);
+  if (program.endsWith(".js")) return [program];
   const loader = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-  return ["--import", loader, join(import.meta.dirname, `${name}.ts`)];
+  return ["--import", loader, program];
 }
 
 function parseMeta(output: string): GraphMeta | undefined {

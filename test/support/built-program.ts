@@ -1,53 +1,40 @@
 /** Child processes of tests run compiled code, which starts much faster than TypeScript through a loader. */
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join, normalize } from "node:path";
-import type TypeScript from "typescript";
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { buildSync } from "esbuild";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const SUPPORT = "test/support/";
 /** As deep as `test/support`, so paths relative to the project root still work. */
 const OUTPUT = join(ROOT, ".cache", "programs");
 
+const bundled = new Set<string>();
+
 /** The JavaScript file for a source path such as `worker/up.ts` or `test/support/pipeline-worker.ts`. Needs a build. */
 export function builtProgram(source: string): string {
-  if (!source.startsWith(SUPPORT)) return join(ROOT, "dist", asJavaScript(source));
-  const entry = normalize(source.slice(SUPPORT.length));
-  const files = new Set([entry]);
-  for (const file of files) {
-    for (const [, name = ""] of compiled(file).matchAll(/(?:from|import) "(\.[^"]+)\.js"/gu)) {
-      if (!name.startsWith("../../")) files.add(join(dirname(file), `${name}.ts`));
-    }
-  }
-  return join(OUTPUT, asJavaScript(entry));
+  const name = source.replace(/\.ts$/u, ".js");
+  if (!source.startsWith(SUPPORT)) return join(ROOT, "dist", name);
+  const target = join(OUTPUT, name.slice(SUPPORT.length));
+  if (!bundled.has(target)) bundle(source, target);
+  bundled.add(target);
+  return target;
 }
 
-/** Compiles a support file if it changed. Its imports of the product point to `dist`. */
-function compiled(file: string): string {
-  const [source, target] = [join(ROOT, SUPPORT, file), join(OUTPUT, asJavaScript(file))];
-  const built = statSync(target, { throwIfNoEntry: false });
-  if (built !== undefined && built.mtimeMs > statSync(source).mtimeMs) return readFileSync(target, "utf8");
-  const toRoot = "../".repeat(file.split("/").length + 1);
-  const code = transpile(readFileSync(source, "utf8")).replaceAll(`from "${toRoot}`, `from "${toRoot}dist/`);
+function bundle(source: string, target: string): void {
+  const { outputFiles } = buildSync({
+    absWorkingDir: ROOT,
+    entryPoints: [source],
+    bundle: true,
+    packages: "external",
+    platform: "node",
+    format: "esm",
+    target: "es2022",
+    tsconfig: "tsconfig.base.json",
+    write: false,
+  });
   // Another test file may be starting the same program.
   const partial = `${target}.${process.pid}`;
   mkdirSync(dirname(target), { recursive: true });
-  writeFileSync(partial, code);
+  writeFileSync(partial, outputFiles[0]!.contents);
   renameSync(partial, target);
-  return code;
-}
-
-function transpile(text: string): string {
-  // Loaded on demand: most runs find every program compiled.
-  const ts = createRequire(import.meta.url)("typescript") as typeof TypeScript;
-  const compilerOptions = {
-    target: ts.ScriptTarget.ES2022,
-    module: ts.ModuleKind.ES2022,
-    rewriteRelativeImportExtensions: true,
-  };
-  return ts.transpileModule(text, { compilerOptions }).outputText;
-}
-
-function asJavaScript(file: string): string {
-  return file.replace(/\.ts$/u, ".js");
 }

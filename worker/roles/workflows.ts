@@ -2,7 +2,7 @@
 import { Worker } from "@temporalio/worker";
 import { TaskQueue } from "../../contract/task-queue.ts";
 import { scoped } from "../../contract/temporal-scope.ts";
-import { workflowBundlePath } from "../build-workflow-bundle.ts";
+import { workflowBundlePath } from "../workflow-bundle-path.ts";
 import type { RoleContext } from "./role-context.ts";
 
 export function workflowWorker({ base }: RoleContext, scope: string): Promise<Worker> {
