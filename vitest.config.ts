@@ -6,8 +6,20 @@ import { PATIENCE_MS } from "./test/support/eventually.ts";
 /** Set by `scripts/test.mjs`, which builds first. A direct `npx vitest` imports the sources. */
 const built = process.env["TENURE_TEST_BUILT"] !== undefined;
 
-/** Temporal's runtime is process-wide, so these projects keep the default of one process a file. */
 const withWorkflows = { globalSetup: ["./test/support/global-setup.ts"] };
+
+/** Loading the product takes seconds, so the files of most projects share a process. */
+const shared = { ...withWorkflows, isolate: false };
+
+/** These set up Temporal's runtime, which is process-wide. */
+const OWN_PROCESS = [
+  "test/integration/workflows/*.test.ts",
+  "test/integration/api/api-temporal-client.test.ts",
+  "test/integration/deployment/namespace.test.ts",
+  "test/integration/pipeline/example-provider.test.ts",
+  "test/integration/runtime/temporal-server.test.ts",
+  "test/replay/*.test.ts",
+];
 
 function project(
   name: string,
@@ -29,6 +41,8 @@ export default defineConfig({
       TENURE_CACHE_DIR: join(import.meta.dirname, ".cache", "tenure"),
       // Temporal is a Go program: more memory for less CPU.
       GOGC: "400",
+      // Tests connect only to loopback, and Node parses this file at every start.
+      NODE_EXTRA_CA_CERTS: "",
     },
     setupFiles: ["./test/support/file-setup.ts"],
     server: { deps: { external: [/\/dist\/.*\.js$/u] } },
@@ -37,11 +51,12 @@ export default defineConfig({
     expect: { poll: { timeout: PATIENCE_MS, interval: 50 } },
     projects: [
       project("unit", ["unit", "property", "golden"], { isolate: false }),
-      project("integration", ["integration", "conformance", "replay"], withWorkflows),
+      project("integration", ["integration"], { ...shared, exclude: OWN_PROCESS }),
+      project("workflows", [], { ...withWorkflows, include: OWN_PROCESS }),
       project("compat", ["compat"], withWorkflows),
-      project("vendors", ["vendors"], withWorkflows),
+      project("vendors", ["vendors"], shared),
       project("faults", ["faults"], { ...withWorkflows, maxConcurrency: 1000 }),
-      project("peers", ["peers"], withWorkflows),
+      project("peers", ["peers"], shared),
       project("crash", ["crash"], withWorkflows),
       project("site", ["site"]),
       project("broken", ["broken"]),

@@ -13,7 +13,7 @@ import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
 
 const kinds = {
   all: {
-    projects: ["unit", "integration", "compat", "vendors", "faults", "crash", "peers"],
+    projects: ["unit", "integration", "workflows", "compat", "vendors", "faults", "crash", "peers"],
     needs: ["temporal", "tests", "yang"],
   },
   quick: { projects: ["unit"], needs: [] },

@@ -1,6 +1,6 @@
 /** Runs before each test file. */
 import fc from "fast-check";
-import { afterAll, afterEach } from "vitest";
+import { afterAll, afterEach, vi } from "vitest";
 import { watchDatabase } from "./foreign-hang.ts";
 import { testSeed } from "./seed.ts";
 
@@ -15,6 +15,7 @@ function reportHangs(): void {
 
 afterEach(reportHangs);
 afterAll(() => {
+  vi.unstubAllEnvs().restoreAllMocks();
   stopWatching();
   reportHangs();
 });
