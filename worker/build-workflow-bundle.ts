@@ -22,6 +22,12 @@ export const defaultWorkflowsPath = modulePath("workflows/index");
 /** Guards inside the sandbox: workflow results, query results and what cannot be read. */
 const interceptorsPath = modulePath("workflows/interceptors");
 
+/**
+ * The SDK captures and source-maps a stack for every promise, which is most of the work of a large rollout. With one
+ * frame an error still names its place. It has no line break, which would shift the source map.
+ */
+const SHORT_STACKS = "Error.stackTraceLimit = 1;";
+
 export interface BuildWorkflowBundleOptions {
   /** Module that exports the workflow functions; default: `workflows/index` beside this file. */
   readonly workflowsPath?: string;
@@ -57,7 +63,7 @@ export async function buildWorkflowBundle(options: BuildWorkflowBundleOptions = 
   await mkdir(dirname(outputPath), { recursive: true });
   const partial = `${outputPath}.${process.pid}.partial`;
   try {
-    await writeFile(partial, code);
+    await writeFile(partial, SHORT_STACKS + code);
     await rename(partial, outputPath);
   } finally {
     await rm(partial, { force: true });
