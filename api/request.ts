@@ -4,7 +4,7 @@ import { ACTOR_HEADER, MAX_WAIT_SECONDS } from "../contract/api.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { badRequest } from "./api-error.ts";
 import { callerOf } from "./identity/caller.ts";
-import { PLAIN_MESSAGES } from "../model/field-messages.ts";
+import { PLAIN_MESSAGES, issueMessage } from "../model/field-messages.ts";
 
 /** A body, a query or a part of the path as its schema has it. Error 400 with one diagnostic for each field that is wrong. */
 export function readInput<T>(schema: z.ZodType<T>, value: unknown, what: "body" | "query" | "path"): T {
@@ -14,18 +14,13 @@ export function readInput<T>(schema: z.ZodType<T>, value: unknown, what: "body" 
     return {
       code: "field",
       severity: "error",
-      message: messageOf(issue),
+      message: issueMessage(issue),
       places: [{ kind: "field", path: fieldOf(issue) ?? what }],
     };
   });
   const [first] = parsed.error.issues;
   const named = (first === undefined ? undefined : fieldOf(first)) ?? `request ${what}`;
   throw badRequest(`invalid ${named}: ${diagnostics[0]?.message ?? ""}`, diagnostics);
-}
-
-/** The message of a pattern describes the valid form. */
-function messageOf({ code, message }: z.core.$ZodIssue): string {
-  return code === "invalid_format" && !/^(?:expected|Invalid) /u.test(message) ? `expected ${message}` : message;
 }
 
 /** Undefined: the whole input. */

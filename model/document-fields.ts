@@ -1,7 +1,7 @@
 /** Documents of people whose form a zod schema describes: what is wrong with one, field by field, with its place in the text. */
 import type { z } from "zod";
 import { type Diagnostic, type DiagnosticPlace, type Result, type SourcePosition, failure, ok } from "./diagnostic.ts";
-import { PLAIN_MESSAGES } from "./field-messages.ts";
+import { PLAIN_MESSAGES, issueMessage } from "./field-messages.ts";
 
 /** Field names and numbers from the top of the document. */
 export type FieldPath = readonly (string | number)[];
@@ -20,10 +20,10 @@ export function readFields<S extends z.ZodType>(
   const read = schema.safeParse(document, PLAIN_MESSAGES);
   if (read.success) return ok(read.data) as Result<z.output<S>, Diagnostic<PolicyDiagnosticCode>>;
   return failure(
-    read.error.issues.map(({ path, message }) =>
+    read.error.issues.map((issue) =>
       fieldProblem(
-        path.filter((step) => typeof step !== "symbol"),
-        message,
+        issue.path.filter((step) => typeof step !== "symbol"),
+        issueMessage(issue),
         positionOf,
       ),
     ),

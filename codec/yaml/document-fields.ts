@@ -4,6 +4,7 @@ import type { z } from "zod";
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { FieldPath } from "../../model/document-fields.ts";
 import { type PositionedValue, positionAt } from "./read-yaml.ts";
+import { issueMessage } from "../../model/field-messages.ts";
 
 export interface FieldProblem {
   readonly message: string;
@@ -22,10 +23,10 @@ export function fieldProblems(document: PositionedValue, error: z.ZodError): rea
     }
     const where = path.length === 0 ? "the document" : path.join(".");
     if (issue.code === "invalid_key") {
-      const message = issue.issues.map((each) => each.message).join("; ");
+      const message = issue.issues.map(issueMessage).join("; ");
       return [{ message: `${where}: ${message}`, position: keyPositionAt(document, path) }];
     }
-    return [{ message: `${where}: ${issue.message}`, position: positionAt(document, path) }];
+    return [{ message: `${where}: ${issueMessage(issue)}`, position: positionAt(document, path) }];
   });
 }
 

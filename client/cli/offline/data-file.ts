@@ -16,7 +16,8 @@ export function formatOfFile({ name, text }: TextFile): DataFormat {
   if (first === "{" || first === "[") return "json";
   if (name.endsWith(".xml")) return "xml";
   if (name.endsWith(".json")) return "json";
-  throw usageError(`${name} is neither XML nor JSON: it begins with ${JSON.stringify(first ?? "")}`);
+  const found = first === undefined ? "it is empty" : `it begins with ${JSON.stringify(first)}`;
+  throw usageError(`${name} is neither XML nor JSON: ${found}`);
 }
 
 export const TOLERANT_READ =

@@ -34,7 +34,9 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
         <CheckButton check={check} devices={[device]} />
       </PageHeader>
       <CheckFailures check={check} />
-      {sync.kind === "drift" && <Notice tone="warn" title="Drift" lines={[sync.message]} />}
+      {sync.kind === "drift" && checked?.kind !== "drift" && (
+        <Notice tone="warn" title="Drift" lines={[sync.message, "Check for drift to list the differences."]} />
+      )}
       <div className="columns">
         <div className="stack">
           {sync.kind === "drift" && checked?.kind === "drift" && <Differences section={checked.section} />}

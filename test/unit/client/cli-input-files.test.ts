@@ -112,6 +112,10 @@ describe("data files (cases 152 to 155)", () => {
     }
   });
 
+  it("calls an empty file empty", async () => {
+    expect((await convert("\n")).err).toContain("it is empty");
+  });
+
   it("does not drop the siblings of a JSON envelope", async () => {
     expect((await convert('{"ietf-restconf:data":{},"desk:desk":{"note":"a"}}')).code).toBe(1);
   });
