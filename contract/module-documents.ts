@@ -66,6 +66,8 @@ export interface Discovery {
   /** Modules that cannot be used. Their data is unmanaged. */
   readonly setAside: readonly { readonly name: string; readonly reason: string }[];
   readonly warnings: readonly string[];
+  /** Those of `warnings` that are about the protocol, not the module set. Each contact replaces them. */
+  readonly protocolWarnings?: readonly string[];
   /** Mistakes in module texts that the compiler worked around. */
   readonly moduleWarnings: readonly string[];
   readonly saveMethod: "copy-config" | "rpc" | "by-commit" | "none";

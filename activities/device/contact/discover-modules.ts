@@ -63,5 +63,6 @@ async function keptModuleSet(
 
 async function earlierWarnings(read: ReadDocument, { previous }: ContactRequest): Promise<readonly string[]> {
   if (previous?.discovery === undefined) return [];
-  return (await readFormat<DiscoveryDocument>(read, previous.discovery, "tenure-discovery/1")).warnings;
+  const earlier = await readFormat<DiscoveryDocument>(read, previous.discovery, "tenure-discovery/1");
+  return earlier.warnings.filter((warning) => earlier.protocolWarnings?.includes(warning) !== true);
 }

@@ -29,6 +29,7 @@ export function discoveryReport(identified: IdentifiedDevice, set: ModuleSet | u
       ...unusable.map(({ name, reason }) => ({ name, reason })),
     ],
     warnings: [...new Set([...(list.warnings ?? []), ...warnings])],
+    ...(list.warnings === undefined || list.warnings.length === 0 ? {} : { protocolWarnings: list.warnings }),
     moduleWarnings: diagnostics
       .filter(({ code }) => code !== "module-set-aside" && code !== "not-a-module")
       .map(({ places, message }) => [...places.slice(0, 1).map(formatPlace), message].join(": ")),

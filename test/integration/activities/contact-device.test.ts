@@ -210,3 +210,17 @@ it("refuses a change of provider that would lose the secret rules of the profile
   });
   await expect(change).rejects.toThrow("extends: acme");
 });
+
+it("drops the warnings of the earlier protocol on a change of provider", async () => {
+  const lab = await openContactLab();
+  const { port, ports, tls } = await startDevice([FAN], { restconf: { yangPatch: "none" } });
+  const { device, discovery = "" } = await lab.add(ports.restconf ?? 0, {
+    device: { provider: "restconf", tls: { authority: lab.put(tls.ca) } },
+  });
+  expect(lab.documents.get(discovery)).toContain("YANG Patch");
+  const changed = await lab.add(port, {
+    device: { moduleSet: device.moduleSet },
+    previous: { provider: "restconf", profile: "restconf-generic", discovery, downloads: undefined, change: "none" },
+  });
+  expect(JSON.parse(lab.documents.get(changed.discovery ?? "") ?? "")).toMatchObject({ warnings: [] });
+});
