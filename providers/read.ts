@@ -48,7 +48,7 @@ export function configRead(read: Result<ReadTree>, { target, profile, ...facts }
   if (syntax !== undefined)
     throw new ProviderError({
       code: ProviderErrorCode.ProtocolError,
-      message: `the reply of ${target} is truncated or malformed: ${formatDiagnostic(syntax)}`,
+      message: `the reply of ${target} is truncated or malformed: ${formatDiagnostic(syntax).replace(/\n */gu, "; ")}`,
     });
   const strict = (["unknownNodes", "invalidValues"] as const).filter((field) => profile[field] === "error");
   const remedy =

@@ -75,7 +75,7 @@ export class MergedDocument {
       return;
     }
     const node = nodes.at(-1);
-    const json = node === undefined ? decode() : this.#unwrap(node, decode());
+    const json = node === undefined ? this.#unwrapRoot(decode()) : this.#unwrap(node, decode());
     if (node === undefined || node.kind === "container" || (node.kind === "list" && this.#keysIn(node, elem.at(-1)))) {
       this.#mergeMembers(this.#open(nodes, elem), node, soleObject(json, node), source);
     } else {
@@ -119,6 +119,17 @@ export class MergedDocument {
 
   #identity(keys: Keys): string {
     return JSON.stringify(keys.map(([key, value]) => this.#values.canonical(key, value)));
+  }
+
+  /** Some servers put the root into `data`, as RESTCONF does. Another wrapper would hide the whole configuration. */
+  #unwrapRoot(json: JsonValue): JsonValue {
+    const isRoot = ({ name }: JsonMember): boolean => this.#names.candidates(undefined, name).length > 0;
+    const only = json.kind === "object" && json.members.length === 1 ? json.members[0] : undefined;
+    if (only?.value.kind !== "object" || isRoot(only)) return json;
+    if (localName(only.name) === "data") return only.value;
+    if (only.value.members.some((member) => member.name.includes(":") && isRoot(member)))
+      throw new MalformedReply(`the top-level nodes are inside an unknown member ${only.name}`);
+    return json;
   }
 
   /** Some servers repeat the last path element as the only member of the value. */

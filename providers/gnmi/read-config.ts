@@ -1,5 +1,5 @@
 /** Reads the configuration with Get: from the root, or in parts if the root is refused or too large. */
-import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import type { ContainerSchema, DataSchemaNode, Schema } from "../../model/schema.ts";
 import { managedRoots } from "../../plan/device/managed-scope.ts";
 import { replyTimeouts } from "../../plan/device/write-rules.ts";
 import type { Notification } from "../../proto/gnmi.ts";
@@ -19,7 +19,7 @@ class GetReader {
   readonly #collector: ConfigCollector;
   /** All parts share one read time-out, which bounds the time between the first and the last. */
   readonly #deadline: number;
-  /** Whether a notification without updates has stated that a path holds no data. */
+  /** Scalar values cannot spell an empty configuration, so with them a notification without updates stands for `{}`. */
   #statedEmpty = false;
 
   constructor(session: GnmiSession, schema: Schema) {
@@ -52,13 +52,20 @@ class GetReader {
   async #readEach(nodes: readonly DataSchemaNode[]): Promise<void> {
     for (const node of nodes) {
       const notifications = await this.#get(node).catch(async (error: unknown) => {
-        if (isTooLarge(error) && node.kind === "container")
-          await this.#readEach([...node.children.values()].filter(({ config }) => config));
+        if (isTooLarge(error) && node.kind === "container") await this.#split(node, error);
         else if (grpcStatusOf(error) !== "NOT_FOUND") throw this.#withRemedy(error, node);
         return [];
       });
       this.#collect(notifications, node);
     }
+  }
+
+  async #split(container: ContainerSchema, tooLarge: unknown): Promise<void> {
+    const before = this.#collector.values;
+    await this.#readEach([...container.children.values()].filter(({ config }) => config));
+    // The container has data, so its children cannot all be empty. Some servers find nothing at a list without keys.
+    const hasConfig = this.#session.options.dataType !== "all" && exceedsLimit(tooLarge);
+    if (hasConfig && this.#collector.values === before) throw tooLarge;
   }
 
   #get(node: DataSchemaNode | undefined): Promise<readonly Notification[]> {
@@ -71,7 +78,7 @@ class GetReader {
 
   #collect(notifications: readonly Notification[], node: DataSchemaNode | undefined): void {
     for (const notification of notifications) {
-      this.#statedEmpty ||= (notification.update ?? []).length === 0;
+      this.#statedEmpty ||= readEncoding(this.#session) === "PROTO" && (notification.update ?? []).length === 0;
       this.#collector.add(notification, node);
     }
   }
@@ -89,6 +96,9 @@ function isRefusal(error: unknown): error is ProviderError {
 }
 
 function isTooLarge(error: unknown): boolean {
-  if (grpcStatusOf(error) === "RESOURCE_EXHAUSTED") return true;
+  return grpcStatusOf(error) === "RESOURCE_EXHAUSTED" || exceedsLimit(error);
+}
+
+function exceedsLimit(error: unknown): error is ProviderError {
   return isProviderError(error) && error.code === ProviderErrorCode.LimitExceeded;
 }

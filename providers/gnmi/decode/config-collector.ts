@@ -44,7 +44,7 @@ export class ConfigCollector {
    */
   #texts: Map<string, WholeText> | undefined = new Map();
   #bytes = 0;
-  #hasValues = false;
+  #values = 0;
 
   constructor(schema: Schema, profile: DeviceProfile, address: string, nodes: "config" | "all" = "config") {
     this.#schema = schema;
@@ -56,7 +56,12 @@ export class ConfigCollector {
   }
 
   get hasValues(): boolean {
-    return this.#hasValues;
+    return this.#values > 0;
+  }
+
+  /** The number of updates so far that had a value. */
+  get values(): number {
+    return this.#values;
   }
 
   /** `requested` is the node that the request named. Throws ProviderError. */
@@ -99,7 +104,7 @@ export class ConfigCollector {
   }
 
   #count(value: TypedValue): void {
-    this.#hasValues = true;
+    this.#values += 1;
     this.#bytes += jsonBytesOf(value)?.length ?? 0;
     if (this.#bytes > MAX_REPLY_BYTES) throw configTooLarge(this.#address);
   }

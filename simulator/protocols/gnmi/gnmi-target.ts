@@ -105,7 +105,7 @@ export class GnmiTarget {
     if (elem.length === 0 && rootGet === "refused") throw new Refusal("invalid-value", "the root cannot be read");
     const config = type === "ALL" || type === "CONFIG" ? this.#shown(tree) : emptyTree(tree.schema);
     const shown = type === "CONFIG" ? config : this.#device.withState(config);
-    const updates = updatesOf(shown, selection, { encoding, replies });
+    const updates = updatesOf(shown, selection, { encoding, replies: shown.roots.size === 0 ? "subtree" : replies });
     if (updates.length === 0 && elem.length > 0) throw new Refusal("data-missing", "no data at this path");
     return updates;
   }

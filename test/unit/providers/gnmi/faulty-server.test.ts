@@ -54,6 +54,7 @@ describe("a faulty gNMI server", () => {
     ["answers null", withValue("null"), "ProtocolError", /expected a JSON object/u],
     ["answers with an empty text", withValue(""), "ProtocolError", /no data/u],
     ["sends no notification", ({ reply }) => reply({}), "ProtocolError", /no data/u],
+    ["sends empty notifications", ({ reply }) => reply({ notification: [{}] }), "ProtocolError", /no data/u],
     ["finds nothing", ({ fail }) => fail(Status.NOT_FOUND), "ProtocolError", /no data/u],
     ["denies access", ({ fail }) => fail(Status.PERMISSION_DENIED), "DeviceRejected", /PERMISSION_DENIED/u],
     ["limits the rate", ({ fail }) => fail(Status.RESOURCE_EXHAUSTED, "slow down"), "FailedPrecondition", /slow down/u],
@@ -67,6 +68,13 @@ describe("a faulty gNMI server", () => {
     const read = (await connect((await scriptedServer({ Get })).port, { options })).read();
     await expect(read).rejects.toThrow(message);
     await expect(read).rejects.toMatchObject({ code });
+  });
+
+  it("reads as empty only from {}, or from an empty notification in the encoding that has no {}", async () => {
+    const readFrom = async (Get: Row[1], encoding: string): Promise<unknown> =>
+      (await connect((await scriptedServer({ Get })).port, { options: { encoding } })).read();
+    expect(await readFrom(withValue("{}"), "json_ietf")).toEqual({});
+    expect(await readFrom(({ reply }) => reply({ notification: [{}] }), "proto")).toEqual({});
   });
 
   it.each(BROKEN_REPLIES)("leaves the outcome of a Set unknown when it %s (case 46)", async (_name, handler) => {

@@ -38,6 +38,8 @@ const ENTRY = "/net/port[name=e1/1]";
 describe("the shapes of a Get reply", () => {
   it.each<readonly [string, readonly Notification[]]>([
     ["the root without a path (case 41)", one({ val: ietf(NET) })],
+    ["the root inside data (case 31)", one(at("/", ietf({ data: NET })))],
+    ["the root inside ietf-restconf:data", one(at("/", json({ "ietf-restconf:data": NET })))],
     ["a top-level node", one(at("/openconfig-net:net", ietf({ "openconfig-net:port": [PORT] })))],
     ["a value wrapped in its own name", one(at("/net", ietf(NET)))],
     ["a list as an array", one(at("/net/port", ietf([PORT])))],
@@ -163,6 +165,7 @@ describe("the shapes of a Get reply", () => {
     ["neither JSON nor a scalar", one(at("/box", { protoBytes: Buffer.from("x") }))],
     ["expected a JSON object", one(at("/", { asciiVal: "hostname r1" }))],
     ["expected a JSON object", one(at("/", ietf([])))],
+    ["inside an unknown member result", one(at("/", ietf({ result: NET })))],
     ["for target r2", [{ prefix: { target: "r2" }, update: [at("/", ietf(NET))] }]],
   ])("refuses a reply: %s", (message, reply) => {
     expect(() => collect(reply, { options: { target: "r1" } })).toThrow(message);

@@ -49,6 +49,18 @@ describe("gNMI requests", () => {
     await expect((await connect(port, { schema })).read()).rejects.toThrow(/Get \/b:top .* UNIMPLEMENTED/u);
   });
 
+  it("fail if a container is too large and none of its children is found (case 82)", async () => {
+    const { port, calls } = await scriptedServer({
+      Get: ({ reply, fail }) => {
+        if (calls.length === 2) reply({ notification: [{ update: [at("/top", json({ x: "1" }))] }] });
+        else if (calls.length === 3) fail(Status.RESOURCE_EXHAUSTED, "message too large");
+        else fail(Status.NOT_FOUND);
+      },
+    });
+    const { read } = await connect(port, { schema, options: { read: "top-level" } });
+    await expect(read()).rejects.toThrow(/Get \/b:top .* too large/u);
+  });
+
   it("take module names and versions in the forms that vendors use", async () => {
     const supportedModels = [
       { name: "urn:x/y:one", version: "2024-03-31" },
