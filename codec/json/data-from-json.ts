@@ -42,10 +42,26 @@ export function dataFromJson(schema: Schema, json: JsonValue, options: DataFromJ
  * of `parseJson` alone.
  */
 export function dataFromJsonText(schema: Schema, text: string, options: DataFromJsonTextOptions): Result<ReadTree> {
+  if (text.length > LARGE_TEXT) keepIdleReader(schema, options);
   const tolerant = options.scope?.tolerated.has("invalid-value") === true;
   return readJson(text, { ...options, tolerant }, (cursor, lines) =>
     new JsonDataReader(schema, options, (offset) => lines.positionOf(offset)).read(cursor),
   );
+}
+
+const LARGE_TEXT = 64 * 1024;
+const idleReaders = new WeakMap<Schema, readonly unknown[]>();
+
+/**
+ * V8 discards optimised code when the last instance of a class that it uses is collected, so a read after a pause would
+ * compile the reader again. Instances that hold no data prevent that for as long as the schema is in use.
+ */
+function keepIdleReader(schema: Schema, options: DataFromJsonTextOptions): void {
+  const [root] = schema.roots.values();
+  const members = new KnownMembers();
+  if (root !== undefined) members.add(root.id, root);
+  const cursor = readJson("", options, (idle) => ok(idle));
+  idleReaders.set(schema, [new JsonDataReader(schema, options, () => undefined), members, cursor]);
 }
 
 /** Metadata in one object, by the id of the node that it is about; the empty text is the object itself. */
