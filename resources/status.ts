@@ -25,6 +25,8 @@ export interface StatusReader {
   readonly list: (state: DataTree) => readonly ResourceStatus[];
   /** The interfaces or peers that are configured and not shut down. */
   readonly enabled: (config: DataTree) => readonly StatusSubject[];
+  /** For a model in which the default VRF may have any name. */
+  readonly defaultVrf?: Pick<StatusReader, "paths"> & { readonly name: (state: DataTree) => string | undefined };
 }
 
 export function statusReaderOf(family: ModelFamily, kind: StatusKind): StatusReader | undefined {

@@ -7,7 +7,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
 import type { ServiceState } from "../../services/desired-state.ts";
 import { type MonitoredResource, monitoredResources } from "../../services/health/assign-checks.ts";
-import { subjectId } from "../../services/health/device-state.ts";
+import { reportedIds, subjectId } from "../../services/health/device-state.ts";
 
 export async function stateReport(store: GraphStore, { query, outcomes }: ReadStateResult): Promise<StateReport> {
   const services = query.path === undefined ? await store.services() : [];
@@ -44,9 +44,13 @@ function joined(
   for (const service of services) {
     for (const { enabled, ...resource } of monitoredResources(service, device)) {
       const unreported = state.unsupported.includes(resource.kind) ? "unknown" : "missing";
-      const view = views.get(keyOf(resource)) ?? { ...resource, up: false, state: unreported, services: [] };
+      const key =
+        reportedIds(resource.kind, subjectId(resource), state.defaultVrf)
+          .map((id) => `${resource.kind} ${id}`)
+          .find((each) => views.has(each)) ?? keyOf(resource);
+      const view = views.get(key) ?? { ...resource, up: false, state: unreported, services: [] };
       const expected = enabled ? (view.expected ?? "up") : "down";
-      views.set(keyOf(resource), { ...view, services: [...view.services, service.name], expected });
+      views.set(key, { ...view, services: [...view.services, service.name], expected });
     }
   }
   return [...views].sort(([a], [b]) => compareNames(a, b)).map(([, view]) => view);

@@ -33,6 +33,8 @@ export interface StateDocument {
   readonly resources: readonly (ResourceStatus & { readonly kind: MonitoredKind })[];
   /** Kinds for which the device has no state model. */
   readonly unsupported: readonly MonitoredKind[];
+  /** The device's name for its default VRF, if the sessions there are reported with it. */
+  readonly defaultVrf?: string;
   /** As a condition sees them, except that an integer beyond 2^53 is a string. */
   readonly values: readonly { readonly path: string; readonly value: unknown }[];
   readonly unreadable: readonly string[];

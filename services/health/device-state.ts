@@ -36,6 +36,12 @@ export function subjectId({ name, vrf }: StatusSubject): string {
   return vrf === undefined ? name : `${name} vrf ${vrf}`;
 }
 
+/** The ids under which a device may report what a user calls `id`, best first. Unit 0 is the port itself. */
+export function reportedIds(kind: MonitoredKind, id: string, defaultVrf: string | undefined): readonly string[] {
+  if (kind === "Interface") return [id, id.replace(/\.0$/u, "")];
+  return defaultVrf === undefined ? [id] : [id, subjectId({ name: id, vrf: defaultVrf })];
+}
+
 export function devicePath({ schema, profile }: DeviceModel, text: string): Result<PathPattern> {
   return parseStatePath(text, {
     schema,
@@ -49,6 +55,7 @@ export class DeviceState {
   readonly model: DeviceModel;
   readonly #read: (path: PathPattern) => Promise<ReadTree>;
   readonly #statuses = new Map<MonitoredKind, ReadonlyMap<string, ResourceStatus>>();
+  #defaultVrf: string | undefined;
 
   constructor(model: DeviceModel, read: (path: PathPattern) => Promise<ReadTree>) {
     this.model = model;
@@ -60,6 +67,23 @@ export class DeviceState {
     const statuses = this.#statuses.get(kind) ?? (await this.#readStatuses(kind));
     this.#statuses.set(kind, statuses);
     return statuses;
+  }
+
+  async status(kind: MonitoredKind, id: string): Promise<ResourceStatus | undefined> {
+    const statuses = await this.statuses(kind);
+    const ids = statuses.has(id) ? [id] : reportedIds(kind, id, await this.defaultVrf(kind));
+    return ids.flatMap((each) => statuses.get(each) ?? [])[0];
+  }
+
+  /** The device's name for its default VRF. It is read only if every status names a VRF. */
+  async defaultVrf(kind: MonitoredKind): Promise<string | undefined> {
+    const reader = statusReader(this.model, kind)?.defaultVrf;
+    const statuses = [...(await this.statuses(kind)).values()];
+    if (reader === undefined || statuses.length === 0 || statuses.some(({ vrf }) => vrf === undefined))
+      return undefined;
+    for (const path of reader.paths(this.model.schema))
+      this.#defaultVrf ??= reader.name(await this.#read(this.#pattern(path)));
+    return this.#defaultVrf;
   }
 
   async values(text: string): Promise<PathValues> {

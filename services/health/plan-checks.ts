@@ -50,11 +50,16 @@ function subjectOf(spec: AssignedCheck, change: PlannedChange): Result<CheckSubj
     const id = spec.check === "interface" ? spec.name : subjectId(peerSubject(spec.address, spec.vrf));
     return ok({ kind: "status", of, id, state: spec.state ?? "up" });
   }
-  return ok({
-    kind: "stay-up",
-    of,
-    except: [...new Set([...(spec.except ?? []), ...takenDown(reader, change)])].sort(),
-  });
+  const except = (spec.except ?? []).map((each) => (of === "BGPPeer" ? sessionPattern(each) : each));
+  return ok({ kind: "stay-up", of, except: [...new Set([...except, ...takenDown(reader, change)])].sort() });
+}
+
+/** Spells an address as session ids do. The VRF follows ` vrf `, or `@` as in `--check`. */
+function sessionPattern(text: string): string {
+  const [, address, vrf] = /^([\da-f.:*]+)(?:(?: vrf |@)(.+))?$/iu.exec(text) ?? [];
+  // `* vrf default` must not become `*`, which also matches the sessions of other VRFs.
+  if (address === undefined || (address.endsWith("*") && vrf?.toLowerCase() === "default")) return text;
+  return subjectId(peerSubject(address, vrf));
 }
 
 function takenDown(reader: StatusReader, { before, after }: PlannedChange): readonly string[] {

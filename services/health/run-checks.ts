@@ -59,7 +59,7 @@ async function statusFailures(
   { of, id, state: expected }: StatusCheck,
   state: DeviceState,
 ): Promise<readonly string[]> {
-  const found = (await state.statuses(of)).get(id);
+  const found = await state.status(of, id);
   if (found?.up === (expected === "up") && found.state !== "unknown") return [];
   return [`${KIND_NOUNS[of]} ${id} is ${found?.state ?? "missing"}, expected ${expected}`];
 }

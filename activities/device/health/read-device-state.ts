@@ -38,7 +38,9 @@ async function statuses(state: DeviceState, query: StateQuery): Promise<StateDoc
   const resources: StateDocument["resources"][number][] = [];
   for (const kind of kinds)
     for (const status of (await state.statuses(kind)).values()) resources.push({ kind, ...status });
-  return { ...EMPTY, resources, unsupported: kinds.filter((kind) => statusReader(state.model, kind) === undefined) };
+  const unsupported = kinds.filter((kind) => statusReader(state.model, kind) === undefined);
+  const defaultVrf = kinds.includes("BGPPeer") ? await state.defaultVrf("BGPPeer") : undefined;
+  return { ...EMPTY, resources, unsupported, ...(defaultVrf !== undefined && { defaultVrf }) };
 }
 
 async function values(state: DeviceState, text: string): Promise<StateDocument> {

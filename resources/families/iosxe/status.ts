@@ -48,13 +48,22 @@ export const peerStatus: StatusReader = {
   },
   enabled: (config) =>
     select(config, "native/router/bgp").flatMap((bgp) => [
-      ...enabledPeers(select(bgp, "neighbor"), undefined),
+      ...enabledPeers([bgp], undefined),
       ...select(bgp, "address-family/with-vrf/*/vrf").flatMap((vrf) =>
-        enabledPeers(select(vrf, "*/neighbor"), keyText(vrf, "name")),
+        enabledPeers(select(vrf, "*"), keyText(vrf, "name")),
       ),
     ]),
 };
 
-function enabledPeers(neighbors: readonly DataNode[], vrf: string | undefined): StatusSubject[] {
-  return neighbors.filter((peer) => lacks(peer, "shutdown")).map((peer) => peerSubject(keyText(peer, "id"), vrf));
+/** Older releases keep peer groups in the list of neighbors. */
+function enabledPeers(parents: readonly DataNode[], vrf: string | undefined): StatusSubject[] {
+  const all = (path: string): DataNode[] => parents.flatMap((parent) => select(parent, path));
+  const shut = new Set(
+    [...all("neighbor"), ...all("peer-group/neighbor")]
+      .filter((each) => !lacks(each, "shutdown"))
+      .map((each) => keyText(each, "id")),
+  );
+  return all("neighbor")
+    .filter((peer) => lacks(peer, "shutdown") && !shut.has(leafText(peer, "peer-group/peer-group-name") ?? ""))
+    .map((peer) => peerSubject(keyText(peer, "id"), vrf));
 }

@@ -5,7 +5,9 @@ import { type StatusReader, type StatusSubject, peerSubject, reportedStatus } fr
 const INTERFACE = "openconfig-interfaces:interfaces/interface";
 const SUBINTERFACE = "subinterfaces/subinterface";
 const INSTANCE = "openconfig-network-instance:network-instances/network-instance";
-const NEIGHBOR = "protocols/protocol/bgp/neighbors/neighbor";
+const PROTOCOL = "protocols/protocol";
+const NEIGHBOR = "bgp/neighbors/neighbor";
+const TYPE_LEAFS = ["state/type", "config/type"];
 
 export const interfaceStatus: StatusReader = {
   paths: (schema) =>
@@ -18,10 +20,23 @@ export const interfaceStatus: StatusReader = {
 };
 
 export const peerStatus: StatusReader = {
-  paths: (schema) => existingPaths(schema, [`${INSTANCE}/${NEIGHBOR}/state/session-state`]),
+  paths: (schema) => existingPaths(schema, [`${INSTANCE}/${PROTOCOL}/${NEIGHBOR}/state/session-state`]),
   list: (state) =>
     peers(state).map(([subject, node]) => reportedStatus(subject, leafText(node, "state/session-state"))),
-  enabled: (config) => enabledOf(peers(config)),
+  enabled: (config) => enabledOf(peers(config, isEnabled)),
+  defaultVrf: {
+    paths: (schema) =>
+      existingPaths(
+        schema,
+        TYPE_LEAFS.map((leaf) => `${INSTANCE}/${leaf}`),
+      ),
+    name(state) {
+      const instance = select(state, INSTANCE).find((each) =>
+        TYPE_LEAFS.some((leaf) => leafText(each, leaf)?.endsWith("DEFAULT_INSTANCE")),
+      );
+      return instance && keyText(instance, "name");
+    },
+  },
 };
 
 type Named = readonly [StatusSubject, DataNode];
@@ -33,12 +48,16 @@ function withSubinterfaces(port: DataNode): Named[] {
   return [[{ name }, port], ...others.map((each): Named => [{ name: `${name}.${keyText(each, "index")}` }, each])];
 }
 
-function peers(tree: DataTree): Named[] {
-  return select(tree, INSTANCE).flatMap((instance) =>
-    select(instance, NEIGHBOR).map(
-      (peer): Named => [peerSubject(keyText(peer, "neighbor-address"), keyText(instance, "name")), peer],
-    ),
-  );
+/** `isIncluded` filters the network instances and protocols. */
+function peers(tree: DataTree, isIncluded: (node: DataNode) => boolean = () => true): Named[] {
+  return select(tree, INSTANCE)
+    .filter(isIncluded)
+    .flatMap((instance) =>
+      select(instance, PROTOCOL)
+        .filter(isIncluded)
+        .flatMap((protocol) => select(protocol, NEIGHBOR))
+        .map((peer): Named => [peerSubject(keyText(peer, "neighbor-address"), keyText(instance, "name")), peer]),
+    );
 }
 
 function isEnabled(node: DataNode): boolean {

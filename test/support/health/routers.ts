@@ -11,7 +11,8 @@ const BODIES = {
       container ipv4 { container addresses { list address { key ip; leaf ip { type string; } } } } } } } }`,
   "openconfig-network-instance": `identity protocol; identity BGP { base protocol; }
     container network-instances { list network-instance { key name; leaf name { type string; }
-      container protocols { list protocol { key "identifier name";
+      container state { config false; leaf type { type string; } }
+      container protocols { list protocol { key "identifier name"; container config { leaf enabled { type boolean; } }
         leaf identifier { type identityref { base protocol; } } leaf name { type string; }
         container bgp { container global { container config { leaf as { type uint32; } } }
           container neighbors { list neighbor { key neighbor-address; leaf neighbor-address { type string; }

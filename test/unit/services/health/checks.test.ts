@@ -6,12 +6,14 @@ import { type Result, formatDiagnostic } from "../../../../model/diagnostic.ts";
 import { compileYang } from "../../../../model/yang/compile-yang.ts";
 import { standardProfile } from "../../../../plan/device/standard-profile.ts";
 import type { CheckSubject } from "../../../../plan/documents/health-check.ts";
+import { peerStatus } from "../../../../resources/families/iosxe/status.ts";
 import { stateFromJson } from "../../../../providers/read-state.ts";
 import { readSubmission } from "../../../../services/documents/documents.ts";
 import { checkFileSchema, readCheckFile } from "../../../../services/health/check-file.ts";
 import type { CheckSpec } from "../../../../services/health/check-spec.ts";
 import { instanceChecks } from "../../../../services/health/compile-checks.ts";
 import { DeviceState, devicePath } from "../../../../services/health/device-state.ts";
+import { planChecks } from "../../../../services/health/plan-checks.ts";
 import { checkFailures, readBaseline } from "../../../../services/health/run-checks.ts";
 import { BGP, ROUTER_MODULES } from "../../../support/health/routers.ts";
 import { jsonTree } from "../../../support/json-tree.ts";
@@ -50,6 +52,50 @@ describe("status checks", () => {
     const isDown = { kind: "status", of: "Interface", id: "a", state: "down" } as const;
     expect(await failures(isDown, {}, { a: {} })).toEqual(["interface a is unknown, expected down"]);
     expect(await failures(isDown, {}, { a: down })).toEqual([]);
+  });
+
+  it("take unit 0 for its port", async () => {
+    const isUp = { kind: "status", of: "Interface", id: "lo0.0", state: "up" } as const;
+    expect(await failures(isUp, {}, { lo0: up })).toEqual([]);
+    expect(await failures({ ...isUp, id: "lo0.10" }, {}, { lo0: up })).toHaveLength(1);
+  });
+
+  const instance = (fields: object, protocol: object, neighbor: object): object => {
+    const bgp = { neighbors: { neighbor: [{ "neighbor-address": "2001:db8::1", ...neighbor }] } };
+    const protocols = { protocol: [{ identifier: "BGP", name: "BGP", ...protocol, bgp }] };
+    return { "openconfig-network-instance:network-instances": { "network-instance": [{ ...fields, protocols }] } };
+  };
+
+  it.each([
+    ["DEFAULT_INSTANCE", "2001:db8::1", 0],
+    ["DEFAULT_INSTANCE", "2001:db8::1 vrf Base", 0],
+    ["L3VRF", "2001:db8::1", 1],
+  ])("find the default VRF by its type: %s, %s", async (type, id, count) => {
+    const state = instance({ name: "Base", state: { type } }, {}, { state: { "session-state": "ESTABLISHED" } });
+    const check = { kind: "status", of: "BGPPeer", id, state: "up" } as const;
+    expect(await checkFailures(check, device(state), [])).toHaveLength(count);
+  });
+
+  it("except the sessions of a disabled protocol, and take any spelling of an address", () => {
+    const config = (enabled: boolean): object => instance({ name: "default" }, { config: { enabled } }, {});
+    const except = ["2001:DB8:0::2@red", "10.* vrf default", "192.0.2.1 vrf default"];
+    const change = { ...model, before: jsonTree(schema, config(true)), after: jsonTree(schema, config(false)) };
+    expect(valueOf(planChecks([{ check: "bgp", except }], change))).toMatchObject([
+      { except: ["10.* vrf default", "192.0.2.1", "2001:db8::1", "2001:db8::2 vrf red"] },
+    ]);
+  });
+
+  it("count the members of a shut IOS-XE peer group as disabled", () => {
+    const neighbors = `list neighbor { key id; leaf id { type string; } container shutdown { presence ""; }
+      container peer-group { leaf peer-group-name { type string; } } }`;
+    const text = `module xe { namespace "urn:xe"; prefix x; container native { container router {
+      container bgp { ${neighbors} container peer-group { ${neighbors} } } } } }`;
+    const xe = valueOf(compileYang([{ name: "xe.yang", text }], { implement: "all", features: "all" }));
+    const bgp = {
+      neighbor: [{ id: "192.0.2.1", "peer-group": { "peer-group-name": "g" } }, { id: "192.0.2.2" }],
+      "peer-group": { neighbor: [{ id: "g", shutdown: {} }] },
+    };
+    expect(peerStatus.enabled(jsonTree(xe, { "xe:native": { router: { bgp } } }))).toEqual([{ name: "192.0.2.2" }]);
   });
 });
 
