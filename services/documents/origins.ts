@@ -40,7 +40,9 @@ export function withOrigins(
   return changes.map((change) => {
     const directory = directories.get(change.position.source);
     const recorded = services.get(change.name)?.details?.origin;
-    const origin = recorded !== undefined || isSubmitted(submission, directory) ? (directory ?? recorded) : undefined;
+    // A single file comes with its absolute directory, which does not say whether it has left a named origin.
+    const follows = isSubmitted(submission, directory) || recorded?.startsWith("/") === true;
+    const origin = follows ? (directory ?? recorded) : recorded;
     return origin === undefined ? change : { ...change, details: { ...change.details, origin } };
   });
 }

@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { readServiceFiles } from "../../../client/cli/changes/service-files.ts";
-import { prunedInstances } from "../../../services/documents/origins.ts";
+import { prunedInstances, withOrigins } from "../../../services/documents/origins.ts";
+import type { PutInstance } from "../../../services/ownership/propose.ts";
 import { at } from "../../support/ownership-network.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 
@@ -31,4 +32,17 @@ test.each([
   const { state } = new OwnershipStory().putOne("a", { path: at.vlan("1") });
   const services = [...state.services.values()].map((each) => ({ ...each, details: { origin } }));
   expect(prunedInstances({ files: [], directories: [directory], prune: true }, [], services)).toHaveLength(count);
+});
+
+test.each([
+  [undefined, undefined],
+  ["/net", "/checkout/edge"],
+  ["network/edge", "network/edge"],
+])("a put of one file changes the origin %s to %s", (origin, expected) => {
+  const { state } = new OwnershipStory().putOne("a", { path: at.vlan("1") });
+  const details = origin === undefined ? {} : { origin };
+  const services = new Map([...state.services].map(([name, each]) => [name, { ...each, details }]));
+  const change = { name: "a", position: { source: "a.yaml", line: 1, column: 1 } } as PutInstance;
+  const files = [{ name: "a.yaml", text: "", directory: "/checkout/edge" }];
+  expect(withOrigins({ files }, [change], services)[0]?.details?.origin).toBe(expected);
 });
