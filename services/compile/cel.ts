@@ -129,8 +129,22 @@ export function readCel(expression: string, names: KnownNames): CelProgram | Cel
     return {
       kind: error instanceof ParseError && /Exceeded/.test(error.message) ? "limit" : "syntax",
       message: firstLine(error),
+      ...syntaxHint(expression),
     };
   }
+}
+
+const SYNTAX_HINTS: readonly (readonly [RegExp, string])[] = [
+  [/\$\{/u, "the expression without ${..} around it"],
+  [/\b(?:and|or|not)\s/u, "&&, || and ! for and, or and not"],
+  [/(?<![=!<>])=(?!=)/u, "== to compare"],
+  [/[^\S \t\r\n]/u, "ordinary spaces; the expression has a no-break or other special space"],
+];
+
+function syntaxHint(expression: string): Pick<CelProblem, "expected"> {
+  const code = expression.replaceAll(/'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"/gu, "''");
+  const expected = SYNTAX_HINTS.find(([pattern]) => pattern.test(code))?.[1];
+  return expected === undefined ? {} : { expected };
 }
 
 const metering = environment.clone({ limits: { maxDepth: 1_000, maxAstNodes: 100_000 } });
