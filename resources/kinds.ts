@@ -3,7 +3,7 @@ import { interfaceKind } from "./kinds/interface.ts";
 import { vlanKind, vrfKind } from "./kinds/network.ts";
 import { dnsKind, ntpKind, syslogKind } from "./kinds/system.ts";
 
-/** The vendor-neutral kinds in compile order: a kind may refer to those before it. */
+/** The vendor-neutral kinds in compile order. A resource that needs one of a later kind is mapped again after it. */
 export const CORE_KINDS = {
   VRF: vrfKind,
   VLAN: vlanKind,

@@ -41,21 +41,30 @@ function mapInOrder(
   for (const yields of replaced.values()) view.add(yields);
   const rank = ({ rule }: ExpandedResource): number => KIND_ORDER.indexOf(rule.kind);
   const results: Result<MappedResource>[] = [];
-  for (const resource of [...resources].sort((a, b) => rank(a) - rank(b) || compareText(a.service, b.service))) {
-    const result = resourceYields(resource, view, context);
-    results.push(result);
-    if (result.kind === "error") continue;
-    view.add(result.value.yields);
-    if (context.target.budget?.takeItem(result.value.yields.length) === false)
-      return failure([
-        ruleProblem(
-          "rule-limit",
-          `the submission yields more items than ${String(SERVICE_LIMITS.submissionItems)}`,
-          resource.rule.position,
-        ),
-      ]);
+  let open = [...resources].sort((a, b) => rank(a) - rank(b) || compareText(a.service, b.service));
+  // A resource whose precondition fails is deferred for as long as others make progress.
+  for (let isLastPass = false; open.length > 0; ) {
+    const deferred: ExpandedResource[] = [];
+    for (const resource of open) {
+      const result = resourceYields(resource, view, context);
+      if (!isLastPass && result.kind === "ok" && result.value.preconditions.length > 0) {
+        deferred.push(resource);
+        continue;
+      }
+      results.push(result);
+      if (result.kind === "error") continue;
+      view.add(result.value.yields);
+      if (context.target.budget?.takeItem(result.value.yields.length) === false) return tooManyItems(resource);
+    }
+    isLastPass = deferred.length === open.length;
+    open = deferred;
   }
   return allOk(results);
+}
+
+function tooManyItems({ rule }: ExpandedResource): Result<never> {
+  const message = `the submission yields more items than ${String(SERVICE_LIMITS.submissionItems)}`;
+  return failure([ruleProblem("rule-limit", message, rule.position)]);
 }
 
 /** One yield for each node. An instance need not depend on what it owns; differing values stay, to be reported as a conflict. */

@@ -9,6 +9,8 @@ import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 
 type Issue = z.core.$ZodIssue;
 
+const NUMBER_HINT = "a number, not a string: remove the quotes, or use one expression such as ${int(..)}";
+
 /** Errors: `document-field`, one for each field. */
 export function readSpec(schema: z.ZodType, spec: PositionedValue): Result<unknown> {
   const parsed = schema.safeParse(roundedData(spec), PLAIN_MESSAGES);
@@ -43,7 +45,7 @@ function diagnosticsOf(schema: z.ZodType, spec: PositionedValue, issues: readonl
     // A misspelt required field is one mistake.
     if (hasUnknown && isMissing(issue)) return [];
     const message = isMissing(issue) ? "required field is missing" : issue.message;
-    const expected = fieldHint(message);
+    const expected = isNumberAsText(issue, spec) ? NUMBER_HINT : fieldHint(message);
     return [
       {
         ...specError("document-field", path, positionAt(spec, path), message),
@@ -51,6 +53,12 @@ function diagnosticsOf(schema: z.ZodType, spec: PositionedValue, issues: readonl
       },
     ];
   });
+}
+
+function isNumberAsText(issue: Issue, spec: PositionedValue): boolean {
+  const given = valueAt(spec, pathOf(issue));
+  const isDigits = given?.kind === "scalar" && typeof given.value === "string" && /^\d+$/u.test(given.value);
+  return isDigits && issue.code === "invalid_type" && issue.expected === "number";
 }
 
 function pathOf({ path }: Issue): FieldPath {

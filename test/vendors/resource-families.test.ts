@@ -16,7 +16,7 @@ const eos = {
   // 4.28 also compares an enumeration with a prefixed name.
   moduleFaults: [families["arista-eos"].dialectMusts, /interface-mode = 'oc-vlan-types:/u],
   yanglint: "getconfig",
-  yanglintModules: new RegExp(`${RESOURCE_MODULES.openconfig.source}|^arista-(?:intf|netinst)-augments$`, "u"),
+  yanglintModules: new RegExp(`${RESOURCE_MODULES.openconfig.source}|^arista-(?:intf|netinst|bgp)-augments$`, "u"),
   yanglintLacks: ["DNS", "Syslog"],
 } as const;
 const srlinux = {
@@ -26,16 +26,15 @@ const srlinux = {
 } as const;
 /** yanglint refuses deprecated nodes inside obsolete ones. */
 const iosxe = { family: "iosxe", yanglint: "cannot-load" } as const;
-const noTargets = ["VRF.importTarget", "VRF.exportTarget"];
 
 const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = [
   {
     ...eos,
     title: "eos-4.28",
     paths: ["aristanetworks/yang/EOS-4.28.0F", ...ietfModules],
-    lacks: [...noTargets, "NTP.vrf", "NTP.sourceAddress", "Syslog.vrf", "Syslog.sourceAddress", "Syslog.severity"],
+    lacks: ["NTP.vrf", "NTP.sourceAddress", "Syslog.vrf", "Syslog.sourceAddress", "Syslog.severity"],
   },
-  { ...eos, title: "eos-4.33", paths: ["aristanetworks/yang/EOS-4.33.1F", ...ietfModules], lacks: noTargets },
+  { ...eos, title: "eos-4.33", paths: ["aristanetworks/yang/EOS-4.33.1F", ...ietfModules] },
   { title: "iosxe-16.12", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/16121"] },
   { title: "iosxe-17.15", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/17151"] },
   {

@@ -8,7 +8,7 @@ import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
 
 export const iosxe: ModelFamily = {
   name: "iosxe",
-  version: 1,
+  version: 2,
   recognises: ({ module }) => module === "Cisco-IOS-XE-native",
   kinds: {
     VRF: vrfCapability,

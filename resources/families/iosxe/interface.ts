@@ -12,7 +12,8 @@ const SWITCHPORT = "switchport-conf/switchport";
 export const interfaceCapability: Capability<InterfaceSpec> = {
   ensure(request) {
     const { root, spec } = request;
-    const [type, number] = typeAndNumber(spec.name);
+    const { port: portName, unit } = splitName(spec.name);
+    const [type, number] = typeAndNumber(unit === 0 ? portName : spec.name);
     const interfaces = native(root).at("interface").for("name");
     if (type === "" || !interfaces.supports(type)) {
       root.refuse(
@@ -23,7 +24,6 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       return;
     }
     const port = interfaces.at(type, number).share();
-    const { unit } = splitName(spec.name);
     const isPort = unit === 0 && /Ethernet$|GigE$|^Port-channel$/u.test(type);
     port.set("description", spec.description, "description");
     port.toggle("shutdown", !spec.enabled, "enabled");

@@ -21,10 +21,7 @@ export const bgpCapability: Capability<BgpSpec> = {
   ensure(request) {
     const { spec } = request;
     const instance = networkInstance(request, spec.vrf).for("");
-    const global = sharedEntry(instance, "protocols/protocol", {
-      identifier: "BGP",
-      name: bgpName(instance, request),
-    }).at("bgp/global");
+    const global = bgpGlobal(instance, request);
     global.for("asn").share("config/as", spec.asn);
     if (spec.routerId !== undefined) global.for("routerId").share("config/router-id", spec.routerId);
     if (spec.maximumPaths !== undefined)
@@ -91,7 +88,12 @@ function setSession(peer: ConfigNode, spec: PeerSpec): void {
     peer.set("route-reflector/config/route-reflector-client", true, "routeReflectorClient");
 }
 
-function bgpName(instance: ConfigNode, { providerConfig }: ResourceRequest<unknown>): string {
+export function bgpGlobal(instance: ConfigNode, request: ResourceRequest<unknown>): ConfigNode {
+  const keys = { identifier: "BGP", name: bgpName(instance, request) };
+  return sharedEntry(instance, "protocols/protocol", keys).at("bgp/global");
+}
+
+export function bgpName(instance: ConfigNode, { providerConfig }: ResourceRequest<unknown>): string {
   return configSchema.parse(providerConfig).bgpName ?? protocolName(instance, "BGP");
 }
 

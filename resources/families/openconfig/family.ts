@@ -2,8 +2,9 @@ import type { ModelFamily } from "../../family.ts";
 import { bgpCapability, peerCapability } from "./bgp.ts";
 import { configSchema } from "./config.ts";
 import { interfaceCapability } from "./interface.ts";
-import { vlanCapability, vrfCapability } from "./network.ts";
+import { vlanCapability } from "./network.ts";
 import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
+import { vrfCapability } from "./vrf.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",

@@ -43,9 +43,14 @@ function setMtu(port: ConfigNode, spec: InterfaceSpec): void {
   if (spec.mtu === undefined) return;
   const { unit } = splitName(spec.name);
   const type = ianaTypeOf(port.key);
-  if (type === "softwareLoopback") port.refuse("UnsupportedField", "mtu", "an SR Linux loopback has no MTU");
+  if (type === "softwareLoopback") {
+    port.refuse("UnsupportedField", "mtu", "an SR Linux loopback has no MTU");
+    return;
+  }
   const hasPortMtu = unit === 0 && type !== "l3ipvlan";
-  if (hasPortMtu) port.set("mtu", frameSize(spec), "mtu");
+  // The IP MTU can be lower than the smallest MTU of a port.
+  const isIpOnly = isRouted(spec) && spec.mtu < 1500 && !port.supports("mtu", frameSize(spec));
+  if (hasPortMtu && !isIpOnly) port.set("mtu", frameSize(spec), "mtu");
   if (!hasPortMtu || isRouted(spec)) port.at("subinterface", unit).set("ip-mtu", spec.mtu, "mtu");
 }
 

@@ -15,7 +15,7 @@ import { diagnosticsOf, valueOf } from "../results.ts";
 import { missingYanglintProgram } from "../yanglint.ts";
 import { ResourceLab, resource } from "./lab.ts";
 import { type ModuleSet, compileSet, yanglintErrors } from "./module-set.ts";
-import { type FamilyName, type Sample, VENDOR_SETTINGS, policyService, samplesFor } from "./samples.ts";
+import { type FamilyName, NAMING, type Sample, VENDOR_SETTINGS, policyService, samplesFor } from "./samples.ts";
 
 export interface FamilyCase extends ModuleSet {
   /** Also names the golden file. */
@@ -99,6 +99,16 @@ export function familySuite(set: FamilyCase): void {
       expect(lab.text()).toBe(before);
     },
   );
+
+  if (family !== "ietf")
+    test("unit 0 is the port itself, and a routed port takes a small MTU", async () => {
+      const port = `${NAMING[family].port}1`;
+      const textOf = async (name: string): Promise<string> =>
+        (await labWith([resource("Interface", "port", { name, mtu: 1400, ipv4: ["10.0.0.1/24"] })])).text();
+      const text = await textOf(port);
+      expect(text).toMatch(/mtu 14(?:00|14)/u);
+      expect(await textOf(`${port}.0`)).toBe(text);
+    });
 
   test("each vendor setting has an effect", async () => {
     const documents = documentsOf(samples.filter(({ name }) => name !== "internal"));

@@ -46,6 +46,17 @@ export function samplesFor(family: FamilyName): Sample[] {
   const source = { vrf: "red", sourceAddress: "10.3.0.1" };
   const samples: [kind: string, name: string, spec: Sample["spec"]][] = [
     [
+      "BGP",
+      "bgp",
+      {
+        asn: 65001,
+        routerId: "10.0.0.1",
+        addressFamilies: both,
+        maximumPaths: 4,
+        redistribute: ["connected", "static"],
+      },
+    ],
+    [
       "VRF",
       "red",
       {
@@ -79,17 +90,6 @@ export function samplesFor(family: FamilyName): Sample[] {
     ["Interface", "access", { name: `${port}3`, enabled: false, switchport: { mode: "access", vlan: 10 } }],
     ["Interface", "trunk", { name: `${port}4`, switchport: { mode: "trunk", vlans: [12, 10], nativeVlan: 11 } }],
     ["Interface", "svi", { name: svi, ipv4: ["10.4.0.1/24"] }],
-    [
-      "BGP",
-      "bgp",
-      {
-        asn: 65001,
-        routerId: "10.0.0.1",
-        addressFamilies: both,
-        maximumPaths: 4,
-        redistribute: ["connected", "static"],
-      },
-    ],
     ["BGP", "bgp-red", { asn: 65001, routerId: "10.3.0.1", vrf: "red", redistribute: ["connected"] }],
     [
       "BGPPeer",

@@ -41,6 +41,11 @@ describe("one error with its location", () => {
   });
 });
 
+test.each(['"65001"', "6500${1}"])("the number %s is a string, and the error says so", async (asn) => {
+  const errors = diagnosticsOf(await new ResourceLab(schema).compile(written("BGP", `asn: ${asn}`)));
+  expect(errors.map(({ expected }) => expected)).toEqual([expect.stringContaining("not a string")]);
+});
+
 test("a resource's vendor document overrides the device's, field by field", async () => {
   const lab = new ResourceLab(schema, { providerConfigRef: "site" });
   const config = (name: string, spec: object): object => ({ kind: "providerConfig", name, family: "openconfig", spec });
@@ -75,6 +80,26 @@ test("an instance that waits keeps what it had, and others that need it wait too
     "BGP 1: VRF red is not configured",
     "BGPPeer 10.0.0.2: BGP is not configured",
   ]);
+  expect(lab.text()).toBe(before);
+});
+
+test("route targets below BGP wait for the AS number, which the same submission may supply", async () => {
+  const targets = ["ipv4", "ipv6"].map((each) => `container vpn-${each} { leaf-list import-target { type string; } }`);
+  const modules = SMALL_MODULES.map(({ name, text }) => ({
+    name,
+    text: text.replace("container global {", `$& ${targets.join(" ")}`),
+  }));
+  const lab = new ResourceLab(valueOf(compileYang(modules, { implement: "all", features: "all" })));
+  const vrf = resource("VRF", "red", { name: "red", importTarget: "1:2" });
+  expect((await lab.put([vrf])).flatMap(waitingConditions)).toMatchObject([
+    { path: "spec.importTarget", message: "VRF red: BGP is not configured" },
+  ]);
+  const port = resource("Interface", "port", { name: "eth0", vrf: "red" });
+  expect((await lab.put([vrf, port, resource("BGP", "bgp", { asn: 7 })])).flatMap(waitingConditions)).toEqual([]);
+  expect(lab.text()).toMatch(/instance red.*as 7\s+vpn-ipv4 import-target 1:2\s+vpn-ipv6 import-target 1:2/su);
+  await lab.put([resource("BGP", "bgp-red", { asn: 7, vrf: "red" })]);
+  const before = lab.text();
+  await lab.put([vrf]);
   expect(lab.text()).toBe(before);
 });
 
