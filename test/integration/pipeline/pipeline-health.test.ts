@@ -100,11 +100,11 @@ it("rolls a change that drops a BGP session back on every device, of every proto
   );
 });
 
-it("checks and shows the status of a declared resource", async () => {
+it("checks and shows the status of a declared resource, which names its port by unit 0", async () => {
   const [device] = await routers("port", [TWO_PHASE]);
-  const text = "{kind: Interface, name: uplink, targets: [port1], spec: {name: eth0, description: uplink}}";
+  const text = "{kind: Interface, name: uplink, targets: [port1], spec: {name: eth0.0, description: uplink}}";
   const plan = await site.put(text, { checks: [{ check: "resources" }] });
-  expect((await site.section(plan, "port1")).checks).toMatchObject([{ id: "eth0", state: "up", service: "uplink" }]);
+  expect((await site.section(plan, "port1")).checks).toMatchObject([{ id: "eth0.0", state: "up", service: "uplink" }]);
   expect((await site.apply(plan)).state).toBe("applied");
   device?.edit(portXml("<config><enabled>false</enabled></config>"));
   const { code, out } = await tenure("resource", "status", "--service", "uplink");
