@@ -52,6 +52,12 @@ export interface DevServer {
 const host = "127.0.0.1";
 const namespace = "default";
 
+/** Saves forwarding between partitions. Not for a data file, whose other partitions may still hold tasks. */
+const ONE_PARTITION: readonly string[] = ["Read", "Write"].flatMap((side) => [
+  "--dynamic-config-value",
+  `matching.numTaskqueue${side}Partitions=1`,
+]);
+
 /**
  * Starts a server and returns when it answers, the namespace `default` exists and all search attributes are registered.
  *
@@ -100,7 +106,7 @@ async function tryStart(options: StartDevServerOptions, claim: DataClaim | undef
     ...(await optionalFlags(options.program)),
     ...["--log-level", "warn", "--namespace", namespace],
     ...attributes.flatMap(([name, type]) => ["--search-attribute", `${name}=${type}`]),
-    ...(options.storage.kind === "file" ? ["--db-filename", options.storage.path] : []),
+    ...(options.storage.kind === "file" ? ["--db-filename", options.storage.path] : ONE_PARTITION),
   ];
   const child = await startTiedProcess(
     options.program,
