@@ -5,9 +5,16 @@ import { scoped } from "../../contract/temporal-scope.ts";
 import { workflowBundlePath } from "../workflow-bundle-path.ts";
 import type { RoleContext } from "./role-context.ts";
 
+/**
+ * The SDK interrupts workflow code after 5 s of elapsed time, and Node aborts if that happens inside a promise callback.
+ * A starved machine takes that long for one page of a rollout. The option is missing from the SDK's public types.
+ */
+export const UNDER_LOAD = { isolateExecutionTimeout: "2m" } as const;
+
 export function workflowWorker({ base }: RoleContext, scope: string): Promise<Worker> {
   return Worker.create({
     ...base,
+    ...UNDER_LOAD,
     taskQueue: scoped(scope, TaskQueue.workflows),
     workflowBundle: { codePath: workflowBundlePath },
     // After a crash the next worker takes over within seconds instead of ten.
