@@ -181,7 +181,10 @@ async function assemble(
   const waitForPlan: World["waitForPlan"] = (plan, { states = FINAL_PLAN_STATES } = {}) =>
     eventually(`plan ${plan} in state ${[...states].join("|")}`, async () => {
       const detail = await api.get<PlanDetail>(`/plans/${plan}`);
-      return states.has(detail.state) ? detail : undefined;
+      if (states.has(detail.state)) return detail;
+      // Returns when the state changes. Polling a plan costs more than applying it.
+      await api.get(`/plans/${plan}/progress`, { after: detail.state, wait: 5 });
+      return undefined;
     });
 
   return {
