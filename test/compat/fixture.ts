@@ -21,7 +21,7 @@ export function packFixture(folder: string, release: string): void {
   const database = join(folder, "data", "temporal", "temporal.db");
   const placeholder = "/fixture".padEnd(folder.length, "-");
   writeFileSync(database, readFileSync(database, "latin1").replaceAll(folder, placeholder), "latin1");
-  const omitted = ["secret-keys", "api.json", "owner.json"].map((name) => `--exclude=${name}`);
+  const omitted = ["secret-keys", "signing-key", "api.json", "owner.json"].map((name) => `--exclude=${name}`);
   mkdirSync(join(RELEASES, release), { recursive: true });
   execFileSync("tar", [
     "-czf",
