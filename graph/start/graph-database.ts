@@ -37,6 +37,11 @@ export type GraphEvent =
   /** About to fold a write-ahead log of so many bytes. */
   | { readonly kind: "checkpoint"; readonly bytes: number };
 
+/** False for a checkpoint, and for building the empty graph of a new data directory. */
+export function isRepair(event: GraphEvent): boolean {
+  return event.kind === "rebuilt" ? event.records > 0 : event.kind !== "checkpoint";
+}
+
 export interface GraphDatabase {
   /** Reads of one call see one state; waits while the graph is being rebuilt. */
   readonly read: Run;

@@ -14,6 +14,7 @@ import { scoped } from "../../contract/temporal-scope.ts";
 import { openRequestSigner, withSignatures } from "../../graph/access/request-signer.ts";
 import { hasUsers } from "../../graph/access/user-directory.ts";
 import type { FileOperations } from "../../graph/files.ts";
+import { isRepair } from "../../graph/start/graph-database.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { readKeyRing } from "../../runtime/secret-keys.ts";
@@ -135,7 +136,8 @@ async function openOwnedStore(
     ...(files === undefined ? {} : { files }),
     checkBasis,
     report: (event) => {
-      logger.warn({ event }, "the graph was repaired");
+      if (isRepair(event)) logger.warn({ event }, "the graph was repaired");
+      else logger.debug({ event }, "graph maintenance");
     },
     standstill: endAtStandstill((message) => {
       logger.fatal(message);

@@ -6,7 +6,7 @@ import { openDocumentStore } from "../../../graph/documents/document-store.ts";
 import { realFiles } from "../../../graph/files.ts";
 import { openJournal } from "../../../graph/journal/journal.ts";
 import { createReads } from "../../../graph/reads.ts";
-import { type GraphEvent, openGraphDatabase } from "../../../graph/start/graph-database.ts";
+import { type GraphEvent, isRepair, openGraphDatabase } from "../../../graph/start/graph-database.ts";
 import { type GraphStore, type StoreOptions, openStore } from "../../../graph/store.ts";
 import {
   PLAN_DOCUMENTS,
@@ -276,6 +276,7 @@ test("a checkpoint in the middle of work changes nothing that is told, and folds
   for (const value of ["1", "2", "3"]) await store.commitRevision(commit(importBody("d1", { eth0: value }), value));
   const told = await wholeState(store);
   expect(events.filter((event) => event.kind === "checkpoint")).toHaveLength(4);
+  expect(events.filter(isRepair)).toEqual([]);
   expect(existsSync(join(store.paths.graph, "graph.lbug.before"))).toBe(false);
   await store.close();
   expect(await tellsTheSame(folder, told)).toEqual([]);
