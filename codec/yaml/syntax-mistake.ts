@@ -25,6 +25,9 @@ export function syntaxMistake(text: string, document: Document.Parsed): SyntaxMi
   const error = document.errors.find(({ code }) => code !== "DUPLICATE_KEY" && code !== "TAB_AS_INDENT");
   const at = error?.pos[0] ?? oddKey(document);
   if (at === undefined) return undefined;
+  const fence = text.search(/^```/mu);
+  if (fence >= 0)
+    return { offset: fence, message: "a Markdown code fence is not YAML", expected: "the file without the ``` lines" };
   const start = text.slice(0, at).lastIndexOf("\n") + 1;
   const [line = "", next = ""] = text.slice(start).split("\n", 2);
   const space = oddSpace(line, start) ?? oddSpace(next, start + line.length + 1);

@@ -87,6 +87,7 @@ parameters: {up: true, host: h}
     ["host: h", "host: 100", "quotes"],
     ["kind: ", "kind:\u00a0", "U+00A0"],
     ["version", "\u200bversion", "U+200B"],
+    ["kind: ", "```yaml\nkind: ", "Markdown code fence"],
   ])("%s written as %s", (right, wrong, remedy) => {
     const result = new OwnershipStory().proposeText("t.yaml", text.replace(right, wrong));
     expect(result.kind === "error" && result.diagnostics.map(formatDiagnostic)).toEqual([
