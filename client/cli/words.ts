@@ -27,7 +27,8 @@ export function itemText(item: Item | undefined): string {
 }
 
 export function valueText(value: Value | undefined): string {
-  return value === undefined ? "present" : displayValue(value);
+  if (value === undefined || (value.kind === "plain" && value.type === "empty")) return "present";
+  return displayValue(value) || '""';
 }
 
 export function setByText(setter: Setter | undefined): string {

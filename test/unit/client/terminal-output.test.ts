@@ -9,6 +9,7 @@ import { CliError } from "../../../client/cli-error.ts";
 import { outcomeLines } from "../../../client/cli/plan-text.ts";
 import { reportError } from "../../../client/cli/session.ts";
 import { table } from "../../../client/cli/table.ts";
+import { valueText } from "../../../client/cli/words.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 
 test("case 162: one long value does not widen a table", () => {
@@ -88,4 +89,9 @@ test("the completion script runs in bash", async () => {
   const script = `${out} COMP_WORDS=(tenure plan re); COMP_CWORD=2; _tenure "$0"; echo "\${COMPREPLY[*]}"`;
   const launcher = fileURLToPath(new URL("../../../bin/tenure", import.meta.url));
   expect(execFileSync("bash", ["-c", script, launcher], { encoding: "utf8" })).toBe("retry refresh revert reject\n");
+});
+
+test("an empty string and a leaf of type empty are visible", () => {
+  expect(valueText({ kind: "plain", type: "string", text: "" })).toBe('""');
+  expect(valueText({ kind: "plain", type: "empty", text: "" })).toBe("present");
 });
