@@ -42,7 +42,7 @@ export async function progressOf({ store, temporal }: ApiContext, view: PlanView
   return {
     plan,
     state: view.state,
-    waitingFor: (await planLockWait(store, plan)) ?? (rollout ?? progress)?.waitingFor,
+    waitingFor: (await planLockWait(store, plan)) ?? (rollout ?? progress ?? storedWait(view))?.waitingFor,
     counts: rollout?.counts,
     devices: named.map(({ device, name, phase, outcome }) => ({
       ...{ device, name, phase },
@@ -50,6 +50,11 @@ export async function progressOf({ store, temporal }: ApiContext, view: PlanView
     })),
     retrying: [...asked, ...steps],
   };
+}
+
+/** For a workflow that does not answer in time, as after a restart. */
+function storedWait({ state, plan }: PlanView): Pick<PlanProgress, "waitingFor"> | undefined {
+  return state === PlanState.waiting ? { waitingFor: `approval of digest ${plan.digest}` } : undefined;
 }
 
 /** What a plan that is being applied waits for, in one line. */

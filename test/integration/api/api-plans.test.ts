@@ -389,8 +389,9 @@ describe("reading", () => {
   test("progress names the devices of the running transactions, and is empty when nobody answers", async () => {
     const api = await openTestApi();
     await waitingPlan(api);
-    await moveTo(api, States.applying);
     const progress = async () => (await api.get(`/v1/plans/${PLAN}/progress`)).body;
+    expect(await progress()).toMatchObject({ waitingFor: expect.stringMatching(/^approval of digest \w{64}$/u) });
+    await moveTo(api, States.applying);
     expect(await progress()).toEqual({ plan: PLAN, state: "applying", devices: [], retrying: [] });
     api.temporal.queries.set(`plan/${PLAN}`, {
       plan: PLAN,
