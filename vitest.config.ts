@@ -21,6 +21,14 @@ const OWN_PROCESS = [
   "test/replay/*.test.ts",
 ];
 
+const MALLOC_TUNING = [
+  "hugetlb=1",
+  `trim_threshold=${2 ** 30}`,
+  `mmap_threshold=${2 ** 25}`,
+  `top_pad=${2 ** 26}`,
+  "tcache_count=2000",
+];
+
 function project(
   name: string,
   folders: readonly string[],
@@ -41,6 +49,8 @@ export default defineConfig({
       TENURE_CACHE_DIR: join(import.meta.dirname, ".cache", "tenure"),
       // Temporal is a Go program: more memory for less CPU.
       GOGC: "400",
+      // Each database that a test opens allocates much memory. Keeping it in the process saves the page faults.
+      GLIBC_TUNABLES: MALLOC_TUNING.map((setting) => `glibc.malloc.${setting}`).join(":"),
       // Tests connect only to loopback, and Node parses this file at every start.
       NODE_EXTRA_CA_CERTS: "",
     },
