@@ -25,7 +25,7 @@ export function stringReader(type: StringType): ValueReader {
   const unlimited = type.lengths.length === 0;
 
   return (text) => {
-    const plain = !NOT_PLAIN.test(text);
+    const plain = text.search(NOT_PLAIN) < 0;
     const forbidden = plain ? undefined : FORBIDDEN.exec(text)?.[0];
     if (forbidden !== undefined) return forbiddenCharacter(forbidden);
     const length = unlimited
