@@ -21,6 +21,11 @@ const OWN_PROCESS = [
   "test/replay/*.test.ts",
 ];
 
+/** The crash tests that `npm test` runs. It also kills workers during an apply, in `test/faults`. */
+const SHORT_CRASH_TESTS = ["graph-kill", "graph-system-calls", "up-restarts-worker"].map(
+  (name) => `test/crash/${name}.test.ts`,
+);
+
 const MALLOC_TUNING = [
   "hugetlb=1",
   `trim_threshold=${2 ** 30}`,
@@ -67,7 +72,8 @@ export default defineConfig({
       project("vendors", ["vendors"], shared),
       project("faults", ["faults"], { ...withWorkflows, maxConcurrency: 1000 }),
       project("peers", ["peers"], shared),
-      project("crash", ["crash"], withWorkflows),
+      project("crash", [], { ...withWorkflows, include: SHORT_CRASH_TESTS }),
+      project("crash-campaign", ["crash"], { ...withWorkflows, exclude: SHORT_CRASH_TESTS }),
       project("site", ["site"]),
       project("broken", ["broken"]),
     ],

@@ -32,7 +32,7 @@ const kinds = {
   compat: { projects: ["compat"], needs: ["temporal"] },
   vendors: { projects: ["vendors"], needs: ["temporal"] },
   faults: { projects: ["faults"], needs: ["temporal"], env: { TENURE_FAULTS: "all" } },
-  crash: { projects: ["crash"], needs: ["temporal"], env: { TENURE_CRASH_POINTS: "all" } },
+  crash: { projects: ["crash", "crash-campaign"], needs: ["temporal"], env: { TENURE_CRASH_POINTS: "all" } },
 };
 
 /** Separates our options, which reach the tests as environment variables, from vitest's arguments. */

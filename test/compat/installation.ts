@@ -28,6 +28,8 @@ export class Installation {
       TENURE_HOME: home,
       TENURE_ACTOR: "operator",
       TENURE_SSH_CONFIG: "none",
+      GLIBC_TUNABLES: process.env["GLIBC_TUNABLES"],
+      GOGC: process.env["GOGC"],
     };
     if (process.env["TEMPORAL_CLI"] !== undefined) this.#env["TEMPORAL_CLI"] = process.env["TEMPORAL_CLI"];
   }

@@ -17,6 +17,15 @@ interface Recorded {
   readonly fields?: readonly string[];
 }
 
+const tenure = new Installation(ROOT, "unused");
+let commands: readonly string[];
+let routes: readonly string[];
+
+beforeAll(async () => {
+  commands = await commandLines(tenure);
+  routes = await routeLines(tenure);
+});
+
 describe.each(readdirSync(RELEASES))("release %s", (release) => {
   const lines = (file: string): string[] =>
     readFileSync(join(RELEASES, release, file), "utf8")
@@ -25,14 +34,13 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
   const recorded = (part: string): Recorded[] =>
     lines(`${part}.jsonl`).map((line, index) => ({ ...JSON.parse(line), index }));
   const steps = (part: string): string[] => recorded(part).map(({ step }) => step);
-  const tenure = new Installation(ROOT, "unused");
 
-  test("every command, flag and choice still exists", async () => {
-    expect(missingFrom(await commandLines(tenure), lines("commands.txt"))).toEqual([]);
+  test("every command, flag and choice still exists", () => {
+    expect(missingFrom(commands, lines("commands.txt"))).toEqual([]);
   });
 
-  test("every /v1 route still exists", async () => {
-    expect(missingFrom(await routeLines(tenure), lines("routes.txt"))).toEqual([]);
+  test("every /v1 route still exists", () => {
+    expect(missingFrom(routes, lines("routes.txt"))).toEqual([]);
   });
 
   describe("after an upgrade", () => {

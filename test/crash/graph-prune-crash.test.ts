@@ -1,8 +1,8 @@
 /** A prune that dies at any step: the next start finds all that was there, or finishes what was decided. */
 import { cpSync, rmSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { GraphStore } from "../../../graph/store.ts";
-import { testFolder } from "../../support/graph-bodies.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { testFolder } from "../support/graph-bodies.ts";
 import {
   ageDocuments,
   dayStart,
@@ -12,8 +12,8 @@ import {
   segmentsOf,
   tellsFrom,
   testClock,
-} from "../../support/graph-aged-store.ts";
-import { dyingFiles } from "../../support/graph-dying-files.ts";
+} from "../support/graph-aged-store.ts";
+import { dyingFiles } from "../support/graph-dying-files.ts";
 
 const DAY = 200;
 const clockOfDay = () => {
