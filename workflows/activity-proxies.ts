@@ -44,7 +44,7 @@ const control: ActivityOptions = {
   },
 };
 
-const deviceRead: ActivityOptions = {
+export const deviceRead: ActivityOptions = {
   heartbeatTimeout: "10 seconds",
   retry: {
     initialInterval: "1 second",
@@ -93,9 +93,10 @@ export function waitForLocks(summary: string): Pick<LockActivities, "acquireLock
 }
 
 /** Device reads, named in Temporal's UI by what they do and to whom. No two of one name may run at once in a workflow. */
-export function readFrom(summary: string, device: Timed = {}): DeviceActivities {
+export function readFrom(summary: string, device: Timed = {}, options: ActivityOptions = {}): DeviceActivities {
   return proxyActivities<DeviceActivities>({
     ...deviceRead,
+    ...options,
     ...routeTo(TaskQueue.devices, device),
     startToCloseTimeout: timeFor(5, [device]),
     summary,

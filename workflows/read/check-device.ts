@@ -6,6 +6,7 @@ import { failureWords } from "../failure-words.ts";
 import { recordAnswered, recordSilent } from "../record-reach.ts";
 import { withLocks } from "../with-locks.ts";
 import type { DriftJob } from "../../contract/workflows/fleet.ts";
+import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";
 
 /**
  * Under the device's lock, since a read that overlaps an apply would show a provisional state: it comes before the
@@ -25,21 +26,21 @@ export function checkDevice(input: DriftJob, device: string): Promise<DriftOutco
   });
 }
 
-async function checkOne({ isWatch }: DriftJob, device: string): Promise<DriftOutcome> {
+async function checkOne(job: DriftJob, device: string, pace: Pace = "normal"): Promise<DriftOutcome> {
   try {
     const target = await graph.planTarget({ device, proposal: undefined });
     let outcome: DriftOutcome;
     let observation: string | undefined;
     try {
-      ({ observation, ...outcome } = await readFrom(`drift of ${target.device.name}`, target.device).checkDriftOf({
-        target,
-      }));
+      const reads = readFrom(`drift of ${target.device.name}`, target.device, PACE_OPTIONS[pace]);
+      ({ observation, ...outcome } = await reads.checkDriftOf({ target }));
     } catch (error) {
+      if (needsSlowPace(pace, error)) return await checkOne(job, device, "slow");
       const words = await recordSilent(device, error);
       return { kind: "failed", device, code: words.type, message: words.message };
     }
     await recordAnswered(device);
-    if (isWatch && outcome.kind === "drift" && (await watchControl.deferIfApplying({ device })))
+    if (job.isWatch && outcome.kind === "drift" && (await watchControl.deferIfApplying({ device })))
       return {
         kind: "failed",
         device,

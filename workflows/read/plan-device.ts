@@ -6,19 +6,19 @@ import type { PlanJob } from "../../contract/workflows/fleet.ts";
 import { graph, readFrom } from "../activity-proxies.ts";
 import { failureWords } from "../failure-words.ts";
 import { recordSilent } from "../record-reach.ts";
+import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";
 
 /** Throws if the request is refused, or if the plan is all-or-nothing and the device cannot be read. */
-export async function planDevice(
-  { proposal, direction, options, paths, decisionMs }: PlanJob,
-  device: string,
-): Promise<PlannedDevice> {
+export async function planDevice(job: PlanJob, device: string, pace: Pace = "normal"): Promise<PlannedDevice> {
+  const { proposal, direction, options, paths, decisionMs } = job;
   const target = await graph.planTarget({ device, proposal, options });
   const { name } = target.device;
   try {
     const request = { target, direction, options, paths, decisionMs };
-    const section = await readFrom(`plan ${name}`, target.device).planDevice(request);
+    const section = await readFrom(`plan ${name}`, target.device, PACE_OPTIONS[pace]).planDevice(request);
     return { ...section, device, name };
   } catch (error) {
+    if (needsSlowPace(pace, error)) return planDevice(job, device, "slow");
     const failure = failureWords(error);
     // An invalid path says nothing about the device's reachability.
     const words = failure.type === FailureType.refused ? failure : await recordSilent(device, error);

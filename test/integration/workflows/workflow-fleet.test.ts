@@ -1,4 +1,5 @@
 /** Merged activities, pages and rollouts on a real Temporal server, with fake devices. */
+import { Context } from "@temporalio/activity";
 import type { WorkflowHandle } from "@temporalio/client";
 import { ApplicationFailure } from "@temporalio/common";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -13,7 +14,7 @@ import type {
 import type { DriftOutcome, ListedOutcomes } from "../../../contract/workflows/observation.ts";
 import { loadList, storeList } from "../../../graph/documents/stored-list.ts";
 import { eventually } from "../../support/eventually.ts";
-import { WorkflowEnvironment, gate, transactionInput } from "../../support/workflow-environment.ts";
+import { WorkflowEnvironment, gate, planInput, transactionInput } from "../../support/workflow-environment.ts";
 import { deviceIds, scheduleOf } from "../../support/workflow-fleet.ts";
 import type { World } from "../../support/workflow-world.ts";
 
@@ -95,6 +96,24 @@ test("case 149: a drift check continues as new, keeps the order, and retries onl
   const runs = await activitiesOf("read/drift/pages");
   expect(runs).toHaveLength(2);
   expect(runs.flat().length).toBeLessThan(ids.length / 2);
+});
+
+test("a comparison that misses its heartbeat is repeated with a longer time-out", async () => {
+  const blocked = gate();
+  const timeouts: (number | undefined)[] = [];
+  for (const step of ["drift", "plan"] as const) {
+    const device = world.device(`slow-${step}-r1`);
+    device.next(step, () => blocked.opened);
+    device.next(step, (proceed) => {
+      timeouts.push(Context.current().info.heartbeatTimeoutMs);
+      return proceed();
+    });
+  }
+  await environment.startPlan(planInput({ name: "slow-plan", devices: ["r1"] }));
+  expect(await checkDrift("slow-drift", ["slow-drift-r1"])).toMatchObject([{ kind: "in-sync" }]);
+  await environment.untilState("slow-plan", "waiting");
+  blocked.open();
+  expect(timeouts).toEqual([120_000, 120_000]);
 });
 
 test("the results of a batch may together exceed the payload limit", async () => {

@@ -1,0 +1,24 @@
+/**
+ * The planner blocks its worker's heartbeats, and needs longer than their time-out for some 100,000 operations. That
+ * looks like a lost worker, so a comparison that misses its heartbeat is repeated with a longer time-out.
+ */
+import { ActivityFailure, type ActivityOptions, TimeoutFailure, patched } from "@temporalio/workflow";
+import { deviceRead } from "../activity-proxies.ts";
+
+export type Pace = "normal" | "slow";
+
+export const PACE_OPTIONS: Readonly<Record<Pace, ActivityOptions>> = {
+  normal: {
+    retry: {
+      ...deviceRead.retry,
+      nonRetryableErrorTypes: [...(deviceRead.retry?.nonRetryableErrorTypes ?? []), "TemporalTimeout:Heartbeat"],
+    },
+  },
+  slow: { heartbeatTimeout: "2 minutes" },
+};
+
+export function needsSlowPace(pace: Pace, error: unknown): boolean {
+  const cause = error instanceof ActivityFailure ? error.cause : undefined;
+  const missedHeartbeat = cause instanceof TimeoutFailure && cause.timeoutType === "HEARTBEAT";
+  return pace === "normal" && missedHeartbeat && patched("slow-comparison");
+}
