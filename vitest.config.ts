@@ -21,7 +21,7 @@ const OWN_PROCESS = [
   "test/replay/*.test.ts",
 ];
 
-/** The crash tests that `npm test` runs. It also kills workers during an apply, in `test/faults`. */
+/** The crash tests that `npm run test:all` runs. It also kills workers during an apply, in `test/faults`. */
 const SHORT_CRASH_TESTS = ["graph-kill", "graph-system-calls", "up-restarts-worker"].map(
   (name) => `test/crash/${name}.test.ts`,
 );
@@ -66,6 +66,7 @@ export default defineConfig({
     expect: { poll: { timeout: PATIENCE_MS, interval: 50 } },
     projects: [
       project("unit", ["unit", "property", "golden"], { isolate: false }),
+      project("stories", ["stories"], shared),
       project("integration", ["integration"], { ...shared, exclude: OWN_PROCESS }),
       project("workflows", [], { ...withWorkflows, include: OWN_PROCESS }),
       project("compat", ["compat"], withWorkflows),

@@ -1,7 +1,7 @@
 // The test commands; CONTRIBUTING.md describes them. Prepares the clone, runs vitest on the built code, and ends with
 // `N passed, N failed, N skipped`.
 //
-//   node scripts/test.mjs [KIND] [FILE..] [--seed N|random] [--long] [VITEST OPTION..]
+//   node scripts/test.mjs [KIND] [FILE..] [--seed N|random] [--long] [--rest] [VITEST OPTION..]
 //
 // A file is run a second time, with the same seed, only after a recognised hang of a third-party program.
 import { randomInt } from "node:crypto";
@@ -11,11 +11,17 @@ import { join } from "node:path";
 import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
 
+/** What `npm test` runs if no file is named. */
+const FIRST_TIER = { projects: ["unit", "safety", "stories"], needs: ["temporal"] };
+
+/** What `npm run test:all` adds to it. */
+const SECOND_TIER = {
+  projects: ["integration", "workflows", "compat", "vendors", "faults", "crash", "peers"],
+  needs: ["temporal", "tests", "yang"],
+};
+
 const kinds = {
-  all: {
-    projects: ["unit", "integration", "workflows", "compat", "vendors", "faults", "crash", "peers"],
-    needs: ["temporal", "tests", "yang"],
-  },
+  all: { ...SECOND_TIER, projects: [...FIRST_TIER.projects, ...SECOND_TIER.projects] },
   quick: { projects: ["unit"], needs: [] },
   peers: { projects: ["peers"], needs: ["temporal", "tests", "yang"] },
   site: {
@@ -37,17 +43,25 @@ const kinds = {
 
 /** Separates our options, which reach the tests as environment variables, from vitest's arguments. */
 function readArguments(args) {
-  const kind = kinds[Object.hasOwn(kinds, args[0] ?? "") ? args.shift() : "all"];
+  let kind = Object.hasOwn(kinds, args[0] ?? "") ? kinds[args.shift()] : undefined;
   const given = [];
   const settings = {};
   for (let arg = args.shift(); arg !== undefined; arg = args.shift()) {
     if (arg === "--long") settings.TENURE_TEST_LONG = "1";
+    else if (arg === "--rest") kind = SECOND_TIER;
     else if (/^--seed(=|$)/.test(arg)) settings.TENURE_SEED = seedOf(arg.split("=")[1] ?? args.shift());
     else given.push(arg);
   }
+  kind ??= namesFile(given) ? kinds.all : FIRST_TIER;
   // One more than there are cores: pipeline tests spend much of their time waiting for timers.
   if (!given.some((arg) => arg.startsWith("--maxWorkers"))) given.push(`--maxWorkers=${availableParallelism() + 1}`);
   return { kind, given, settings };
+}
+
+/** A word after an option is taken as that option's value, unless it is the path of a test. */
+function namesFile(args) {
+  const followsOption = (index) => /^-[^=]*$/.test(args[index - 1] ?? "");
+  return args.some((arg, index) => !arg.startsWith("-") && (!followsOption(index) || /test\/|\.test\./.test(arg)));
 }
 
 function seedOf(text = "") {

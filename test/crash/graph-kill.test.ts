@@ -12,7 +12,7 @@ import { testSeed } from "../support/seed.ts";
 
 const ALL = process.env["TENURE_CRASH_POINTS"] === "all";
 const SEED = testSeed("TENURE_CRASH_SEED");
-/** `npm test` aims at a few phases, chosen by the seed, and a few random moments. */
+/** `npm run test:all` aims at a few phases, chosen by the seed, and a few random moments. */
 const ROUNDS = Number(process.env["TENURE_CRASH_ROUNDS"] ?? (ALL ? 100 : 8));
 const AIMED = Math.floor(ROUNDS / 2);
 const STEP = Math.max(1, Math.floor(PHASES.length / AIMED));

@@ -1,6 +1,6 @@
 /**
  * Speed limits on the inputs of tests. Only `npm run bench -- limits` measures and checks them; a test run does the
- * work once, for the assertions in it, and reads no clock.
+ * work once, for the assertions in it, and reads no clock. It takes the small input, or the large one with `--long`.
  */
 import { expect } from "vitest";
 
@@ -23,7 +23,7 @@ const SMALL_RUNS = 4;
  * compiler at work or a busy machine only add to a measurement, so both are taken again, on fresh inputs, until it holds.
  */
 export function expectGrowth({ work, sizes: [small, large], below }: Growth): void {
-  if (!MEASURING) return work(large)();
+  if (!MEASURING) return work(process.env["TENURE_TEST_LONG"] === undefined ? small : large)();
   let least = Math.min(...Array.from({ length: SMALL_RUNS }, () => cpuTimeMs(work(small))));
   let most = Number.POSITIVE_INFINITY;
   for (let round = 0; round < ROUNDS; round += 1) {

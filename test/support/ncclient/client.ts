@@ -35,7 +35,7 @@ export function ncclientAvailable(): NcclientAvailability {
     ? { kind: "available", python }
     : {
         kind: "unavailable",
-        reason: `${python} does not exist; the set-up of \`npm test\` makes it, with ncclient in it`,
+        reason: `${python} does not exist; the set-up of \`npm run test:all\` makes it, with ncclient in it`,
       };
 }
 
