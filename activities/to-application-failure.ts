@@ -79,12 +79,15 @@ function ofProviderError(error: ProviderError): ApplicationFailure {
       message: detail.description,
       places: [{ kind: "field" as const, path: detail.fieldPath }],
     })),
-    ...error.reports.map((report) => ({
-      code: report.tag,
-      severity: report.severity,
-      message: report.message ?? report.tag,
-      places: report.path === undefined ? [] : [{ kind: "instance" as const, path: report.path }],
-    })),
+    // A bare HTTP status is in the message already.
+    ...error.reports
+      .filter(({ type }) => type !== "http")
+      .map((report) => ({
+        code: report.tag,
+        severity: report.severity,
+        message: report.message ?? report.tag,
+        places: report.path === undefined ? [] : [{ kind: "instance" as const, path: report.path }],
+      })),
   ];
   return make(
     messageWithAdvice(error),

@@ -114,6 +114,11 @@ export class ProviderError extends Error {
   }
 }
 
+/** The message, with the advice unless that is only the general sentence of the code. */
+export function messageWithOwnAdvice({ code, message, remedy }: ProviderError): string {
+  return remedy === meanings[code].remedy ? message : `${message} (${remedy})`;
+}
+
 /** A rejection has many causes, which the device's own message states, so it gets no general advice. */
 export function messageWithAdvice({ message, remedy }: ProviderError): string {
   return remedy === meanings.DeviceRejected.remedy ? message : `${message} (${remedy})`;

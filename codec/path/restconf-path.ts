@@ -8,7 +8,8 @@ import {
   writeProblem,
 } from "../../model/paths/path-diagnostic.ts";
 import { type ResolvedPath, resolvePath } from "../../model/paths/resolve-path.ts";
-import type { Schema } from "../../model/schema.ts";
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import type { PlainValue } from "../../model/value.ts";
 import {
   type SpelledPath,
   type SpelledPredicate,
@@ -44,12 +45,24 @@ export function parseRestconfPath(schema: Schema, text: string): PathResult<Reso
   });
 }
 
+export interface WriteRestconfOptions {
+  /**
+   * How an identity in a key is written. `qualified`, the default: with its module. `alone`: without it if it is the
+   * module of the key (RFC 7951 section 6.8). `prefixed`: the same, and any other with the prefix of its module, as in XML.
+   */
+  readonly identities?: "qualified" | "alone" | "prefixed" | undefined;
+}
+
 /**
  * Writes the path below a datastore resource; empty for the datastore itself. Every octet but the unreserved ones of
- * RFC 3986 section 2.3 is percent-encoded. Identities are always qualified by their module (RFC 7951 section 6.8).
+ * RFC 3986 section 2.3 is percent-encoded.
  * A missing key is an error: no text ever widens from an entry to its list.
  */
-export function formatRestconfPath(schema: Schema, path: InstancePath): PathResult<string> {
+export function formatRestconfPath(
+  schema: Schema,
+  path: InstancePath,
+  options: WriteRestconfOptions = {},
+): PathResult<string> {
   const steps = pathSteps(schema, path, { whole: "refuse" });
   if (steps.kind === "error") return steps;
   let text = "";
@@ -58,22 +71,34 @@ export function formatRestconfPath(schema: Schema, path: InstancePath): PathResu
     const { module, name } = step.schema;
     const problem = uncounted(step, "RESTCONF");
     if (problem !== undefined) return writeProblem(formatInstancePath(path), problem);
-    text += `/${module === parent ? name : `${module}:${name}`}${formatValues(step)}`;
+    text += `/${module === parent ? name : `${module}:${name}`}${formatValues(step, (value) => keyText(schema, step.schema, value, options))}`;
     parent = module;
   }
   return pathOk(text);
 }
 
-function formatValues(step: PathStep): string {
+function formatValues(step: PathStep, textOf: (value: PlainValue) => string): string {
   switch (step.kind) {
     case "node":
     case "position":
       return "";
     case "entry":
-      return `=${step.keys.map((key) => percentEncode(key.text)).join(",")}`;
+      return `=${step.keys.map((key) => percentEncode(textOf(key))).join(",")}`;
     case "leaf-list-entry":
-      return `=${percentEncode(step.value.text)}`;
+      return `=${percentEncode(textOf(step.value))}`;
   }
+}
+
+function keyText(
+  schema: Schema,
+  node: DataSchemaNode,
+  { type, text }: PlainValue,
+  { identities = "qualified" }: WriteRestconfOptions,
+): string {
+  if (type !== "identityref" || identities === "qualified") return text;
+  const [module = "", name = ""] = text.split(":");
+  if (module === node.module) return name;
+  return identities === "prefixed" ? `${schema.modules.get(module)?.prefix ?? module}:${name}` : text;
 }
 
 export function percentEncode(text: string): string {

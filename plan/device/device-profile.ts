@@ -2,12 +2,13 @@
 import type { DataSchemaNode } from "../../model/schema.ts";
 import type { DeviceQuirks } from "./device-quirks.ts";
 import type { DiscoveryRules } from "./discovery-rules.ts";
+import type { ErrorRules } from "./error-rules.ts";
 import type { ReadRules } from "./read-rules.ts";
 import type { WriteRules } from "./write-rules.ts";
 import { secretReturnOf } from "./secret-rule.ts";
 
 /** Data about one kind of device. Quirks are words here, never branches on a vendor's name. */
-export interface DeviceProfile extends DiscoveryRules, ReadRules, WriteRules {
+export interface DeviceProfile extends DiscoveryRules, ErrorRules, ReadRules, WriteRules {
   readonly name: string;
   /** A vendor profile that ships with Tenure. It is chosen only if none of the user's profiles matches. */
   readonly builtIn?: true;

@@ -11,6 +11,7 @@ import { exemptionSchema } from "../../model/validation/policy-document.ts";
 import type { DeviceQuirks } from "./device-quirks.ts";
 import { type NodePattern, parseNodePattern } from "./node-patterns.ts";
 import { discoveryRules } from "./discovery-rules.ts";
+import { errorRules } from "./error-rules.ts";
 import { readRules } from "./read-rules.ts";
 import { writeRules } from "./write-rules.ts";
 import { SECRET_RETURNS, type SecretRule } from "./secret-rule.ts";
@@ -99,6 +100,7 @@ const settings = z.object({
   ...discoveryRules.shape,
   ...readRules.shape,
   ...writeRules.shape,
+  ...errorRules.shape,
   options: z.record(z.string(), z.unknown()).exactOptional().describe("Provider-specific settings."),
   managementPaths: z
     .array(z.string().regex(/^\//, "an instance path"))

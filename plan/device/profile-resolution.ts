@@ -41,7 +41,7 @@ function resolve(file: ProfileFile, known: Known, chain: readonly ProfileFile[])
   const generic = known.bases.find((each) => each.provider === provider)?.profile ?? standardProfile(provider);
   const base = file.extends === undefined ? { provider, profile: generic } : baseOf(file, known, chain);
   if (typeof base === "string") return base;
-  const inherited = base.provider === provider ? base.profile : { ...generic, ...modelFields(base.profile) };
+  const inherited = base.provider === provider ? base.profile : overProvider(generic, base.profile);
   return { provider, profile: extended(inherited, file) };
 }
 
@@ -57,9 +57,13 @@ function baseOf(file: ProfileFile, known: Known, chain: readonly ProfileFile[]):
 
 const MODEL_FIELDS = new Set(["managementPaths", "userLeafs", "quirks", ...Object.keys(readRules.shape)]);
 
-/** The fields that describe the device's data and so hold over any protocol. */
-function modelFields(profile: DeviceProfile): Partial<DeviceProfile> {
-  return Object.fromEntries(Object.entries(profile).filter(([field]) => MODEL_FIELDS.has(field)));
+/** Takes from another provider's profile what holds over any protocol: the device's data and its error messages. */
+function overProvider(generic: DeviceProfile, other: DeviceProfile): DeviceProfile {
+  return {
+    ...generic,
+    ...Object.fromEntries(Object.entries(other).filter(([field]) => MODEL_FIELDS.has(field))),
+    ...(other.errors && { errors: [...other.errors, ...(generic.errors ?? [])] }),
+  };
 }
 
 /** The file's rules come first, so they win where both have one. */
@@ -82,6 +86,7 @@ function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): De
     ...settings,
     ...(settings.timeouts && { timeouts: { ...base.timeouts, ...settings.timeouts } }),
     ...(settings.options && { options: { ...base.options, ...settings.options } }),
+    ...(settings.errors && { errors: [...settings.errors, ...(base.errors ?? [])] }),
     name,
     announces,
     managementPaths: [...(settings.managementPaths ?? []).flatMap(variants), ...base.managementPaths],

@@ -1,6 +1,7 @@
 /** The base of every profile: a device that follows the RFCs and uses IETF or OpenConfig models. */
 import type { DeviceProfile } from "./device-profile.ts";
 import { noQuirks } from "./device-quirks.ts";
+import type { ErrorRule } from "./error-rules.ts";
 import { MARKED_SECRETS, type SecretRule } from "./secret-rule.ts";
 
 /** Devices hash or encrypt these values once, when they are written (RFC 7317, section 5). */
@@ -38,6 +39,12 @@ function schemaPath(module: string, names: string): string {
 
 const SSH_USERS = "ssh/ssh-server-parameters/client-authentication/users/user/name";
 
+/** Seen on IOS-XR, whose OpenConfig models may be managed under any profile. */
+const JSON_KEYS: ErrorRule = {
+  contains: "lexical error: invalid char in json text",
+  advice: "set --provider-option keyQuotes=surrounding and plan again",
+};
+
 /** The default profile of a provider, named `PROVIDER-generic`. */
 export function standardProfile(provider: string): DeviceProfile {
   return {
@@ -62,6 +69,7 @@ export function standardProfile(provider: string): DeviceProfile {
     unknownNodes: "warn",
     invalidValues: "warn",
     lineFeedAfterHello: "refuse",
+    ...(provider === "gnmi" ? { errors: [JSON_KEYS] } : {}),
     quirks: { ...noQuirks, secrets: STANDARD_SECRETS },
   };
 }

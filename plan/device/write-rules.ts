@@ -42,6 +42,7 @@ export const writeRules = z.object({
         rpc: z.string().regex(/^[A-Za-z_][\w.-]*:[A-Za-z_][\w.-]*$/, "module:name"),
         namespace: z.string().min(1),
         input: z.record(z.string().regex(/^[A-Za-z_][\w.-]*$/), z.string()).exactOptional(),
+        success: z.string().min(1).exactOptional().describe("Text that the output of a successful save contains."),
       }),
     ])
     .exactOptional()

@@ -3,6 +3,7 @@
  * An edit stands for one operation of the plan, so what the server says about an edit is about that operation.
  */
 import { type JsonMember, type JsonObject, jsonObject, jsonString } from "../../codec/json/json-value.ts";
+import type { WriteRestconfOptions } from "../../codec/path/restconf-path.ts";
 import { ietfNamespace } from "../../codec/restconf-names.ts";
 import { nodeToXml } from "../../codec/xml/data-to-xml.ts";
 import { type XmlElement, xmlElement, xmlTextElement } from "../../codec/xml/xml-element.ts";
@@ -15,7 +16,7 @@ import type { Operation } from "../operation.ts";
 import { type RestconfEdit, restconfEdits } from "./restconf-edits.ts";
 import type { SecretOptions } from "./reveal.ts";
 
-export interface YangPatchOptions extends SecretOptions {
+export interface YangPatchOptions extends SecretOptions, WriteRestconfOptions {
   /** Names the patch in the server's answer and in its log: the same for the same plan, another one for another plan. */
   readonly patchId: string;
 }

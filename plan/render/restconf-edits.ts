@@ -1,5 +1,5 @@
 /** Operations as RESTCONF edits, before they are encoded as a YANG Patch or as single requests. */
-import { formatRestconfPath } from "../../codec/path/restconf-path.ts";
+import { type WriteRestconfOptions, formatRestconfPath } from "../../codec/path/restconf-path.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import type { InstancePath } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -23,11 +23,11 @@ export interface RestconfEdit {
 export function restconfEdits(
   schema: Schema,
   operations: readonly Operation[],
-  options: SecretOptions,
+  options: SecretOptions & WriteRestconfOptions,
 ): Result<readonly RestconfEdit[]> {
   const problems: Diagnostic[] = [];
   const format = (path: InstancePath): string => {
-    const text = formatRestconfPath(schema, path);
+    const text = formatRestconfPath(schema, path, options);
     if (text.kind === "ok") return text.value;
     problems.push(...text.diagnostics);
     return "";

@@ -5,7 +5,10 @@ provider: restconf
 extends: cisco-iosxe
 announces: [module=Cisco-IOS-XE-]
 
-save: { rpc: "cisco-ia:save-config", namespace: "http://cisco.com/yang/cisco-ia" }
+save:
+  rpc: "cisco-ia:save-config"
+  namespace: "http://cisco.com/yang/cisco-ia"
+  success: Save running-config successful
 timeouts: { read: 180, commit: 180 }
 # Only this library has the URLs of the modules.
 yangLibrary: modules-state

@@ -9,8 +9,14 @@ reserved: ["/Cisco-IOS-XE-native:native/version"]
 
 locks: [running, candidate]
 validation: validate
-save: { rpc: "cisco-ia:save-config", namespace: "http://cisco.com/yang/cisco-ia" }
+save:
+  rpc: "cisco-ia:save-config"
+  namespace: "http://cisco.com/yang/cisco-ia"
+  success: Save running-config successful
 timeouts: { read: 180, commit: 180 }
+errors:
+  # Reported as invalid-value. After a write, the device may synchronise its datastore for two minutes.
+  - { contains: Failed to acquire datastore lock, transient: true }
 advice:
   - unlessAdvertised: ":confirmed-commit:"
     text: Configure "netconf-yang feature candidate-datastore" to get confirmed commits where the release has them.

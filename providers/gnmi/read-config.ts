@@ -5,6 +5,7 @@ import { replyTimeouts } from "../../plan/device/write-rules.ts";
 import type { Notification } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import type { ConfigRead } from "../read.ts";
+import { isOverloaded } from "../transport/classify-error.ts";
 import { grpcStatusOf } from "../transport/grpc-error.ts";
 import { ConfigCollector } from "./decode/config-collector.ts";
 import { type GnmiSession, readEncoding, selectionPath } from "./gnmi-session.ts";
@@ -96,7 +97,8 @@ function isRefusal(error: unknown): error is ProviderError {
 }
 
 function isTooLarge(error: unknown): boolean {
-  return grpcStatusOf(error) === "RESOURCE_EXHAUSTED" || exceedsLimit(error);
+  if (!isProviderError(error) || grpcStatusOf(error) !== "RESOURCE_EXHAUSTED") return exceedsLimit(error);
+  return !error.reports.some(({ message = "" }) => isOverloaded(message));
 }
 
 function exceedsLimit(error: unknown): error is ProviderError {

@@ -5,6 +5,7 @@ import { type Operation, impliedDeletes } from "../../plan/operation.ts";
 import { movedEntries } from "../../plan/render/moved-entries.ts";
 import { type EditConfig, renderEditConfig } from "../../plan/render/render-edit-config.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode, isProviderError, lockOwner } from "../error.ts";
+import { checkSaveResult } from "../save-result.ts";
 import type {
   Candidate,
   Change,
@@ -192,7 +193,8 @@ async function pendingReply(request: Promise<rpc.Acknowledged>): Promise<Pending
   }
 }
 
-function savingOf({ session, profile: { save = "if-advertised" } }: Target): Saving {
+function savingOf({ session, profile }: Target): Saving {
+  const { save = "if-advertised" } = profile;
   if (save === "none" || save === "by-commit") return { method: save };
   // Without a distinct startup datastore, running itself is persistent (RFC 8342, 5.1.3).
   if (save === "if-advertised" && !session.capabilities.startup) return { method: "by-commit" };
@@ -203,5 +205,12 @@ function savingOf({ session, profile: { save = "if-advertised" } }: Target): Sav
     name: save.rpc.slice(save.rpc.indexOf(":") + 1),
     children: Object.entries(input).map(([name, value]) => xmlTextElement({ namespace, name }, value)),
   });
-  return { method: "rpc", save: () => rpc.invoke(session, body) };
+  return {
+    method: "rpc",
+    save: async () => {
+      const { reply, warnings } = await rpc.invoke(session, body);
+      checkSaveResult(session.target, profile, reply);
+      return { warnings };
+    },
+  };
 }

@@ -17,6 +17,7 @@ export function openSession(
   const options = {
     lineFeedAfterHello: profile.lineFeedAfterHello,
     timeouts: profile.timeouts,
+    errorRules: profile.errors,
     signal,
     deadline,
     ...listeners,

@@ -10,6 +10,7 @@ export const restconfOptionsSchema = z.strictObject({
   encoding: z.enum(["json", "xml"]).optional(),
   read: z.enum(["root", "top-level"]).default("root"),
   write: z.enum(["auto", "yang-patch", "prefer-yang-patch", "single-edits"]).default("auto"),
+  identities: z.enum(["qualified", "alone", "prefixed"]).default("qualified"),
   ifMatch: z.union([z.boolean(), z.stringbool()], "expected true or false").default(true),
   redirects: z.enum(["none", "same-origin"]).default("none"),
   maxReplyMiB: z.coerce.number().int().min(1).max(256).default(64),

@@ -35,7 +35,11 @@ async function connect({ endpoint, profile, ...request }: ConnectRequest): Promi
     throw new ProviderError({ code: ProviderErrorCode.InvalidArgument, message: "RESTCONF does not run over SSH" });
   const options = restconfOptionsOf(profile);
   const channel = new HttpChannel({ ...request, endpoint, maxReplyBytes: options.maxReplyMiB * 2 ** 20 });
-  const client = new RestconfClient(channel, { timeouts: replyTimeouts(profile), redirects: options.redirects });
+  const client = new RestconfClient(channel, {
+    timeouts: replyTimeouts(profile),
+    redirects: options.redirects,
+    errorRules: profile.errors,
+  });
   const session = await openSession(client, profile, options).catch(async (error: unknown) => {
     await channel.close();
     throw error;

@@ -2,9 +2,16 @@
 import { type RestconfEncoding, dataMediaType, restconfCapability } from "../../codec/restconf-names.ts";
 import { type XmlElement, attributeValue, textOf } from "../../codec/xml/xml-element.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { ProviderError, ProviderErrorCode } from "../error.ts";
 import { deviceText } from "../transport/device-text.ts";
 import { bodyKind, childTexts, descendants, replyDocument } from "./client/reply-document.ts";
-import { type Reply, type RestconfClient, type RestconfRequest, isSuccess } from "./client/restconf-client.ts";
+import {
+  MEDIA_TYPE_REMEDY,
+  type Reply,
+  type RestconfClient,
+  type RestconfRequest,
+  isSuccess,
+} from "./client/restconf-client.ts";
 import type { RestconfOptions } from "./restconf-options.ts";
 
 interface Api {
@@ -32,6 +39,7 @@ export async function openSession(
 ): Promise<RestconfSession> {
   const root = (options.root ?? (await discoverRoot(client))).replace(/\/$/u, "");
   const { api, reply } = await negotiate({ client, root }, options);
+  checkMediaType(api, reply);
   const capabilities = valuesOf(optionalDocument(api, reply), "capability");
   const contentId = await readContentId(api, profile);
   if (capabilities.length === 0 && contentId === undefined && !isSuccess(reply)) await checkIsRestconf(api, reply);
@@ -88,6 +96,13 @@ async function negotiate(
   const xml: Api = { ...server, encoding: "xml" };
   if (reply.status === 406 || reply.status === 415) return { api: xml, reply: await send(xml, CAPABILITIES) };
   return { api: isSuccess(reply) && bodyKind(reply) === "xml" ? xml : api, reply };
+}
+
+/** Some servers that know only the media types of the RESTCONF drafts answer any other with 200 and no body. */
+function checkMediaType({ client }: Api, reply: Reply): void {
+  if (reply.status !== 200 || bodyKind(reply) !== "empty") return;
+  const { message } = client.malformed(reply);
+  throw new ProviderError({ code: ProviderErrorCode.ProtocolError, message, remedy: MEDIA_TYPE_REMEDY });
 }
 
 async function readContentId(api: Api, profile: DeviceProfile): Promise<string | undefined> {

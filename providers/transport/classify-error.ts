@@ -40,17 +40,38 @@ export function classifyErrorTags(tags: readonly string[], effect: RpcEffect): C
     : Code.DeviceRejected;
 }
 
-/** An HTTP status that is no success, with the error-tags of its body if it has any (RFC 8040, 7). */
-export function classifyHttpStatus(status: number, tags: readonly string[], effect: RpcEffect): Code {
+/**
+ * An HTTP status that is no success, with the error-tags of its body if it has any (RFC 8040, 7). The tags outrank the
+ * status, except `operation-failed`, which names no cause. `mayConflict`: the request had a precondition that may
+ * have failed. Without one, 412 is only the status of `operation-failed`.
+ */
+export function classifyHttpStatus(
+  status: number,
+  tags: readonly string[],
+  effect: RpcEffect,
+  mayConflict = false,
+): Code {
   if (status === 401) return Code.AuthenticationFailed;
-  if (status === 408 || status === 412 || status === 429) return Code.FailedPrecondition;
   if (status === 413 || status === 414) return Code.LimitExceeded;
+  if (tags.some((tag) => tag !== "operation-failed")) return classifyErrorTags(tags, effect);
+  if (status === 408 || status === 429 || (status === 412 && mayConflict)) return Code.FailedPrecondition;
   // A proxy answers these without knowing what the server behind it did.
   if (status >= 502 && status <= 504) return classifyReplyFailure("lost", effect);
   if (tags.length > 0) return classifyErrorTags(tags, effect);
   if (status >= 500 && status !== 501) return classifyReplyFailure("lost", effect);
   if (status < 300) return classifyReplyFailure("malformed", effect);
   return status >= 400 ? Code.DeviceRejected : Code.ProtocolError;
+}
+
+// gRPC has no error-tags, so only the message tells the causes of one status apart.
+const BUSY =
+  /\b(is busy|(device|server|system) busy|(datastore|database|configuration|candidate|running) is locked|locked by|lock\b.* is (already )?held|holds the lock|(commit|transaction|session|set) (is )?(already )?in progress|try again)\b/iu;
+const RATE_LIMIT = /\brate\b|ratelimit|throttl|too many (\w+ )?(requests|calls|rpcs|sessions|connections)/iu;
+const SIZE_LIMIT = /larger than|too (large|big)|\bsize\b/iu;
+
+/** Does the message of RESOURCE_EXHAUSTED name a load, which a smaller request would not cure? */
+export function isOverloaded(details: string): boolean {
+  return RATE_LIMIT.test(details) || BUSY.test(details);
 }
 
 /** By the name of a gRPC status code other than OK. `details` is the status message. */
@@ -73,10 +94,13 @@ export function classifyGrpcStatus(status: string, details: string, effect: RpcE
       // The answer to a Set while another client's commit is pending.
       return isRead ? Code.DeviceRejected : Code.FailedPrecondition;
     case "ABORTED":
-      return Code.FailedPrecondition;
+      // The status of a Set in which any operation failed (gNMI, 3.4.7).
+      return isRead || BUSY.test(details) ? Code.FailedPrecondition : Code.DeviceRejected;
     case "RESOURCE_EXHAUSTED":
-      // One code serves for size limits, which stay, and for rate limits, which pass.
-      return /larger than|too (large|big)|\bsize\b/iu.test(details) ? Code.LimitExceeded : Code.FailedPrecondition;
+      // A rate limit passes. A size limit stays, and so does a table that is too full for a Set.
+      if (isOverloaded(details)) return Code.FailedPrecondition;
+      if (SIZE_LIMIT.test(details)) return Code.LimitExceeded;
+      return isRead ? Code.FailedPrecondition : Code.DeviceRejected;
     default:
       return classifyReplyFailure("lost", effect);
   }

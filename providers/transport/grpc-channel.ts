@@ -9,6 +9,7 @@ import {
   type ServiceError,
   status as Status,
 } from "@grpc/grpc-js";
+import type { ErrorRule } from "../../plan/device/error-rules.ts";
 import type { Credentials, TlsEndpoint } from "../capability.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import { RpcEffect } from "./classify-error.ts";
@@ -22,6 +23,7 @@ export interface GrpcChannelOptions extends SessionLimits {
   readonly endpoint: TlsEndpoint;
   readonly credentials: Credentials;
   readonly maxReplyBytes: number;
+  readonly errorRules?: readonly ErrorRule[] | undefined;
 }
 
 export interface GrpcCall<Response> {
@@ -211,7 +213,9 @@ export class GrpcChannel {
       cancelled: this.#closed.signal.aborted,
     });
     const errorOf = (status: GrpcStatus): ProviderError =>
-      isSent || this.#closed.signal.aborted ? grpcError(describe(), status) : this.#connectError(status, timeoutMs);
+      isSent || this.#closed.signal.aborted
+        ? grpcError(describe(), status, this.#options.errorRules)
+        : this.#connectError(status, timeoutMs);
     return { options: { credentials }, timeoutMs, noteHeaders, describe, errorOf };
   }
 

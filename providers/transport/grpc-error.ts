@@ -1,7 +1,9 @@
 /** Words a failed gRPC call as a ProviderError. */
 import { status as Status } from "@grpc/grpc-js";
+import type { ErrorRule } from "../../plan/device/error-rules.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
-import { type ReplyFailure, type RpcEffect, classifyGrpcStatus, classifyReplyFailure } from "./classify-error.ts";
+import { type ReplyFailure, RpcEffect, classifyGrpcStatus, classifyReplyFailure } from "./classify-error.ts";
+import { deviceError } from "./device-error.ts";
 import { deviceText } from "./device-text.ts";
 import { timeoutError } from "./request-errors.ts";
 
@@ -23,7 +25,7 @@ export interface SentCall {
   readonly cancelled: boolean;
 }
 
-export function grpcError(call: SentCall, { code, details }: GrpcStatus): ProviderError {
+export function grpcError(call: SentCall, { code, details }: GrpcStatus, rules?: readonly ErrorRule[]): ProviderError {
   const text = deviceText(details, call.secrets);
   if (call.cancelled) return replyError(call, "cancelled", "cancelled");
   if (code === Status.DEADLINE_EXCEEDED) return timeoutError(call);
@@ -35,12 +37,16 @@ export function grpcError(call: SentCall, { code, details }: GrpcStatus): Provid
   if (code === Status.UNAVAILABLE || code === Status.CANCELLED || RESET_STREAM.test(details))
     return replyError(call, "lost", `${Status[code]}: ${text}`);
   const tag = code in Status ? Status[code] : "UNKNOWN";
-  return new ProviderError({
+  const refusal = {
     code: classifyGrpcStatus(tag, details, call.effect),
     message: `${call.name} on ${call.target} failed: ${tag}${text === "" ? "" : `: ${text}`}`,
     reports: [{ type: "grpc", tag, severity: "error", message: text, info: [] }],
-  });
+    ...(code === Status.INTERNAL && call.effect === RpcEffect.None ? { remedy: INTERNAL_REMEDY } : {}),
+  } as const;
+  return deviceError(refusal, rules);
 }
+
+const INTERNAL_REMEDY = "the device failed while it handled the request; check its log, and that its profile fits";
 
 // grpc-js gives its own findings a status code, as if the server had refused. Only the text tells them apart.
 const LOCAL_SIZE_LIMIT =

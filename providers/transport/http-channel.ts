@@ -65,7 +65,7 @@ export class HttpChannel {
       bodyTimeout: 0,
       maxResponseSize: maxReplyBytes,
       connect: (_, done) => {
-        connectTls(endpoint, { ...options, timeoutMs: this.#connectTimeoutMs }).then(
+        connectTls(endpoint, { ...options, alpn: ["http/1.1"], timeoutMs: this.#connectTimeoutMs }).then(
           (socket) => {
             this.#address = socket.remoteAddress;
             done(null, socket);

@@ -1,5 +1,5 @@
 /** Errors that gRPC and HTTP word alike. */
-import { ProviderError, ProviderErrorCode } from "../error.ts";
+import { ProviderError, ProviderErrorCode, messageWithOwnAdvice } from "../error.ts";
 import { RpcEffect, classifyReplyFailure } from "./classify-error.ts";
 import { formatSeconds } from "./limits.ts";
 
@@ -29,10 +29,11 @@ export function timeoutError({ name, target, effect, timeoutMs }: TimedRequest):
 }
 
 /** For a failure after a part of a change took effect. */
-export function partlyApplied({ message, reports, details }: ProviderError, state: string): ProviderError {
+export function partlyApplied(error: ProviderError, state: string): ProviderError {
+  const { reports, details } = error;
   return new ProviderError({
     code: ProviderErrorCode.OutcomeUnknown,
-    message: `${message}; ${state}`,
+    message: `${messageWithOwnAdvice(error)}; ${state}`,
     reports,
     details,
   });

@@ -9,6 +9,7 @@ import { attributeValue, type XmlElement, xmlElement } from "../../../codec/xml/
 import { type WriteRules, replyTimeouts } from "../../../plan/device/write-rules.ts";
 import type { SshFacts } from "../../capability.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode } from "../../error.ts";
+import type { ErrorRule } from "../../../plan/device/error-rules.ts";
 import { classifyReplyFailure } from "../../transport/classify-error.ts";
 import { connectSsh, type SshConnectOptions } from "../../transport/ssh-connection.ts";
 import { DEFAULT_CONNECT_TIMEOUT_MS } from "../../transport/ssh/handshake.ts";
@@ -42,6 +43,7 @@ export interface SessionOptions {
   readonly helloTimeoutMs?: number;
   /** Those of the device's profile. */
   readonly timeouts?: WriteRules["timeouts"] | undefined;
+  readonly errorRules?: readonly ErrorRule[] | undefined;
   /** Replaces `timeouts` for each request that names no time-out itself. */
   readonly requestTimeoutMs?: number;
   readonly limits?: XmlChannelLimits;
@@ -362,7 +364,7 @@ export class NetconfSession {
     const reports = findRpcErrors(reply);
     const errors = reports.filter(({ severity }) => severity === "error");
     if (errors.length > 0) {
-      throw rejectionError({ target: this.target, operation: body.name, effect, errors });
+      throw rejectionError({ target: this.target, operation: body.name, effect, errors }, this.#options.errorRules);
     }
     if (expects === "ok" && reports.length === 0 && !saysOk(reply)) {
       throw this.#error(

@@ -137,14 +137,8 @@ export async function invoke(
   session: NetconfSession,
   body: XmlElement,
   options: OperationOptions = {},
-): Promise<Acknowledged> {
-  const { warnings } = await session.request({
-    body,
-    effect: RpcEffect.MayChange,
-    expects: "data",
-    ...timeoutOf(options),
-  });
-  return { warnings };
+): Promise<Acknowledged & { readonly reply: XmlElement }> {
+  return await session.request({ body, effect: RpcEffect.MayChange, expects: "data", ...timeoutOf(options) });
 }
 
 /**

@@ -1,5 +1,7 @@
-import { type DeviceReport, ProviderError, ProviderErrorCode } from "../../error.ts";
+import type { ErrorRule } from "../../../plan/device/error-rules.ts";
+import { type DeviceReport, type ProviderError, ProviderErrorCode } from "../../error.ts";
 import { RpcEffect, classifyErrorTags } from "../../transport/classify-error.ts";
+import { deviceError } from "../../transport/device-error.ts";
 import { describeReports } from "./rpc-error.ts";
 
 export { RpcEffect };
@@ -16,14 +18,17 @@ export interface RejectedRpc {
  * The error for a reply that holds rpc-errors (RFC 6241, appendix A): who may do what now, the device's words kept
  * as data.
  */
-export function rejectionError({ target, operation, effect, errors }: RejectedRpc): ProviderError {
+export function rejectionError(
+  { target, operation, effect, errors }: RejectedRpc,
+  rules?: readonly ErrorRule[],
+): ProviderError {
   const code = classifyErrorTags(
     errors.map(({ tag }) => tag),
     effect,
   );
   const words = describeReports(errors);
   const partly = code === ProviderErrorCode.OutcomeUnknown ? ", and a part of it may be in effect" : "";
-  return new ProviderError({
+  const refusal = {
     code,
     message: `${target} rejected ${operation}${partly}: ${words}`,
     reports: errors,
@@ -33,5 +38,6 @@ export function rejectionError({ target, operation, effect, errors }: RejectedRp
         .filter(({ name }) => name === "session-id")
         .map(({ text }) => ({ fieldPath: "session-id", description: text })),
     ]),
-  });
+  };
+  return deviceError(refusal, rules);
 }

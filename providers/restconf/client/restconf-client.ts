@@ -1,9 +1,11 @@
 /** RESTCONF requests on one channel: time-outs, redirects and error replies. Knows no schema. */
 import { STATUS_CODES } from "node:http";
+import type { ErrorRule } from "../../../plan/device/error-rules.ts";
 import type { ReplyTimeouts } from "../../../plan/device/write-rules.ts";
-import { type DeviceReport, ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
+import { type DeviceReport, type ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
 import { describeReports } from "../../netconf/client/rpc-error.ts";
 import { RpcEffect, classifyHttpStatus } from "../../transport/classify-error.ts";
+import { deviceError } from "../../transport/device-error.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import type { HttpChannel, HttpReply, HttpRequest } from "../../transport/http-channel.ts";
 import { type ReportContext, errorReports } from "./error-reports.ts";
@@ -17,14 +19,20 @@ type SentRequest = HttpRequest & ReportContext;
 
 export interface Reply extends HttpReply {
   readonly request: SentRequest;
+  /** Set on a 412 to a conditional request, unless the entity-tag is known to be unchanged. */
+  readonly mayConflict?: boolean;
 }
 
 export interface ClientOptions {
   readonly timeouts: ReplyTimeouts;
   readonly redirects: "none" | "same-origin";
+  readonly errorRules?: readonly ErrorRule[] | undefined;
 }
 
 const MAX_REDIRECTS = 3;
+
+export const MEDIA_TYPE_REMEDY =
+  "the device does not seem to serve the media types of RFC 8040, application/yang-data+json and +xml; check options.encoding, or use gNMI or NETCONF, as NX-OS requires";
 
 export class RestconfClient {
   /** `host:port`. */
@@ -81,19 +89,21 @@ export class RestconfClient {
       status,
       errors.map(({ tag }) => tag),
       request.effect,
+      reply.mayConflict,
     );
     const line = `HTTP ${String(status)} ${STATUS_CODES[status] ?? ""}`.trim();
     const reason = errors.length > 0 ? `: ${describeReports(errors.slice(0, 3))}` : deviceNote(reply, secrets);
     // A report tells that the device has finished with the request, which a gateway's error does not show.
     const bare: DeviceReport[] = status < 500 ? [{ type: "http", tag: line, severity: "error", info: [] }] : [];
-    const remedy = remedyOf(status);
-    return new ProviderError({
+    const remedy = remedyOf(reply, errors.length > 0);
+    const refusal = {
       code,
       message: `${request.name} on ${this.target} failed: ${line}${reason}`,
       reports: errors.length > 0 ? errors : bare,
       details: errors.map((error) => ({ fieldPath: error.path ?? "", description: describeReports([error]) })),
       ...(remedy === undefined ? {} : { remedy }),
-    });
+    };
+    return deviceError(refusal, this.#options.errorRules);
   }
 
   /**
@@ -122,11 +132,13 @@ function deviceNote(reply: Reply, secrets: readonly string[]): string {
   return bodyKind(reply) === "html" ? " (an HTML page)" : "";
 }
 
-function remedyOf(status: number): string | undefined {
+function remedyOf({ status, request, mayConflict = false }: Reply, hasReason: boolean): string | undefined {
   if (status >= 300 && status < 400)
     return "correct the address or options.root; options.redirects=same-origin follows redirects within the device";
   if (status === 403) return "check the user's permissions on the device";
-  return status === 412 ? "if nobody else changed the device, set options.ifMatch=false" : undefined;
+  if (status === 406) return MEDIA_TYPE_REMEDY;
+  const blamesTag = mayConflict || (!hasReason && "if-match" in request.headers);
+  return status === 412 && blamesTag ? "if nobody else changed the device, set options.ifMatch=false" : undefined;
 }
 
 export function isSuccess({ status }: HttpReply): boolean {

@@ -34,7 +34,7 @@ export async function readState(session: RestconfSession, schema: Schema, patter
   const node = steps[depth - 1]?.node;
   if (node === undefined) return emptyTree(schema);
   const path = pattern.slice(0, depth);
-  const url = open === 0 ? `/${node.id}` : valid(formatRestconfPath(schema, path));
+  const url = open === 0 ? `/${node.id}` : valid(formatRestconfPath(schema, path, session.options));
   const reply = await get(
     session,
     `/data${url}`,

@@ -34,12 +34,17 @@ export class ConditionalEdits {
     const tag = this.#isGuarded ? this.#tag : undefined;
     if (tag === undefined) return send(this.#session, request);
     const reply = await this.#sendIf(request, { "if-match": tag });
-    if (reply.status !== 412 || request.method === "PATCH") return reply;
+    if (reply.status !== 412) return reply;
     // A server may keep a tag for each resource (RFC 8040, 3.5.2), and a new resource matches no tag.
-    const own = await this.#resourceCondition(request);
-    if (own === undefined || own["if-match"] === tag) return reply;
+    const own = request.method === "PATCH" ? undefined : await this.#resourceCondition(request);
+    if (own === undefined) return { ...reply, mayConflict: (await readDatastoreTag(this.#session)) !== tag };
+    if (own["if-match"] === tag) return reply;
     const current = await this.#reread(done);
-    return done === 0 && current !== tag ? reply : this.#sendIf(request, own);
+    if (done === 0 && current !== tag) return { ...reply, mayConflict: true };
+    const second = await this.#sendIf(request, own);
+    if (second.status !== 412) return second;
+    const latest = await this.#resourceCondition(request);
+    return { ...second, mayConflict: latest === undefined || latest["if-match"] !== own["if-match"] };
   }
 
   /** Call after the last edit. A tag that a write does not change guards nothing, as on OpenDaylight. */

@@ -1,6 +1,6 @@
 /** A change as HTTP requests. They hold secrets in clear text. Throws UnsupportedField if it cannot be expressed. */
 import { type JsonObject, formatJson } from "../../../codec/json/json-value.ts";
-import { percentEncode } from "../../../codec/path/restconf-path.ts";
+import { type WriteRestconfOptions, percentEncode } from "../../../codec/path/restconf-path.ts";
 import { patchMediaType } from "../../../codec/restconf-names.ts";
 import { nodeToXml } from "../../../codec/xml/data-to-xml.ts";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
@@ -44,7 +44,7 @@ export class EditRequests {
       method: "PATCH",
       path: "/data",
       headers: { "content-type": patchMediaType(encoding) },
-      body: this.#text(render(base.tree.schema, this.#operations, { ...this.#revealing, patchId })),
+      body: this.#text(render(base.tree.schema, this.#operations, { ...this.#rendering(), patchId })),
       effect: RpcEffect.MayChange,
       secrets: this.#secrets,
       editPaths: this.#operations.map(operationPath),
@@ -55,7 +55,7 @@ export class EditRequests {
   singleEdits(): readonly RestconfRequest[] {
     const { tree } = this.#change.base;
     const moved = movedEntries(tree, this.#operations, []);
-    return this.#value(restconfEdits(tree.schema, this.#operations, this.#revealing)).map(
+    return this.#value(restconfEdits(tree.schema, this.#operations, this.#rendering())).map(
       ({ source, fields, value }) => {
         const node = source.op === "move" ? this.#rewritten(source, moved.get(source)) : value;
         return {
@@ -67,6 +67,10 @@ export class EditRequests {
         };
       },
     );
+  }
+
+  #rendering(): SecretOptions & WriteRestconfOptions {
+    return { ...this.#revealing, identities: this.#session.options.identities };
   }
 
   /** A PUT that moves an entry also replaces it, so all of its content must be known. */

@@ -43,8 +43,10 @@ class GnmiServer {
   readonly listener: LoopbackListener;
   readonly #context: FrontEndContext;
   readonly #target: GnmiTarget;
+  readonly #invalidConfig: Status;
 
   constructor(context: FrontEndContext, options: GnmiServerOptions) {
+    this.#invalidConfig = Status[options.invalidConfig];
     this.#context = context;
     this.#target = new GnmiTarget(context.device, options);
     const server = new Server({ "grpc.max_receive_message_length": 64 * 2 ** 20, "grpc.enable_channelz": 0 });
@@ -134,7 +136,8 @@ class GnmiServer {
     if (served.kind === "drop" && !gone.signal.aborted) this.listener.reset(clientPort);
     if (served.kind !== "reply") return undefined;
     const [error] = served.errors;
-    return error === undefined ? { value: served.value } : { failure: failureOf(error) };
+    const invalid = request.operation === "Set" ? this.#invalidConfig : Status.INVALID_ARGUMENT;
+    return error === undefined ? { value: served.value } : { failure: failureOf(error, invalid) };
   }
 }
 

@@ -15,6 +15,7 @@ export const gnmiOptionsSchema = z.strictObject({
   rootGet: z.enum(["served", "refused"]).default("served"),
   maxReplyBytes: z.int().positive().optional(),
   commitConfirmed: z.enum(["supported", "ignored"]).default("supported"),
+  invalidConfig: z.enum(["INVALID_ARGUMENT", "ABORTED"]).default("INVALID_ARGUMENT"),
   state: z.record(z.string(), z.unknown()).default({}),
 });
 

@@ -10,7 +10,7 @@ export interface Failure {
   readonly details: string;
 }
 
-/** Every other tag is INVALID_ARGUMENT. */
+/** Every other tag gets the status for an invalid request. */
 const CODES: Partial<Record<ErrorTag, Status>> = {
   "in-use": Status.FAILED_PRECONDITION,
   "lock-denied": Status.ABORTED,
@@ -23,9 +23,9 @@ const CODES: Partial<Record<ErrorTag, Status>> = {
   "rollback-failed": Status.INTERNAL,
 };
 
-export function failureOf({ tag, message, path }: RpcError): Failure {
+export function failureOf({ tag, message, path }: RpcError, invalid: Status): Failure {
   const details = path === undefined ? message : `${formatInstancePath(path)}: ${message}`;
-  return { code: CODES[tag] ?? Status.INVALID_ARGUMENT, details };
+  return { code: CODES[tag] ?? invalid, details };
 }
 
 /** Ends the handling of a request. */

@@ -150,7 +150,7 @@ describe("a YANG Patch", () => {
     ["500 operation-failed", answer(500, errors("operation-failed")), "DeviceRejected"],
     ["500 rollback-failed", answer(500, errors("rollback-failed")), "OutcomeUnknown"],
     ["409 in-use at a later edit", answer(409, { edit: [{ "edit-id": "2", ...errors("in-use") }] }), "OutcomeUnknown"],
-    ["412", answer(412), "FailedPrecondition"],
+    ["412 without a precondition (case 177)", answer(412, errors("operation-failed")), "DeviceRejected"],
     ["504", answer(504, PAGE), "OutcomeUnknown"],
     ["202", answer(202), "OutcomeUnknown"],
     ["200 with a page", answer(200, PAGE), "OutcomeUnknown"],

@@ -16,11 +16,22 @@ describe("error classification", () => {
     ["UNAUTHENTICATED OUT_OF_RANGE UNIMPLEMENTED DATA_LOSS", "terminal", "terminal"],
     ["FAILED_PRECONDITION", "terminal", "retry"],
     ["UNKNOWN", "terminal", "unknown"],
-    ["ABORTED RESOURCE_EXHAUSTED", "retry", "retry"],
+    ["ABORTED RESOURCE_EXHAUSTED", "retry", "terminal"],
     ["DEADLINE_EXCEEDED UNAVAILABLE CANCELLED INTERNAL", "retry", "unknown"],
   ])("gRPC %s: %s on a read, %s on a write (case 46, case 79)", (statuses, read, write) => {
     for (const status of statuses.split(" "))
       expect(classes((effect) => classifyGrpcStatus(status, "", effect))).toEqual([read, write]);
+  });
+
+  it.each([
+    ["ABORTED", "failed to apply: MTU is not supported on this port", "DeviceRejected"],
+    ["ABORTED", "/box/lock: invalid value", "DeviceRejected"],
+    ["ABORTED", "the datastore is locked", "FailedPrecondition"],
+    ["RESOURCE_EXHAUSTED", "rate limit reached, bucket size 10", "FailedPrecondition"],
+    ["RESOURCE_EXHAUSTED", "message too large", "LimitExceeded"],
+    ["RESOURCE_EXHAUSTED", "the ACL table is full", "DeviceRejected"],
+  ])("a Set that ends with %s %j is %s (case 178)", (status, details, code) => {
+    expect(classifyGrpcStatus(status, details, RpcEffect.MayChange)).toBe(code);
   });
 
   it.each([
@@ -29,7 +40,12 @@ describe("error classification", () => {
     [401, [], "terminal", "terminal"],
     [409, ["in-use"], "retry", "retry"],
     [409, ["data-exists"], "terminal", "terminal"],
-    [412, ["operation-failed"], "retry", "retry"],
+    [412, ["operation-failed"], "terminal", "terminal"],
+    [412, [], "terminal", "terminal"],
+    [429, [], "retry", "retry"],
+    [429, ["invalid-value"], "terminal", "terminal"],
+    [503, ["in-use"], "retry", "retry"],
+    [503, ["invalid-value"], "terminal", "terminal"],
     [500, ["rollback-failed"], "terminal", "unknown"],
     [500, [], "retry", "unknown"],
     [504, [], "retry", "unknown"],
