@@ -4,6 +4,7 @@ import { z } from "zod";
 import { type DeviceFacts, WRITE_KINDS, WRITE_STATES } from "../contract/transaction-record.ts";
 import type { GraphStore } from "../graph/store.ts";
 import { askFence, reportFacts } from "../graph/transactions/fence.ts";
+import { AUTHORSHIPS } from "../plan/apply/write-answers.ts";
 import { route } from "./http/route.ts";
 
 const deviceSchema = z.strictObject({ transaction: z.string().min(1), device: z.string().min(1) });
@@ -37,6 +38,8 @@ const factsSchema: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
   confirm: z.enum(["none", "unanswered"]).exactOptional(),
   cancelled: flag,
   compensations: count,
+  authorship: z.array(z.object({ kind: z.enum(AUTHORSHIPS), count: z.number().int().min(1) })).exactOptional(),
+  unseenUndone: flag,
   pendingBlocksLock: flag,
   before: text,
   written: text,

@@ -1,4 +1,5 @@
 /** An open transaction as the transaction journal holds it, and the requests that device workers make about it. */
+import type { AuthorshipRun } from "../plan/apply/write-answers.ts";
 import type { CheckTiming } from "../plan/documents/health-check.ts";
 import type { CommitClass } from "../plan/device/write-rules.ts";
 import type { DecisionValue } from "./activities/transaction.ts";
@@ -24,11 +25,15 @@ export interface DeviceFacts {
   readonly cancelled?: boolean;
   /** Compensating writes that were sent. */
   readonly compensations?: number;
+  /** What the answers to the first commit prove about its operations. Absent: all were accepted. */
+  readonly authorship?: readonly AuthorshipRun[];
+  /** The device acknowledged the inverse of the operations that no read showed. */
+  readonly unseenUndone?: boolean;
   /** The device refused the running lock while the commit was pending, so a granted lock shows that none is. */
   readonly pendingBlocksLock?: boolean;
   /** Digest of the observation before the write, if it is not the plan's. */
   readonly before?: string;
-  /** Digest of an observation that shows the result of the write and nobody else's changes. */
+  /** Digest of the first observation after the write, if it followed at once or showed the expected state. */
   readonly written?: string;
   /** Unmanaged nodes that the device had by then put into the entries that the plan created. */
   readonly madeUnmanaged?: readonly string[];

@@ -8,6 +8,7 @@
 import type { InstancePath } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import type { SealedValue } from "../model/value.ts";
+import type { PartAnswer } from "../plan/apply/write-answers.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
 import type { CommitClass, SaveMethod, WriteTraits } from "../plan/device/write-rules.ts";
 import type { WriteSequence } from "../plan/device/write-sequence.ts";
@@ -28,6 +29,8 @@ export interface Change {
   readonly base: ConfigRead;
   /** Clear text of a secret in `operations`. Never store or log it. */
   readonly reveal: (sealed: SealedValue, path: InstancePath) => string;
+  /** A `commit` that is not atomic reports its requests here, in order, so that only what was written is undone. */
+  readonly onAnswer?: (part: PartAnswer) => void;
 }
 
 export interface WriteReply {

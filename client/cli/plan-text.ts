@@ -90,6 +90,14 @@ const DEVICE_STATES: Readonly<Record<Exclude<PlanOutcome["kind"], "applied">, st
   unknown: "may or may not hold the change",
 };
 
+/** "Previous configuration" is said only of a device whose whole read equals the read before the write. */
+function deviceStateText(kind: keyof typeof DEVICE_STATES, differs: boolean): string {
+  if (!differs || kind === "unknown" || kind === "not-applied") return DEVICE_STATES[kind];
+  return kind === "compensation-refused"
+    ? `not restored; ${DEVICE_STATES[kind]}`
+    : "the change is undone, but the device differs from its configuration before the plan";
+}
+
 /** Beyond this many, devices with the same outcome share their lines. */
 const MOST_REPEATS = 5;
 
@@ -109,7 +117,7 @@ function deviceLines(
   const detail = message?.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;
   return [
     `${label}: ${kind}${detail === undefined ? "" : `, ${detail}`}`,
-    ...(kind === "applied" ? [] : [`  state: ${DEVICE_STATES[kind]}`]),
+    ...(kind === "applied" ? [] : [`  state: ${deviceStateText(kind, differences.length > 0)}`]),
     ...warnings.map((warning) => `  warning: ${warning}`),
     ...differences.map(
       ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,

@@ -35,10 +35,7 @@ export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, r
   const { transaction, decision } = header;
   const { device, state, outcome, failure, trouble, seen, warnings = [] } = progress;
   const common = { device, transaction, differences: [], ...(warnings.length === 0 ? {} : { warnings }) };
-  const bystander =
-    decision === "abort"
-      ? `${progress.reference.name} has its previous configuration; the transaction was aborted`
-      : undefined;
+  const bystander = decision === "abort" ? "the transaction was aborted" : undefined;
   if (outcome !== undefined) return { ...common, ...outcome, message: outcome.message ?? bystander };
   if (state !== "intended") {
     const next = `Writes to it are refused until it is resolved. Run: tenure device resolve ${progress.reference.name}`;

@@ -6,13 +6,17 @@ import { secretReturnOf } from "../device/secret-rule.ts";
 import { writtenSecrets } from "../device/written-secrets.ts";
 import { type Operation, operationPath } from "../operation.ts";
 import { orderOperations } from "../order/order.ts";
+import { differencesFromBefore, isSideEffect } from "./side-effects.ts";
 import { overwrites, pathsOf, touchedBy } from "./touched.ts";
 import { type Live, type PlannedChange, changesSince, verifyExpected } from "./verify-change.ts";
+import { type AuthorshipRun, byAuthorship } from "./write-answers.ts";
 
 export interface CompensationFacts {
   readonly live: Live;
   /** The device right after the write, if it was read then. Otherwise the expected state shows which values are ours. */
   readonly written: DataTree | undefined;
+  /** Absent: every operation was accepted. */
+  readonly authorship?: readonly AuthorshipRun[] | undefined;
   /** Paths of unmanaged nodes: those that the plan deleted, and those on the device that did not come with the write. */
   readonly unmanaged: { readonly deleted: readonly string[]; readonly live: readonly string[] };
 }
@@ -23,7 +27,7 @@ export interface RefusedInverse {
 }
 
 export interface Compensation {
-  /** In execution order. An operation that never took effect has no inverse. */
+  /** In execution order. It covers the side effects of the write, but no operation that the device does not show. */
   readonly operations: readonly Operation[];
   readonly refused: readonly RefusedInverse[];
 }
@@ -32,11 +36,16 @@ export interface Compensation {
 const MAX_PREFIXES = 200;
 
 export function planCompensation(change: PlannedChange, facts: CompensationFacts): Compensation {
-  const { tree } = facts.live;
+  const { live, written } = facts;
+  const { tree } = live;
+  const { accepted, possible, unwritten } = byAuthorship(change.operations, facts.authorship);
+  const sent = [...accepted, ...possible];
+  const [isSent, isUnwritten] = [touchedBy(sent), touchedBy(unwritten)];
+  const isCaused = written === undefined ? () => false : isSideEffect(change, { sent, written, live });
   const reasonAgainst = judge(change, facts);
-  const refused = [...overwrittenSecrets(change)];
-  const allowed = changesSince(change, change.planned, facts.live)
-    .filter(touchedBy(change.operations))
+  const refused = [...overwrittenSecrets({ ...change, operations: sent })];
+  const allowed = differencesFromBefore(change, live)
+    .filter((inverse) => isSent(inverse) || (!isUnwritten(inverse) && isCaused(inverse)))
     .filter((inverse) => {
       const reason = reasonAgainst(inverse);
       if (reason !== undefined) refused.push({ path: operationPath(inverse), reason });
@@ -108,7 +117,7 @@ function fits(tree: DataTree, operations: readonly Operation[]): boolean {
 }
 
 const REASONS: Readonly<Record<RefusedInverse["reason"], string>> = {
-  "changed-since": "was changed out of band",
+  "changed-since": "has changed since the write, or the device stored it in another form",
   "unreadable-secret": "held a secret that the device does not reveal",
   "incomplete-before-image": "held unmanaged nodes, of which Tenure has no copy",
 };

@@ -30,6 +30,11 @@ export function differencesLine(operations: readonly Operation[]): string {
   return shown.join(", ") + (operations.length > SHOWN ? ` and ${operations.length - SHOWN} more` : "");
 }
 
+export function pathsLine(operations: readonly Operation[]): string {
+  const more = operations.length > SHOWN ? ` and ${operations.length - SHOWN} more` : "";
+  return operations.slice(0, SHOWN).map(operationPath).join(", ") + more;
+}
+
 function sideText(operation: Operation, side: "before" | "after"): string | undefined {
   if (operation.op === "move") return side === "after" ? operation.insert.where : undefined;
   const after = "after" in operation ? operation.after : undefined;

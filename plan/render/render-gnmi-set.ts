@@ -142,8 +142,9 @@ class Renderer {
     const at = this.#path(path);
     const before = findNode(this.#before, path);
     const after = findNode(this.#after, path);
+    // Also if the read lacks the node: an undo deletes what a device accepted and does not show.
     if (after === undefined) {
-      if (before !== undefined) this.#deletes.push(at);
+      this.#deletes.push(at);
       return;
     }
     const written = this.#json([after], path.slice(0, -1)).members[0]?.value;

@@ -1,16 +1,16 @@
 /** The write sequence of each commit class, up to the decision. */
 import type { CommitClass } from "../../../plan/device/write-rules.ts";
-import { type ProviderError, ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
-import type { Change } from "../../../providers/write.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
-import { awaitLateCommit, cancelPending, pendingId, sendConfirm } from "./pending-commit.ts";
+import { awaitLateCommit, cancelPending, sendConfirm } from "./pending-commit.ts";
 import { withStagedChange } from "./preflight.ts";
-import { StepError, failureKind, isTimeout } from "./step-error.ts";
-import { verifyBeside, verifyRead } from "./verify.ts";
-import { type WriteSession, lockTargets, withWriteSession } from "./write-session.ts";
+import { sendCommit, warnOfIgnoredError } from "./send-commit.ts";
+import { StepError, failureKind } from "./step-error.ts";
+import { firstReadFacts, verifyBeside, verifyRead } from "./verify.ts";
+import { type WriteSession, withWriteSession } from "./write-session.ts";
 
 const MAX_COMMITS = 2;
+const MAX_MISSING = 3;
 
 /** The steps after the commit, in the session that sent it and under its locks. */
 const AFTER_COMMIT: Readonly<Record<CommitClass, (session: WriteSession) => Promise<void>>> = {
@@ -25,7 +25,7 @@ const AFTER_COMMIT: Readonly<Record<CommitClass, (session: WriteSession) => Prom
       const reply = await sendConfirm(session);
       if (reply.kind !== "done") throw new StepError("failed", reply.message);
     }),
-  direct: (session) => undoingOnError(session, compensate, () => verifyBeside(session)),
+  direct: (session) => undoingOnError(session, compensateNow, () => verifyBeside(session)),
 };
 
 export async function writeDevice(attempt: DeviceAttempt): Promise<void> {
@@ -40,8 +40,12 @@ export async function writeDevice(attempt: DeviceAttempt): Promise<void> {
   await withWriteSession(attempt, async (session) => {
     if (state !== "intended" && (await tookEffect(session))) return;
     await withStagedChange(session, async (change) => {
-      await sendCommit(session, change);
-      await AFTER_COMMIT[commitClass](session);
+      const missing = await sendCommit(session, change);
+      await AFTER_COMMIT[commitClass](session).catch((error: unknown) => {
+        for (const answer of missing.slice(0, MAX_MISSING))
+          attempt.warn(`the device found nothing to delete: ${answer}`);
+        throw error;
+      });
     });
   });
 }
@@ -53,7 +57,8 @@ async function tookEffect(session: WriteSession): Promise<boolean> {
   const running = await session.readRunning();
   const held = await attempt.held(running);
   if (held === "planned" || commit === "effective") {
-    await verifyRead(attempt, running, "unlocked");
+    if (held === "planned" && commit === "rejected") warnOfIgnoredError(attempt, failure);
+    await verifyRead(attempt, running, "later");
     return true;
   }
   if (held !== "previous") throw new StepError("failed", failure);
@@ -63,43 +68,12 @@ async function tookEffect(session: WriteSession): Promise<boolean> {
   return false;
 }
 
-async function sendCommit(session: WriteSession, change: Change): Promise<void> {
-  const { attempt, writer } = session;
-  await attempt.fence("commit");
-  const seconds = Math.ceil(attempt.job.timing.confirmWindowMs / 1000);
-  const timer = attempt.progress.commitClass === "direct" ? undefined : { seconds, id: pendingId(attempt) };
-  try {
-    const reply = await writer.commit(change, timer);
-    attempt.noteWarnings(reply);
-    if (lockTargets(session).length === 0 && reply.conditional !== true)
-      attempt.warn("unguarded: written without a lock or entity-tag; the device was read right before the write");
-  } catch (error) {
-    if (isProviderError(error)) await recordFailedCommit(session, error);
-    throw error;
-  }
-  await attempt.report({ commit: "effective" });
-}
-
-async function recordFailedCommit(session: WriteSession, error: ProviderError): Promise<void> {
+/** If no new login could read the device, this session's read is the first after the write. */
+async function compensateNow(session: WriteSession): Promise<void> {
   const { attempt } = session;
-  if (error.code === ProviderErrorCode.OutcomeUnknown) {
-    if (isTimeout(error)) await attempt.report({ commit: "timed-out" });
-    else if (error.reports.length > 0) await attempt.report({ commit: "rejected" });
-    return;
-  }
-  if (!error.retryable && error.code !== ProviderErrorCode.Cancelled) {
-    await attempt.report({ commit: "rejected" });
-    if (!(await isUnchangedAfterRejection(session).catch(() => false))) return;
-  }
-  const commits = attempt.progress.commits - 1;
-  await attempt.report({ commits, state: commits === 0 ? "intended" : "sent" });
-}
-
-/** Some devices start the timer of a commit that they reject, and some apply a part of it. */
-async function isUnchangedAfterRejection(session: WriteSession): Promise<boolean> {
-  await cancelPending(session);
-  const held = await session.attempt.held(await session.readRunning());
-  return held === "previous" || held === "either";
+  const running = await session.readRunning();
+  if (attempt.progress.written === undefined) await attempt.report(await firstReadFacts(attempt, running));
+  await compensate(session, running);
 }
 
 /** After a lock-out, the open session is the only way to undo the change. The abort checks the result from a new login. */

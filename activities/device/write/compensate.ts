@@ -1,34 +1,45 @@
 /** Undoes a committed change by writing its inverse. */
-import { type Compensation, planCompensation } from "../../../plan/apply/compensation.ts";
 import { rebased } from "../../../plan/apply/verify-change.ts";
+import type { Operation } from "../../../plan/operation.ts";
 import { discardingOnError, foreignEdits, stage } from "./candidate.ts";
-import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
-import { StepError } from "./step-error.ts";
+import type { Snapshot } from "./device-attempt.ts";
+import { verdictOn } from "./evidence.ts";
+import { awaitLateCommit } from "./pending-commit.ts";
+import { StepError, hasErrorTag } from "./step-error.ts";
 import type { WriteSession } from "./write-session.ts";
 
 /** A device that keeps the change through this many inverse writes gets no more. */
 const MAX_COMPENSATIONS = 4;
 
-export async function compensationOf(attempt: DeviceAttempt, live: Snapshot): Promise<Compensation> {
-  const made = new Set(attempt.progress.madeUnmanaged);
-  const unmanaged = { deleted: attempt.deletedUnmanaged, live: live.unmanaged.filter((path) => !made.has(path)) };
-  return planCompensation(attempt.base, { live, unmanaged, written: await attempt.observed(attempt.progress.written) });
+/** Needs the locks and a read under them. Safe to repeat: the inverse is derived from a new read each time. */
+export async function compensate(session: WriteSession, running: Snapshot): Promise<void> {
+  const { attempt } = session;
+  const verdict = await verdictOn(attempt, running);
+  if (verdict.kind !== "compensate") return;
+  const { operations, unseen } = verdict;
+  if (operations.length === 0) awaitLateCommit(session);
+  else await writeInverse(session, operations, running);
+  if (unseen.length === 0) return;
+  // A separate request, so that a device that refuses it still gets the rest undone.
+  await writeInverse(session, unseen, operations.length === 0 ? running : await session.readRunning()).catch(
+    (error: unknown) => {
+      if (!hasErrorTag(error, ["data-missing", "NOT_FOUND"])) throw error;
+    },
+  );
+  await attempt.report({ unseenUndone: true });
 }
 
-/** Needs the locks. Safe to repeat: the inverse is derived from a new read each time. */
-export async function compensate(session: WriteSession): Promise<void> {
+async function writeInverse(session: WriteSession, operations: readonly Operation[], running: Snapshot): Promise<void> {
   const { attempt, writer } = session;
   const { compensations = 0 } = attempt.progress;
-  const running = await session.readRunning();
-  const { operations } = await compensationOf(attempt, running);
-  if (operations.length === 0) return;
   if (compensations >= MAX_COMPENSATIONS)
     throw new StepError("failed", `${compensations} attempts to undo the change had no effect`);
   const foreign = await foreignEdits(session, running);
   if (foreign !== undefined) throw new StepError("busy", `cannot compensate while ${foreign}`);
   const change = await attempt.change(operations, running);
   await attempt.fence("undo");
-  await attempt.report({ compensations, commit: "effective" });
+  const seen = compensations === 0 ? { seen: await attempt.keep(running) } : {};
+  await attempt.report({ compensations, commit: "effective", ...seen });
   await discardingOnError(session, async () => {
     await stage(session, change, rebased({ ...attempt.base, operations }, running.tree));
     await attempt.report({ compensations: compensations + 1 });

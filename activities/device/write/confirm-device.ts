@@ -1,14 +1,13 @@
 /** Carries out the decision to confirm. Ends with a journalled outcome, or throws and is called again. */
-import { differencesLine } from "../../../plan/apply/differences.ts";
-import { verifyExpected } from "../../../plan/apply/verify-change.ts";
+import type { FinalVerdict } from "../../../plan/apply/judge-outcome.ts";
 import { isLesson } from "../../../plan/device/device-memory.ts";
-import type { Operation } from "../../../plan/operation.ts";
 import type { ProviderError } from "../../../providers/error.ts";
 import { lessonOfWrite } from "../../lessons.ts";
 import { foreignEdits } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
+import { verdictOn } from "./evidence.ts";
 import { finish, keepPending } from "./outcome.ts";
-import { sendConfirm } from "./pending-commit.ts";
+import { lockShowsNonePending, sendConfirm } from "./pending-commit.ts";
 import { saveAfterChange } from "./save.ts";
 import { StepError } from "./step-error.ts";
 import { type WriteSession, tryLocks, withWriteSession } from "./write-session.ts";
@@ -43,51 +42,20 @@ function isInUse({ reports }: ProviderError): boolean {
   return reports.some(({ tag }) => tag === "in-use");
 }
 
-async function lockShowsNonePending(session: WriteSession): Promise<boolean> {
-  if (session.attempt.progress.pendingBlocksLock !== true) return false;
-  return tryLocks(session, (refusal) => Promise.resolve(refusal === undefined), "running");
-}
-
-/** `<ok/>` proves nothing: some servers answer it after they have rolled back. */
 async function readBack(session: WriteSession): Promise<void> {
   const { attempt } = session;
-  const { base, progress, job, device } = attempt;
   const running = await session.readRunning();
-  const held = await attempt.held(running);
-  const { mismatches } = verifyExpected(base, running);
-  const isUnproven = held === "either" && progress.state !== "confirmed" && job.timerLeftMs === 0;
-  if (held === "previous" || (isUnproven && progress.confirm !== "unanswered")) {
-    await tryLocks(session, () => foreignEdits(session, running));
-    const cause =
-      job.progress.state === "confirmed"
-        ? "lost the change, perhaps in a reboot,"
-        : "rolled back before Tenure could confirm,";
-    const says = [
-      `${device.name} ${cause} and has its previous configuration`,
-      progress.trouble && `Last error: ${progress.trouble}`,
-    ];
-    await finish(attempt, { kind: "rolled-back", running, says });
-  } else if (isUnproven) {
-    await finish(attempt, {
-      kind: "unknown",
-      running,
-      says: ["the confirm was not answered, and a read cannot show which secret is in effect"],
-    });
-  } else if (held === "neither") {
-    const says = [
-      `${device.name} matches neither the plan nor its previous configuration: ${differencesLine(mismatches)}`,
-    ];
-    await finish(attempt, { kind: "unknown", running, mismatches, says });
-  } else {
-    await finishApplied(session, running, mismatches);
-  }
+  const verdict = await verdictOn(attempt, running);
+  if (!("says" in verdict)) throw new StepError("busy", "the commit is still pending");
+  if (verdict.kind === "applied") return finishApplied(session, running, verdict);
+  const { trouble } = attempt.progress;
+  const isRolledBack = verdict.kind === "rolled-back";
+  if (isRolledBack) await tryLocks(session, () => foreignEdits(session, running));
+  const cause = isRolledBack && trouble ? `Last error: ${trouble}` : undefined;
+  await finish(attempt, { ...verdict, running, says: [...verdict.says, cause] });
 }
 
-async function finishApplied(
-  session: WriteSession,
-  running: Snapshot,
-  mismatches: readonly Operation[],
-): Promise<void> {
+async function finishApplied(session: WriteSession, running: Snapshot, verdict: FinalVerdict): Promise<void> {
   const { attempt } = session;
   const saving = await saveAfterChange(session);
   if (saving.kind === "failed" && attempt.progress.saving === undefined) {
@@ -99,9 +67,5 @@ async function finishApplied(
   await attempt.report({ state: "confirmed", saving });
   const lesson = lessonOfWrite(attempt.base, running.tree);
   if (isLesson(lesson)) await attempt.services.owner.teach(attempt.device.id, lesson);
-  const says =
-    mismatches.length === 0
-      ? []
-      : [`out-of-band change to ${differencesLine(mismatches)}; kept, and reported as drift`];
-  await finish(attempt, { kind: "applied", running, mismatches, says });
+  await finish(attempt, { ...verdict, running });
 }

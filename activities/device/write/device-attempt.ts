@@ -11,8 +11,8 @@ import type {
   WriteKind,
 } from "../../../contract/transaction-record.ts";
 import type { DataTree } from "../../../model/tree.ts";
-import { touchedBy } from "../../../plan/apply/touched.ts";
-import { type HeldState, type Live, changesSince, heldState, rebased } from "../../../plan/apply/verify-change.ts";
+import { heldSinceWrite } from "../../../plan/apply/judge-outcome.ts";
+import { type HeldState, type Live, heldState, rebased } from "../../../plan/apply/verify-change.ts";
 import type { Operation } from "../../../plan/operation.ts";
 import { type DeviceReport, isProviderError, messageWithAdvice } from "../../../providers/error.ts";
 import type { ConfigRead } from "../../../providers/read.ts";
@@ -171,14 +171,10 @@ export class DeviceAttempt {
     };
   }
 
-  /** A device that hashes a secret shows the new hash only in the read after the write, so that read breaks a tie. */
-  async held(running: Snapshot): Promise<HeldState> {
-    const { base } = this;
-    const held = heldState(base, running);
-    const written = held === "either" ? await this.observed(this.#progress.written) : undefined;
-    return written !== undefined && changesSince(base, written, running).some(touchedBy(base.operations))
-      ? "previous"
-      : held;
+  async held(live: Snapshot): Promise<HeldState> {
+    const held = heldState(this.base, live);
+    if (held !== "either") return held;
+    return heldSinceWrite(this.base, { live, written: await this.observed(this.#progress.written) });
   }
 
   /** Stores a read; returns the digest of its observation. */

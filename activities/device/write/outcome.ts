@@ -12,7 +12,7 @@ export interface Ending {
   /** Sentences of the message. */
   readonly says?: readonly (string | undefined)[];
   readonly running?: Snapshot;
-  readonly mismatches?: readonly Operation[];
+  readonly differences?: readonly Operation[];
 }
 
 const FACTS: Readonly<Record<DeviceOutcomeKind, Partial<DeviceFacts>>> = {
@@ -26,12 +26,14 @@ const FACTS: Readonly<Record<DeviceOutcomeKind, Partial<DeviceFacts>>> = {
 
 export async function finish(
   attempt: DeviceAttempt,
-  { kind, says = [], running, mismatches = [] }: Ending,
+  { kind, says = [], running, differences = [] }: Ending,
 ): Promise<void> {
   const { id: device, name } = attempt.device;
   const facts: Partial<DeviceFacts> = { blocked: "no", ...FACTS[kind] };
-  const next = `Writes to ${name} are refused. Inspect it with: tenure drift ${name}; then run: tenure device resolve ${name}`;
-  const message = [...says, facts.blocked === "conflict" ? next : undefined].filter(Boolean).join(". ");
+  const repair = `tenure plan create --device ${name} --direction enforce`;
+  const quarantined = `Writes to ${name} are refused. Inspect it with: tenure drift ${name}; then run: tenure device resolve ${name}; to repair it: ${repair}`;
+  const drifted = kind !== "applied" && differences.length > 0 ? `To repair it, run: ${repair}` : undefined;
+  const message = [...says, facts.blocked === "conflict" ? quarantined : drifted].filter(Boolean).join(". ");
   if (kind === "rolled-back" && running !== undefined) await warnOfLostChanges(attempt, running);
   const observation = running === undefined ? attempt.progress.seen : await attempt.keep(running);
   const [outcome] = cutOutcomes([
@@ -40,7 +42,7 @@ export async function finish(
       kind,
       message: message === "" ? undefined : message,
       observation,
-      differences: differencesOf(mismatches),
+      differences: differencesOf(differences),
     },
   ]);
   await attempt.report({ ...facts, ...(outcome && { outcome }) });

@@ -4,7 +4,7 @@ import { capabilityMissing } from "../../../providers/capability.ts";
 import type { PendingCommitReply } from "../../../providers/write.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
 import { StepError, asRefusal } from "./step-error.ts";
-import { type WriteSession, lockTargets } from "./write-session.ts";
+import { type WriteSession, lockTargets, tryLocks } from "./write-session.ts";
 
 export type ConfirmReply = PendingCommitReply | { readonly kind: "refused"; readonly message: string };
 
@@ -19,14 +19,26 @@ function refused(error: unknown): ConfirmReply {
   return { kind: "refused", message: asRefusal(error).message };
 }
 
-export async function sendConfirm({ attempt, writer, connection }: WriteSession): Promise<ConfirmReply> {
+export async function sendConfirm(session: WriteSession): Promise<ConfirmReply> {
+  const { attempt, writer, connection } = session;
   if (writer.confirmedCommit === undefined) throw capabilityMissing(connection, "confirmed commit");
   const { confirm: earlier = "none" } = attempt.progress;
   await attempt.fence("confirm");
   const reply = await writer.confirmedCommit.confirm(pendingId(attempt)).catch(refused);
   if (reply.kind === "done") attempt.noteWarnings(reply);
+  // The confirm stays journalled as unanswered: another session may hold the lock.
+  if (reply.kind === "done" && attempt.progress.pendingBlocksLock === true && !(await lockShowsNonePending(session)))
+    throw new StepError(
+      "busy",
+      "the confirm was acknowledged, but the running lock is refused as for a pending commit",
+    );
   await attempt.report(reply.kind === "done" ? { state: "confirmed" } : { confirm: earlier });
   return reply;
+}
+
+export async function lockShowsNonePending(session: WriteSession): Promise<boolean> {
+  if (session.attempt.progress.pendingBlocksLock !== true) return false;
+  return tryLocks(session, (refusal) => Promise.resolve(refusal === undefined), "running");
 }
 
 /** A refusal is no error: only a read shows whether the change is gone. Returns the device's refusal, if any. */

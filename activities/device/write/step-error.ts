@@ -45,6 +45,12 @@ function hasCode(error: unknown, codes: readonly ProviderErrorCode[]): boolean {
   return isProviderError(error) && codes.includes(error.code);
 }
 
+/** Did the device answer with these error-tags and no other? */
+export function hasErrorTag(error: unknown, tags: readonly string[]): boolean {
+  const errors = isProviderError(error) ? error.reports.filter(({ severity }) => severity === "error") : [];
+  return errors.length > 0 && errors.every(({ tag }) => tags.includes(tag));
+}
+
 /** Repeating such a login locks accounts. */
 export function isLoginRejected(error: unknown): boolean {
   return hasCode(error, [

@@ -1,19 +1,14 @@
 /** Verification always uses a new login: ACL, AAA and SSH changes spare the session that made them. */
 import { Context } from "@temporalio/activity";
 import type { AdoptedDocument } from "../../../contract/documents.ts";
+import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { isWithin } from "../../../model/path.ts";
 import { touchedMismatches, verificationFailure, verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { operationPath } from "../../../plan/operation.ts";
 import { canonicalText } from "../../documents.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError, failureKind } from "./step-error.ts";
-import {
-  type WriteSession,
-  isRunningLockRefused,
-  lockTargets,
-  withReadSession,
-  withWriteSession,
-} from "./write-session.ts";
+import { type WriteSession, isRunningLockRefused, withReadSession, withWriteSession } from "./write-session.ts";
 
 const LOGIN_ATTEMPTS = 3;
 const LOGIN_PAUSE_MS = 1_000;
@@ -28,7 +23,7 @@ export async function verifyDevice(attempt: DeviceAttempt): Promise<void> {
   }).catch((error: unknown) => {
     throw loginFailure(attempt, error);
   });
-  if (state === "sent") return verifyRead(attempt, running, "unlocked");
+  if (state === "sent") return verifyRead(attempt, running, "later");
   const mismatches = touchedMismatches(attempt.base, running);
   if (mismatches.length > 0) throw new StepError("failed", verificationFailure(attempt.base, mismatches));
 }
@@ -36,7 +31,7 @@ export async function verifyDevice(attempt: DeviceAttempt): Promise<void> {
 /** Verifies from a second login while the session that wrote stays open. */
 export async function verifyBeside(session: WriteSession): Promise<void> {
   const { attempt } = session;
-  await verifyRead(attempt, await readFromNewLogin(attempt), lockTargets(session).length > 0 ? "locked" : "unlocked");
+  await verifyRead(attempt, await readFromNewLogin(attempt), "at-once");
 }
 
 async function readFromNewLogin(attempt: DeviceAttempt): Promise<Snapshot> {
@@ -57,19 +52,20 @@ function loginFailure(attempt: DeviceAttempt, error: unknown): StepError {
   );
 }
 
-/** `locked`: nobody else can have written since our commit, so even an unexpected value is ours to undo. */
-export async function verifyRead(
-  attempt: DeviceAttempt,
-  running: Snapshot,
-  guard: "locked" | "unlocked",
-): Promise<void> {
-  const { base, device, progress, services } = attempt;
+/** Stores the first read after the write. Whatever it shows at our paths is ours to undo, even an unexpected value. */
+export async function firstReadFacts(attempt: DeviceAttempt, running: Snapshot): Promise<Partial<DeviceFacts>> {
   const seen = await attempt.keep(running);
-  const created = new Set(base.operations.filter(({ op }) => op === "create").map(operationPath));
-  const ours = { seen, written: seen, madeUnmanaged: running.unmanaged.filter((path) => isWithin(path, created)) };
+  const created = new Set(attempt.base.operations.filter(({ op }) => op === "create").map(operationPath));
+  return { seen, written: seen, madeUnmanaged: running.unmanaged.filter((path) => isWithin(path, created)) };
+}
+
+/** `later`: the read did not follow the write at once, so an unexpected value in it may be somebody else's. */
+export async function verifyRead(attempt: DeviceAttempt, running: Snapshot, when: "at-once" | "later"): Promise<void> {
+  const { base, device, progress, services } = attempt;
+  const ours = await firstReadFacts(attempt, running);
   const { mismatches, adopted: items } = verifyExpected(base, running);
   if (mismatches.length > 0) {
-    await attempt.report(guard === "locked" ? ours : { seen });
+    await attempt.report(when === "at-once" ? ours : { seen: await attempt.keep(running) });
     throw new StepError("failed", verificationFailure(base, mismatches));
   }
   const document: AdoptedDocument = { format: "tenure-adopted/1", device: device.id, items };

@@ -39,8 +39,8 @@ async function commit(session: RestconfSession, change: Change): Promise<WriteRe
   const patched = usesYangPatch(session) ? await edits.send(requests.yangPatch(), 0) : undefined;
   const isRefused = patched !== undefined && lacksYangPatch(patched);
   if (isRefused && isAtomic(session)) throw patchRefusal(session.client.rejection(patched));
-  if (patched === undefined || isRefused) await sendEach(session, edits, requests.singleEdits());
-  else checkPatched(session, patched);
+  if (patched === undefined || isRefused) await sendEach(session, edits, requests.singleEdits(), change);
+  else checkPatched(session, patched, change);
   return { warnings: isRefused ? [PATCH_REFUSED] : [], conditional: await edits.wereGuarded() };
 }
 
@@ -69,13 +69,20 @@ async function sendEach(
   { client }: RestconfSession,
   edits: ConditionalEdits,
   requests: readonly RestconfRequest[],
+  { onAnswer }: Change,
 ): Promise<void> {
   for (const [done, request] of requests.entries()) {
     try {
       const reply = await edits.send(request, done);
       // An earlier edit may have deleted the node implicitly.
-      if (request.method !== "DELETE" || !isMissing(reply)) client.checkWritten(reply);
+      if (request.method === "DELETE" && isMissing(reply)) {
+        onAnswer?.({ path: request.name, answer: "missing", message: client.rejection(reply).message });
+        continue;
+      }
+      client.checkWritten(reply);
+      onAnswer?.({ path: request.name, answer: "accepted" });
     } catch (error) {
+      onAnswer?.({ path: request.name, answer: "failed" });
       if (done === 0 || !isProviderError(error)) throw error;
       throw partlyApplied(error, `${String(done)} of ${String(requests.length)} edits had been applied`);
     }
@@ -83,11 +90,15 @@ async function sendEach(
 }
 
 /** Some servers commit each edit of a patch by itself. A final refusal is read back anyway; one to be retried is not. */
-function checkPatched({ client }: RestconfSession, reply: Reply): void {
+function checkPatched({ client }: RestconfSession, reply: Reply, { onAnswer }: Change): void {
   try {
     client.checkWritten(reply);
   } catch (error) {
-    const wasStarted = descendants(replyDocument(reply), "edit-id").some((id) => textOf(id) !== "1");
+    const ids = descendants(replyDocument(reply), "edit-id").map(textOf);
+    const wasStarted = ids.some((id) => id !== "1");
+    const failed = descendants(replyDocument(reply), "edit").find((edit) => descendants(edit, "errors").length > 0);
+    const reached = Number(descendants(failed, "edit-id").map(textOf)[0] ?? 0);
+    for (const path of reply.request.editPaths?.slice(0, reached) ?? []) onAnswer?.({ path, answer: "failed" });
     throw wasStarted && isProviderError(error) && error.retryable
       ? partlyApplied(error, "earlier edits may be in effect")
       : error;

@@ -1,0 +1,38 @@
+/** Gathers the journalled evidence about a device for the pure verdict. */
+import { type Evidence, type Verdict, judgeOutcome } from "../../../plan/apply/judge-outcome.ts";
+import type { AuthorshipRun } from "../../../plan/apply/write-answers.ts";
+import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
+
+/** Before the decision, a device is judged only after it has failed, which aborts the transaction. */
+export async function verdictOn(attempt: DeviceAttempt, live: Snapshot, tried?: Evidence["tried"]): Promise<Verdict> {
+  const { base, progress, job } = attempt;
+  const { decision = "abort" } = job;
+  const made = new Set(progress.madeUnmanaged);
+  // After a confirm, the first read only breaks a tie, and a large one is costly to load.
+  const needsReads = decision === "abort" || (await attempt.held(live)) !== "planned";
+  const [written, seen] = needsReads
+    ? await Promise.all([attempt.observed(progress.written), attempt.observed(progress.seen)])
+    : [];
+  return judgeOutcome(base, {
+    decision,
+    live,
+    written,
+    seen,
+    unmanaged: { deleted: attempt.deletedUnmanaged, live: live.unmanaged.filter((path) => !made.has(path)) },
+    authorship: authorshipOf(attempt),
+    commitClass: progress.commitClass,
+    commits: progress.state === "intended" ? 0 : progress.commits,
+    commit: progress.commit,
+    confirm: progress.state === "confirmed" ? "done" : (progress.confirm ?? "none"),
+    timerMayRun: job.timerLeftMs > 0,
+    cancelled: progress.cancelled === true,
+    compensations: progress.compensations ?? 0,
+    unseenUndone: progress.unseenUndone === true,
+    ...(tried && { tried }),
+  });
+}
+
+/** A commit is repeated only after one that was unanswered, so what a repeat finds may be our own. */
+function authorshipOf({ progress }: DeviceAttempt): readonly AuthorshipRun[] | undefined {
+  return progress.commits > 1 ? undefined : progress.authorship;
+}

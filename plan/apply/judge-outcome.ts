@@ -1,0 +1,194 @@
+/** The outcome of a device as one pure function of the evidence, for every protocol and commit class. */
+import type { DataTree } from "../../model/tree.ts";
+import type { CommitClass } from "../device/write-rules.ts";
+import type { Operation } from "../operation.ts";
+import { type Compensation, type CompensationFacts, planCompensation, refusalsLine } from "./compensation.ts";
+import { differencesLine, pathsLine } from "./differences.ts";
+import { differencesFromBefore } from "./side-effects.ts";
+import { touchedBy } from "./touched.ts";
+import { type HeldState, type PlannedChange, changesSince, heldState, verifyExpected } from "./verify-change.ts";
+import { byAuthorship } from "./write-answers.ts";
+
+/** `PlannedChange.planned` is the read before the write, `written` the first read after it, `live` the latest. */
+export interface Evidence extends CompensationFacts {
+  readonly decision: "confirm" | "abort";
+  readonly commitClass: CommitClass;
+  /** The last read before the device was cancelled or got its first inverse. */
+  readonly seen: DataTree | undefined;
+  /** Commits that may have taken effect, and the answer to the latest. */
+  readonly commits: number;
+  readonly commit: "unanswered" | "timed-out" | "rejected" | "effective" | undefined;
+  readonly confirm: "none" | "unanswered" | "done";
+  readonly timerMayRun: boolean;
+  readonly cancelled: boolean;
+  /** Inverse writes that were sent. */
+  readonly compensations: number;
+  /** The device acknowledged the inverse of the operations that no read showed. */
+  readonly unseenUndone: boolean;
+  /** Set once compensation has been tried, with the device's refusal if there was one. */
+  readonly tried?: { readonly rejection: string | undefined };
+}
+
+export interface FinalVerdict {
+  readonly kind: "applied" | "not-applied" | "rolled-back" | "compensated" | "compensation-refused" | "unknown";
+  /** Operations towards the state that the outcome names. None: the whole read equals that state. */
+  readonly differences: readonly Operation[];
+  /** Sentences for the message. */
+  readonly says: readonly string[];
+}
+
+export type Verdict =
+  | FinalVerdict
+  /** The device's timer or a cancel has yet to undo the change. */
+  | { readonly kind: "pending" }
+  /** `unseen` is the inverse of accepted operations that the device does not show. */
+  | { readonly kind: "compensate"; readonly operations: readonly Operation[]; readonly unseen: readonly Operation[] };
+
+export function judgeOutcome(change: PlannedChange, evidence: Evidence): Verdict {
+  return evidence.decision === "confirm" ? afterConfirm(change, evidence) : afterAbort(change, evidence);
+}
+
+/** A device that hashes a secret shows the new hash only in the read after the write, so that read breaks a tie. */
+export function heldSinceWrite(
+  change: PlannedChange,
+  { live, written }: Pick<Evidence, "live" | "written">,
+): HeldState {
+  const held = heldState(change, live);
+  const isReverted =
+    held === "either" &&
+    written !== undefined &&
+    changesSince(change, written, live).some(touchedBy(change.operations));
+  return isReverted ? "previous" : held;
+}
+
+/** `<ok/>` to a confirm proves nothing: some servers answer it after they have rolled back. */
+function afterConfirm(change: PlannedChange, evidence: Evidence): FinalVerdict {
+  const { live, confirm, timerMayRun } = evidence;
+  const held = heldSinceWrite(change, evidence);
+  const isUnproven = held === "either" && confirm !== "done" && !timerMayRun;
+  if (held === "previous" || (isUnproven && confirm === "none")) {
+    const lost = "lost the change, perhaps in a reboot";
+    const late = `rolled back before Tenure could confirm${confirm === "done" ? `, or ${lost}` : ""}`;
+    const cause = evidence.commitClass === "direct" ? lost : late;
+    return undone("rolled-back", differencesFromBefore(change, live), [`the device ${cause}`]);
+  }
+  if (isUnproven) {
+    const says = ["the confirm was not answered, and a read cannot show which secret is in effect"];
+    return { kind: "unknown", differences: [], says };
+  }
+  const { mismatches: differences } = verifyExpected(change, live);
+  const line = differencesLine(differences);
+  if (held === "neither") {
+    const says = [`the device matches neither the plan nor its previous configuration: ${line}`];
+    return { kind: "unknown", differences, says };
+  }
+  const says = differences.length === 0 ? [] : [`changed since the write: ${line}; kept, and reported as drift`];
+  return { kind: "applied", differences, says };
+}
+
+function afterAbort(change: PlannedChange, evidence: Evidence): Verdict {
+  const { commitClass, commits, commit, confirm, timerMayRun, cancelled, compensations, live } = evidence;
+  if (commits === 0) return { kind: "not-applied", differences: [], says: [] };
+  const differences = differencesFromBefore(change, live);
+  const compensation = planCompensation(change, evidence);
+  const held = heldSinceWrite(change, evidence);
+  const isGuarded = commitClass !== "direct" && confirm === "none";
+  const hasEnded = isGuarded && (cancelled || !timerMayRun);
+  const isGone =
+    compensations === 0 &&
+    compensation.operations.length === 0 &&
+    (held === "previous" || (held === "either" && hasEnded));
+  const wasShown = shownBy(change, evidence);
+  if (commitClass === "direct") {
+    if (isGone && byAuthorship(change.operations, evidence.authorship).accepted.length === 0)
+      return compensated(change, evidence, { operations: [], refused: [] }, []);
+  } else if (isGone && (hasEnded || commit !== "effective" || change.operations.some(wasShown))) {
+    return undone(commit === "rejected" && commits === 1 ? "not-applied" : "rolled-back", differences, []);
+  }
+  if (isGuarded && timerMayRun) return { kind: "pending" };
+
+  const unshown = unshownInverse(change, evidence, differences);
+  const hidden = unshown.filter((each) => !wasShown(each));
+  // A change that was shown and is gone still gets its inverse once: a `direct` device has no rollback to explain it.
+  const due = compensations === 0 && compensation.operations.length === 0 ? unshown : hidden;
+  const unseen = evidence.unseenUndone ? [] : due;
+  if (evidence.tried === undefined && compensation.operations.length + unseen.length > 0)
+    return { kind: "compensate", operations: compensation.operations, unseen };
+  return compensated(change, evidence, compensation, hidden);
+}
+
+/** Returns a test: did any read after the write show a change at the path of this operation? */
+function shownBy(change: PlannedChange, { written, seen, live }: Evidence): (operation: Operation) => boolean {
+  const trees = [written, seen].filter((tree) => tree !== undefined);
+  return touchedBy(trees.flatMap((tree) => changesSince(change, change.planned, { ...live, tree })));
+}
+
+/** A node that is still shown after an accepted delete or move needs no inverse. */
+function unshownInverse(
+  change: PlannedChange,
+  { authorship }: Evidence,
+  differences: readonly Operation[],
+): readonly Operation[] {
+  const differs = touchedBy(differences);
+  return byAuthorship(change.operations, authorship)
+    .accepted.filter((operation) => !differs(operation))
+    .flatMap((operation): readonly Operation[] => {
+      const { path, causes, impact } = operation;
+      if (operation.op === "create") return [{ op: "delete", path, causes, impact, before: operation.after }];
+      if (operation.op !== "replace") return [];
+      const { before, after } = operation;
+      // The previous text of a secret may be a hash or a mask.
+      if (before.kind === "leaf" && before.value.kind !== "plain") return [];
+      return [{ op: "replace", path, causes, impact, before: after, after: before }];
+    })
+    .reverse();
+}
+
+/** The outcome when no further inverse will be sent. */
+function compensated(
+  change: PlannedChange,
+  evidence: Evidence,
+  { operations: left, refused }: Compensation,
+  hidden: readonly Operation[],
+): FinalVerdict {
+  const { compensations, unseenUndone, tried, live } = evidence;
+  const differences = differencesFromBefore(change, live);
+  const suspect = left.length + refused.length === 0 ? differences.filter(isSuspect(change, evidence)) : [];
+  const isKept = hidden.length > 0 && !unseenUndone;
+  const problems = [
+    refused.length > 0 && `Not undone: ${refusalsLine(refused)}`,
+    (left.length > 0 || isKept) && `Compensation failed: ${tried?.rejection ?? differencesLine([...left, ...hidden])}`,
+    isKept && `The device does not show ${pathsLine(hidden)}, but may hold what was sent`,
+    suspect.length > 0 &&
+      `The device was not restored. The write may have caused these differences: ${differencesLine(suspect)}`,
+  ].filter((each) => each !== false);
+  if (problems.length > 0) return { kind: "compensation-refused", differences, says: problems };
+  const unverified = `No read showed the write of ${pathsLine(hidden)}. The device accepted the inverse, which a read cannot verify`;
+  // Without an inverse: every request failed, or the device still shows what it was asked to delete or move.
+  if (compensations === 0) return undone("not-applied", differences, ["No part of the write took effect"]);
+  return undone("compensated", differences, hidden.length > 0 ? [unverified] : []);
+}
+
+/**
+ * Returns a test for a remaining difference that Tenure may have caused but must not undo: it appeared with one of our
+ * writes, and is a loss or lies in a top-level node that we wrote to.
+ */
+function isSuspect(change: PlannedChange, evidence: Evidence): (difference: Operation) => boolean {
+  const { live, written = live.tree, seen, compensations, authorship } = evidence;
+  const { accepted, possible, unwritten } = byAuthorship(change.operations, authorship);
+  if (accepted.length + possible.length === 0) return () => false;
+  const appeared = touchedBy([
+    ...changesSince(change, change.planned, { ...live, tree: written }),
+    ...(compensations > 0 && seen !== undefined ? changesSince(change, seen, live) : []),
+  ]);
+  const topOf = ({ path: [top] }: Operation): string => `${top?.module ?? ""}:${top?.name ?? ""}`;
+  const tops = new Set([...accepted, ...(compensations > 0 ? possible : [])].map(topOf));
+  const isForeign = touchedBy(unwritten);
+  return (each) => appeared(each) && !isForeign(each) && (each.op === "create" || tops.has(topOf(each)));
+}
+
+/** Tenure cannot know who made the differences, so it only names them. */
+function undone(kind: FinalVerdict["kind"], differences: readonly Operation[], says: readonly string[]): FinalVerdict {
+  const named = `The device differs from its configuration before the plan; Tenure did not change this back: ${differencesLine(differences)}`;
+  return { kind, differences, says: differences.length === 0 ? says : [...says, named] };
+}
