@@ -57,7 +57,7 @@ export class Lab {
     const { site } = this;
     const initialConfigXml = linkXml(change?.after ?? LEAF_CHANGE.before);
     const device = await site.start(name, { ...kind.simulator, modules: MODULES, quirks, initialConfigXml });
-    const waits = faults.some(({ action }) => action.kind === "lose-reply");
+    const waits = !kind.features.includes("locks") || faults.some(({ action }) => action.kind === "lose-reply");
     const settings = {
       name,
       credentials: site.credentials,

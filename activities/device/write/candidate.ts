@@ -33,7 +33,7 @@ export async function foreignEdits({ attempt, writer }: WriteSession, running: S
       return undefined;
     }
   }
-  return `the candidate holds uncommitted changes from another session: ${unmanaged ?? differencesLine(edits)}`;
+  return `the candidate holds uncommitted changes from another session or an earlier plan: ${unmanaged ?? differencesLine(edits)}`;
 }
 
 /** Edits and validates the candidate, and checks that it holds the expected state. Needs the locks and a clean candidate. */

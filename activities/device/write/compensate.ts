@@ -17,9 +17,11 @@ export async function compensate(session: WriteSession, running: Snapshot): Prom
   const verdict = await verdictOn(attempt, running);
   if (verdict.kind !== "compensate") return;
   const { operations, unseen } = verdict;
-  if (operations.length === 0) awaitLateCommit(session);
-  else await writeInverse(session, operations, running);
+  // An unanswered commit has arrived only if the device shows all of it.
+  if (unseen.length === 0) await attempt.report({ commit: "effective" });
+  if (operations.length > 0) await writeInverse(session, operations, running);
   if (unseen.length === 0) return;
+  awaitLateCommit(session);
   // A separate request, so that a device that refuses it still gets the rest undone.
   await writeInverse(session, unseen, operations.length === 0 ? running : await session.readRunning()).catch(
     (error: unknown) => {
@@ -38,8 +40,7 @@ async function writeInverse(session: WriteSession, operations: readonly Operatio
   if (foreign !== undefined) throw new StepError("busy", `cannot compensate while ${foreign}`);
   const change = await attempt.change(operations, running);
   await attempt.fence("undo");
-  const seen = compensations === 0 ? { seen: await attempt.keep(running) } : {};
-  await attempt.report({ compensations, commit: "effective", ...seen });
+  if (compensations === 0) await attempt.report({ compensations, seen: await attempt.keep(running) });
   await discardingOnError(session, async () => {
     await stage(session, change, rebased({ ...attempt.base, operations }, running.tree));
     await attempt.report({ compensations: compensations + 1 });

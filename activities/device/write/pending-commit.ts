@@ -8,9 +8,6 @@ import { type WriteSession, lockTargets, tryLocks } from "./write-session.ts";
 
 export type ConfirmReply = PendingCommitReply | { readonly kind: "refused"; readonly message: string };
 
-/** How long a request may still be on its way after its connection was lost. */
-const IN_FLIGHT_MS = 3_000;
-
 export function pendingId({ progress }: DeviceAttempt): string | undefined {
   return progress.commitClass === "two-phase" ? progress.commitId : undefined;
 }
@@ -52,12 +49,14 @@ export async function cancelPending({ attempt, writer }: WriteSession): Promise<
   return undefined;
 }
 
-/** Throws while an unanswered commit may still take effect, so that a read of the previous state proves nothing yet. */
+/**
+ * Throws while an unanswered commit may still take effect, so that a read of the previous state proves nothing yet.
+ * After a lost connection, a granted lock shows that the session has ended.
+ */
 export function awaitLateCommit(session: WriteSession): void {
   const { job, progress, device } = session.attempt;
-  const isInFlight =
-    progress.commit === "unanswered" && lockTargets(session).length === 0 && job.sinceSentMs < IN_FLIGHT_MS;
-  const isSlow = progress.commit === "timed-out" && job.sinceSentMs < 2 * replyTimeouts(device).commitMs;
-  if (isInFlight || isSlow)
+  const mayLand =
+    progress.commit === "timed-out" || (progress.commit === "unanswered" && lockTargets(session).length === 0);
+  if (mayLand && job.sinceSentMs < 2 * replyTimeouts(device).commitMs)
     throw new StepError("busy", progress.failure ?? "the commit was not answered and may still take effect");
 }

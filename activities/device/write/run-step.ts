@@ -71,7 +71,10 @@ export async function resolveDevice(services: WriteServices, request: AttemptReq
 
 async function recordTrouble(attempt: DeviceAttempt, error: unknown): Promise<void> {
   const { state, failure, troubles = 0, rollbackBy = 0 } = attempt.progress;
-  const cause = attempt.describe(error);
+  const isLockOut = state !== "intended" && isProviderError(error) && error.code === "AuthenticationFailed";
+  const cause = isLockOut
+    ? `${attempt.describe(error.message)}. The login worked before the write, so the change may have blocked management access`
+    : attempt.describe(error);
   if (state === "intended" && (troubles + 1 >= CLEANUP_ATTEMPTS || isLoginRejected(error))) {
     attempt.warn(`the candidate may still hold this plan's uncommitted edit: ${cause}`);
     return finish(attempt, { kind: "not-applied", says: [failure] });

@@ -53,6 +53,9 @@ async function save(
     return { kind: "saved" };
   } catch (error) {
     if (!isProviderError(error)) throw error;
-    return { kind: "failed", message: `${NOT_SAVED}: ${cutText(error.message, 400)}. Run: tenure device save ${name}` };
+    return {
+      kind: "failed",
+      message: `${NOT_SAVED}: ${cutText(error.message, 400)}. Remove the cause on the device, or correct "save" in its profile, then run: tenure device save ${name}`,
+    };
   }
 }

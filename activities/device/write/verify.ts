@@ -5,6 +5,7 @@ import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { isWithin } from "../../../model/path.ts";
 import { touchedMismatches, verificationFailure, verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { operationPath } from "../../../plan/operation.ts";
+import { isProviderError } from "../../../providers/error.ts";
 import { canonicalText } from "../../documents.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError, failureKind } from "./step-error.ts";
@@ -46,9 +47,11 @@ async function readFromNewLogin(attempt: DeviceAttempt): Promise<Snapshot> {
 }
 
 function loginFailure(attempt: DeviceAttempt, error: unknown): StepError {
+  // The credentials worked before the change, so the provider's advice to correct them does not apply.
+  const cause = attempt.describe(isProviderError(error) ? error.message : error);
   return new StepError(
     failureKind(error),
-    `verification from a new login failed; the change may block management access: ${attempt.describe(error)}`,
+    `verification from a new login failed; the change may block management access: ${cause}`,
   );
 }
 

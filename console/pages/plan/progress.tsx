@@ -68,10 +68,11 @@ function deviceRows(
   );
 }
 
-function detailsOf({ message, warnings = [], differences }: PlanOutcome): readonly string[] {
+function detailsOf({ kind, message, warnings = [], differences }: PlanOutcome): readonly string[] {
+  const reference = kind === "applied" || kind === "unknown" ? "the plan" : "the previous configuration";
   return [
     ...(message === undefined ? [] : [message]),
-    ...differences.map(({ path }) => `Differs from the plan: ${pathWords(path)}`),
+    ...differences.map(({ path }) => `Differs from ${reference}: ${pathWords(path)}`),
     ...warnings.map((text) => `Warning: ${text}`),
   ];
 }
