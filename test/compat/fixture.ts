@@ -9,7 +9,7 @@ import { USER } from "../support/pipeline-world.ts";
 
 export const RELEASES = join(import.meta.dirname, "releases");
 
-/** The journal and the waiting workflows name these ports. They lie below the ephemeral range. */
+/** The ports in the stored device addresses. Nothing listens on them: see `redirectTo`. */
 export const PORTS = { r1: 28301, r2: 28302, r3: 28303 };
 
 export function temporaryFolder(): string {
@@ -51,10 +51,19 @@ export function startDevices(folder: string): Promise<Simulator[]> {
   const read = (...path: string[]): string => readFileSync(join(folder, ...path), "utf8");
   const modules = readdirSync(join(folder, "yang")).map((name) => ({ name, text: read("yang", name) }));
   return Promise.all(
-    Object.entries(PORTS).map(([name, port]) =>
-      startSimulator({ name, port, modules, users: [USER], hostKey: hostKey(), initialConfigXml: read(`${name}.xml`) }),
+    Object.keys(PORTS).map((name) =>
+      startSimulator({ name, modules, users: [USER], hostKey: hostKey(), initialConfigXml: read(`${name}.xml`) }),
     ),
   );
+}
+
+/** The environment in which a server reaches these devices at their stored addresses. */
+export function redirectTo(devices: readonly Simulator[]): NodeJS.ProcessEnv {
+  const ports = devices.map(({ name, port }) => [PORTS[name as keyof typeof PORTS], port]);
+  return {
+    NODE_OPTIONS: `--import=${new URL("redirect-ports.mjs", import.meta.url).href}`,
+    TENURE_TEST_PORTS: JSON.stringify(Object.fromEntries(ports)),
+  };
 }
 
 function hostKey(): string {

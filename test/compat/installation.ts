@@ -39,9 +39,9 @@ export class Installation {
   }
 
   /** Runs `tenure up`. The result stops it. */
-  async up(): Promise<() => Promise<void>> {
+  async up(env: NodeJS.ProcessEnv): Promise<() => Promise<void>> {
     const child = spawn(process.execPath, [join(this.checkout, "dist/worker/up.js")], {
-      env: this.#env,
+      env: { ...this.#env, ...env },
       stdio: ["ignore", "ignore", "pipe", "ipc"],
     });
     const exited = once(child, "exit");

@@ -30,7 +30,7 @@ function writeInputs(checkout: string): void {
 async function recordFiles(tenure: Installation, release: string): Promise<void> {
   writeInputs(tenure.checkout);
   const devices = await startDevices(".");
-  const failed = (await runWithServer(tenure, BEFORE_UPGRADE)).find(({ code }) => code !== 0);
+  const failed = (await runWithServer(tenure, devices, BEFORE_UPGRADE)).find(({ code }) => code !== 0);
   for (const device of devices) {
     writeFileSync(`${device.name}.xml`, device.configXml("running"));
     await device.stop();

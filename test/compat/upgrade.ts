@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { startDevices, unpackFixture, writeSecretKey } from "./fixture.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
+import { redirectTo, startDevices, unpackFixture, writeSecretKey } from "./fixture.ts";
 import { Installation } from "./installation.ts";
 import { type StepResult, runSteps } from "./steps.ts";
 
@@ -19,13 +20,13 @@ export async function runUpgrade(checkout: string, release: string, steps: Steps
   process.chdir(folder);
   try {
     const tenure = new Installation(checkout, join(folder, "data"));
-    const online = await runWithServer(tenure, [...steps.stored, ...steps.online]);
+    const online = await runWithServer(tenure, devices, [...steps.stored, ...steps.online]);
     const stored = online.splice(0, steps.stored.length);
     const offline = await runSteps(tenure, steps.offline);
     const fromBackup = new Installation(checkout, join(folder, "restored"));
     const restore = await runSteps(fromBackup, ["restore backup"]);
     writeSecretKey(join(folder, "restored"));
-    const restored = await runWithServer(fromBackup, steps.stored);
+    const restored = await runWithServer(fromBackup, devices, steps.stored);
     return { stored, online, offline, restore, restored, running: devices.map((each) => each.configXml("running")) };
   } finally {
     process.chdir(before);
@@ -34,7 +35,11 @@ export async function runUpgrade(checkout: string, release: string, steps: Steps
   }
 }
 
-export async function runWithServer(tenure: Installation, steps: readonly string[]): Promise<StepResult[]> {
-  const stop = await tenure.up();
+export async function runWithServer(
+  tenure: Installation,
+  devices: readonly Simulator[],
+  steps: readonly string[],
+): Promise<StepResult[]> {
+  const stop = await tenure.up(redirectTo(devices));
   return runSteps(tenure, steps).finally(stop);
 }
