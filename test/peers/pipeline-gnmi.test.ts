@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { TLS } from "../support/gnmi/lab.ts";
 import { get, pygnmi, pygnmiMissing, set, valueIn } from "../support/gnmi/pygnmi.ts";
 import { startYgot, ygotMissing } from "../support/gnmi/ygot-server.ts";
+import { expectFailedChangeUndone, serviceFile } from "../support/main-job-steps.ts";
 import { peerPath } from "../support/peer-folder.ts";
 import { describePeer } from "../support/peer-suite.ts";
 import { type Site, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
@@ -26,11 +27,7 @@ const UPLINK = [
 ];
 
 function service(name: string, targets: readonly string[], rules: readonly object[]): string {
-  const documents = [
-    { kind: "definition", name, version: "1", rules },
-    { kind: "service", name, definition: name, targets },
-  ];
-  return documents.map((each) => JSON.stringify(each)).join("\n---\n");
+  return serviceFile(name, targets, { name, rules });
 }
 
 const running = async (port: number): Promise<unknown> => valueIn((await pygnmi(port, get("/")))[0]);
@@ -60,28 +57,28 @@ describePeer("the pipeline over gNMI", ygotMissing ?? pygnmiMissing, () => {
 
   async function importPeer(name: string, commitClass: string): Promise<number> {
     const port = await startYgot(SEED);
-    const option = `commitConfirmed=${String(commitClass === "two-phase")}`;
-    await tenure(
-      "device",
-      "add",
-      name,
-      ...reach(port),
-      "--yang",
-      peerPath("gnmi", "yang"),
-      "--provider-option",
-      option,
-    );
+    // gNMI does not advertise the commit-confirmed extension, so a user has to turn it on.
+    const options = commitClass === "two-phase" ? ["--provider-option", "commitConfirmed=true"] : [];
+    await tenure("device", "add", name, ...reach(port), "--yang", peerPath("gnmi", "yang"), ...options);
     expect(await site.show(name)).toMatchObject({ provider: "gnmi", commitClass });
     expect(await site.importOf(name)).toMatchObject([{ kind: "imported" }]);
     return port;
   }
 
-  it.each(["direct", "two-phase"])("adds, imports, applies, finds drift, enforces and removes: %s", async (name) => {
+  it.each(["direct", "two-phase"])("adds, imports, applies, undoes, corrects drift, removes: %s", async (name) => {
     const port = await importPeer(name, name);
     expect(await site.apply(await site.put(service(name, [name], UPLINK)))).toMatchObject({ state: "applied" });
     const applied = await running(port);
     expect(JSON.stringify(applied)).toMatch(/"mtu":9000.*"prefix-length":64/u);
     expect(await site.drift([name])).toMatchObject([{ kind: "in-sync" }]);
+
+    await expectFailedChangeUndone(site, {
+      device: name,
+      service: name,
+      leaf: `${PORT}/config/mtu`,
+      outcome: name === "direct" ? "compensated" : "rolled-back",
+      running: () => running(port),
+    });
 
     const edit = (config: object) =>
       pygnmi(port, set({ update: [["/interfaces/interface[name=Ethernet1/1]/config", config]] }));

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { netconfProvider } from "../../providers/netconf/netconf-provider.ts";
 import { eventually } from "../support/eventually.ts";
+import { expectFailedChangeUndone } from "../support/main-job-steps.ts";
 import { Ncclient } from "../support/ncclient/client.ts";
 import { interfacesConfig } from "../support/ncclient/scenario.ts";
 import type { Outcome, Request } from "../support/ncclient/step.ts";
@@ -132,7 +133,7 @@ describeNetconfd("the pipeline on netconfd", () => {
     expect(await site.importOf("peer")).toMatchObject([{ kind: "imported" }]);
   }
 
-  it("adds, imports, plans, applies, finds drift, enforces it, and removes", async () => {
+  it("adds, imports, plans, applies, undoes a failed change, finds drift, enforces it, and removes", async () => {
     const wanted = await settings();
     const wrongKey = { kind: "pinned", sha256: `SHA256:${"A".repeat(43)}` };
     expect(failureOf(await site.add({ ...wanted, hostKey: wrongKey }))).toMatchObject({ code: "HostKey" });
@@ -152,6 +153,14 @@ describeNetconfd("the pipeline on netconfd", () => {
     const after = await seenBy(other);
     for (const text of ["9000", "Uplink of peer: 2001:db8::1"]) expect(after).toContain(text);
     expect(await site.drift(["peer"])).toMatchObject([{ kind: "in-sync" }]);
+
+    await expectFailedChangeUndone(site, {
+      device: "peer",
+      service: "uplink-eth0",
+      leaf: `${ENTRY}/tenure-test-interfaces:mtu`,
+      outcome: "rolled-back",
+      running: () => seenBy(other),
+    });
 
     await change(
       other,

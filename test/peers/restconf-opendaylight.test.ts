@@ -1,6 +1,7 @@
 /** The RESTCONF provider and the pipeline on OpenDaylight, checked and disturbed by curl. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { FIRST, SECOND, box, boxSchema, contentOf } from "../support/gnmi/lab.ts";
+import { expectFailedChangeUndone, serviceFile } from "../support/main-job-steps.ts";
 import { describePeer } from "../support/peer-suite.ts";
 import { type Site, startSite } from "../support/pipeline-site.ts";
 import { curl, curlMissing, sending } from "../support/restconf/curl.ts";
@@ -21,9 +22,10 @@ const CHANGES = [
   ["json", "yang-patch", [FLAT, APPENDED]],
   ["xml", "yang-patch", [FLAT, APPENDED]],
 ] as const;
+const METRIC = "/tenure-peer:box/routes/route[family='tenure-peer:ipv6'][prefix='2001:db8::/32']/metric";
 const RULES = [
   { path: "/tenure-peer:box/quota", value: "2" },
-  { path: "/tenure-peer:box/routes/route[family='tenure-peer:ipv6'][prefix='2001:db8::/32']/metric", value: 5 },
+  { path: METRIC, value: 5 },
 ];
 
 describePeer("RESTCONF on OpenDaylight", opendaylightMissing ?? curlMissing, () => {
@@ -66,7 +68,7 @@ describePeer("RESTCONF on OpenDaylight", opendaylightMissing ?? curlMissing, () 
     });
     afterAll(() => site.stop());
 
-    it("probes, adds, imports, applies, finds drift, enforces and removes", async () => {
+    it("probes, adds, imports, applies, undoes a failed change, finds drift, enforces and removes", async () => {
       await edit("PUT", SEED);
       const tenure = async (...args: readonly string[]): Promise<string> => {
         const { code, out, err } = await runInProcess(args, { TENURE_HOME: site.folder });
@@ -78,11 +80,13 @@ describePeer("RESTCONF on OpenDaylight", opendaylightMissing ?? curlMissing, () 
       await tenure("device", "add", "odl", ...reach);
       expect(await site.importOf("odl")).toMatchObject([{ kind: "imported" }]);
 
-      const documents = [
-        { kind: "definition", name: "route", version: "1", rules: RULES },
-        { kind: "service", name: "route", definition: "route", targets: ["odl"] },
-      ];
-      const result = await site.apply(await site.put(documents.map((each) => JSON.stringify(each)).join("\n---\n")));
+      await runServiceLifecycle();
+      await tenure("device", "set", "odl", "--provider-option=write=yang-patch");
+      await runServiceLifecycle();
+    });
+
+    async function runServiceLifecycle(): Promise<void> {
+      const result = await site.apply(await site.put(serviceFile("route", ["odl"], { name: "route", rules: RULES })));
       expect(result).toMatchObject({
         state: "applied",
         outcomes: [{ warnings: [expect.stringMatching(/^unguarded/u)] }],
@@ -91,7 +95,9 @@ describePeer("RESTCONF on OpenDaylight", opendaylightMissing ?? curlMissing, () 
       expect(applied).toMatchObject(box({ quota: "2", routes: { route: [{ metric: 5 }] } }));
       expect(await site.drift(["odl"])).toMatchObject([{ kind: "in-sync" }]);
 
-      await tenure("device", "set", "odl", "--provider-option=write=yang-patch");
+      const failing = { device: "odl", service: "route", leaf: METRIC, outcome: "compensated", running } as const;
+      await expectFailedChangeUndone(site, failing);
+
       const enforce = (): ReturnType<Site["createPlan"]> => site.createPlan({ devices: ["odl"], direction: "enforce" });
       await edit("PATCH", box({ quota: "3" }));
       expect(await site.drift(["odl"])).toMatchObject([{ kind: "drift", operations: 1 }]);
@@ -103,6 +109,6 @@ describePeer("RESTCONF on OpenDaylight", opendaylightMissing ?? curlMissing, () 
 
       expect(await site.apply(await site.removeService("route"))).toMatchObject({ state: "applied" });
       expect(await running()).toEqual(SEED);
-    });
+    }
   });
 });
