@@ -1,7 +1,7 @@
 /** Records the fixture of a release: `node --import tsx test/compat/record.ts BUILT-CHECKOUT NAME`. */
 import { cpSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { TWO_PORTS, mtuService } from "../support/pipeline-site.ts";
+import { TWO_PORTS, mtuPath, mtuService } from "../support/pipeline-site.ts";
 import { PORTS, RELEASES, packFixture, startDevices, temporaryFolder, writeSecretKey } from "./fixture.ts";
 import { Installation } from "./installation.ts";
 import { BEFORE_UPGRADE, OFFLINE, ONLINE, STORED, type StepResult } from "./steps.ts";
@@ -16,11 +16,33 @@ const SERVICES = {
   recorded: { name: "waiting", port: "eth1", mtu: 4000, targets: ["r1"] },
 };
 
+/** The few nodes that a DNS resource needs in the `ietf` model family. */
+const RESOLVER_MODULE = `module ietf-system {
+  namespace "urn:tenure:test:resolver";
+  prefix resolver;
+  container system {
+    container dns-resolver {
+      leaf-list search { type string; }
+      list server {
+        key name;
+        leaf name { type string; }
+        container udp-and-tcp { leaf address { type string; } }
+      }
+    }
+  }
+}
+`;
+const RESOLVER = { kind: "DNS", name: "resolver", targets: ["r1"], spec: { servers: [{ address: "192.0.2.53" }] } };
+const CHECKS = { checks: [{ check: "path", path: mtuPath("eth1"), condition: "value == 3000" }] };
+
 function writeInputs(checkout: string): void {
   cpSync(join(checkout, "examples"), ".", { recursive: true });
   writeSecretKey("data");
   cpSync("profiles", "data/profiles", { recursive: true });
   writeFileSync("data/config.yaml", "transaction: {confirmWindow: 300, reserve: 60}\nlocks: {reapEvery: 30}\n");
+  writeFileSync("yang/ietf-system.yang", RESOLVER_MODULE);
+  writeFileSync("resolver.yaml", JSON.stringify(RESOLVER));
+  writeFileSync("checks.yaml", JSON.stringify(CHECKS));
   for (const name of Object.keys(PORTS)) writeFileSync(`${name}.xml`, TWO_PORTS + SECRET);
   for (const [file, service] of Object.entries(SERVICES)) {
     writeFileSync(`${file}.yaml`, mtuService({ ...service, definition: service.name }));
@@ -39,6 +61,11 @@ async function recordFiles(tenure: Installation, release: string): Promise<void>
   packFixture(process.cwd(), release);
 }
 
+/** The times of a watch's rounds depend on when the fixture is opened. */
+function withoutRunTimes(key: string, value: unknown): unknown {
+  return key === "lastRun" || key === "nextRun" ? undefined : value;
+}
+
 async function recordInterface(tenure: Installation, release: string): Promise<void> {
   const write = (file: string, lines: readonly string[]): void =>
     writeFileSync(join(RELEASES, release, file), `${lines.join("\n")}\n`);
@@ -47,7 +74,7 @@ async function recordInterface(tenure: Installation, release: string): Promise<v
   const results = await runUpgrade(tenure.checkout, release, { stored: STORED, online: ONLINE, offline: OFFLINE });
   write(
     "stored.jsonl",
-    results.stored.map((result) => JSON.stringify(result)),
+    results.stored.map((result) => JSON.stringify(result, withoutRunTimes)),
   );
   for (const part of ["online", "offline", "restore"] as const) write(`${part}.jsonl`, results[part].map(asFields));
   write(

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { RELEASES } from "./fixture.ts";
 import { Installation } from "./installation.ts";
+import type { StepResult } from "./steps.ts";
 import { commandLines, fieldsOf, missingFrom, routeLines } from "./surface.ts";
 import { type UpgradeResults, runUpgrade } from "./upgrade.ts";
 
@@ -15,6 +16,10 @@ interface Recorded {
   readonly code: number;
   readonly value?: unknown;
   readonly fields?: readonly string[];
+}
+
+function valueOf(results: readonly StepResult[], step: string): unknown {
+  return results.find((result) => result.step === step)?.value;
 }
 
 const tenure = new Installation(ROOT, "unused");
@@ -65,6 +70,28 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
         expect({ code: now.code, missing }, JSON.stringify(now.value)).toEqual({ code, missing: [] });
       });
     });
+
+    // Earlier fixtures have none of these.
+    if (steps("stored").includes("watch status")) {
+      test("the resource, the watch and the user survive in data directory and backup", () => {
+        for (const part of [results.stored, results.restored]) {
+          expect(valueOf(part, "service show resolver")).toMatchObject({
+            definition: { name: "DNS" },
+            status: { kind: "consistent" },
+          });
+          expect(valueOf(part, "watch status")).toMatchObject({ watches: [{ name: "spines", state: "active" }] });
+          expect(valueOf(part, "user list")).toMatchObject([{ name: "reviewer", roles: ["approver"] }]);
+        }
+      });
+
+      test("the waiting plan keeps its rollout and its health check, and is applied", () => {
+        expect(valueOf(results.online, "plan show $PLAN")).toMatchObject({
+          header: { rollout: { canary: true, batches: [["r1"]] } },
+          sectionDocuments: [{ checks: [{ kind: "path", condition: "value == 3000" }] }],
+        });
+        expect(valueOf(results.online, "plan watch $PLAN")).toMatchObject({ state: "applied" });
+      });
+    }
 
     test("the waiting plan and the held plan reach their devices", () => {
       expect(results.running).toEqual(lines("running.jsonl").map((line) => JSON.parse(line)));

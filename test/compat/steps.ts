@@ -22,6 +22,10 @@ export const BEFORE_UPGRADE = [
   add("r1"),
   `${add("r2")} --profile demo-switch`,
   "import --all",
+  // The watch ends up without a device, so that its later rounds do not change the stored data.
+  "device set r2 --label role=spine",
+  "watch start role=spine --name spines --every 12h --jitter 0 --no-notifications",
+  "device set r2 --label role=spare",
   "service put uplink.yaml",
   APPROVE,
   `site compile ${SITE} --out studio.json`,
@@ -30,16 +34,16 @@ export const BEFORE_UPGRADE = [
   "device set r1 --label role=leaf --var asn=65001",
   "set role=leaf /interfaces/interface[name=eth0]/description uplink",
   APPROVE,
+  "service put resolver.yaml",
+  APPROVE,
   "service put held.yaml",
   `${APPROVE} --hold`,
   "plan show $PLAN --out held.plan",
-  "service put waiting.yaml --batch-size 1 --title jumbo",
+  "service put waiting.yaml --canary r1 --batch-size 1 --checks checks.yaml --title jumbo",
   "plan show $PLAN --out waiting.plan",
-  // Only the backup has a user, because the later steps approve without a personal token.
   "user add reviewer --role approver",
   "token create --user reviewer",
   "backup backup",
-  "user remove reviewer",
 ];
 
 /** Reads of stored data. Every value must stay the same. */
@@ -52,6 +56,9 @@ export const STORED = [
   "diff 2 3",
   "service list",
   "service show uplink",
+  "service show resolver",
+  "user list",
+  "watch status",
   "definition list",
   "definition show uplink",
   "device list",
@@ -63,6 +70,8 @@ export const STORED = [
 
 /** Commands with a running server. Exit codes and fields must stay. */
 export const ONLINE = [
+  // The later steps approve without a personal token.
+  "user remove reviewer",
   "status",
   "device show r2",
   "plan list",
