@@ -6,7 +6,7 @@ import { buildSync } from "esbuild";
 const ROOT = join(import.meta.dirname, "..", "..");
 const SUPPORT = "test/support/";
 /** As deep as `test/support`, so paths relative to the project root still work. */
-const OUTPUT = join(ROOT, ".cache", "programs");
+const OUTPUT = join(ROOT, ".cache", "test-programs");
 
 const bundled = new Set<string>();
 
