@@ -1,4 +1,6 @@
 /** The capability to read configuration. */
+import { withoutStateEntries } from "../model/key-targets.ts";
+import { formatInstancePath, isInSubtree } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import type { ReadTree } from "../codec/data-scope.ts";
 import { dataFromJson, dataFromJsonText } from "../codec/json/data-from-json.ts";
@@ -14,6 +16,8 @@ import type { DeviceConnection } from "./capability.ts";
 export interface ConfigRead extends ScopedRead {
   /** Entity-tag of the datastore (RFC 8040, 3.4.1.2), if the protocol has one. */
   readonly entityTag?: string;
+  /** The device named identities with their module in the keys of its paths (gNMI). */
+  readonly qualifiesKeys?: true;
   readonly datastore: string;
   readonly defaultsMode: "explicit" | "trim" | "report-all" | "report-all-tagged";
   /** The server's own basic mode (RFC 6243), which decides what absence means. */
@@ -63,6 +67,15 @@ export function configRead(read: Result<ReadTree>, { target, profile, ...facts }
       .slice(0, 50)
       .map((each) => ({ fieldPath: each.places.map(formatPlace).join(", "), description: each.message })),
   });
+}
+
+/** For replies that may include state. An entry whose `config` is unreadable is configuration, and stays. */
+export function withoutState(read: ConfigRead): ConfigRead {
+  const unreadable = (read.unmanaged ?? []).filter(({ path }) => /[/:]config(\/|$)/u.test(path));
+  const tree = withoutStateEntries(read.tree, (entry) =>
+    unreadable.some(({ path }) => isInSubtree(path, formatInstancePath(entry))),
+  );
+  return { ...read, tree };
 }
 
 /** Reads an RFC 7951 object of top-level nodes. Decode reply bytes with `decodeLossy`. Throws as `configRead`. */

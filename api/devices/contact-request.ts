@@ -10,6 +10,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import { conflict } from "../api-error.ts";
 import type { ApiContext } from "../context.ts";
 import { newDeviceId } from "../new-id.ts";
+import { mergedOptions, mergedSelection } from "./merged-settings.ts";
 import { storeModuleFolder } from "./module-upload.ts";
 import { parseAddress } from "./settings-schema.ts";
 
@@ -79,7 +80,7 @@ export async function changedDeviceRequest(
     ...request,
     modules: request.modules ?? record.givenModules,
     selection:
-      settings.modules === undefined ? { ...recordedSelection(record), ...request.selection } : request.selection,
+      settings.modules === undefined ? mergedSelection(recordedSelection(record), settings) : request.selection,
     previous: {
       provider: record.provider,
       profile: record.chosenProfile,
@@ -97,7 +98,7 @@ function recordedSelection({ moduleSelection, givenModules, discovery }: DeviceR
 }
 
 function moduleChange(settings: SetDeviceRequest): PreviousContact["change"] {
-  if (settings.moduleSelection !== undefined) return "selection";
+  if ((settings.moduleSelection ?? settings.removeModules) !== undefined) return "selection";
   if (settings.modules !== undefined) return "folder";
   return Object.keys(settings).length === 0 ? "refresh" : "none";
 }
@@ -131,7 +132,7 @@ async function contactRequest(
     ssh: mergedSsh(base.ssh, settings),
     tls: settings.tls === undefined ? base.tls : await mergedTls(store, base.tls, settings.tls),
     profile: settings.profile ?? base.profile,
-    providerOptions: settings.providerOptions ?? base.providerOptions,
+    providerOptions: mergedOptions(base.providerOptions, settings),
     timeouts: settings.timeouts === undefined ? base.timeouts : { ...base.timeouts, ...settings.timeouts },
     save: settings.save ?? base.save,
     site: settings.site === null ? undefined : (settings.site ?? base.site),

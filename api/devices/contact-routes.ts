@@ -24,7 +24,9 @@ export const nameSchema = z
   .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/, "letters, digits, dot, underscore and hyphen, at most 63");
 const namedSchema = settingsSchema.extend({ name: nameSchema });
 const addSchema = namedSchema.extend(metadataShape);
-const setSchema = settingsSchema.partial();
+const setSchema = settingsSchema
+  .partial()
+  .extend({ removeProviderOptions: z.array(z.string()).optional(), removeModules: z.array(z.string()).optional() });
 const probeSchema = namedSchema.partial();
 
 export function addContactRoutes(app: FastifyInstance, context: ApiContext): void {

@@ -3,7 +3,7 @@ import type { StartedRun } from "../../contract/api.ts";
 import type { DeviceDetail, DeviceView, ProbeReport, StartedDevice } from "../../contract/api/devices.ts";
 import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
 import { addedText, deviceText, probeText, metadataTable } from "./device/device-text.ts";
-import { type SettingOptions, settingOptions, settingsOf, ifAny } from "./device/settings.ts";
+import { type SettingOptions, settingOptions, settingRemovalOptions, settingsOf, ifAny } from "./device/settings.ts";
 import { addDeviceRecoveryVerbs } from "./device-recovery.ts";
 import { ExitCode } from "./exit-code.ts";
 import type { Session } from "./session.ts";
@@ -67,7 +67,13 @@ export function addDevice(program: Command, cli: CliRun): void {
       "tenure device set r1",
       "tenure device set r1 --label role=leaf --var asn=65001",
     ],
-    options: [...settingOptions("optional"), ...metadataOptions(), ...metadataRemovalOptions(), noWait()],
+    options: [
+      ...settingOptions("optional"),
+      ...settingRemovalOptions(),
+      ...metadataOptions(),
+      ...metadataRemovalOptions(),
+      noWait(),
+    ],
     run: async ({ session, args, options }) => {
       const request = await settingsOf(options);
       const metadata = await metadataOf(options);

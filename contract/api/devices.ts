@@ -46,7 +46,11 @@ export interface DeviceSettings extends Pick<DeviceReference, "providerOptions" 
 export interface AddDeviceRequest extends DeviceSettings, DeviceMetadata {
   readonly name: string;
 }
-export type SetDeviceRequest = { readonly [Name in keyof DeviceSettings]?: DeviceSettings[Name] | undefined };
+export type SetDeviceRequest = { readonly [Name in keyof DeviceSettings]?: DeviceSettings[Name] | undefined } & {
+  readonly removeProviderOptions?: readonly string[] | undefined;
+  /** Removed from `implement` and `features` of the recorded selection. */
+  readonly removeModules?: readonly string[] | undefined;
+};
 export type SyncState =
   /** No import yet: there is no desired state to compare with. */
   | { readonly kind: "not-imported" }

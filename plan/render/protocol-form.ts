@@ -50,7 +50,7 @@ export function writeInProtocol(form: ProtocolForm, planned: PlannedOperations):
       return patch.kind === "error" ? patch : ok({ requests: [indented(patch.value)], wholeLists: [] });
     }
     case "gnmi": {
-      const set = renderGnmiSet(observed, operations, { target, reveal: "fingerprint" });
+      const set = renderGnmiSet(observed, operations, { target, identities: "alone", reveal: "fingerprint" });
       if (set.kind === "error") return set;
       const { request, wholeLists } = set.value;
       return ok({ requests: [indented(setToJson(request))], wholeLists: wholeLists.map(formatInstancePath) });

@@ -7,7 +7,13 @@ import { type JsonObject, type JsonValue, jsonObject } from "../../codec/json/js
 import type { GnmiPath } from "../../codec/path/gnmi-path-text.ts";
 import { type WriteGnmiOptions, writeGnmiPath } from "../../codec/path/gnmi-path.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
-import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import {
+  type InstancePath,
+  type PathSegment,
+  formatInstancePath,
+  segmentKey,
+  segmentsEqual,
+} from "../../model/path.ts";
 import type { LeafListSchema, ListSchema } from "../../model/schema.ts";
 import {
   type Children,
@@ -33,21 +39,29 @@ export interface GnmiUpdate {
   readonly value: JsonValue;
 }
 
-/** Origin and target stand in the prefix alone; one request is about one origin. */
-export interface GnmiSetRequest {
-  readonly prefix: GnmiPath;
+export interface GnmiChanges {
   readonly delete: readonly GnmiPath[];
   readonly replace: readonly GnmiUpdate[];
   readonly update: readonly GnmiUpdate[];
 }
 
+/** Origin and target stand in the prefix alone; one request is about one origin. */
+export interface GnmiSetRequest extends GnmiChanges {
+  readonly prefix: GnmiPath;
+}
+
 export interface GnmiSet {
   readonly request: GnmiSetRequest;
+  /** The same changes in the order of the plan, with one step for each node or whole list. */
+  readonly steps: readonly GnmiChanges[];
   /** Lists and leaf-lists that are set as a whole although the plan changes a part of them: gNMI has no words for the part. */
   readonly wholeLists: readonly InstancePath[];
 }
 
-export type GnmiSetOptions = SecretOptions & WriteGnmiOptions;
+export interface GnmiSetOptions extends SecretOptions, WriteGnmiOptions {
+  /** Updates whose paths share this many elements become one update of that ancestor. Undefined: the update stays apart. */
+  readonly joinDepth?: (path: InstancePath) => number | undefined;
+}
 
 /**
  * Renders the operations of one plan section against the tree that they were planned for.
@@ -73,17 +87,22 @@ export function renderGnmiSet(
   const renderer = new Renderer(observed, applyOperations(observed, operations), options);
   const touched = new Map<string, InstancePath>();
   for (const operation of operations) {
-    for (const { path } of [operation, ...impliedDeletes(operation)]) {
+    for (const { path } of [...impliedDeletes(operation), operation]) {
       const unit = renderer.unitOf(path);
       touched.set(formatInstancePath(unit), unit);
     }
   }
-  for (const path of touched.values()) {
-    const isPartOfAnother = path.some(
-      (_segment, depth) => depth > 0 && touched.has(formatInstancePath(path.slice(0, depth))),
-    );
-    if (!isPartOfAnother) renderer.set(path);
+  const groups = new Map<string, [InstancePath, ...InstancePath[]]>();
+  for (const [name, path] of touched) {
+    if (path.some((_segment, depth) => depth > 0 && touched.has(formatInstancePath(path.slice(0, depth))))) continue;
+    const depth = options.joinDepth?.(path);
+    const isJoined = depth !== undefined && depth < path.length && renderer.isMerge(path);
+    const key = isJoined ? formatInstancePath(path.slice(0, depth)) : name;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [path]);
+    else group.push(path);
   }
+  for (const paths of groups.values()) renderer.step(paths);
   return renderer.result();
 }
 
@@ -92,9 +111,10 @@ class Renderer {
   readonly #after: DataTree;
   readonly #options: GnmiSetOptions;
   readonly #appended = new Map<string, boolean>();
-  readonly #deletes: GnmiPath[] = [];
-  readonly #replaces: GnmiUpdate[] = [];
-  readonly #updates: GnmiUpdate[] = [];
+  readonly #steps: GnmiChanges[] = [];
+  #deletes: GnmiPath[] = [];
+  #replaces: GnmiUpdate[] = [];
+  #updates: GnmiUpdate[] = [];
   readonly #wholeLists: InstancePath[] = [];
   readonly #problems: Diagnostic[] = [];
 
@@ -117,7 +137,27 @@ class Renderer {
     return path;
   }
 
-  set(path: InstancePath): void {
+  /** Is the node a leaf or new, so that an update of any ancestor can set it? */
+  isMerge(path: InstancePath): boolean {
+    const after = findNode(this.#after, path);
+    return after !== undefined && (after.kind === "leaf" || findNode(this.#before, path) === undefined);
+  }
+
+  /** Several paths must all be merges, below one top-level node. */
+  step(paths: readonly [InstancePath, ...InstancePath[]]): void {
+    const [first] = paths;
+    if (paths.length === 1) this.#set(first);
+    else {
+      const depth = first.findIndex((segment, at) => paths.some((path) => !isSame(path[at], segment)));
+      const ancestor = findNode(this.#after, first.slice(0, depth));
+      const update = ancestor && this.#update(first.slice(0, depth), narrowed(ancestor, paths, depth));
+      if (update !== undefined) this.#updates.push(update);
+    }
+    this.#steps.push({ delete: this.#deletes, replace: this.#replaces, update: this.#updates });
+    [this.#deletes, this.#replaces, this.#updates] = [[], [], []];
+  }
+
+  #set(path: InstancePath): void {
     const schema = schemaAlong(this.#after.schema, path).at(-1);
     if (schema?.kind === "leaf-list") this.#setLeafList(path, schema);
     else if (schema?.kind === "list" && path.at(-1)?.kind === "node") this.#setList(path, schema);
@@ -130,10 +170,11 @@ class Renderer {
     return ok({
       request: {
         prefix: { origin, target, elem: [] },
-        delete: this.#deletes,
-        replace: this.#replaces,
-        update: this.#updates,
+        delete: this.#steps.flatMap((step) => step.delete),
+        replace: this.#steps.flatMap((step) => step.replace),
+        update: this.#steps.flatMap((step) => step.update),
       },
+      steps: this.#steps,
       wholeLists: this.#wholeLists,
     });
   }
@@ -147,16 +188,16 @@ class Renderer {
       this.#deletes.push(at);
       return;
     }
-    const written = this.#json([after], path.slice(0, -1)).members[0]?.value;
-    if (written === undefined) return;
-    const value = after.kind === "entry" && written.kind === "array" ? written.items[0] : written;
-    if (value === undefined) return;
-    const update = {
-      path: this.#path(path),
-      value: hasChildren(after) ? qualified(value, after.schema.module) : value,
-    };
+    const update = this.#update(path, after);
+    if (update === undefined) return;
     if (before === undefined || after.kind === "leaf") this.#updates.push(update);
     else this.#replaces.push(update);
+  }
+
+  #update(path: InstancePath, node: DataNode): GnmiUpdate | undefined {
+    const written = this.#json([node], path.slice(0, -1)).members[0]?.value;
+    const value = node.kind === "entry" && written?.kind === "array" ? written.items[0] : written;
+    return value && { path: this.#path(path), value: hasChildren(node) ? qualified(value, node.schema.module) : value };
   }
 
   #setLeafList(path: InstancePath, schema: LeafListSchema): void {
@@ -223,6 +264,31 @@ class Renderer {
     this.#problems.push(...result.diagnostics);
     return undefined;
   }
+}
+
+function isSame(a: PathSegment | undefined, b: PathSegment): boolean {
+  return a !== undefined && segmentsEqual(a, b);
+}
+
+/** The node at `depth` of the paths, with only its keys and the nodes at those paths. */
+function narrowed(node: DataNode, paths: readonly InstancePath[], depth: number): DataNode {
+  if (!hasChildren(node) || paths.some(({ length }) => length === depth)) return node;
+  const below = new Map<string, InstancePath[]>();
+  for (const path of paths) {
+    const key = path
+      .slice(depth, depth + 1)
+      .map(segmentKey)
+      .join("");
+    const group = below.get(key);
+    if (group === undefined) below.set(key, [path]);
+    else group.push(path);
+  }
+  const children = [...node.children].flatMap(([key, child]): [string, DataNode][] => {
+    const group = below.get(key);
+    if (group !== undefined) return [[key, narrowed(child, group, depth + 1)]];
+    return child.kind === "leaf" && child.schema.isKey ? [[key, child]] : [];
+  });
+  return { ...node, children: new Map(children) };
 }
 
 function childrenAt(tree: DataTree, path: InstancePath): Children {

@@ -1,7 +1,8 @@
 /** Plans one device: ordered operations with their causes and impact, the expected state, and findings. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { formatInstancePath, isWithin } from "../../model/path.ts";
-import type { DataTree } from "../../model/tree.ts";
+import { holdsOnlyKeys, withoutStateEntries } from "../../model/key-targets.ts";
+import { type DataTree, findNode } from "../../model/tree.ts";
 import type { ValidationFinding } from "../../model/validation/finding.ts";
 import { withExemptions } from "../../model/validation/policy.ts";
 import { attributeOperations } from "../attribute.ts";
@@ -84,7 +85,13 @@ function prepare(input: PlanningInput): Planning {
 }
 
 function managedPart({ input, scope }: Pick<Planning, "input" | "scope">, goal: DataTree): DataTree {
-  return input.seal(scope.index.prune(goal));
+  const managed = input.seal(scope.index.prune(goal));
+  if (input.protocol !== "gnmi" && input.protocol !== "restconf") return managed;
+  // Earlier versions imported entries that exist only as state. A new entry stays, for validation to refuse.
+  return withoutStateEntries(
+    managed,
+    (entry) => findNode(input.goalBefore, entry) === undefined || holdsOnlyKeys(findNode(input.observed.tree, entry)),
+  );
 }
 
 function orderAndAttribute(planning: Planning, wanted: Comparison): Comparison {

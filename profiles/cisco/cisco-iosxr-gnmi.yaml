@@ -11,3 +11,4 @@ options:
   moduleAsOrigin: true
   encoding: json_ietf
   read: top-level
+  identities: qualified

@@ -11,6 +11,7 @@ options:
   origin: device
   encoding: json
   read: top-level
+  maxSetPaths: 20
   # Before 10.6(3), configuration is lost if the same Set enables its feature.
   setFirst: [/System/fm-items]
 advice:

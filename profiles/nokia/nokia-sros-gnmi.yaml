@@ -5,10 +5,11 @@ provider: gnmi
 extends: nokia-sros
 announces: [module=nokia-conf]
 
-save: none
+# auto-config-save is on by default from 23.3.
+save: by-commit
 timeouts: { read: 180, commit: 180 }
 options:
   read: top-level
 advice:
   - text: Set "system management-interface configuration-mode model-driven".
-  - text: 'If the gNMI server saves each Set (auto-config-save), use a profile with "save: by-commit".'
+  - text: 'A Set is saved only with auto-config-save, the default from 23.3. Without it, use a profile with "save: none".'

@@ -26,12 +26,15 @@ export function announcementOf({
 }
 
 export async function listModules(session: GnmiSession): Promise<ModuleList> {
-  const models = (session.capabilities.supportedModels ?? []).map(advertisedModule);
+  const models = (session.capabilities?.supportedModels ?? []).map(advertisedModule);
   const modules = new Map(
     models.filter(({ name }) => /^[A-Za-z_][\w.-]*$/u.test(name)).map((each) => [each.name, each]),
   );
   const source = session.options.features;
-  const warnings: string[] = [];
+  const warnings =
+    session.capabilities === undefined
+      ? ["The device does not implement gNMI Capabilities, so its modules and encodings are unknown."]
+      : [];
   if (source !== undefined) {
     const name = source.module;
     const features = await readFeatures(session, source.path);

@@ -26,12 +26,13 @@ export const gnmiOptionsSchema = z
     dataType: z.enum(["config", "all"]).default("config"),
     maxReplyMiB: z.coerce.number().int().min(1).max(256).default(64),
     names: z.enum(["shortest", "rfc7951"]).default("shortest"),
-    identities: z.enum(["qualified", "alone"]).default("qualified"),
+    identities: z.enum(["qualified", "alone"]).optional(),
     keyQuotes: z.enum(["literal", "surrounding"]).default("literal"),
     features: z.strictObject({ module: z.string().min(1), path }).optional(),
     commitConfirmed: flag,
     setFirst: z.array(path).default([]),
     deleteFirst: flag,
+    maxSetPaths: z.coerce.number().int().min(1).optional(),
   })
   .refine(({ commitConfirmed, deleteFirst }) => !commitConfirmed || !deleteFirst, {
     path: ["deleteFirst"],

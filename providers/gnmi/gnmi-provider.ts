@@ -8,6 +8,7 @@ import type { ReadState } from "../read-state.ts";
 import type { ProviderRegistry } from "../registry.ts";
 import type { WatchConfig } from "../subscribe.ts";
 import { GrpcChannel } from "../transport/grpc-channel.ts";
+import { grpcStatusOf } from "../transport/grpc-error.ts";
 import type { WriteConfig } from "../write.ts";
 import { announcementOf, listModules } from "./advertised-models.ts";
 import { GnmiClient } from "./client/gnmi-client.ts";
@@ -38,6 +39,7 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
   const channel = openChannel(request, options.maxReplyMiB * 2 ** 20);
   const client = new GnmiClient(channel, { timeouts: replyTimeouts(profile), target: options.target });
   const capabilities = await client.capabilities().catch((error: unknown) => {
+    if (grpcStatusOf(error) === "UNIMPLEMENTED") return undefined;
     channel.close();
     throw error;
   });
@@ -46,7 +48,7 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
   return {
     target: channel.target,
     address: channel.address,
-    announcement: announcementOf(capabilities),
+    announcement: announcementOf(capabilities ?? {}),
     listModules: () => listModules(session),
     readConfig: (schema) => read(session, schema),
     readState: (schema, path) => readState(session, schema, path),

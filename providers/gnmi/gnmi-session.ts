@@ -3,14 +3,17 @@ import type { GnmiPathElem } from "../../codec/path/gnmi-path-text.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { CapabilityResponse, Path } from "../../proto/gnmi.ts";
-import { gnmiNodeName } from "../../codec/path/gnmi-path.ts";
+import { type WriteGnmiOptions, gnmiNodeName } from "../../codec/path/gnmi-path.ts";
+import type { ConfigRead } from "../read.ts";
+import { grpcStatusOf } from "../transport/grpc-error.ts";
 import type { GnmiClient } from "./client/gnmi-client.ts";
 import { keylessElem, toWirePath } from "./client/wire-path.ts";
 import type { GnmiOptions } from "./gnmi-options.ts";
 
 export interface GnmiSession {
   readonly client: GnmiClient;
-  readonly capabilities: CapabilityResponse;
+  /** Undefined if the device does not implement Capabilities. */
+  readonly capabilities: CapabilityResponse | undefined;
   readonly profile: DeviceProfile;
   readonly options: GnmiOptions;
 }
@@ -20,18 +23,28 @@ const ENCODINGS = { json_ietf: "JSON_IETF", json: "JSON", proto: "PROTO" } as co
 /** The profile's encoding, else the best advertised one, else JSON, which every server must support. */
 export function readEncoding({ options, capabilities }: GnmiSession): (typeof ENCODINGS)[keyof typeof ENCODINGS] {
   if (options.encoding !== undefined) return ENCODINGS[options.encoding];
+  if (capabilities === undefined) return "JSON_IETF";
   return Object.values(ENCODINGS).find((each) => capabilities.supportedEncodings?.includes(each)) ?? "JSON";
+}
+
+/** A server without Capabilities is a minimal one, which may lack Get too. */
+export function lacksGet({ capabilities }: GnmiSession, error: unknown): boolean {
+  return capabilities === undefined && grpcStatusOf(error) === "UNIMPLEMENTED";
 }
 
 export function writeEncoding(session: GnmiSession): "JSON_IETF" | "JSON" {
   const encoding = readEncoding(session);
   if (encoding !== "PROTO") return encoding;
-  return session.capabilities.supportedEncodings?.includes("JSON_IETF") === true ? "JSON_IETF" : "JSON";
+  return session.capabilities === undefined || session.capabilities.supportedEncodings?.includes("JSON_IETF") === true
+    ? "JSON_IETF"
+    : "JSON";
 }
 
 /** The naming rule for requests. With `moduleAsOrigin` the first element must carry its module for `requestPath`. */
-export function pathStyle(options: GnmiOptions): GnmiOptions {
-  return options.moduleAsOrigin ? { ...options, names: "rfc7951" } : options;
+export function pathStyle(options: GnmiOptions, read?: ConfigRead): WriteGnmiOptions {
+  // ygot accepts a key with a module, but then replaces the entry. A server that needs the module refuses a key without it.
+  const { identities = read?.qualifiesKeys === true ? "qualified" : "alone" } = options;
+  return { ...options, identities, names: options.moduleAsOrigin ? "rfc7951" : options.names };
 }
 
 /** Each path carries its own origin, since one request may span several modules. */

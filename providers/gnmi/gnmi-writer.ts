@@ -8,7 +8,8 @@ import { sendSets } from "./send-sets.ts";
 import { setRequests } from "./set-requests.ts";
 
 export function gnmiWriter(session: GnmiSession): DeviceWriter {
-  const { setFirst, deleteFirst } = session.options;
+  const { setFirst, deleteFirst, maxSetPaths, commitConfirmed } = session.options;
+  const isOrdered = setFirst.length > 0 || (maxSetPaths !== undefined && !commitConfirmed);
   // gNMI ties no commit to a session. A commit without an id gets one that only this writer knows.
   let ownId = "";
   const confirmedCommit: ConfirmedCommit = {
@@ -23,8 +24,8 @@ export function gnmiWriter(session: GnmiSession): DeviceWriter {
       return sendSets(session, change, timer && startCommit(ownId, timer));
     },
     // Capabilities does not advertise the extension, and a server that ignores it commits for good.
-    ...(session.options.commitConfirmed ? { confirmedCommit } : {}),
-    sequence: deleteFirst ? "delete-first" : setFirst.length > 0 ? "ordered" : undefined,
+    ...(commitConfirmed ? { confirmedCommit } : {}),
+    sequence: deleteFirst ? "delete-first" : isOrdered ? "ordered" : undefined,
     saving: { method: session.profile.save === "by-commit" ? "by-commit" : "none" },
   };
 }

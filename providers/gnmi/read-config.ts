@@ -8,10 +8,14 @@ import type { ConfigRead } from "../read.ts";
 import { isOverloaded } from "../transport/classify-error.ts";
 import { grpcStatusOf } from "../transport/grpc-error.ts";
 import { ConfigCollector } from "./decode/config-collector.ts";
-import { type GnmiSession, readEncoding, selectionPath } from "./gnmi-session.ts";
+import { type GnmiSession, lacksGet, readEncoding, selectionPath } from "./gnmi-session.ts";
+import { readBySubscription } from "./subscriptions.ts";
 
 export function readByGet(session: GnmiSession, schema: Schema): Promise<ConfigRead> {
-  return new GetReader(session, schema).read();
+  return new GetReader(session, schema).read().catch((error: unknown) => {
+    if (lacksGet(session, error)) return readBySubscription(session, schema);
+    throw error;
+  });
 }
 
 class GetReader {
@@ -85,9 +89,13 @@ class GetReader {
   }
 
   #withRemedy(error: unknown, node: DataSchemaNode): unknown {
-    if (!isRefusal(error)) return error;
+    if (!isRefusal(error) || lacksGet(this.#session, error)) return error;
     const { code, message, reports } = error;
-    const remedy = `check options.origin, options.encoding and options.dataType in profile ${this.#session.profile.name}, or add ${node.module} to its unmanagedModules`;
+    const subscribe =
+      grpcStatusOf(error) === "UNIMPLEMENTED"
+        ? "if the device has no Get, set --provider-option read=subscribe; otherwise "
+        : "";
+    const remedy = `${subscribe}check options.origin, options.encoding and options.dataType in profile ${this.#session.profile.name}, or add ${node.module} to its unmanagedModules`;
     return new ProviderError({ code, message, reports, remedy });
   }
 }

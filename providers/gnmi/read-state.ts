@@ -7,16 +7,20 @@ import { replyTimeouts } from "../../plan/device/write-rules.ts";
 import type { Notification, Path } from "../../proto/gnmi.ts";
 import { grpcStatusOf } from "../transport/grpc-error.ts";
 import { ConfigCollector } from "./decode/config-collector.ts";
-import { type GnmiSession, pathStyle, readEncoding, requestPath } from "./gnmi-session.ts";
+import { type GnmiSession, lacksGet, pathStyle, readEncoding, requestPath } from "./gnmi-session.ts";
 import { subscribeOnce } from "./subscriptions.ts";
 
 export async function readState(session: GnmiSession, schema: Schema, path: PathPattern): Promise<ReadTree> {
   const steps = patternSteps(schema, path);
   const collector = new ConfigCollector(schema, session.profile, session.client.address, "all");
+  const subscribe = (): AsyncIterable<Notification> => subscribeOnce(session, [wirePath(session, schema, steps)]);
   const notifications =
     session.options.read === "subscribe"
-      ? subscribeOnce(session, [wirePath(session, schema, steps)])
-      : await get(session, schema, steps);
+      ? subscribe()
+      : await get(session, schema, steps).catch((error: unknown) => {
+          if (lacksGet(session, error)) return subscribe();
+          throw error;
+        });
   for await (const notification of notifications) collector.add(notification, steps.at(-1)?.node);
   return collector.state();
 }

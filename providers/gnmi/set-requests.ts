@@ -6,15 +6,16 @@ import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { findNode, hasChildren, segmentOf, walkNode } from "../../model/tree.ts";
 import { applyOperations } from "../../plan/compare/apply-operations.ts";
 import { secretReturnOf } from "../../plan/device/secret-rule.ts";
-import { type GnmiSetRequest, type GnmiUpdate, renderGnmiSet } from "../../plan/render/render-gnmi-set.ts";
+import { type GnmiChanges, type GnmiSet, type GnmiUpdate, renderGnmiSet } from "../../plan/render/render-gnmi-set.ts";
 import type { SetRequest, Update } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { Change } from "../write.ts";
 import { localName } from "../../codec/gnmi/node-names.ts";
 import { type GnmiSession, pathStyle, requestPath, writeEncoding } from "./gnmi-session.ts";
+import { packSteps, pathCount } from "./set-limit.ts";
 
 export interface SetRequests {
-  /** One, unless the profile has `setFirst` or `deleteFirst`. They hold secrets in clear text. */
+  /** One, unless the profile has `setFirst`, `deleteFirst` or `maxSetPaths`. They hold secrets in clear text. */
   readonly requests: readonly SetRequest[];
   /** How many of them write `setFirst` paths that the rest depends on. */
   readonly prerequisites: number;
@@ -24,22 +25,40 @@ export interface SetRequests {
 /** Throws UnsupportedField if gNMI cannot express the change. */
 export function setRequests(session: GnmiSession, change: Change): SetRequests {
   const secrets: string[] = [];
-  const rendered = renderGnmiSet(change.base.tree, change.operations, {
-    ...pathStyle(session.options),
-    reveal: (sealed, path) => {
-      const text = change.reveal(sealed, path);
-      secrets.push(text);
-      return text;
-    },
-  });
-  if (rendered.kind === "error")
+  const { setFirst, deleteFirst, commitConfirmed, maxSetPaths = Infinity } = session.options;
+  const render = (depth?: number): GnmiSet => {
+    const rendered = renderGnmiSet(change.base.tree, change.operations, {
+      ...pathStyle(session.options, change.base),
+      joinDepth: (path) => (isBelowAny(setFirst, path) ? undefined : depth),
+      reveal: (sealed, path) => {
+        const text = change.reveal(sealed, path);
+        secrets.push(text);
+        return text;
+      },
+    });
+    if (rendered.kind === "ok") return rendered.value;
     throw unsupported(session, rendered.diagnostics.slice(0, 3).map(formatDiagnostic).join("; "));
-  const { request, wholeLists } = rendered.value;
-  const { setFirst, deleteFirst } = session.options;
+  };
+  const fits = (stage: Stage): boolean => pathCount(stage) <= maxSetPaths;
+  const allFit = ({ request }: GnmiSet): boolean => stages(request, setFirst).flat().every(fits);
+
+  const narrowest = render();
+  let set = narrowest;
+  const deepest = change.operations.reduce((most, { path }) => Math.max(most, path.length), 0);
+  for (let depth = deepest - 1; depth > 0 && !allFit(set); depth -= 1) set = render(depth);
+  const { request, steps, wholeLists } = allFit(set) ? set : narrowest;
+  const limited = (stage: Stage): readonly Stage[] =>
+    fits(stage) ? [stage] : packSteps(stepsOf(stage, steps), maxSetPaths);
   const [early, late] = stages(request, setFirst);
-  const split = (some: readonly Stage[]): readonly Stage[] => (deleteFirst ? some.flatMap(deletesApart) : some);
+  const split = (some: readonly Stage[]): readonly Stage[] =>
+    some.flatMap(limited).flatMap((stage) => (deleteFirst ? deletesApart(stage) : [stage]));
+  const sets = split([...early, ...late]);
+  const limit = `more than ${String(maxSetPaths)} paths (options.maxSetPaths)`;
+  if (!sets.every(fits)) throw unsupported(session, `it rewrites a list, which takes ${limit}`);
+  if (commitConfirmed && sets.length > 1)
+    throw unsupported(session, `a confirmed commit is one Set, and this one has ${limit}`);
   return {
-    requests: split([...early, ...late]).map((stage) => toWire(session, stage)),
+    requests: sets.map((stage) => toWire(session, stage)),
     prerequisites: split(early).length,
     secrets: [...secrets, ...rewrittenSecrets(session, change, wholeLists)],
   };
@@ -77,7 +96,7 @@ function unsupported({ client }: GnmiSession, reason: string): ProviderError {
   });
 }
 
-type Stage = Omit<GnmiSetRequest, "prefix">;
+type Stage = GnmiChanges;
 
 type Starts = readonly (readonly GnmiPathElem[])[];
 
@@ -85,6 +104,18 @@ export function isBelowAny(starts: Starts, path: readonly { readonly name: strin
   return starts.some((start) =>
     start.every(({ name }, depth) => localName(name) === localName(path[depth]?.name ?? "")),
   );
+}
+
+/** The parts of the steps that belong to a stage. */
+function stepsOf(stage: Stage, steps: readonly Stage[]): readonly Stage[] {
+  const own = new Set([...stage.delete, ...stage.replace, ...stage.update]);
+  return steps
+    .map((step) => ({
+      delete: step.delete.filter((each) => own.has(each)),
+      replace: step.replace.filter((each) => own.has(each)),
+      update: step.update.filter((each) => own.has(each)),
+    }))
+    .filter((step) => pathCount(step) > 0);
 }
 
 /** For a device that cannot delete and add in one Set. A replace becomes a delete and an update. */

@@ -19,6 +19,7 @@ import { MANUAL_EDIT } from "../desired-state.ts";
 import { parseDevicePath } from "./device-path.ts";
 import type { Edit, LoadEdit, SetEdit } from "./edit.ts";
 import { type EditTarget, fileYields } from "./file-yields.ts";
+import { deletedWith, withKeyTargets } from "./key-target-edits.ts";
 
 export interface CompiledEdit {
   readonly yields: readonly Yield[];
@@ -43,8 +44,14 @@ export function compileEdit(edit: Edit, target: EditTarget): Result<CompiledEdit
       editProblem("edit-path", `cannot ${edit.kind} the whole configuration`, "tenure load DEVICE FILE --replace /"),
     ]);
   const place = { path, schema, position: writer };
-  if (edit.kind === "set") return mapOk(setYields(edit, place, context), (yields) => ({ yields, clear: [] }));
-  return mapOk(absentYield(place, context), () => ({ yields: [], clear: [formatInstancePath(path)] }));
+  if (edit.kind === "set") {
+    const yields = setYields(edit, place, context);
+    return yields.kind === "ok" ? withKeyTargets({ yields: yields.value, clear: [] }, context) : yields;
+  }
+  return mapOk(absentYield(place, context), () => ({
+    yields: [],
+    clear: [formatInstancePath(deletedWith(target.schema, path))],
+  }));
 }
 
 function setYields(edit: SetEdit, place: NodePlace, context: YieldContext): Result<readonly Yield[]> {
@@ -95,7 +102,8 @@ function compileLoad(
       ),
     ]);
   });
-  return mapOk(allOk(subtrees), (clear) => ({ yields: yields.value, clear }));
+  const clear = allOk(subtrees);
+  return clear.kind === "ok" ? withKeyTargets({ yields: yields.value, clear: clear.value }, { base, target }) : clear;
 }
 
 function startOf(source: string): SourcePosition {

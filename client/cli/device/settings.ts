@@ -13,6 +13,8 @@ export interface SettingOptions {
   readonly credentials?: string;
   readonly provider?: string;
   readonly providerOption?: readonly string[];
+  readonly removeProviderOption?: readonly string[];
+  readonly removeModule?: readonly string[];
   readonly profile?: string;
   readonly timeout?: readonly string[];
   readonly save?: boolean;
@@ -87,6 +89,13 @@ export function settingOptions(login: "required" | "optional"): readonly Option[
   ];
 }
 
+export function settingRemovalOptions(): readonly Option[] {
+  return [
+    repeated("--remove-provider-option <key>", "use the profile's value of this option again; repeatable"),
+    repeated("--remove-module <name>", "remove the --module and --features settings of a module; repeatable"),
+  ];
+}
+
 export async function settingsOf(options: SettingOptions): Promise<SetDeviceRequest> {
   const files = options.yang === undefined ? undefined : await readYangFolder(options.yang);
   return {
@@ -96,6 +105,8 @@ export async function settingsOf(options: SettingOptions): Promise<SetDeviceRequ
     providerOptions:
       options.providerOption &&
       Object.fromEntries(options.providerOption.map((each) => pair(each, "=", "--provider-option KEY=VALUE"))),
+    removeProviderOptions: options.removeProviderOption,
+    removeModules: options.removeModule,
     profile: options.profile,
     timeouts: options.timeout && Object.fromEntries(options.timeout.flatMap(timeoutEntries)),
     save: options.save,

@@ -3,12 +3,12 @@ import type { ReadTree } from "../../../codec/data-scope.ts";
 import { decodeLossy } from "../../../codec/decode-text.ts";
 import type { JsonValue } from "../../../codec/json/json-value.ts";
 import type { GnmiPath } from "../../../codec/path/gnmi-path-text.ts";
-import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
+import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../../model/schema.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { managedRoots } from "../../../plan/device/managed-scope.ts";
 import type { Notification, TypedValue } from "../../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
-import { type ConfigRead, UNKNOWN_EXPLICITNESS, configFromJson } from "../../read.ts";
+import { type ConfigRead, UNKNOWN_EXPLICITNESS, configFromJson, withoutState } from "../../read.ts";
 import { stateFromJson } from "../../read-state.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import { MAX_REPLY_BYTES, configTooLarge } from "../../transport/limits.ts";
@@ -31,6 +31,10 @@ interface WholeText {
   readonly bytes: Uint8Array;
 }
 
+function isIdentity({ type }: LeafSchema | LeafListSchema): boolean {
+  return type.kind === "leafref" ? isIdentity(type.target()) : type.kind === "identityref";
+}
+
 export class ConfigCollector {
   readonly #schema: Schema;
   readonly #profile: DeviceProfile;
@@ -43,6 +47,7 @@ export class ConfigCollector {
    * ("" for the root) and are read in one pass, without merging. Undefined once anything else has arrived.
    */
   #texts: Map<string, WholeText> | undefined = new Map();
+  readonly #keySpellings = new Set<string>();
   #bytes = 0;
   #values = 0;
 
@@ -98,9 +103,21 @@ export class ConfigCollector {
     if (target !== "" && path.target !== "" && path.target !== target)
       throw new MalformedReply(`the data is for target ${path.target}, not for ${target}`);
     if (value !== undefined) this.#count(value);
+    this.#noteKeySpellings(received);
     if (this.#keepsText(received)) return;
     this.#mergeTexts();
     this.#merge(received);
+  }
+
+  #noteKeySpellings({ path, hints }: Received): void {
+    // One key without its module decides.
+    if (this.#keySpellings.has("alone") || path.elem.every(({ key }) => key.size === 0)) return;
+    for (const [depth, node] of this.#names.along(path, hints).entries()) {
+      for (const key of node.kind === "list" ? node.keys : []) {
+        const text = path.elem[depth]?.key.get(key.name);
+        if (text !== undefined && isIdentity(key)) this.#keySpellings.add(text.includes(":") ? "qualified" : "alone");
+      }
+    }
   }
 
   #count(value: TypedValue): void {
@@ -148,7 +165,10 @@ export class ConfigCollector {
 
   #read(json: JsonValue | string): ConfigRead {
     const context = { target: this.#address, profile: this.#profile, datastore: "running", ...UNKNOWN_EXPLICITNESS };
-    return configFromJson(this.#schema, json, context);
+    const read = withoutState(configFromJson(this.#schema, json, context));
+    return this.#keySpellings.size === 1 && this.#keySpellings.has("qualified")
+      ? { ...read, qualifiesKeys: true }
+      : read;
   }
 
   /** Locates the errors of `work`. Keys are left out of the path, since some are secrets. */

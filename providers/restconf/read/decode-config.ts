@@ -7,7 +7,7 @@ import type { XmlName } from "../../../codec/xml/xml-element.ts";
 import { describeXmlError } from "../../../codec/xml/xml-result.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import { deviceReadOptions } from "../../../plan/device/managed-scope.ts";
-import { type ConfigRead, type ReadContext, configFromJson, configRead } from "../../read.ts";
+import { type ConfigRead, type ReadContext, configFromJson, configRead, withoutState } from "../../read.ts";
 import { errorReports } from "../client/error-reports.ts";
 import { bodyKind, replyDocument } from "../client/reply-document.ts";
 import type { Reply, RestconfClient } from "../client/restconf-client.ts";
@@ -34,11 +34,13 @@ export function decodeConfig(decoding: Decoding, parts: readonly Part[], context
   if (parts.every(({ reply }) => bodyKind(reply) === "xml")) {
     const reader = new XmlDataReader(schema, deviceReadOptions(context.profile, context.defaultsMode));
     for (const part of parts) feedXml(decoding, part, reader);
-    return configRead(reader.result(), context);
+    return withoutState(configRead(reader.result(), context));
   }
   const objects = parts.map((part) => jsonObjectOf(decoding, part));
   const only = objects.length === 1 ? objects[0] : undefined;
-  return configFromJson(schema, only ?? `{${objects.map((text) => text.slice(1, -1)).join(",")}}`, context);
+  return withoutState(
+    configFromJson(schema, only ?? `{${objects.map((text) => text.slice(1, -1)).join(",")}}`, context),
+  );
 }
 
 /** The text of an object of top-level nodes. It is cut out rather than parsed, so that the data is parsed only once. */

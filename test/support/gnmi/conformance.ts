@@ -29,8 +29,26 @@ export function gnmiConformance(start: (rootGet?: "refused") => Promise<number>)
   });
 
   it("creates, updates, reorders and deletes with one Set (case 32, case 34, case 38, case 56)", async () => {
-    const { read, write } = await connect(await seeded(), { options: { identities: "alone" } });
+    const { read, write } = await connect(await seeded());
     for (const content of [SECOND, FIRST, {}]) {
+      await write(content);
+      expect(await read()).toEqual(content);
+    }
+  });
+
+  it("updates and deletes one leaf below an identity key (case 194)", async () => {
+    const routes = (more: object): object =>
+      box({ routes: { route: [{ family: "tenure-peer:ipv4", prefix: "192.0.2.0/24", ...more }] } });
+    const { read, write } = await connect(await start());
+    for (const more of [{ metric: 1 }, { metric: 2 }, {}]) {
+      await write(routes(more));
+      expect(await read()).toEqual(routes(more));
+    }
+  });
+
+  it("joins updates, or sends several Sets, under a limit of paths (case 187)", async () => {
+    const { read, write } = await connect(await start(), { options: { maxSetPaths: 2 } });
+    for (const content of [FIRST, SECOND, FIRST, {}]) {
       await write(content);
       expect(await read()).toEqual(content);
     }
@@ -50,7 +68,7 @@ export function gnmiConformance(start: (rootGet?: "refused") => Promise<number>)
     ["cancel", FIRST],
   ] as const)("can %s a confirmed commit by its id from another connection", async (action, expected) => {
     const port = await seeded();
-    const settings = { options: { commitConfirmed: true, identities: "alone" } };
+    const settings = { options: { commitConfirmed: true } };
     const [first, second] = [await connect(port, settings), await connect(port, settings)];
     await first.writer.commit(await first.changeTo(SECOND), { id: "ours", seconds: 600 });
     await first.connection.close();

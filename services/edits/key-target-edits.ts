@@ -1,0 +1,54 @@
+/** Keeps a list entry and the leafs that its keys refer to (`config/name` in OpenConfig) together in an edit. */
+import { type Result, allOk, mapOk } from "../../model/diagnostic.ts";
+import { type KeyTarget, keyTargets } from "../../model/key-targets.ts";
+import { type InstancePath, formatInstancePath, isInSubtree } from "../../model/path.ts";
+import type { Schema } from "../../model/schema.ts";
+import { schemaAlong } from "../../plan/schema-along.ts";
+import { scalarAt } from "../compile/data-template.ts";
+import { type YieldContext, nodeYields } from "../compile/node-yields.ts";
+import type { Yield } from "../compile/yield.ts";
+import type { CompiledEdit } from "./compile-edit.ts";
+import type { EditTarget } from "./file-yields.ts";
+
+interface Found extends Pick<KeyTarget, "leaf" | "path"> {
+  readonly entry: InstancePath;
+  readonly value: string;
+}
+
+/** The entry if deleting `path` would leave it without the target of a key; else `path`. */
+export function deletedWith(schema: Schema, path: InstancePath): InstancePath {
+  const root = formatInstancePath(path);
+  return targetsAlong(schema, path).find((each) => isInSubtree(formatInstancePath(each.path), root))?.entry ?? path;
+}
+
+/** Adds the key targets that the entries of the edit would lack. */
+export function withKeyTargets(
+  { yields, clear }: CompiledEdit,
+  context: YieldContext & { readonly target: EditTarget },
+): Result<CompiledEdit> {
+  const { schema, desired } = context.target;
+  const written = new Set(yields.map(({ text }) => text));
+  const added: Result<readonly Yield[]>[] = [];
+  for (const { path: yielded, writer: position } of yields) {
+    for (const { path, leaf, value } of targetsAlong(schema, yielded)) {
+      const text = formatInstancePath(path);
+      if (written.has(text) || (desired.items.has(text) && !clear.some((root) => isInSubtree(text, root)))) continue;
+      written.add(text);
+      added.push(nodeYields({ path, schema: leaf, position }, scalarAt(value, position), context));
+    }
+  }
+  return mapOk(allOk(added), (more) => ({ yields: [...yields, ...more.flat()], clear }));
+}
+
+function targetsAlong(schema: Schema, path: InstancePath): readonly Found[] {
+  return schemaAlong(schema, path).flatMap((list, depth) => {
+    const segment = path[depth];
+    if (list.kind !== "list" || segment?.kind !== "entry") return [];
+    const entry = path.slice(0, depth + 1);
+    return keyTargets(list).flatMap(({ key, leaf, path: below }) =>
+      segment.keys
+        .filter(({ name }) => name === key.name)
+        .map(({ value }) => ({ entry, leaf, value, path: [...entry, ...below] })),
+    );
+  });
+}

@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
+import { standardProfile } from "../../../plan/device/standard-profile.ts";
+import { type CompiledEdit, compileEdit } from "../../../services/edits/compile-edit.ts";
+import type { Edit } from "../../../services/edits/edit.ts";
+import { OwnershipStory } from "../../support/ownership-story.ts";
+import { PORTS_MODULE } from "../../support/ports-module.ts";
+import { valueOf } from "../../support/results.ts";
+
+const schema = valueOf(
+  compileYang([{ name: "ports.yang", text: PORTS_MODULE }], { implement: "all", features: "all" }),
+);
+const PORT = "/ports:ports/port[name='a']";
+
+function compiled(edit: Edit): CompiledEdit {
+  const desired = new OwnershipStory().import("r1", { set: [] }).state.devices.get("id-r1")!;
+  return valueOf(
+    compileEdit(edit, { device: "r1", desired, schema, profile: standardProfile("gnmi"), isSecret: () => false }),
+  );
+}
+
+test("case 195: a new entry gets the leafs that its keys refer to", () => {
+  const { yields } = compiled({ kind: "set", path: `${PORT}/units/unit[id=0]/config/note`, value: "x" });
+  expect(yields.map(({ text }) => text)).toEqual([
+    `${PORT}/units/unit[id='0']/config/note`,
+    `${PORT}/config/name`,
+    `${PORT}/units/unit[id='0']/config/id`,
+  ]);
+});
+
+test.each([
+  ["/config/name", ""],
+  ["/config", ""],
+  ["/config/note", "/config/note"],
+  ["/units", "/units"],
+])("case 195: deleting %s of an entry deletes the entry if a key would lose its target", (below, deleted) => {
+  expect(compiled({ kind: "delete", path: PORT + below }).clear).toEqual([PORT + deleted]);
+});
