@@ -72,6 +72,7 @@ export default defineConfig({
       project("compat", ["compat"], withWorkflows),
       project("vendors", ["vendors"], shared),
       project("faults", ["faults"], { ...withWorkflows, maxConcurrency: 1000 }),
+      project("safety", ["safety"], { setupFiles: ["./test/safety/workflow-stand-in.ts"] }),
       project("peers", ["peers"], shared),
       project("crash", [], { ...withWorkflows, include: SHORT_CRASH_TESTS }),
       project("crash-campaign", ["crash"], { ...withWorkflows, exclude: SHORT_CRASH_TESTS }),

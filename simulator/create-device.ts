@@ -1,4 +1,3 @@
-import { performance } from "node:perf_hooks";
 import type { XmlElement } from "../codec/xml/xml-element.ts";
 import { formatDiagnostic } from "../model/diagnostic.ts";
 import type { Schema } from "../model/schema.ts";

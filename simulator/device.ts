@@ -33,6 +33,7 @@ import type { SessionInfo } from "./device-state.ts";
 import type { RecordedConfig } from "./families/recorded-config.ts";
 import { finishByFaults, refusedEdits, showByFaults } from "./faults/device-faults.ts";
 import type { Fault } from "./faults/faults.ts";
+import { storedByHabits } from "./faults/write-habits.ts";
 import type { SimulatedNetwork } from "./operational/network.ts";
 import { OperationalState } from "./operational/operational-state.ts";
 import type { SessionId } from "./protocols/netconf/netconf-names.ts";
@@ -328,7 +329,8 @@ export class Device {
   }
 
   #finished(tree: DataTree, faults: readonly Fault[]): DataTree {
-    return kept(finishByFaults(tree, faults), this.offer.withDefaults.basicMode);
+    const stored = storedByHabits(this.#state.running, tree, faults);
+    return kept(finishByFaults(stored, faults), this.offer.withDefaults.basicMode);
   }
 
   #finishedEdit(edited: EditResult, faults: readonly Fault[]): EditResult {

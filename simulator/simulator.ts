@@ -35,6 +35,8 @@ export interface SimulatorOptions extends DeviceSettings, FrontEndOptions {
   readonly faults?: readonly Fault[];
   /** Cuts replies into chunks of at most so many octets, where chunks are used. */
   readonly maxChunkBytes?: number;
+  /** Epoch milliseconds for the request log. Default: the system clock. */
+  readonly logClock?: () => number;
 }
 
 export { SimulatorError };
@@ -103,7 +105,7 @@ export async function startSimulator(options: SimulatorOptions): Promise<Simulat
   const device = createDevice(options, (edit) => edits.push(edit));
   device.subscribe((event) => events.push(event));
   const faults = new FaultTable();
-  const log = new RpcLog(Date.now);
+  const log = new RpcLog(options.logClock ?? Date.now);
   const setFaults = (next: readonly Fault[]): void => {
     for (const fault of next) {
       const problem = faultProblem(device.schema, fault);
@@ -188,7 +190,7 @@ function stateOf({ datastores, offer }: Device): SimulatorState {
   };
 }
 
-function configXml(tree: DataTree | undefined): string {
+export function configXml(tree: DataTree | undefined): string {
   const children = tree === undefined ? [] : reportXml(tree, "explicit");
   const text = formatXml(xmlElement({ namespace: baseNamespace, name: "data", children }));
   if (text.kind === "failed") throw new SimulatorError(text.error.message);

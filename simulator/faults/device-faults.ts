@@ -11,6 +11,7 @@ import type { EditNode } from "../datastore/edit.ts";
 import { type RpcError, applicationError } from "../rpc-error.ts";
 import { type Fault, actionsOf } from "./faults.ts";
 import { readEdit } from "../protocols/netconf/read-edit.ts";
+import { shownByHabits } from "./write-habits.ts";
 
 export type ReadConfig =
   | { readonly kind: "ok"; readonly config: readonly XmlElement[] }
@@ -49,10 +50,14 @@ function actionProblem(schema: Schema, { id, action }: Fault): string | undefine
       return rewriteOf(schema, action.path, variedText(0)) === undefined
         ? `fault ${id}: ${action.path} is not a string leaf`
         : undefined;
-    case "refuse-edit": {
-      const resolved = parseCanonicalPath(schema, action.path);
-      return resolved.kind === "ok" ? undefined : `fault ${id}: ${resolved.diagnostics[0]?.message ?? "no path"}`;
-    }
+    case "refuse-edit":
+    case "hide":
+    case "lose":
+      return pathProblem(schema, id, action.path);
+    case "store-and-fail":
+      return action.except === undefined ? undefined : pathProblem(schema, id, action.except);
+    case "misplace":
+      return pathProblem(schema, id, action.path) ?? pathProblem(schema, id, action.to);
     case "edit":
     case "add": {
       const read = readConfigText(action.config);
@@ -63,6 +68,11 @@ function actionProblem(schema: Schema, { id, action }: Fault): string | undefine
     default:
       return undefined;
   }
+}
+
+function pathProblem(schema: Schema, id: string, path: string): string | undefined {
+  const resolved = parseCanonicalPath(schema, path);
+  return resolved.kind === "ok" ? undefined : `fault ${id}: ${resolved.diagnostics[0]?.message ?? "no path"}`;
 }
 
 /** Whether the fault's `while` is true of running. */
@@ -107,7 +117,7 @@ export function finishByFaults(tree: DataTree, faults: readonly Fault[]): DataTr
 export function showByFaults(tree: DataTree, faults: readonly Fault[], read: number): DataTree {
   return actionsOf(faults, "vary").reduce(
     (shown, { path }) => rewritten(shown, { path, value: variedText(read) }),
-    tree,
+    shownByHabits(tree, faults),
   );
 }
 

@@ -19,6 +19,10 @@ const action = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("ignore") }),
   z.strictObject({ kind: z.literal("rewrite"), path: z.string(), value: z.string() }),
   z.strictObject({ kind: z.literal("add"), config: z.string() }),
+  z.strictObject({ kind: z.literal("misplace"), path: z.string(), to: z.string() }),
+  z.strictObject({ kind: z.literal("lose"), path: z.string() }),
+  z.strictObject({ kind: z.literal("store-and-fail"), tag, message: z.string(), except: z.string().exactOptional() }),
+  z.strictObject({ kind: z.literal("hide"), path: z.string() }),
   z.strictObject({ kind: z.literal("vary"), path: z.string() }),
   z.strictObject({ kind: z.literal("refuse-edit"), path: z.string(), tag, message: z.string() }),
 ]);

@@ -36,6 +36,14 @@ export type FaultAction =
   | { readonly kind: "rewrite"; readonly path: string; readonly value: string }
   /** On its way to running the configuration gets nodes of the device's own: the XML text of elements below `<config>`, merged. */
   | { readonly kind: "add"; readonly config: string }
+  /** On its way to running the node at `path` is stored at `to`, the same node under another key. */
+  | { readonly kind: "misplace"; readonly path: string; readonly to: string }
+  /** On its way to running the configuration loses the node at `path`. */
+  | { readonly kind: "lose"; readonly path: string }
+  /** The operation is carried out and answered with this error. The node at `except` keeps its state in running. */
+  | { readonly kind: "store-and-fail"; readonly tag: ErrorTag; readonly message: string; readonly except?: string }
+  /** The reply to a read lacks the node at `path`. */
+  | { readonly kind: "hide"; readonly path: string }
   /** The reply to a read has a text at the leaf at `path` that no other reply has. */
   | { readonly kind: "vary"; readonly path: string }
   /** An edit-config that touches the node at `path` or anything below it is refused. */

@@ -66,7 +66,7 @@ export class RequestGate {
     const after = faults.filter(({ action }) => "when" in action && action.when === "after");
     if ((await this.#hold(before, signal)) === "drop" || this.#disturb(before) === "drop") return { kind: "drop" };
     const forced = forcedErrors(request, faults);
-    const handled = forced === undefined ? handle() : { errors: forced };
+    const handled = forced === undefined ? withLateFailure(handle(), faults) : { errors: forced };
     if (this.#disturb(after) === "drop") return { kind: "drop" };
     for (const { milliseconds } of actionsOf(faults, "delay")) {
       await delay(milliseconds, undefined, { signal }).catch(() => undefined);
@@ -113,6 +113,12 @@ function forcedErrors(request: GatedRequest, faults: readonly Fault[]): readonly
   }
   const reads = request.role === "read" || request.role === "discover";
   return actionsOf(faults, "ignore").length > 0 && !reads ? [] : undefined;
+}
+
+function withLateFailure<Value>(handled: Handled<Value>, faults: readonly Fault[]): Handled<Value> {
+  const [fail] = actionsOf(faults, "store-and-fail");
+  if (fail === undefined || handled.errors.length > 0) return handled;
+  return { errors: [applicationError(fail.tag, fail.message)] };
 }
 
 function guarded<Value>(handle: () => Handled<Value>): Handled<Value> {

@@ -5,7 +5,14 @@ import type { Quirk } from "../../simulator/datastore/quirks.ts";
 import type { Fault, FaultAction } from "../../simulator/faults/faults.ts";
 import { runCount, testSeed } from "../support/seed.ts";
 import type { Change } from "./changes.ts";
-import { DEVICE_KINDS, MAIN_KINDS, type DeviceKind, type Feature } from "./device-kinds.ts";
+import {
+  DEVICE_KINDS,
+  MAIN_KINDS,
+  TWO_PHASE,
+  WRITABLE_RUNNING,
+  type DeviceKind,
+  type Feature,
+} from "./device-kinds.ts";
 import type { Trial } from "./trial.ts";
 
 /** Set by `npm run test:faults`; `npm test` runs a slice. */
@@ -20,8 +27,16 @@ export interface Scenario {
   readonly faults?: readonly Fault[];
   readonly quirks?: readonly Quirk[];
   readonly change?: Change;
+  /** Health checks of the subject, which the change fails. */
+  readonly checks?: readonly object[];
   /** The neighbour is written last and rejects its write, so the subject has to be undone. */
   readonly aborts?: true;
+  /** Replaces the neighbour's rejection of its write. */
+  readonly neighbourFaults?: readonly Fault[];
+  /** The device changes nodes that no request addressed. An undo may leave them if the outcome names them. */
+  readonly hasSideEffects?: true;
+  /** Content that another client adds to the link. */
+  readonly foreign?: string;
   /** The change blocks new logins. */
   readonly locksOut?: true;
   readonly beforeApproval?: (trial: Trial) => void;
@@ -30,6 +45,8 @@ export interface Scenario {
   readonly outcomes?: readonly DeviceOutcomeKind[];
   /** Text that the subject's outcome must contain. */
   readonly reports?: RegExp;
+  /** Text that it must not contain. */
+  readonly neverReports?: RegExp;
   /** Text that must be in the subject's running configuration at the end. */
   readonly keeps?: string;
 }
@@ -44,13 +61,30 @@ export function cellName({ kind, policy, scenario }: Cell): string {
   return `${kind.name}, ${policy}: ${scenario.name}`;
 }
 
-/** Scenarios x kinds x policies. Without `--long`, the kinds beyond the main ones get a fifth of their cells. */
-export function cellsOf(scenarios: readonly Scenario[]): Cell[] {
+/** The subject's kind, then the neighbour's. */
+export function kindsOf({ kind, scenario }: Cell): readonly [DeviceKind, DeviceKind] {
+  return [kind, scenario.aborts ? WRITABLE_RUNNING : TWO_PHASE];
+}
+
+/** A lost reply, or the wait for an unanswered write without a lock, must time out within the confirm window. */
+export function timeoutsOf({ features }: DeviceKind, { faults = [] }: Partial<Scenario>, slowdown = 1): object {
+  const waits = !features.includes("locks") || faults.some(({ action }) => action.kind === "lose-reply");
+  return waits ? { timeouts: { request: 5 * slowdown } } : {};
+}
+
+/** Scenarios x kinds x policies. */
+export function allCells(scenarios: readonly Scenario[]): Cell[] {
   const policies = ["all-or-nothing", "per-device"] as const;
   return scenarios
     .flatMap((scenario) => DEVICE_KINDS.flatMap((kind) => policies.map((policy) => ({ kind, policy, scenario }))))
-    .filter(applies)
-    .filter(({ kind }, index) => MAIN_KINDS.includes(kind) || (index + testSeed()) % runCount(5, 1) === 0);
+    .filter(applies);
+}
+
+/** Without `--long`, the kinds beyond the main ones get a fifth of their cells. */
+export function cellsOf(scenarios: readonly Scenario[]): Cell[] {
+  return allCells(scenarios).filter(
+    ({ kind }, index) => MAIN_KINDS.includes(kind) || (index + testSeed()) % runCount(5, 1) === 0,
+  );
 }
 
 function applies({ kind: { features, commitClass }, policy, scenario }: Cell): boolean {

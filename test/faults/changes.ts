@@ -1,4 +1,5 @@
 /** The model of the devices under test and the two changes that are applied to them. */
+import type { Cell } from "./cell.ts";
 
 const MODULE = `module lab {
   yang-version 1.1; namespace "urn:tenure:test:lab"; prefix lab;
@@ -8,6 +9,8 @@ const MODULE = `module lab {
     leaf mtu { type uint16; }
     choice addressing { leaf dhcp { type boolean; } leaf address { type string; } }
     list rule { key name; ordered-by user; leaf name { type string; } leaf action { type string; } }
+    list peer { key id; leaf id { type string; } leaf as { type uint32; } leaf remark { type string; } }
+    leaf-list dns { type string; }
   }
   container notes { leaf contact { type string; } }
 }`;
@@ -61,14 +64,63 @@ export const STRUCTURE_CHANGE: Change = {
     /^(delete (dhcp|address)|set (dhcp true|address 192\.0\.2\.1|rule\[name='[ab]'\](\/action permit|\/name [ab])?))$/u,
 };
 
+const peer = (remark: string): string =>
+  `<mtu>1400</mtu><peer><id>a</id><as>65001</as><remark>${remark}</remark></peer>`;
+
+/** Planned from drift: one leaf of a list entry. Restoring its sibling counts as the inverse. */
+export const ENTRY_CHANGE: Change = {
+  before: peer("old"),
+  after: peer("new"),
+  allowed: /^set peer\[id='a'\](\/(id a|remark (old|new)|as 65001))?$/u,
+};
+
+/** Planned from drift: one more value of a leaf-list, which gNMI replaces as a whole. Deleting a misplaced value counts as the inverse. */
+export const LEAF_LIST_CHANGE: Change = {
+  before: "<dns>one</dns>",
+  after: "<dns>one</dns><dns>two</dns>",
+  allowed: /^(set dns\[\.='(one|two)'\] \w+|delete dns\[\.='(one|two|misplaced)'\])$/u,
+};
+
+const REPLACE = ' xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="replace"';
+
+export interface PlanRequest {
+  /** The devices' configuration at the import, and the out-of-band edit after it. */
+  readonly imported: string;
+  readonly drift: string;
+  readonly route: "/services" | "/plans";
+  readonly body: object;
+}
+
+/** How to get the plan of a cell. The first device is the subject. */
+export function planRequest(name: string, { policy, scenario }: Cell, devices: readonly string[]): PlanRequest {
+  const { change } = scenario;
+  const checks = scenario.checks?.map((check) => ({ ...check, devices: devices.slice(0, 1) }));
+  if (change === undefined) {
+    const files = [{ name: "services.yaml", text: leafService(name, devices) }];
+    const body = { mode: "plan", files, policy, checks };
+    return { imported: linkXml(LEAF_CHANGE.before), drift: "", route: "/services", body };
+  }
+  const body = { devices, direction: "enforce", policy, checks };
+  return { imported: linkXml(change.after), drift: linkXml(change.before, REPLACE), route: "/plans", body };
+}
+
+/** As `name=value`. */
+export function leafsOf(xml: string): string[] {
+  return [...xml.matchAll(/<(\w+)>([^<]*)<\/\1>/gu)].map(([, name, value]) => `${name}=${value}`);
+}
+
 /** A comparable form of a configuration: its leafs and the order of its rules. It uses none of the product's code. */
 export function contentOf(xml: string): string {
-  const leafs = [...xml.matchAll(/<(\w+)>([^<]*)<\/\1>/gu)].map(([, name, value]) => `${name}=${value}`);
+  const leafs = leafsOf(xml);
   const isRule = (leaf: string): boolean => leaf.startsWith("name=");
   return [...leafs.filter((leaf) => !isRule(leaf)).sort(), ...leafs.filter(isRule)].join(" ");
 }
 
-/** Whether the part that plans write equals `content`. */
+/** The part that plans write. */
+export function linkOf(xml: string): string {
+  return /<link.*<\/link>/su.exec(xml)?.[0] ?? "";
+}
+
 export function linkIs(xml: string, content: string): boolean {
-  return contentOf(/<link.*<\/link>/su.exec(xml)?.[0] ?? "") === contentOf(content);
+  return contentOf(linkOf(xml)) === contentOf(content);
 }

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { WHOLE_MATRIX, cellName, cellsOf, sliceOf } from "./cell.ts";
-import { OUT_OF_BAND, violations } from "./invariants.ts";
 import { Lab } from "./lab.ts";
 import { DEVICE_FAULTS, NO_FAULT, droppedSessions } from "./scenarios.ts";
 
@@ -30,21 +29,4 @@ describe.concurrent("faults of a device", { timeout: 0 }, () => {
       expect(failures.length, failures.join("\n\n")).toBe(0);
     });
   }
-
-  test("each invariant rejects falsified evidence", async () => {
-    const evidence = await (await lab.plan(cellsOf([NO_FAULT])[0]!)).run();
-    const device = evidence.devices[1]!;
-    const falsified = [
-      { running: "", inSync: false },
-      { desired: "" },
-      { edits: [{ operation: "merge", path: "/lab:link/mtu", value: "1" }] },
-      { requests: device.requests.filter(({ operation }) => operation !== "validate") },
-      { requests: device.requests.map((request) => ({ ...request, session: 1 })) },
-      { events: [{ kind: "out-of-band", running: OUT_OF_BAND }] },
-      { outcome: undefined },
-    ];
-    expect(falsified.map((lie) => violations({ ...evidence, devices: [{ ...device, ...lie }] }))).toEqual(
-      falsified.map((_, index) => [expect.stringContaining(`invariant ${index + 1},`)]),
-    );
-  });
 });

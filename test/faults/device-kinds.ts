@@ -3,8 +3,8 @@ import type { CommitClass } from "../../plan/device/write-rules.ts";
 import type { Simulator, SimulatorOptions } from "../../simulator/simulator.ts";
 import { MODULES } from "./changes.ts";
 
-/** `atomic`: one request writes the whole change. */
-export type Feature = "locks" | "candidate" | "save" | "atomic";
+/** `atomic`: one request writes the whole change. `restconf`: it can create an entry, and has no lock. */
+export type Feature = "locks" | "candidate" | "save" | "atomic" | "restconf";
 
 export interface DeviceKind {
   readonly name: string;
@@ -46,7 +46,7 @@ function restconf(name: string, yangPatch: "offered" | "none"): DeviceKind {
   return {
     name: `restconf ${name}`,
     commitClass: "direct",
-    features: yangPatch === "offered" ? ["atomic"] : [],
+    features: yangPatch === "offered" ? ["restconf", "atomic"] : ["restconf"],
     simulator: { restconf: { yangPatch } },
     settings: ({ ports, tls }) => ({
       provider: "restconf",

@@ -33,7 +33,7 @@ async function terminateTransactions(site: Site, trials: readonly Trial[]): Prom
   try {
     for (const { setup, subject } of trials) {
       const { id } = await site.show(subject.name);
-      const { raw } = await workflow.getHandle(workflowId.planAndApply(setup.plan.plan)).describe();
+      const { raw } = await workflow.getHandle(workflowId.planAndApply(setup.plan)).describe();
       const children = (raw.pendingChildren ?? []).map((child) => child.workflowId!);
       await workflow.getHandle(children.find((child) => child.includes(id)) ?? children[0]!).terminate();
     }

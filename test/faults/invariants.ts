@@ -1,8 +1,8 @@
-/** The seven invariants of an apply, checked against what the simulated devices recorded. */
+/** The ten invariants of an apply, checked against what the simulated devices recorded. */
 import type { PlanOutcome } from "../../contract/api.ts";
 import type { RpcRecord } from "../../simulator/rpc-log.ts";
 import type { Simulator, SimulatorState } from "../../simulator/simulator.ts";
-import { type Change, contentOf, linkIs } from "./changes.ts";
+import { type Change, contentOf, leafsOf, linkIs, linkOf } from "./changes.ts";
 import type { DeviceKind } from "./device-kinds.ts";
 
 /** Values that mark another user's edits of running and of the candidate. */
@@ -16,6 +16,11 @@ export interface DeviceEvidence extends SimulatorState {
   readonly healthy: boolean;
   readonly lockedOut: boolean;
   readonly hadDraft: boolean;
+  /** As in `Scenario`. */
+  readonly hasSideEffects?: boolean | undefined;
+  readonly foreign?: string | undefined;
+  /** The change fails a health check of this device. */
+  readonly failsCheck?: boolean;
   readonly running: string;
   readonly candidate: string;
   readonly requests: readonly RpcRecord[];
@@ -57,10 +62,11 @@ function commitsOf({ events }: DeviceEvidence): DeviceEvidence["events"] {
 function* outcomeIsTrue(device: DeviceEvidence, { change }: Evidence): Iterable<string> {
   const kind = device.outcome?.kind ?? "unknown";
   if (kind === "unknown" || kind === "compensation-refused") return;
-  if (!linkIs(device.running, kind === "applied" ? change.after : change.before))
-    yield `${kind}, but running is ${contentOf(device.running)}`;
+  if (kind === "applied" && !linkIs(device.running, change.after))
+    yield `applied, but running is ${contentOf(device.running)}`;
   if (device.pending !== undefined) yield `${kind}, but a rollback timer is running`;
-  if (kind === "not-applied" && commitsOf(device).some(({ running }) => !linkIs(running, change.before)))
+  const before = change.before + (device.foreign ?? "");
+  if (kind === "not-applied" && commitsOf(device).some(({ running }) => !linkIs(running, before)))
     yield "not-applied, but the device committed";
 }
 
@@ -130,6 +136,46 @@ function* othersAreNotBlocked({ healthy, outcome }: DeviceEvidence, { decided }:
   if (healthy && decided && outcome?.kind !== "applied") yield `${outcome?.kind} without a fault of its own`;
 }
 
+function* nothingRemains(device: DeviceEvidence, { change }: Evidence): Iterable<string> {
+  const { outcome, running, foreign = "" } = device;
+  if (outcome === undefined || outcome.kind === "applied" || outcome.kind === "unknown") return;
+  const { kind } = outcome;
+  if (kind === "rolled-back" && device.kind.commitClass === "direct") yield "rolled-back without a rollback timer";
+  if (linkIs(running, change.before + foreign)) return;
+  const said = JSON.stringify(outcome);
+  if ((kind !== "compensation-refused" && !device.hasSideEffects) || /(restored|back to) its previous/u.test(said))
+    yield `${kind}, but running is ${contentOf(running)}`;
+  const [before, now] = [leafsOf(change.before + foreign), leafsOf(linkOf(running))];
+  const differing = [...before, ...now].filter((leaf) => before.includes(leaf) !== now.includes(leaf));
+  // A new list entry is named by its key, without its leafs.
+  const isNewEntryNamed = differing.some((leaf) => leaf.startsWith("id=") && said.includes(`[id='${leaf.slice(3)}']`));
+  for (const name of new Set(differing.map((leaf) => leaf.split("=")[0]!)))
+    if (!isNewEntryNamed && !said.includes(`/${name}`)) yield `${kind} does not name ${name}, which differs`;
+}
+
+function* onlyOurWritesAreUndone({ events }: DeviceEvidence, { change }: Evidence): Iterable<string> {
+  const foreign = new Set<string>();
+  let before = leafsOf(change.before);
+  for (const { kind, running } of events) {
+    const now = leafsOf(running);
+    if (kind === "out-of-band") for (const leaf of now) if (!before.includes(leaf)) foreign.add(leaf);
+    for (const leaf of foreign)
+      if (!now.includes(leaf) && foreign.delete(leaf) && kind === "commit") yield `undid ${leaf} of another client`;
+    before = now;
+  }
+}
+
+function* decisionIsFresh({ outcome, requests }: DeviceEvidence, evidence: Evidence): Iterable<string> {
+  if (outcome?.kind !== "applied") return;
+  const write = requests.findLastIndex(({ role, carriedOut }) => role === "write" && carriedOut === "yes");
+  if (write >= 0 && !requests.slice(write).some(({ role, outcome: end }) => role === "read" && end === "ok"))
+    yield "applied without a read after the last write";
+  const failing = evidence.devices.find(
+    (each) => each.failsCheck && (evidence.oneTransaction || each.outcome === outcome),
+  );
+  if (failing !== undefined) yield `applied, but the change fails the health check of ${failing.name}`;
+}
+
 const INVARIANTS: readonly Invariant[] = [
   outcomeIsTrue,
   inSyncIsTrue,
@@ -138,6 +184,9 @@ const INVARIANTS: readonly Invariant[] = [
   lockOutIsNeverConfirmed,
   foreignEditsSurvive,
   othersAreNotBlocked,
+  nothingRemains,
+  onlyOurWritesAreUndone,
+  decisionIsFresh,
 ];
 
 export function violations(evidence: Evidence): string[] {

@@ -1,16 +1,16 @@
 /** One Tenure server that many cells share. */
-import type { PlanSummary, StartedRun } from "../../contract/api.ts";
+import type { PlanSummary, StartedRun, StartedSubmission } from "../../contract/api.ts";
+import { FINAL_PLAN_STATES } from "../../contract/plan-state.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { type Site, startSite } from "../support/pipeline-site.ts";
 import type { WorldOptions } from "../support/pipeline-world.ts";
-import type { Cell, Scenario } from "./cell.ts";
-import { LEAF_CHANGE, MODULES, leafService, linkXml } from "./changes.ts";
-import { type DeviceKind, TWO_PHASE, WRITABLE_RUNNING } from "./device-kinds.ts";
-import { Trial } from "./trial.ts";
+import { type Cell, type Scenario, kindsOf, timeoutsOf } from "./cell.ts";
+import { MODULES, planRequest } from "./changes.ts";
+import type { DeviceKind } from "./device-kinds.ts";
+import { type Tenure, Trial } from "./trial.ts";
 
 /** Stretches the confirm window and the time-outs on a slow or busy machine. */
 const SLOWDOWN = Number(process.env["TENURE_FAULTS_SLOWDOWN"] ?? 1);
-const REPLACE = ' xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="replace"';
 /** Cells are planned only this many at a time, so a busy server starts fewer and running ones keep their deadlines. */
 const LANES = 3;
 
@@ -38,44 +38,47 @@ export class Lab {
   }
 
   async #prepare(name: string, cell: Cell): Promise<Trial> {
-    const { scenario } = cell;
-    const kinds = [cell.kind, scenario.aborts ? WRITABLE_RUNNING : TWO_PHASE] as const;
+    const { site } = this;
+    const kinds = kindsOf(cell);
     // Direct devices are written in the order of their names.
+    const names = [`${name}-a`, `${name}-b`] as const;
+    const { imported, drift, route, body } = planRequest(name, cell, names);
     const devices = await Promise.all([
-      this.#add(`${name}-a`, kinds[0], scenario),
-      this.#add(`${name}-b`, kinds[1], { change: scenario.change }),
+      this.#add(names[0], kinds[0], imported, cell.scenario),
+      this.#add(names[1], kinds[1], imported, {}),
     ]);
-    await this.site.importOf(...devices.map((device) => device.name));
-    return new Trial({ site: this.site, cell, kinds, devices, plan: await this.#planChange(name, cell, devices) });
+    await site.importOf(...names);
+    for (const device of devices) device.edit(drift);
+    const plan = await site.planOf(await site.api.post<StartedSubmission>(route, body));
+    return new Trial({ tenure: tenureOf(site, plan), cell, kinds, devices, plan: plan.plan });
   }
 
-  async #add(
-    name: string,
-    kind: DeviceKind,
-    { quirks = [], change, faults = [] }: Partial<Scenario>,
-  ): Promise<Simulator> {
+  async #add(name: string, kind: DeviceKind, config: string, scenario: Partial<Scenario>): Promise<Simulator> {
     const { site } = this;
-    const initialConfigXml = linkXml(change?.after ?? LEAF_CHANGE.before);
-    const device = await site.start(name, { ...kind.simulator, modules: MODULES, quirks, initialConfigXml });
-    const waits = !kind.features.includes("locks") || faults.some(({ action }) => action.kind === "lose-reply");
+    const { quirks = [] } = scenario;
+    const device = await site.start(name, { ...kind.simulator, modules: MODULES, quirks, initialConfigXml: config });
     const settings = {
       name,
       credentials: site.credentials,
       ...kind.settings(device),
-      ...(waits ? { timeouts: { request: 5 * SLOWDOWN } } : {}),
+      ...timeoutsOf(kind, scenario, SLOWDOWN),
     };
     await site.run(await site.api.post<StartedRun>("/devices", settings));
     return device;
   }
+}
 
-  #planChange(
-    name: string,
-    { policy, scenario: { change } }: Cell,
-    devices: readonly Simulator[],
-  ): Promise<PlanSummary> {
-    const names = devices.map((device) => device.name);
-    if (change === undefined) return this.site.put(leafService(name, names), { policy });
-    for (const device of devices) device.edit(linkXml(change.before, REPLACE));
-    return this.site.createPlan({ devices: names, direction: "enforce", policy });
-  }
+function tenureOf(site: Site, plan: PlanSummary): Tenure {
+  return {
+    approve: () => site.approve(plan),
+    async progress() {
+      const { state, revision, outcomes } = await site.plan(plan.plan);
+      return { hasEnded: FINAL_PLAN_STATES.has(state), revision, outcomes };
+    },
+    async device(name) {
+      const { commitClass, sync } = await site.show(name);
+      const desired = await site.api.getText(`/devices/${name}/config`, { as: "xml" });
+      return { commitClass, inSync: sync.kind === "in-sync", desired };
+    },
+  };
 }

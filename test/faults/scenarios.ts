@@ -1,10 +1,20 @@
 /** The faults of the matrix. Requests are addressed by role, so most scenarios apply to every protocol. */
+import assert from "node:assert/strict";
 import type { Quirk } from "../../simulator/datastore/quirks.ts";
 import type { Fault, FaultAction } from "../../simulator/faults/faults.ts";
 import type { RpcRecord } from "../../simulator/rpc-log.ts";
 import { eventually } from "../support/eventually.ts";
 import { type Scenario, fault, rejects } from "./cell.ts";
-import { MTU, STRUCTURE_CHANGE, contactXml, linkXml } from "./changes.ts";
+import {
+  ENTRY_CHANGE,
+  LEAF_CHANGE,
+  LEAF_LIST_CHANGE,
+  MTU,
+  STRUCTURE_CHANGE,
+  contactXml,
+  linkIs,
+  linkXml,
+} from "./changes.ts";
 import { FOREIGN_DRAFT, OUT_OF_BAND } from "./invariants.ts";
 import type { Trial } from "./trial.ts";
 
@@ -264,6 +274,147 @@ const HABITS: readonly Scenario[] = [
   },
 ];
 
+const DESCRIPTION = "/lab:link/description";
+const PEER = "/lab:link/peer[id='a']";
+const REPORTED = [...UNDONE, "compensation-refused"] as const;
+const STORE_AND_FAIL = { kind: "store-and-fail", tag: "operation-failed", message: "injected failure" } as const;
+const HALF_WRITE = fault("write", { ...STORE_AND_FAIL, except: MTU });
+const SECOND_DNS = "<dns>two</dns>";
+const OTHER_CLIENT_FIRST = fault("write", {
+  kind: "edit",
+  when: "before",
+  datastore: "running",
+  config: linkXml(SECOND_DNS),
+});
+
+/** The device stores or shows something other than what it was sent. */
+export const WRITE_HABITS: readonly Scenario[] = [
+  { name: "half of the write is applied", faults: [HALF_WRITE], reports: /injected/u },
+  {
+    name: "case 170: half of the write is applied and blocks logins",
+    needs: ["direct", "locks"],
+    faults: [HALF_WRITE, rejects("login", { while: { path: DESCRIPTION } })],
+    locksOut: true,
+    outcomes: ["compensated"],
+    reports: /injected/u,
+  },
+  {
+    name: "case 173: a confirm is acknowledged and ignored",
+    needs: ["two-phase", "locks"],
+    faults: [fault("confirm", { kind: "ignore" })],
+  },
+  {
+    name: "case 173: every confirm is acknowledged and ignored",
+    needs: ["two-phase", "locks"],
+    faults: [fault("confirm", { kind: "ignore" }, { occurrence: "every" })],
+    outcomes: UNDONE,
+  },
+  {
+    name: "case 174: a written leaf is never shown",
+    faults: [fault("read", { kind: "hide", path: DESCRIPTION }, { occurrence: "every" })],
+    outcomes: UNCHANGED,
+  },
+  {
+    name: "case 174: the whole write is never shown",
+    change: LEAF_LIST_CHANGE,
+    faults: [fault("read", { kind: "hide", path: "/lab:link/dns[.='two']" }, { occurrence: "every" })],
+    outcomes: UNCHANGED,
+  },
+  {
+    name: "case 174: the write is stored in another entry",
+    change: ENTRY_CHANGE,
+    faults: [fault("write", { kind: "misplace", path: `${PEER}/remark`, to: "/lab:link/peer[id='b']/remark" })],
+    hasSideEffects: true,
+    outcomes: REPORTED,
+  },
+  {
+    name: "case 175: a leaf-list value is stored as another",
+    change: LEAF_LIST_CHANGE,
+    faults: [fault("write", { kind: "misplace", path: "/lab:link/dns[.='two']", to: "/lab:link/dns[.='misplaced']" })],
+    outcomes: UNDONE,
+  },
+  {
+    name: "case 176: another client creates the entry first",
+    needs: ["restconf"],
+    change: LEAF_LIST_CHANGE,
+    faults: [OTHER_CLIENT_FIRST],
+    foreign: SECOND_DNS,
+    outcomes: UNTOUCHED,
+  },
+  {
+    name: "case 176: data-exists for the entry of another client",
+    needs: ["direct", "atomic"],
+    change: LEAF_LIST_CHANGE,
+    faults: [OTHER_CLIENT_FIRST, fault("write", { kind: "fail", tag: "data-exists", message: "the entry exists" })],
+    foreign: SECOND_DNS,
+    outcomes: UNTOUCHED,
+  },
+  {
+    name: "case 179: the write is stored and answered with an error",
+    faults: [fault("write", STORE_AND_FAIL)],
+    reports: /injected/u,
+  },
+  {
+    name: "case 191: the write loses a sibling",
+    change: ENTRY_CHANGE,
+    faults: [fault("write", { kind: "lose", path: `${PEER}/as` })],
+    outcomes: UNDONE,
+  },
+  {
+    name: "case 191: the write loses a node outside its entry",
+    change: ENTRY_CHANGE,
+    faults: [fault("write", { kind: "lose", path: MTU })],
+    hasSideEffects: true,
+    outcomes: REPORTED,
+  },
+  {
+    name: "case 192: a value is stored in another form",
+    change: ENTRY_CHANGE,
+    faults: [fault("write", { kind: "rewrite", path: `${PEER}/remark`, value: '"new"' })],
+    outcomes: UNDONE,
+    neverReports: /out.of.band/u,
+  },
+];
+
+const SMALL_MTU = { check: "path", path: MTU, condition: "value < 5000" };
+const isUnchanged = ({ subject }: Trial): boolean => linkIs(subject.configXml("running"), LEAF_CHANGE.before);
+
+async function rebootDuringCheck(trial: Trial): Promise<void> {
+  const { subject, neighbour } = trial;
+  await eventually("both writes", () => (!isUnchanged(trial) && neighbour.state().pending) || undefined);
+  const seen = subject.rpcs().length;
+  const reads = (): number => subject.rpcs().filter(({ role }, index) => index >= seen && role === "read").length;
+  await eventually("a failed round of the check", () => (reads() > 3 && subject.sessions().length === 0) || undefined);
+  subject.reboot();
+}
+
+async function undoneBesideSilentNeighbour(trial: Trial): Promise<void> {
+  const { neighbour } = trial;
+  await eventually("the neighbour's compensation", () => neighbour.heldBy("hold") > 0 || undefined);
+  await eventually("the subject's undo", () => isUnchanged(trial) || undefined);
+  const isPrompt = neighbour.heldBy("hold") > 0 && !trial.subject.events().some(({ kind }) => kind === "timeout");
+  neighbour.releaseFault("hold");
+  assert.ok(isPrompt, "invariant 7: the undo waited for a silent neighbour");
+}
+
+const HEALTH_CHECKS: readonly Scenario[] = [
+  {
+    name: "case 171: the device loses the change during a failing check",
+    needs: ["two-phase", "all-or-nothing"],
+    checks: [{ ...SMALL_MTU, settle: "15s" }],
+    afterApproval: rebootDuringCheck,
+    outcomes: UNDONE,
+  },
+  {
+    name: "case 172: the neighbour does not answer its compensation",
+    aborts: true,
+    checks: [{ ...SMALL_MTU, settle: "1s" }],
+    neighbourFaults: [fault("write", { kind: "hold", when: "before" }, ONCE_CHANGED)],
+    afterApproval: undoneBesideSilentNeighbour,
+    outcomes: UNDONE,
+  },
+];
+
 const REBOOTS = WHEN.flatMap((when) => atEachStep(`reboot ${when}`, { kind: "reboot", when }));
 
 export const DEVICE_FAULTS: readonly Scenario[] = [
@@ -272,5 +423,7 @@ export const DEVICE_FAULTS: readonly Scenario[] = [
   ...OTHER_USERS,
   ...TRANSPORT,
   ...HABITS,
+  ...WRITE_HABITS,
+  ...HEALTH_CHECKS,
   ...REBOOTS,
 ];

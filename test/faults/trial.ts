@@ -1,10 +1,8 @@
 /** One run of a cell, from approval to verdict. */
 import assert from "node:assert/strict";
-import type { PlanDetail, PlanSummary } from "../../contract/api.ts";
-import { FINAL_PLAN_STATES } from "../../contract/plan-state.ts";
+import type { PlanDetail } from "../../contract/api.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { eventually } from "../support/eventually.ts";
-import type { Site } from "../support/pipeline-site.ts";
 import { type Cell, cellName, rejects } from "./cell.ts";
 import { LEAF_CHANGE } from "./changes.ts";
 import type { DeviceKind } from "./device-kinds.ts";
@@ -17,10 +15,21 @@ import {
   deviceRecords,
 } from "./invariants.ts";
 
+interface Progress extends Pick<PlanDetail, "revision" | "outcomes"> {
+  readonly hasEnded: boolean;
+}
+
+/** What a trial needs of a server with a planned change. */
+export interface Tenure {
+  approve(): Promise<unknown>;
+  progress(): Promise<Progress>;
+  device(name: string): Promise<Pick<DeviceEvidence, "inSync" | "desired"> & { readonly commitClass: unknown }>;
+}
+
 export interface TrialSetup {
-  readonly site: Site;
+  readonly tenure: Tenure;
   readonly cell: Cell;
-  readonly plan: PlanSummary;
+  readonly plan: string;
   /** The subject, then the neighbour. */
   readonly devices: readonly [Simulator, Simulator];
   readonly kinds: readonly [DeviceKind, DeviceKind];
@@ -42,23 +51,26 @@ export class Trial {
 
   async run(): Promise<Evidence> {
     await this.approve();
-    await this.setup.cell.scenario.afterApproval?.(this);
-    return this.verify();
+    const problems: string[] = [];
+    await this.setup.cell.scenario.afterApproval?.(this).catch((error: unknown) => problems.push(String(error)));
+    const evidence = await this.verify();
+    this.#require(problems, evidence);
+    return evidence;
   }
 
   async approve(): Promise<void> {
-    const { site, plan, cell, devices } = this.setup;
-    const { faults = [], aborts, beforeApproval } = cell.scenario;
+    const { tenure, cell, devices } = this.setup;
+    const { faults = [], aborts, neighbourFaults = [rejects("write")], beforeApproval } = cell.scenario;
     for (const device of devices) {
       await eventually("the end of the planning session", () => device.sessions().length === 0 || undefined);
       assert.deepEqual(device.edits(), [], "invariant 3: an edit before the approval");
       device.clearRpcs();
     }
     this.subject.setFaults(faults);
-    if (aborts) this.neighbour.setFaults([rejects("write")]);
+    if (aborts) this.neighbour.setFaults(neighbourFaults);
     beforeApproval?.(this);
     this.#hadDraft = JSON.stringify([faults, this.subject.configXml("candidate")]).includes(FOREIGN_DRAFT);
-    await site.approve(plan);
+    await tenure.approve();
   }
 
   /** Waits until the subject holds a request. */
@@ -82,7 +94,7 @@ export class Trial {
   /** Checks the invariants when the plan ends, and again once recovery has resolved any unknown outcome. */
   async verify(): Promise<Evidence> {
     const { cell } = this.setup;
-    let evidence = await this.#evidenceWhen("the end of the plan", ({ state }) => FINAL_PLAN_STATES.has(state));
+    let evidence = await this.#evidenceWhen("the end of the plan", ({ hasEnded }) => hasEnded);
     if (!cell.scenario.outcomes?.includes("unknown") && !evidence.devices.every(({ outcome }) => isKnown(outcome))) {
       evidence = await this.#evidenceWhen(
         "recovery",
@@ -93,13 +105,13 @@ export class Trial {
     return evidence;
   }
 
-  async #evidenceWhen(what: string, reached: (plan: PlanDetail) => boolean): Promise<Evidence> {
-    const { site, plan, cell } = this.setup;
+  async #evidenceWhen(what: string, reached: (plan: Progress) => boolean): Promise<Evidence> {
+    const { tenure, cell } = this.setup;
     const problems: string[] = [];
-    const ask = async (): Promise<PlanDetail | undefined> => [await site.plan(plan.plan)].find(reached);
+    const ask = async (): Promise<Progress | undefined> => [await tenure.progress()].find(reached);
     const detail = await eventually(what, ask, { pauseMs: 1000 }).catch((error: unknown) => {
       problems.push(String(error));
-      return site.plan(plan.plan);
+      return tenure.progress();
     });
     const oneTransaction = cell.policy === "all-or-nothing";
     const devices = await Promise.all([this.#deviceEvidence(0, detail), this.#deviceEvidence(1, detail)]);
@@ -111,26 +123,28 @@ export class Trial {
     return evidence;
   }
 
-  async #deviceEvidence(index: 0 | 1, { outcomes }: PlanDetail): Promise<DeviceEvidence> {
-    const { site, cell, devices, kinds } = this.setup;
+  async #deviceEvidence(index: 0 | 1, { outcomes }: Progress): Promise<DeviceEvidence> {
+    const { tenure, cell, devices, kinds } = this.setup;
     const device = devices[index];
     const { name } = device;
     const isSubject = device === this.subject;
-    const shown = await site.show(name);
-    assert.equal(shown.commitClass, kinds[index].commitClass);
-    const inSync = shown.sync.kind === "in-sync";
+    const { commitClass, inSync, desired } = await tenure.device(name);
+    assert.equal(commitClass, kinds[index].commitClass);
     // Recovery may have resolved the device since the plan was read.
     const isOutdated = inSync && !outcomes.every(isKnown);
-    const latest = isOutdated ? (await site.plan(this.setup.plan.plan)).outcomes : outcomes;
+    const latest = isOutdated ? (await tenure.progress()).outcomes : outcomes;
     return {
       name,
       kind: kinds[index],
       healthy: !isSubject && !cell.scenario.aborts,
       lockedOut: isSubject && cell.scenario.locksOut === true,
+      hasSideEffects: isSubject && cell.scenario.hasSideEffects,
+      foreign: isSubject ? cell.scenario.foreign : undefined,
+      failsCheck: isSubject && cell.scenario.checks !== undefined,
       hadDraft: isSubject && this.#hadDraft,
       outcome: latest.find((outcome) => outcome.name === name),
       inSync,
-      desired: await site.api.getText(`/devices/${name}/config`, { as: "xml" }),
+      desired,
       ...deviceRecords(device),
     };
   }
@@ -147,10 +161,11 @@ function isKnown(outcome: DeviceEvidence["outcome"]): boolean {
 
 /** What the scenario requires beyond the invariants, which a transaction that never writes would also meet. */
 function* unmetExpectations({ scenario }: Cell, { devices }: Evidence): Iterable<string> {
-  const { outcomes = RESOLVED, reports, keeps, faults = [] } = scenario;
+  const { outcomes = RESOLVED, reports, neverReports, keeps, faults = [] } = scenario;
   const { outcome, running, requests } = devices[0]!;
   if (!outcomes.includes(outcome?.kind ?? "unknown")) yield `${outcome?.kind}, expected ${outcomes.join(" or ")}`;
   if (reports !== undefined && !reports.test(JSON.stringify(outcome))) yield `the outcome does not report ${reports}`;
+  if (neverReports?.test(JSON.stringify(outcome))) yield `the outcome reports ${neverReports}`;
   if (keeps !== undefined && !running.includes(keeps)) yield `${keeps} was overwritten`;
   const drops = faults.some(({ action }) => ["drop-session", "lose-reply", "reboot"].includes(action.kind));
   if (drops && !scenario.locksOut && !requests.some((request) => request.outcome === "dropped"))

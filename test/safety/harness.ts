@@ -1,0 +1,271 @@
+/** Runs cells of the fault matrix in this process: the product's workflows and activities, without Temporal. */
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { asyncLocalStorage } from "@temporalio/activity";
+import { createGraphActivities } from "../../activities/control/graph-activities.ts";
+import { GraphContext } from "../../activities/control/graph-context.ts";
+import { createLockActivities } from "../../activities/control/lock-activities.ts";
+import { createDeviceActivities } from "../../activities/device/device-activities.ts";
+import { createApi } from "../../api/create-api.ts";
+import { treeFromItems } from "../../codec/items.ts";
+import { ACTOR_HEADER } from "../../contract/api.ts";
+import { Message } from "../../contract/messages.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import type { ApplyTransactionInput } from "../../contract/workflows/transaction.ts";
+import { realFiles } from "../../graph/files.ts";
+import { type GraphStore, openStore } from "../../graph/store.ts";
+import { compileYang } from "../../model/yang/compile-yang.ts";
+import { createLogger } from "../../runtime/logging.ts";
+import type { OwnerClient } from "../../runtime/owner-client.ts";
+import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
+import { checkBasis } from "../../services/ownership/basis.ts";
+import { generateTlsIdentity } from "../../simulator/protocols/certificates.ts";
+import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
+import { type Simulator, type SimulatorOptions, configXml, startSimulator } from "../../simulator/simulator.ts";
+import { createRegistry } from "../../worker/providers.ts";
+import { superviseRecovery } from "../../worker/recovery-supervisor.ts";
+import { localOwner } from "../../worker/roles/local-owner.ts";
+import * as workflows from "../../workflows/index.ts";
+import { type Cell, kindsOf, timeoutsOf } from "../faults/cell.ts";
+import { LEAF_CHANGE, MODULES, linkXml, planRequest } from "../faults/changes.ts";
+import type { DeviceKind } from "../faults/device-kinds.ts";
+import type { Evidence } from "../faults/invariants.ts";
+import { type Tenure, Trial } from "../faults/trial.ts";
+import { eventually } from "../support/eventually.ts";
+import { CREDENTIALS, USER } from "../support/pipeline-world.ts";
+import { valueOf } from "../support/results.ts";
+import { type Branch, CachedStore, branchOf } from "./branch-store.ts";
+import { Engine } from "./engine.ts";
+import { inVirtualTime } from "./virtual-time.ts";
+
+const TIMING = { confirmWindowMs: 60_000, reserveMs: 12_000 };
+const TOKEN = "harness";
+const SCHEMA = valueOf(compileYang(MODULES, { implement: "all", features: "all" }));
+const IDENTITY = { users: [USER], hostKey: generateHostKey(), tls: generateTlsIdentity(USER.name) };
+const registry = createRegistry();
+const logger = createLogger({ name: "harness", level: "error", write: () => undefined });
+
+/** An approved plan whose transactions have not started. */
+interface Approved {
+  readonly plan: string;
+  readonly names: readonly [string, string];
+  readonly ids: readonly string[];
+  readonly transactions: readonly ApplyTransactionInput[];
+  readonly base: CachedStore;
+}
+
+/** Faults of Tenure itself. */
+export interface Interruptions {
+  readonly killWorker: () => void;
+  readonly terminate: () => void;
+}
+
+export type Story = (trial: Trial, interruptions: Interruptions) => Promise<Evidence>;
+
+export class Harness {
+  readonly #store: GraphStore;
+  readonly #secrets: SecretBox;
+  readonly #planner = new Engine();
+  readonly #api: ReturnType<typeof createApi>;
+  readonly #plans = new Map<string, Promise<Approved>>();
+  /** They keep their ports, since the inventory refuses an address twice. */
+  readonly #planned: Simulator[] = [];
+  readonly #transactions: ApplyTransactionInput[] = [];
+
+  static async start(): Promise<Harness> {
+    const noSync = (): Promise<void> => Promise.resolve();
+    const openForWriting: typeof realFiles.openForWriting = async (path) => ({
+      ...(await realFiles.openForWriting(path)),
+      sync: noSync,
+    });
+    const files = { ...realFiles, openForWriting, syncFolder: noSync };
+    const store = await openStore({
+      dataFolder: mkdtempSync(join(tmpdir(), "tenure-safety-")),
+      reserveBytes: 0,
+      checkBasis,
+      files,
+    });
+    return new Harness(store, await openSecretBox(store.paths.secretKeys));
+  }
+
+  private constructor(store: GraphStore, secrets: SecretBox) {
+    this.#store = store;
+    this.#secrets = secrets;
+    this.#api = createApi({ store, temporal: this.#planner, logger, token: TOKEN, version: "0", timing: TIMING });
+    this.#equip(this.#planner, store);
+    this.#planner.workflows = {
+      ...workflows,
+      applyTransaction: (input: ApplyTransactionInput) => new Promise(() => this.#transactions.push(input)),
+    };
+  }
+
+  async stop(): Promise<void> {
+    this.#planner.stop();
+    await Promise.all(this.#planned.map((device) => device.stop()));
+    await this.#api.close();
+    await this.#store.close();
+    rmSync(this.#store.paths.folder, { recursive: true, force: true });
+  }
+
+  /** One cell at a time: the clock is global. */
+  async run(cell: Cell, story: Story = (trial) => trial.run()): Promise<Evidence> {
+    const approved = await this.#approved(cell);
+    const engine = new Engine();
+    const load = { isBusy: () => approved.base.queries > 0, isWaiting: () => engine.attempts.size > 0 };
+    const { change = LEAF_CHANGE, quirks = [] } = cell.scenario;
+    const kinds = kindsOf(cell);
+    // The fake clock stands still between requests, and the invariants need their order.
+    let requests = 0;
+    const start = (index: 0 | 1): Promise<Simulator> =>
+      startDevice(approved.names[index], kinds[index], {
+        initialConfigXml: linkXml(change.before),
+        quirks: index === 0 ? quirks : [],
+        logClock: () => Date.now() + (requests += 1),
+      });
+    const devices = [await start(0), await start(1)] as const;
+    const settings = devices.map((device, index) => {
+      const port = Number(kinds[index]!.settings(device).address.split(":")[1]);
+      return [device.name, { port, ...(index === 0 ? timeoutsOf(cell.kind, cell.scenario) : {}) }] as const;
+    });
+    try {
+      return await inVirtualTime(load, async () => {
+        const branch = await branchOf(approved.base.store, Object.fromEntries(settings));
+        const context = this.#equip(engine, branch.store);
+        engine.states.set(workflowId.planAndApply(approved.plan), { kind: "running" });
+        const stopRecovery = await superviseRecovery({ context, temporal: engine, timing: TIMING, logger });
+        const tenure = tenureOf(approved, branch, engine);
+        const own = approved.transactions.find((each) => each.devices.some(({ device }) => device === approved.ids[0]));
+        try {
+          return await story(new Trial({ tenure, cell, kinds, devices, plan: approved.plan }), {
+            killWorker: () => engine.killAttempts(),
+            terminate: () => engine.drop(workflowId.applyTransaction(own!.transaction)),
+          });
+        } finally {
+          engine.stop();
+          await stopRecovery();
+          assert.deepEqual(engine.failures, []);
+        }
+      });
+    } finally {
+      await Promise.all(devices.map((device) => device.stop()));
+    }
+  }
+
+  #equip(engine: Engine, store: GraphStore): GraphContext {
+    const options = { store, registry, approval: { author: "may-approve" } } as const;
+    engine.workflows = workflows;
+    engine.activities = {
+      ...createGraphActivities(options),
+      ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
+      ...createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(localOwner(store)) }),
+    };
+    return new GraphContext(options);
+  }
+
+  #approved(cell: Cell): Promise<Approved> {
+    const { change, checks } = cell.scenario;
+    const key = JSON.stringify([kindsOf(cell).map(({ name }) => name), cell.policy, change, checks]);
+    if (!this.#plans.has(key)) this.#plans.set(key, this.#plan(`c${this.#plans.size}`, cell));
+    return this.#plans.get(key)!;
+  }
+
+  /** Adds and imports two devices, plans their change and approves it, on the real store. */
+  async #plan(name: string, cell: Cell): Promise<Approved> {
+    const names = [`${name}-a`, `${name}-b`] as const;
+    const request = planRequest(name, cell, names);
+    const devices: Simulator[] = [];
+    for (const [index, kind] of kindsOf(cell).entries()) {
+      const device = await startDevice(names[index]!, kind, { initialConfigXml: request.imported });
+      devices.push(device);
+      this.#planned.push(device);
+      await this.#complete("/devices", { name: device.name, credentials: CREDENTIALS, ...kind.settings(device) });
+    }
+    await this.#complete("/imports", { mode: "record", empty: "refuse", devices: names });
+    for (const device of devices) device.edit(request.drift);
+    const { plan } = await this.#post<{ plan: string }>(request.route, request.body);
+    const { digest } = await this.#until(async () => {
+      const view = await this.#store.plan(plan);
+      return view?.state === "waiting" ? view.plan : undefined;
+    });
+    await this.#planner.send(workflowId.planAndApply(plan), Message.approve, {
+      digest,
+      approver: "b",
+      hold: "start",
+    });
+    const count = cell.policy === "per-device" ? 2 : 1;
+    await this.#until(() => this.#transactions.length === count || undefined);
+    const transactions = this.#transactions.splice(0);
+    const records = await Promise.all(
+      transactions.flatMap((each) => each.devices).map(({ device }) => this.#store.device(device)),
+    );
+    const ids = names.map((each) => records.find((record) => record?.name === each)!.id);
+    return { plan, names, ids, transactions, base: new CachedStore(this.#store) };
+  }
+
+  async #until<T>(ask: () => Promise<T | undefined> | T | undefined): Promise<T> {
+    const { failures } = this.#planner;
+    const answer = await eventually("planning", () => (failures.length > 0 ? null : ask()), { pauseMs: 10 });
+    assert.deepEqual(failures.splice(0), []);
+    return answer!;
+  }
+
+  async #post<T>(route: string, payload: object): Promise<T> {
+    const headers = { authorization: `Bearer ${TOKEN}`, [ACTOR_HEADER]: "alice" };
+    const answer = await this.#api.inject({ method: "POST", url: `/v1${route}`, headers, payload });
+    assert.ok(answer.statusCode < 300, answer.body);
+    return answer.json();
+  }
+
+  async #complete(route: string, payload: object): Promise<void> {
+    await this.#planner.result((await this.#post<{ run: string }>(route, payload)).run);
+  }
+}
+
+function startDevice(name: string, kind: DeviceKind, options: Partial<SimulatorOptions>): Promise<Simulator> {
+  return startSimulator({ name, modules: MODULES, schema: SCHEMA, ...IDENTITY, ...kind.simulator, ...options });
+}
+
+/** A killed attempt no longer reaches the server. */
+function mortal(owner: OwnerClient): OwnerClient {
+  const calls = Object.entries(owner).map(([name, call]: [string, (...args: unknown[]) => Promise<unknown>]) => [
+    name,
+    (...args: unknown[]) =>
+      asyncLocalStorage.getStore()?.cancellationSignal.aborted ? Promise.reject(new Error("killed")) : call(...args),
+  ]);
+  return Object.fromEntries(calls) as OwnerClient;
+}
+
+function tenureOf({ plan, names, ids, transactions }: Approved, branch: Branch, engine: Engine): Tenure {
+  const { store } = branch;
+  const records = () => transactions.map(({ transaction }) => store.transactions.find(transaction));
+  return {
+    approve() {
+      for (const input of transactions) {
+        const id = workflowId.applyTransaction(input.transaction);
+        void engine.execute("applyTransaction", id, input, workflowId.planAndApply(plan));
+      }
+      return Promise.resolve();
+    },
+    progress: () =>
+      Promise.resolve({
+        hasEnded: records().every((record) => record?.concluded === true),
+        revision: records()[0]?.revision,
+        outcomes: [...branch.outcomes.values()].map(({ device, outcome }) => ({
+          ...outcome,
+          device,
+          name: names[ids.indexOf(device)]!,
+        })),
+      }),
+    async device(name) {
+      const id = ids[names.indexOf(name)]!;
+      const items = [...(await store.desiredDevice(id))!.items.values()].map(({ item }) => item);
+      return {
+        commitClass: records().find((record) => record?.devices[id])?.devices[id]?.commitClass,
+        inSync: branch.isInSync(id),
+        desired: configXml(valueOf(treeFromItems(SCHEMA, items))),
+      };
+    },
+  };
+}

@@ -1,0 +1,75 @@
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { allCells, cellName } from "../faults/cell.ts";
+import { OUT_OF_BAND, violations } from "../faults/invariants.ts";
+import { DEVICE_FAULTS, INTERRUPTIONS, NO_FAULT, droppedSessions } from "../faults/scenarios.ts";
+import { CREDENTIALS_ENV } from "../support/pipeline-world.ts";
+import { Harness } from "./harness.ts";
+
+let harness: Harness;
+beforeAll(async () => {
+  for (const [name, value] of Object.entries(CREDENTIALS_ENV)) vi.stubEnv(name, value);
+  harness = await Harness.start();
+});
+afterAll(() => harness.stop());
+
+describe("faults of a device", () => {
+  for (const cell of allCells(DEVICE_FAULTS)) {
+    test(cellName(cell), async () => {
+      await harness.run(cell);
+    });
+  }
+
+  for (const cell of allCells([NO_FAULT])) {
+    test(`${cell.kind.name}, ${cell.policy}: session dropped before and after each request`, async () => {
+      const { devices } = await harness.run(cell);
+      const failures: string[] = [];
+      for (const scenario of droppedSessions(devices[0]!.requests))
+        await harness.run({ ...cell, scenario }).catch((error: unknown) => failures.push(String(error)));
+      expect(failures.length, failures.join("\n\n")).toBe(0);
+    });
+  }
+});
+
+describe.each([
+  ["killed worker", "killWorker"],
+  ["terminated workflow", "terminate"],
+] as const)("%s", (_name, interruption) => {
+  for (const cell of allCells(INTERRUPTIONS)) {
+    test(cellName(cell), async () => {
+      await harness.run(cell, async (trial, interruptions) => {
+        await trial.approve();
+        await trial.held();
+        interruptions[interruption]();
+        trial.releaseAfterInterruption();
+        return trial.verify();
+      });
+    });
+  }
+});
+
+test("each invariant rejects falsified evidence", async () => {
+  const evidence = await harness.run(allCells([NO_FAULT])[0]!);
+  const device = evidence.devices[1]!;
+  const falsified = [
+    { running: "", inSync: false },
+    { desired: "" },
+    { edits: [{ operation: "merge", path: "/lab:link/mtu", value: "1" }] },
+    { requests: device.requests.filter(({ operation }) => operation !== "validate") },
+    { requests: device.requests.map((request) => ({ ...request, session: 1 })) },
+    { events: [{ kind: "out-of-band", running: OUT_OF_BAND }] },
+    { outcome: undefined },
+    { outcome: { ...device.outcome!, kind: "compensated" as const }, healthy: false },
+    {
+      events: [
+        { kind: "out-of-band", running: "<dns>theirs</dns>" },
+        { kind: "commit", running: "" },
+      ],
+    },
+    { failsCheck: true },
+  ];
+  expect(
+    falsified.map(
+      (lie) => new Set(violations({ ...evidence, devices: [{ ...device, ...lie }] }).map((text) => text.split(",")[0])),
+    ),
+  ).toEqual(falsified.map((_, index) => new Set([`invariant ${index + 1}`])));
+});
