@@ -1,8 +1,8 @@
-/** Rollouts through the command line, on enough devices for stored lists and merged activities. The tests run in order. */
+/** Rollouts through the command line, on enough devices for stored lists and merged activities. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { PlanDetail, PlanProgressView } from "../../../contract/api.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { rejects, fault } from "../../faults/cell.ts";
@@ -19,6 +19,7 @@ import {
 import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
 
 const NAMES = Array.from({ length: 23 }, (_, index) => `r${index + 1}`);
+const WITH_MTU = interfaceXml("eth1", "<type>ethernet</type><mtu>1234</mtu>");
 
 let site: Site;
 let devices: readonly Simulator[];
@@ -27,6 +28,10 @@ beforeAll(async () => {
   devices = await site.imported(NAMES);
 });
 afterAll(() => site.stop());
+// The tests that share these devices each put an MTU of their own, so they can run in any order.
+beforeEach(() => {
+  for (const each of devices) each.setFaults([]);
+});
 
 const device = (name: string): Simulator => devices[NAMES.indexOf(name)]!;
 const having = (mtu: number): string[] => NAMES.filter((name) => mtuOn(device(name)) === String(mtu));
@@ -67,7 +72,7 @@ test("a canary and the failure limit stop a rollout, and retries finish it", asy
   for (const each of devices) each.setFaults([]);
   expect((await planBy(`plan retry ${plan.plan}`)).state).toBe("applied");
   expect(having(2000)).toEqual(NAMES);
-  expect((await site.drift()).map(({ kind }) => kind)).toEqual(NAMES.map(() => "in-sync"));
+  expect((await site.drift(NAMES)).map(({ kind }) => kind)).toEqual(NAMES.map(() => "in-sync"));
 });
 
 test("a cancel ends the wait between batches, and a refresh changes the rollout of the rest", async () => {
@@ -89,19 +94,26 @@ test("a cancel ends the wait between batches, and a refresh changes the rollout 
   });
 });
 
-test.each([
-  ["--canary r2", "canary r2 has no changes in this plan"],
-  ["--canary r99", "there is no device r99"],
-  ["--canary 1 --canary r1", "either one number, or names"],
-  ["--batch-size 0", "a whole number from 1"],
-  ["--max-failures 101%", "up to 100%"],
-  ["--batch-wait 5m", "needs --canary or --batch-size"],
-  ["--canary 1 --policy all-or-nothing", "--policy per-device"],
-  ["--canary 1 --direction accept", "has no rollout"],
-])("refuses %s", async (options, message) => {
-  const { code, err } = await tenure(`plan create --device r1 --device r2 ${options}`);
-  expect(err).toContain(message);
-  expect(code).not.toBe(0);
+describe("options", () => {
+  beforeAll(async () => {
+    const [drifted] = await site.imported(["drifted", "steady"]);
+    drifted.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+  });
+
+  test.each([
+    ["--canary steady", "canary steady has no changes in this plan"],
+    ["--canary r99", "there is no device r99"],
+    ["--canary 1 --canary drifted", "either one number, or names"],
+    ["--batch-size 0", "a whole number from 1"],
+    ["--max-failures 101%", "up to 100%"],
+    ["--batch-wait 5m", "needs --canary or --batch-size"],
+    ["--canary 1 --policy all-or-nothing", "--policy per-device"],
+    ["--canary 1 --direction accept", "has no rollout"],
+  ])("refuses %s", async (options, message) => {
+    const { code, err } = await tenure(`plan create --device drifted --device steady ${options}`);
+    expect(err).toContain(message);
+    expect(code).not.toBe(0);
+  });
 });
 
 test("all-or-nothing plans take stored lists too", async () => {
@@ -117,34 +129,36 @@ test("all-or-nothing plans take stored lists too", async () => {
 });
 
 test("a failed health check rolls its device back and stops the next batch", async () => {
+  const [h1, h2] = await site.imported(["h1", "h2"], { initialConfigXml: WITH_MTU });
   const file = join(site.folder, "checks.json");
   await writeFile(
     file,
     JSON.stringify({ checks: [{ check: "path", path: mtuPath("eth1"), condition: "value < 5000", settle: "0s" }] }),
   );
-  const plan = await planBy(`set r1* ${mtuPath("eth1")} 5000 --batch-size 1 --checks ${file}`);
-  device("r10").clearRpcs();
-  expect((await site.apply(plan)).reason).toMatch(/stopped because r1 failed.*health check failed/u);
-  expect(mtuOn(device("r1"), "eth1")).toBe("1234");
-  expect(writesTo(device("r10"))).toEqual([]);
+  const plan = await planBy(`set h* ${mtuPath("eth1")} 5000 --batch-size 1 --checks ${file}`);
+  h2.clearRpcs();
+  expect((await site.apply(plan)).reason).toMatch(/stopped because h1 failed.*health check failed/u);
+  expect(mtuOn(h1, "eth1")).toBe("1234");
+  expect(writesTo(h2)).toEqual([]);
 });
 
 test("recovery undoes the open transaction of a terminated rollout, and a revert the applied one", async () => {
-  const plan = await planBy(`set r2* ${mtuPath("eth1")} 6000 --batch-size 1`);
-  device("r20").setFaults([fault("write", { kind: "hold", when: "after" })]);
+  const [t1, t2, t3] = await site.imported(["t1", "t2", "t3"], { initialConfigXml: WITH_MTU });
+  const plan = await planBy(`set t* ${mtuPath("eth1")} 6000 --batch-size 1`);
+  t2.setFaults([fault("write", { kind: "hold", when: "after" })]);
   await site.approve(plan);
-  await eventually("the commit", () => device("r20").heldBy("hold") > 0 || undefined);
+  await eventually("the commit", () => t2.heldBy("hold") > 0 || undefined);
   const connection = await Connection.connect({ address: site.temporal.address });
   await new Client({ connection }).workflow.getHandle(`rollout/${plan.plan}`).terminate();
   await connection.close();
-  device("r20").releaseFault("hold");
+  t2.releaseFault("hold");
   const { outcomes } = await site.waitForPlan(plan.plan);
   expect(Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]))).toMatchObject({
-    r2: "applied",
-    r20: "rolled-back",
-    r21: "not-applied",
+    t1: "applied",
+    t2: "rolled-back",
+    t3: "not-applied",
   });
 
   expect((await site.apply(await planBy(`plan revert ${plan.plan} --canary 1`))).state).toBe("applied");
-  expect(devices.map((each) => mtuOn(each, "eth1"))).toEqual(NAMES.map(() => "1234"));
+  expect([t1, t2, t3].map((each) => mtuOn(each, "eth1"))).toEqual(["1234", "1234", "1234"]);
 });
