@@ -3,7 +3,8 @@
  * a GET request. `$PLAN` and `$DIGEST` are those of the plan that was last printed.
  */
 import { PORTS } from "./fixture.ts";
-import type { Installation } from "./installation.ts";
+import type { Installation, Output } from "./installation.ts";
+import { eventually } from "../support/eventually.ts";
 import { CREDENTIALS } from "../support/pipeline-world.ts";
 
 const APPROVE = "plan approve $PLAN --digest $DIGEST";
@@ -147,7 +148,8 @@ export async function runSteps(tenure: Installation, steps: readonly string[]): 
   let [plan, digest] = ["", ""];
   for (const step of steps) {
     const args = step.replace("$PLAN", plan).replace("$DIGEST", digest).split(" ");
-    const { code, text } = await (args[0] === "GET" ? tenure.get(args[1]!) : tenure.cli([...args, "--json"]));
+    const run = (): Promise<Output> => (args[0] === "GET" ? tenure.get(args[1]!) : tenure.cli([...args, "--json"]));
+    const { code, text } = await (step === "watch status" ? withIdleWatches(run) : run());
     if (code === 0) {
       plan = /"plan": ?"(p-\w+)"/u.exec(text)?.[1] ?? plan;
       digest = /"digest": ?"(\w{64})"/u.exec(text)?.[1] ?? digest;
@@ -155,6 +157,14 @@ export async function runSteps(tenure: Installation, steps: readonly string[]): 
     results.push({ step, code, value: jsonOrText(text) });
   }
   return results;
+}
+
+/** After it starts, the server creates missing schedules, and Temporal runs the rounds that are overdue. */
+function withIdleWatches(status: () => Promise<Output>): Promise<Output> {
+  return eventually("idle watches", async () => {
+    const output = await status();
+    return /"state": ?"(missing|checking)"/u.test(output.text) ? undefined : output;
+  });
 }
 
 function jsonOrText(text: string): unknown {
