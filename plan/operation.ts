@@ -42,8 +42,8 @@ export type Insert =
   | { readonly where: "after"; readonly anchor: InstancePath };
 
 /**
- * A node that goes by itself, because a node of another case of its choice comes (RFC 7950, 7.9) or its `when` becomes false (8.2): shown, never
- * sent.
+ * A node that goes by itself, because a node of another case of its choice comes (RFC 7950, 7.9) or its `when` becomes false (8.2). A plan shows
+ * it with its cause. Providers delete it explicitly, since not every device does that by itself.
  */
 export interface ImpliedDelete {
   readonly path: InstancePath;

@@ -2,8 +2,9 @@
 import { type DataNode, type DataTree, childrenOf, findNode, hasChildren } from "../../model/tree.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
 import { type SecretRule, secretReturnOf } from "../device/secret-rule.ts";
-import { type Operation, impliedDeletes } from "../operation.ts";
+import type { Operation } from "../operation.ts";
 import { PathIndex } from "../path-index.ts";
+import { explicitDeletes } from "./explicit-deletes.ts";
 
 /**
  * The content of each moved list entry at the time of its move, without secrets that the device does not show as
@@ -17,9 +18,7 @@ export function movedEntries(
   const entries = new Map<Operation, DataNode>();
   if (!operations.some(({ op }) => op === "move")) return entries;
   const earlier = new PathIndex<{ readonly index: number; readonly operation: Operation }>();
-  const implied = operations.flatMap(impliedDeletes);
-  for (const gone of implied)
-    earlier.add(gone.path, { index: -1, operation: { ...gone, op: "delete", causes: [], impact: "delete" } });
+  for (const operation of operations.flatMap(explicitDeletes)) earlier.add(operation.path, { index: -1, operation });
   for (const [index, operation] of operations.entries()) {
     earlier.add(operation.path, { index, operation });
     if (operation.op !== "move") continue;

@@ -1,7 +1,8 @@
 /** The write primitives over NETCONF (RFC 6241): through the candidate if there is one, otherwise on running. */
 import { xmlElement, xmlTextElement } from "../../codec/xml/xml-element.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { type Operation, impliedDeletes } from "../../plan/operation.ts";
+import type { Operation } from "../../plan/operation.ts";
+import { explicitDeletes } from "../../plan/render/explicit-deletes.ts";
 import { movedEntries } from "../../plan/render/moved-entries.ts";
 import { type EditConfig, renderEditConfig } from "../../plan/render/render-edit-config.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode, isProviderError, lockOwner } from "../error.ts";
@@ -123,9 +124,7 @@ function candidateOf(target: Target): Candidate {
     read: (schema) => readDatastore(session, profile, "candidate", schema),
     async edit(change) {
       // Some servers keep implicitly deleted nodes in the candidate, and some fail on two cases of a choice in one edit.
-      const removals = change.operations
-        .flatMap(impliedDeletes)
-        .map((gone): Operation => ({ ...gone, op: "delete", causes: [], impact: "delete" }));
+      const removals = change.operations.flatMap(explicitDeletes);
       const edits = [...render(target, { ...change, operations: removals }), ...render(target, change)];
       const warnings: DeviceReport[] = [];
       for (const config of edits) {
@@ -150,7 +149,35 @@ function candidateOf(target: Target): Candidate {
   };
 }
 
+/** The tags for an edit that names a node whose `when` is false (RFC 7950, 8.3.1). */
+const IMPLIED_DELETE_REFUSALS = ["bad-element", "unknown-element"];
+
+/**
+ * Implied deletes go in the same edit, which keeps the change atomic. A server that refuses that deletes those nodes by
+ * itself, and gets the change without them. The old case of a choice is left out, since some fail on two cases in one edit.
+ */
 async function editRunning(target: Target, change: Change): Promise<WriteReply> {
+  const operations = change.operations.flatMap((operation) => [
+    ...explicitDeletes(operation).filter((removal) => operation.op !== "create" || !isInCase(removal)),
+    operation,
+  ]);
+  if (operations.length === change.operations.length) return sendEdits(target, change);
+  try {
+    return await sendEdits(target, { ...change, operations });
+  } catch (refusal) {
+    if (!isProviderError(refusal) || !IMPLIED_DELETE_REFUSALS.some((tag) => hasTag(refusal, tag))) throw refusal;
+    return sendEdits(target, change).catch((error: unknown) => {
+      const mayRemain = refusal.code === ProviderErrorCode.OutcomeUnknown && isProviderError(error);
+      throw mayRemain && error.code !== refusal.code ? refusal : error;
+    });
+  }
+}
+
+function isInCase(removal: Operation): boolean {
+  return removal.op === "delete" && removal.before.schema.cases.length > 0;
+}
+
+async function sendEdits(target: Target, change: Change): Promise<WriteReply> {
   const { session } = target;
   const options: Omit<rpc.EditConfigOptions, "config"> = {
     target: "running",

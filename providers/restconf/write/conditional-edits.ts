@@ -17,6 +17,7 @@ export class ConditionalEdits {
   /** Undefined if the last edit returned none. */
   #tag: string | undefined;
   #isGuarded: boolean;
+  #hasWritten = false;
 
   constructor(session: RestconfSession, change: Change) {
     this.#session = session;
@@ -40,7 +41,7 @@ export class ConditionalEdits {
     if (own === undefined) return { ...reply, mayConflict: (await readDatastoreTag(this.#session)) !== tag };
     if (own["if-match"] === tag) return reply;
     const current = await this.#reread(done);
-    if (done === 0 && current !== tag) return { ...reply, mayConflict: true };
+    if (!this.#hasWritten && current !== tag) return { ...reply, mayConflict: true };
     const second = await this.#sendIf(request, own);
     if (second.status !== 412) return second;
     const latest = await this.#resourceCondition(request);
@@ -58,7 +59,9 @@ export class ConditionalEdits {
 
   async #sendIf(request: RestconfRequest, condition: Condition): Promise<Reply> {
     const reply = await send(this.#session, { ...request, headers: { ...request.headers, ...condition } });
-    if (isSuccess(reply)) this.#tag = entityTagOf(reply);
+    if (!isSuccess(reply)) return reply;
+    this.#tag = entityTagOf(reply);
+    this.#hasWritten = true;
     return reply;
   }
 
@@ -75,7 +78,9 @@ export class ConditionalEdits {
     const { profile, client } = this.#session;
     const current = await readConfig(this.#session, base.tree.schema);
     const own = operations.slice(0, done);
-    const paths = new Set([...own, ...own.flatMap(impliedDeletes)].map(({ path }) => formatInstancePath(path)));
+    // The implied deletes of an operation are sent before it.
+    const implied = this.#hasWritten ? operations.slice(0, done + 1).flatMap(impliedDeletes) : [];
+    const paths = new Set([...own, ...implied].map(({ path }) => formatInstancePath(path)));
     const lists = new Set(own.map(listOf));
     const foreign = compare(current.tree, base.tree, { defaultsMode: base.basicMode }).operations.find((found) => {
       if (isWithin(operationPath(found), paths)) return false;

@@ -10,6 +10,7 @@ import { type DataNode, findNode, walkNode } from "../../../model/tree.ts";
 import { UnmanagedIndex } from "../../../model/unmanaged.ts";
 import { secretReturnOf } from "../../../plan/device/secret-rule.ts";
 import { type Operation, operationPath } from "../../../plan/operation.ts";
+import { explicitDeletes, withExplicitDeletes } from "../../../plan/render/explicit-deletes.ts";
 import { withImplicitAppends } from "../../../plan/render/implicit-appends.ts";
 import { movedEntries } from "../../../plan/render/moved-entries.ts";
 import { nodesToIetfJson } from "../../../plan/render/nodes-to-ietf-json.ts";
@@ -21,6 +22,11 @@ import { RpcEffect } from "../../transport/classify-error.ts";
 import type { Change } from "../../write.ts";
 import type { RestconfRequest } from "../client/restconf-client.ts";
 import type { RestconfSession } from "../restconf-session.ts";
+
+export interface SingleEdit extends RestconfRequest {
+  /** A DELETE for each node that the edit deletes implicitly. */
+  readonly implied: readonly RestconfRequest[];
+}
 
 export class EditRequests {
   readonly #session: RestconfSession;
@@ -39,34 +45,38 @@ export class EditRequests {
   yangPatch(): RestconfRequest {
     const { encoding } = this.#session;
     const { base, id: patchId } = this.#change;
+    const operations = withExplicitDeletes(this.#operations);
     const render = encoding === "json" ? renderYangPatch : renderYangPatchXml;
     return {
       method: "PATCH",
       path: "/data",
       headers: { "content-type": patchMediaType(encoding) },
-      body: this.#text(render(base.tree.schema, this.#operations, { ...this.#rendering(), patchId })),
+      body: this.#text(render(base.tree.schema, operations, { ...this.#rendering(), patchId })),
       effect: RpcEffect.MayChange,
       secrets: this.#secrets,
-      editPaths: this.#operations.map(operationPath),
+      editPaths: operations.map(operationPath),
     };
   }
 
   /** One request for each operation, in order. */
-  singleEdits(): readonly RestconfRequest[] {
+  singleEdits(): readonly SingleEdit[] {
+    const implied = this.#operations.map((operation) => this.#requests(explicitDeletes(operation)));
+    return this.#requests(this.#operations).map((request, index) => ({ ...request, implied: implied[index] ?? [] }));
+  }
+
+  #requests(operations: readonly Operation[]): readonly RestconfRequest[] {
     const { tree } = this.#change.base;
-    const moved = movedEntries(tree, this.#operations, []);
-    return this.#value(restconfEdits(tree.schema, this.#operations, this.#rendering())).map(
-      ({ source, fields, value }) => {
-        const node = source.op === "move" ? this.#rewritten(source, moved.get(source)) : value;
-        return {
-          name: operationPath(source),
-          ...routeOf({ source, fields }),
-          body: node && this.#body(source, node),
-          effect: RpcEffect.MayChange,
-          secrets: this.#secrets,
-        };
-      },
-    );
+    const moved = movedEntries(tree, operations, []);
+    return this.#value(restconfEdits(tree.schema, operations, this.#rendering())).map(({ source, fields, value }) => {
+      const node = source.op === "move" ? this.#rewritten(source, moved.get(source)) : value;
+      return {
+        name: operationPath(source),
+        ...routeOf({ source, fields }),
+        body: node && this.#body(source, node),
+        effect: RpcEffect.MayChange,
+        secrets: this.#secrets,
+      };
+    });
   }
 
   #rendering(): SecretOptions & WriteRestconfOptions {

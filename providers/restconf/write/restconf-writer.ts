@@ -1,15 +1,16 @@
 /** The write primitives of RESTCONF: one YANG Patch, or a sequence of single edits. */
 import { textOf } from "../../../codec/xml/xml-element.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
+import { checkSaveResult } from "../../save-result.ts";
 import { partlyApplied } from "../../transport/request-errors.ts";
 import { RpcEffect } from "../../transport/classify-error.ts";
 import type { Change, DeviceWriter, Saving, WriteReply } from "../../write.ts";
 import { descendants, replyDocument } from "../client/reply-document.ts";
-import { type Reply, type RestconfRequest, isMissing } from "../client/restconf-client.ts";
+import { type Reply, type RestconfRequest, isMissing, isRefusal } from "../client/restconf-client.ts";
 import { operationRequest } from "../operation-request.ts";
 import { type RestconfSession, capabilityOf, send } from "../restconf-session.ts";
 import { ConditionalEdits } from "./conditional-edits.ts";
-import { EditRequests } from "./edit-requests.ts";
+import { EditRequests, type SingleEdit } from "./edit-requests.ts";
 
 export function restconfWriter(session: RestconfSession): DeviceWriter {
   return {
@@ -68,11 +69,30 @@ function lacksYangPatch(reply: Reply): boolean {
 async function sendEach(
   { client }: RestconfSession,
   edits: ConditionalEdits,
-  requests: readonly RestconfRequest[],
+  requests: readonly SingleEdit[],
   { onAnswer }: Change,
 ): Promise<void> {
-  for (const [done, request] of requests.entries()) {
+  const deleted: RestconfRequest[] = [];
+  /** A refused delete is tried again after the others. If it stays refused, the edit itself may still delete the node. */
+  const deleteImplied = async (deletes: readonly RestconfRequest[], done: number): Promise<void> => {
+    const refused: RestconfRequest[] = [];
+    for (const request of deletes) {
+      try {
+        const reply = await edits.send(request, done);
+        if (isMissing(reply)) continue;
+        client.checkWritten(reply);
+        deleted.push(request);
+        onAnswer?.({ path: request.name, answer: "accepted" });
+      } catch (error) {
+        if (!isRefusal(error)) throw error;
+        refused.push(request);
+      }
+    }
+    if (refused.length > 0 && refused.length < deletes.length) await deleteImplied(refused, done);
+  };
+  for (const [done, { implied, ...request }] of requests.entries()) {
     try {
+      await deleteImplied(implied, done);
       const reply = await edits.send(request, done);
       // An earlier edit may have deleted the node implicitly.
       if (request.method === "DELETE" && isMissing(reply)) {
@@ -83,8 +103,12 @@ async function sendEach(
       onAnswer?.({ path: request.name, answer: "accepted" });
     } catch (error) {
       onAnswer?.({ path: request.name, answer: "failed" });
-      if (done === 0 || !isProviderError(error)) throw error;
-      throw partlyApplied(error, `${String(done)} of ${String(requests.length)} edits had been applied`);
+      const applied = done + deleted.length;
+      if (applied === 0 || !isProviderError(error)) throw error;
+      throw partlyApplied(
+        error,
+        `${String(applied)} of ${String(requests.length + deleted.length)} edits had been applied`,
+      );
     }
   }
 }
@@ -114,7 +138,9 @@ function savingOf(session: RestconfSession): Saving {
     method: "rpc",
     save: async () => {
       const request = { ...operationRequest(session.encoding, save), effect: RpcEffect.MayChange };
-      session.client.checkWritten(await send(session, request));
+      const reply = await send(session, request);
+      session.client.checkWritten(reply);
+      checkSaveResult(session.client.target, session.profile, replyDocument(reply));
       return { warnings: [] };
     },
   };
