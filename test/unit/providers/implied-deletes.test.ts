@@ -67,7 +67,12 @@ it.each([
       modules: TEXTS.map((text, index) => ({ name: `${String(index)}.yang`, text })),
       offer: { writableRunning: "offered", candidate: "none", confirmedCommit: "none" },
       initialConfigXml: '<port xmlns="urn:m"><mode>access</mode><vlan>5</vlan></port>',
-      faults: tags.map((tag) => ({ id: tag, operation: "edit-config", occurrence: 1, action: { kind: "error", tag } })),
+      faults: tags.map((tag) => ({
+        id: tag,
+        operation: "edit-config",
+        occurrence: 1,
+        action: { kind: "fail", tag, message: "no" },
+      })),
     },
   );
   const session = await openNetconfSession({

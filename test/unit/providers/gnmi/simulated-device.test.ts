@@ -17,6 +17,15 @@ import {
 describe("the gNMI provider against the simulator", () => {
   gnmiConformance(async (rootGet) => (await startDevice({ rootGet })).port);
 
+  it.each([
+    [{ kind: "fail", tag: "invalid-value", message: "MTU is not supported" }, "DeviceRejected"],
+    [{ kind: "fail", tag: "lock-denied", message: "another session holds the lock" }, "FailedPrecondition"],
+  ] as const)("takes ABORTED for %j as %s (case 178)", async (action, code) => {
+    const faults = [{ id: "f", operation: "Set", occurrence: 1, action }];
+    const { write } = await connect((await startDevice({ invalidConfig: "ABORTED" }, { faults })).port);
+    await expect(write(FIRST)).rejects.toMatchObject({ code, reports: [{ tag: "ABORTED" }] });
+  });
+
   it("writes to a server that has only JSON, an origin and a target", async () => {
     const { port } = await startDevice({ encodings: ["JSON"], origins: ["device"], target: "r1", replies: "leaves" });
     const { read, write } = await connect(port, { options: { origin: "device", target: "r1" } });
