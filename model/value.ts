@@ -59,6 +59,11 @@ export function valuesEqual(a: Value, b: Value): boolean {
   return b.kind === "plain" && a.type === b.type && a.text === b.text;
 }
 
+/** Equality whatever member of a union each value resolved to: XML cannot tell 8 from "8", and some JSON servers do not. */
+export function sameText(a: Value, b: Value): boolean {
+  return a.kind === "plain" ? b.kind === "plain" && a.text === b.text : valuesEqual(a, b);
+}
+
 /** What a person is shown: the canonical text, or a short fingerprint of a secret. */
 export function displayValue(value: Value): string {
   return value.kind === "plain" ? value.text : `secret ${value.keyId}:${value.hmac.slice(0, 12)}`;

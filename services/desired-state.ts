@@ -87,6 +87,8 @@ export interface Inconsistency extends Pick<ServiceLink, "absent" | "insert"> {
   readonly found: Value | undefined;
   /** The service whose update overrode the value, where that is the cause. */
   readonly by: string | undefined;
+  /** Set if the node is desired but not on the device, because this `when` condition is false. */
+  readonly when?: string | undefined;
   /** Revision in which it happened; 0 in a write set that has no number yet: the revision that carries it. */
   readonly revision: number;
 }

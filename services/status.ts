@@ -1,12 +1,14 @@
 /**
- * Is a service consistent? It is when every item it owns or depends on exists with the value it requires. An
- * inconsistency keeps the words in which it was first found until the requirement is met again.
+ * Is a service consistent? It is when every item it owns or depends on exists with the value it requires, or
+ * has that value by default. An inconsistency keeps the words in which it was first found until the requirement is met again.
  */
 import { itemValue } from "./ownership/assert-yields.ts";
 import type { DeviceId, Inconsistency, ServiceLink, ServiceStatus } from "./desired-state.ts";
 import { type DeviceDraft, optionalValuesEqual, placementsEqual } from "./ownership/device-draft.ts";
 import { isConfigured } from "../model/item.ts";
 import { listPathText, subtreeRoots } from "../model/path.ts";
+import { sameText } from "../model/value.ts";
+import { isDefaultInEffect, requiresDefault } from "./ownership/default-in-effect.ts";
 import { isPlaced } from "./ownership/list-order.ts";
 
 export type StatusCause =
@@ -63,6 +65,9 @@ export function servicesNear(drafts: ReadonlyMap<DeviceId, DeviceDraft>): Set<st
     for (const link of draft.links()) {
       const changed = link.absent === true ? (roots ??= new Set([...touched].flatMap(subtreeRoots))) : touched;
       if (watchedPaths(link).some((path) => changed.has(path))) near.add(link.service);
+      // A default is in effect or not by the nodes around it.
+      else if (touched.size > 0 && draft.item(link.path) === undefined && requiresDefault(draft.schema, link))
+        near.add(link.service);
     }
   }
   return near;
@@ -94,7 +99,7 @@ export function unmetRequirement(
     return draft.subtree(link.path).some((path) => isConfigured(draft.item(path)?.item))
       ? { kind: "differs", found: item && itemValue(item) }
       : undefined;
-  if (item === undefined) return { kind: "missing", found: undefined };
+  if (item === undefined) return isDefaultInEffect(draft, link) ? undefined : { kind: "missing", found: undefined };
   if (link.insert !== undefined) {
     const list = listPathText(link.path);
     if (!isPlaced(draft.order(list), link.path.slice(list.length), link.insert))
@@ -102,7 +107,7 @@ export function unmetRequirement(
   }
   if (link.value === undefined) return undefined;
   const found = itemValue(item);
-  return optionalValuesEqual(found, link.value) ? undefined : { kind: "differs", found };
+  return found !== undefined && sameText(found, link.value) ? undefined : { kind: "differs", found };
 }
 
 function wordsByPlace(status: ServiceStatus): ReadonlyMap<string, readonly Inconsistency[]> {

@@ -23,6 +23,7 @@ import {
   writeRunning,
 } from "./datastore/datastores.ts";
 import { type EditNode, type EditOperation, effectiveEdits } from "./datastore/edit.ts";
+import { withLearnedEntries } from "./datastore/learned-entries.ts";
 import { type Mirror, mirrorEdits } from "./datastore/mirrors.ts";
 import type { ModuleLibrary } from "./datastore/module-library.ts";
 import type { Quirk } from "./datastore/quirks.ts";
@@ -199,7 +200,8 @@ export class Device {
   /** A datastore as a client sees it, without defaults. */
   read(datastore: DatastoreName, faults: readonly Fault[]): DataTree {
     this.#reads += 1;
-    return showByFaults(this.datastores[datastore] ?? emptyTree(this.schema), faults, this.#reads);
+    const tree = showByFaults(this.datastores[datastore] ?? emptyTree(this.schema), faults, this.#reads);
+    return this.rules.quirks.has("learned-entries-in-config") ? withLearnedEntries(tree) : tree;
   }
 
   /** A configuration from `read`, with the device's operational state merged in. */

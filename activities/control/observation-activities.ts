@@ -22,6 +22,8 @@ import { IMPORTED, recordCondition, recordSeen, seenRevision } from "./record-co
 import { RefusedError } from "../to-application-failure.ts";
 import { loadList } from "../../graph/documents/stored-list.ts";
 import { createMutex } from "../../graph/mutex.ts";
+import { type UnsentLinks, hasUnsentNodes, withUnsentStatuses } from "../../services/ownership/unsent-nodes.ts";
+import { deviceChange } from "./changes/unsent-nodes.ts";
 import { narrowState } from "./fleet/narrow-state.ts";
 
 export function createObservationActivities(
@@ -326,5 +328,12 @@ async function bodyOfObservation(
   const body = observeChange(state, schemas, observed, { setBy });
   const exclusions = new Map(observed.map(({ device, isExcluded }) => [device, isExcluded]));
   const evidence = body.evidence.filter(({ device, path }) => exclusions.get(device)?.(path) !== true);
-  return { ...body, evidence: await redacted(context, schemas, evidence) };
+  const unsent: UnsentLinks = new Map();
+  for (const writes of hasUnsentNodes(state) ? body.devices : [])
+    unsent.set(writes.device, (await deviceChange(context, { state, schemas }, writes)).unsentLinks());
+  // A node that the device shows was sent, whatever its condition says.
+  return {
+    ...withUnsentStatuses(state, body, unsent, "end-only"),
+    evidence: await redacted(context, schemas, evidence),
+  };
 }

@@ -35,6 +35,7 @@ import { servicesOfDriftPlan, targetChecks } from "./health/target-checks.ts";
 import { redacted } from "./taken-from-devices.ts";
 import { storeList } from "../../graph/documents/stored-list.ts";
 import { compileStoredEdit } from "./changes/compile-edit.ts";
+import { withUnsentNodes } from "./changes/unsent-nodes.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { inGroups } from "./fleet/in-groups.ts";
 
@@ -43,7 +44,7 @@ export function createProposalActivities(
 ): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
     async compileProposal({ submission, actor }) {
-      const compiled = await compile(context, submission, actor);
+      const compiled = await withUnsentNodes(context, submission, await compile(context, submission, actor));
       const policy = context.validationPolicy;
       const judged = await judgeProposal(
         {

@@ -4,9 +4,7 @@ import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import { readMemory } from "../../graph/device-memory.ts";
 import { isStoreError } from "../../graph/store-error.ts";
-import { withExemptions } from "../../model/validation/policy.ts";
-import { WhenRules } from "../../plan/compare/when-rules.ts";
-import { compareGoal } from "../../plan/device/compare-device.ts";
+import { compareDesired } from "../../plan/device/compare-desired.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { type Finding, isUndecided } from "../../plan/finding.ts";
 import { readKnowledge } from "../device-knowledge.ts";
@@ -81,12 +79,12 @@ async function compareRead(
   const running = treeOfContent(schema, await read(observed.content));
   const items = [...desired.items.values()].map(({ item }) => item);
   const goal = await comparableGoal(context, observed, profile, must("desired state", treeFromItems(schema, items)));
-  const whens = new WhenRules(running, withExemptions(context.validationPolicy, profile.quirks.exemptions));
-  const { operations, findings } = compareGoal(whens.possible(goal).tree, running, {
+  const { inSync } = compareDesired(goal, running, {
     defaultsMode: observed.basicMode,
     device: { quirks: profile.quirks, memory: await readMemory(store, observed.device) },
+    policy: context.validationPolicy,
   });
-  return operations.length === 0 && !findings.some(isUndecided)
+  return inSync
     ? { status: "true", reason: "NoDrift", message: "the device matches its desired configuration" }
     : { status: "false", reason: "Drift", message: "the device differs from its desired configuration" };
 }

@@ -2,7 +2,7 @@
 import { treeFromItems } from "../../codec/items.ts";
 import type { ObservationDocument } from "../../contract/documents.ts";
 import { recordLesson } from "../../graph/device-memory.ts";
-import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import { type InstancePath, formatInstancePath, isWithin } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataNode, DataTree } from "../../model/tree.ts";
 import type { UnmanagedNode } from "../../model/unmanaged.ts";
@@ -12,9 +12,12 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import { redactRecord } from "../../plan/device/redact-stored.ts";
 import { isLesson } from "../../plan/device/device-memory.ts";
 import { inWordsOf } from "../../plan/device/device-words.ts";
+import { importedTree } from "../../plan/device/imported-tree.ts";
+import { withoutVolatile } from "../../plan/device/without-nodes.ts";
 import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
 import { retypeItem } from "../../services/ownership/retype.ts";
 import { readKnowledge } from "../device-knowledge.ts";
+import { comparableGoal } from "./comparable-goal.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { lessonOfTaking, takenSecrets } from "../lessons.ts";
 
@@ -25,15 +28,16 @@ export interface TakenConfiguration {
 }
 
 /**
- * The configuration that an import stores. Desired values stay where the device's mean the same or are unreadable.
+ * The configuration that an import stores. Desired nodes stay where a drift check finds no difference or cannot read them.
  * A desired configuration that does not fit the device's present modules is replaced as a whole.
  */
 export async function configurationToImport(
   context: GraphContext,
-  { device, moduleSet, knowledge }: ObservationDocument,
+  observation: ObservationDocument,
   shown: DataTree,
   unmanaged: readonly UnmanagedNode[],
 ): Promise<TakenConfiguration> {
+  const { device, moduleSet, knowledge, basicMode } = observation;
   const desired = await context.store.desiredDevice(device);
   if (knowledge === undefined || desired === undefined) return { tree: shown };
   const { device: known, profile } = await readKnowledge(context.read, knowledge);
@@ -42,18 +46,30 @@ export async function configurationToImport(
   );
   const stored = treeFromItems(shown.schema, items);
   if (stored.kind === "error") return { tree: shown };
-  const { unread: index } = new DesiredScope(profile, unmanaged, [stored.value]);
+  const { unread: index, index: all } = new DesiredScope(profile, unmanaged, [stored.value]);
   const usedByServices = new Set(desired.links.map(({ path }) => index.covering(path)));
   const isDropped = (node: UnmanagedNode | undefined): boolean =>
     (node?.reason === "other-model" || node?.reason === "secret-key") && !usedByServices.has(node);
   const staysClear = await clearValueTest(context, desired, profile);
   const worded = inWordsOf(stored.value, shown, known, { kind: "desired" }).tree;
-  const tree = withStoredNodes(worded, stored.value, (node, taken, path) => {
-    if (taken !== undefined) return staysClear(node, taken, path);
+  const taken = withStoredNodes(worded, stored.value, (node, other, path) => {
+    if (other !== undefined) return staysClear(node, other, path);
     const covering = index.covering(formatInstancePath(path));
     return covering !== undefined && !isDropped(covering);
   });
-  return { tree, isExcluded: (path) => isDropped(index.covering(path)) };
+  const tree = importedTree({
+    stored: stored.value,
+    goal: await comparableGoal(context, observation, profile, all.prune(stored.value)),
+    shown,
+    taken,
+    isOutdated:
+      desired.moduleSet !== moduleSet ||
+      items.some(({ path }) => isDropped(index.covering(path)) || all.covering(path)?.reason === "deactivated"),
+    options: { defaultsMode: basicMode, device: known, policy: context.validationPolicy },
+  });
+  const volatile = new Set<string>();
+  withoutVolatile(stored.value, known.quirks, (path) => volatile.add(formatInstancePath(path)));
+  return { tree, isExcluded: (path) => isDropped(index.covering(path)) || isWithin(path, volatile) };
 }
 
 /**

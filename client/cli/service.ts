@@ -146,7 +146,9 @@ function serviceText(detail: ServiceDetail): string {
 }
 
 function inconsistencyText(inconsistency: Inconsistency): string {
-  const { reason, device, path, required, found, by, revision } = inconsistency;
+  const { reason, device, path, required, found, by, when, revision } = inconsistency;
+  if (when !== undefined)
+    return `${reason} in revision ${revision}: ${device} ${path} is not sent because its when condition is false: ${when}`;
   const who = by === undefined ? "" : ` by ${by === MANUAL_EDIT ? "a" : "service"} ${by}`;
   const requirement = requirementText(inconsistency);
   if (requirement !== undefined)

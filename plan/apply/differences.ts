@@ -41,5 +41,6 @@ function sideText(operation: Operation, side: "before" | "after"): string | unde
   const before = "before" in operation ? operation.before : undefined;
   const node = side === "after" ? after : before;
   if (node === undefined) return undefined;
+  if (node.kind === "anydata" && side === "before" && after !== undefined) return "other content";
   return node.kind === "leaf" || node.kind === "leaf-list-entry" ? displayValue(node.value) : node.kind;
 }

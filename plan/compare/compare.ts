@@ -19,7 +19,7 @@ import {
   nodeKey,
 } from "../../model/tree.ts";
 import { isSameInstant } from "../../model/values/instant.ts";
-import { type Value, valuesEqual } from "../../model/value.ts";
+import { type Value, sameText } from "../../model/value.ts";
 import { type Finding, sortFindings } from "../finding.ts";
 import { canonicalValue } from "../key-values.ts";
 import { Level } from "./level.ts";
@@ -56,7 +56,7 @@ export interface Comparison {
  * default is written where a finding says so; comparing again gives no operation; operations change nothing that does not differ; every
  * anchor is at its final place when it is used; no operation edits a key, a `config false` node or a non-presence container.
  * Leafs of origin `default` count as absent, secrets are equal when one key gave one fingerprint, anydata is compared by its bytes,
- * leafs of type date-and-time as instants.
+ * leafs of type date-and-time as instants, union values by their text.
  * Causes are empty and impact is `delete` or `ordinary`: see `attributeOperations` and `classifyOperations`.
  * Needs both trees typed against the same Schema object; throws RangeError otherwise, since trees of two module sets have no difference.
  */
@@ -172,7 +172,7 @@ class Comparer {
   /** Two values that are not equal may mean the same. */
   #isSame(level: Level, node: LeafNode, other: LeafNode): boolean {
     const [desired, observed] = [node.value, other.value];
-    if (valuesEqual(desired, observed)) return true;
+    if (sameText(desired, observed)) return true;
     if (desired.kind === "sealed" && observed.kind === "sealed" && desired.keyId !== observed.keyId) {
       this.findings.push({ kind: "unverifiable", path: formatInstancePath(level.pathTo(node)), reason: "secret-key" });
       return true;

@@ -85,7 +85,7 @@ export class WhenRules {
     return deleted;
   }
 
-  #isMinded({ path, node: { schema } }: RefusedNode): boolean {
+  #isMinded(refused: RefusedNode): boolean {
     if (this.#ignored === undefined) {
       const ignored = new Set<DataSchemaNode>();
       settleRefused(this.#observed, ({ node }) => {
@@ -94,20 +94,37 @@ export class WhenRules {
       });
       this.#ignored = ignored;
     }
-    if (this.#ignored.has(schema)) return false;
-    if (this.#policy === undefined) return true;
-    const { schemaPath, module } = schema;
-    const finding = {
-      code: "when-false",
-      severity: "warning",
-      message: "",
-      places: [],
-      path: formatInstancePath(path),
-      schemaPath,
-      module,
-    } as const;
-    return applyValidationPolicy(this.#policy, [finding]).findings.length > 0;
+    return !this.#ignored.has(refused.node.schema) && isEnforced(refused, this.#policy);
   }
+}
+
+/** The outermost nodes of a configuration whose `when` is false, by path, apart from those that the policy lets pass. */
+export function falseConditions(
+  tree: DataTree,
+  policy: ValidationPolicy | undefined,
+): ReadonlyMap<string, RefusedNode> {
+  const found = new Map<string, RefusedNode>();
+  settleRefused(tree, (refused) => {
+    if (!isEnforced(refused, policy)) return refused.node;
+    found.set(formatInstancePath(refused.path), refused);
+    return undefined;
+  });
+  return found;
+}
+
+function isEnforced({ path, node }: RefusedNode, policy: ValidationPolicy | undefined): boolean {
+  if (policy === undefined) return true;
+  const { schemaPath, module } = node.schema;
+  const finding = {
+    code: "when-false",
+    severity: "warning",
+    message: "",
+    places: [],
+    path: formatInstancePath(path),
+    schemaPath,
+    module,
+  } as const;
+  return applyValidationPolicy(policy, [finding]).findings.length > 0;
 }
 
 function isSameContent(a: DataNode, b: DataNode): boolean {

@@ -14,7 +14,7 @@ import { neededByKept } from "./needed-by-kept.ts";
 import { NodePatterns } from "./node-patterns.ts";
 import { type DeleteOperation, type Operation, operationPath } from "../operation.ts";
 import { secretReturnOf } from "./secret-rule.ts";
-import { withoutEmptyParents, withoutReserved } from "./without-nodes.ts";
+import { withoutEmptyParents, withoutReserved, withoutVolatile } from "./without-nodes.ts";
 import { writtenSecrets } from "./written-secrets.ts";
 
 export type { Comparison } from "../compare/compare.ts";
@@ -99,9 +99,11 @@ function compareWords(
   reference: Reference,
 ): Comparison {
   const { device = plainDevice } = options;
-  const full = withoutEmptyParents(wanted, device.quirks);
+  const comparable = (each: DataTree): DataTree =>
+    withoutEmptyParents(withoutVolatile(each, device.quirks), device.quirks);
+  const full = comparable(wanted);
   // A parent that cannot stand empty and is shown so holds what is not shown.
-  const { tree, findings } = inWordsOf(full, withoutEmptyParents(shown, device.quirks), device, reference);
+  const { tree, findings } = inWordsOf(full, comparable(shown), device, reference);
   const comparison = compare(full, tree, options);
   return findings.length === 0
     ? comparison

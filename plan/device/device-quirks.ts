@@ -20,6 +20,8 @@ export interface DeviceQuirks {
   readonly undeletable: readonly string[];
   /** Node patterns. What is the device's own business, with all below it: neither taken from it nor sent. */
   readonly reserved: readonly string[];
+  /** List entries that are operational state although the device returns them as configuration: never read, compared or written. */
+  readonly volatile?: readonly VolatileRule[];
   /** Node patterns. Lists and containers that vanish with their last child and cannot stand empty: removed as one node. */
   readonly prunedWhenEmpty: readonly string[];
   /** References that only convention knows. */
@@ -30,6 +32,15 @@ export interface DeviceQuirks {
   readonly wholeDevice: readonly string[];
   /** Constraints of the vendor's modules that working configurations fail. */
   readonly exemptions?: readonly PolicyExemption[];
+}
+
+/** The entries of a list that meet every given condition. */
+export interface VolatileRule {
+  readonly path: string;
+  /** The entry lacks this descendant: node names without modules, such as `config/link-layer-address`. */
+  readonly without?: string;
+  /** Patterns for the values of keys, by key name; `*` matches any text. */
+  readonly keys?: Readonly<Record<string, string>>;
 }
 
 export interface SameValueRule {

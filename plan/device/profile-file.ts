@@ -83,6 +83,23 @@ const quirks = z.object({
   deviceMade: patterns("Nodes that the device creates automatically."),
   undeletable: patterns("Nodes that the device cannot delete."),
   reserved: patterns("Nodes reserved by the device: never imported or sent."),
+  volatile: z
+    .array(
+      z.strictObject({
+        path: schemaPath.describe("A list."),
+        without: z
+          .string()
+          .regex(new RegExp(`^${NAME}(/${NAME})*$`), "name/name, relative to the entry and without modules")
+          .exactOptional()
+          .describe("Only entries that lack this descendant."),
+        keys: z
+          .record(z.string(), word)
+          .exactOptional()
+          .describe("Only entries whose keys match these patterns; * matches any text."),
+      }),
+    )
+    .exactOptional()
+    .describe("List entries that are operational state: never imported, compared or written."),
   prunedWhenEmpty: patterns("Lists and containers that the device deletes with their last child."),
   softReferences: z
     .array(z.strictObject({ from: schemaPath, to: schemaPath }))
@@ -211,6 +228,7 @@ export function checkProfilePaths(
     ...(["deviceMade", "undeletable", "reserved", "sessionReset", "wholeDevice"] as const).flatMap((list) =>
       (own[list] ?? []).map((path, at) => [[list, at], path, ANY] as const),
     ),
+    ...(own.volatile ?? []).map(({ path }, at) => [["volatile", at, "path"], path, LIST] as const),
     ...(own.prunedWhenEmpty ?? []).map((path, at) => [["prunedWhenEmpty", at], path, PARENT] as const),
   ];
   return named.flatMap(([field, text, kinds]) => {
@@ -233,6 +251,7 @@ interface Kinds {
 const ANY: Kinds = { words: "a node", has: () => true };
 const LEAF: Kinds = { words: "a non-key leaf", has: (node) => node.kind === "leaf" && !node.isKey };
 const VALUES: Kinds = { words: "a leaf or leaf-list", has: ({ kind }) => kind === "leaf" || kind === "leaf-list" };
+const LIST: Kinds = { words: "a list", has: ({ kind }) => kind === "list" };
 const PARENT: Kinds = { words: "a list or container", has: isParentSchema };
 
 /** What is wrong with a pattern on such a device; undefined where it can mean something. */

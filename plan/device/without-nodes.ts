@@ -1,20 +1,50 @@
 /** Configuration without what a device keeps to itself, or cannot keep. */
 import type { InstancePath } from "../../model/path.ts";
-import { type Children, type DataNode, type DataTree, hasChildren, segmentOf } from "../../model/tree.ts";
+import { type Children, type DataNode, type DataTree, entryKeys, hasChildren, segmentOf } from "../../model/tree.ts";
+import { matchesWildcard } from "../../model/wildcard.ts";
 import { isSet } from "../compare/set-content.ts";
-import type { DeviceQuirks } from "./device-quirks.ts";
+import type { DeviceQuirks, VolatileRule } from "./device-quirks.ts";
 import { NodePatterns } from "./node-patterns.ts";
 
-/** Without the nodes that are the device's own business. The same tree where there are none; `left` is told of each. */
+/** Without reserved nodes and volatile entries. The same tree where there are none; `left` is told of each reserved node. */
 export function withoutReserved(
   tree: DataTree,
-  { reserved }: Pick<DeviceQuirks, "reserved">,
+  quirks: Pick<DeviceQuirks, "reserved" | "volatile">,
   left: (path: InstancePath) => void = () => undefined,
 ): DataTree {
-  return without(tree, new NodePatterns(reserved), (_node, path) => {
+  return without(withoutVolatile(tree, quirks), new NodePatterns(quirks.reserved), (_node, path) => {
     left(path);
     return true;
   });
+}
+
+/** Without the list entries that are operational state. The same tree where there are none; `left` is told of each. */
+export function withoutVolatile(
+  tree: DataTree,
+  { volatile = [] }: Pick<DeviceQuirks, "volatile">,
+  left: (path: InstancePath) => void = () => undefined,
+): DataTree {
+  return without(tree, new NodePatterns(volatile.map(({ path }) => path)), (node, path) => {
+    const goes = volatile.some((rule) => isVolatile(node, rule));
+    if (goes) left(path);
+    return goes;
+  });
+}
+
+function isVolatile(node: DataNode, { path, without: lacking, keys = {} }: VolatileRule): boolean {
+  if (node.kind !== "entry" || node.schema.schemaPath !== path) return false;
+  if (lacking !== undefined && hasDescendant(node, lacking.split("/"))) return false;
+  return Object.entries(keys).every(([name, pattern]) =>
+    entryKeys(node).some((key) => key.name === name && matchesWildcard(pattern, key.value)),
+  );
+}
+
+function hasDescendant(node: DataNode, [name, ...below]: readonly string[]): boolean {
+  if (name === undefined) return isSet(node);
+  return (
+    hasChildren(node) &&
+    [...node.children.values()].some((each) => each.schema.name === name && hasDescendant(each, below))
+  );
 }
 
 /** Without entries and presence containers that have nothing in them and vanish then; what becomes empty by that goes too. */

@@ -21,6 +21,7 @@ import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../va
 import { managementOf } from "./management-access.ts";
 import type { PlanningInput } from "./planning-input.ts";
 import { readFindings, unmanagedDeletes, unmanagedWrites } from "./scope-checks.ts";
+import { unsentWrites } from "./unsent-writes.ts";
 import { type Planning, wantedOperations } from "./wanted-operations.ts";
 
 export interface DevicePlan extends Comparison {
@@ -30,7 +31,7 @@ export interface DevicePlan extends Comparison {
   readonly accepted: AcceptedDrift | undefined;
   /** Violations for which the validation policy refuses the plan. */
   readonly violations: readonly ValidationFinding[];
-  /** Unmanaged nodes that the plan would write, or delete without permission. Such a plan must not be offered. */
+  /** Requested nodes that cannot be sent, and unmanaged nodes deleted without permission. Such a plan must not be offered. */
   readonly scopeErrors: readonly Diagnostic[];
 }
 
@@ -65,6 +66,7 @@ export function planDevice(input: PlanningInput): DevicePlan {
     violations: validation.violations,
     scopeErrors: [
       ...unmanagedWrites(input, planning.scope),
+      ...unsentWrites(input, { operations, findings }),
       ...unmanagedDeletes(endangered, input.allowDeleteUnmanaged, expected.schema),
     ],
   };

@@ -13,6 +13,27 @@ timeouts: { read: 180, commit: 180 }
 
 wholeDevice: ["/openconfig-system:system/config/hostname"]
 
+# EOS returns its ARP and neighbour caches and its automatic (EUI-64) link-local addresses as configuration.
+volatile:
+  - path: /openconfig-interfaces:interfaces/interface/subinterfaces/subinterface/openconfig-if-ip:ipv4/neighbors/neighbor
+    without: config/link-layer-address
+  - path: /openconfig-interfaces:interfaces/interface/subinterfaces/subinterface/openconfig-if-ip:ipv6/neighbors/neighbor
+    without: config/link-layer-address
+  - path: /openconfig-interfaces:interfaces/interface/subinterfaces/subinterface/openconfig-if-ip:ipv6/addresses/address
+    keys: { ip: "fe80::*ff:fe*:*" }
+  - path: /openconfig-interfaces:interfaces/interface/subinterfaces/subinterface/openconfig-if-ip:ipv6/addresses/address
+    keys: { ip: "fe80:*" }
+    without: config/prefix-length
+  - path: /openconfig-interfaces:interfaces/interface/openconfig-vlan:routed-vlan/openconfig-if-ip:ipv4/neighbors/neighbor
+    without: config/link-layer-address
+  - path: /openconfig-interfaces:interfaces/interface/openconfig-vlan:routed-vlan/openconfig-if-ip:ipv6/neighbors/neighbor
+    without: config/link-layer-address
+  - path: /openconfig-interfaces:interfaces/interface/openconfig-vlan:routed-vlan/openconfig-if-ip:ipv6/addresses/address
+    keys: { ip: "fe80::*ff:fe*:*" }
+  - path: /openconfig-interfaces:interfaces/interface/openconfig-vlan:routed-vlan/openconfig-if-ip:ipv6/addresses/address
+    keys: { ip: "fe80:*" }
+    without: config/prefix-length
+
 secrets:
   - { leaf: "*password", returned: encoded-once }
   - { leaf: secret-key, returned: encoded-once }

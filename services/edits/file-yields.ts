@@ -8,6 +8,7 @@ import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import { displayValue } from "../../model/value.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { readDataOrGoal } from "../../plan/device/read-data-file.ts";
+import { withoutVolatile } from "../../plan/device/without-nodes.ts";
 import { type YieldBase, bareYield, inListedOrder, memberYields } from "../compile/node-yields.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
@@ -85,7 +86,7 @@ function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget)
       ),
     );
   return ok(
-    itemsOf(tree.value)
+    itemsOf(withoutVolatile(tree.value, profile.quirks))
       .filter(isConfigured)
       .map((item) => itemYield(item, base, target)),
   );

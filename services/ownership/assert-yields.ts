@@ -5,7 +5,7 @@
 import type { Item } from "../../model/item.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
-import { type Value, valuesEqual } from "../../model/value.ts";
+import { type Value, sameText } from "../../model/value.ts";
 import { parseValue, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
 import type { Yield } from "../compile/yield.ts";
@@ -141,7 +141,7 @@ function existenceBefore(draft: DeviceDraft, path: string): ExistedBefore | unde
 
 function isAsWanted(stood: Item, wanted: Value | undefined): boolean {
   const value = itemValue(stood);
-  return wanted === undefined || (value !== undefined && valuesEqual(value, wanted));
+  return wanted === undefined || (value !== undefined && sameText(value, wanted));
 }
 
 export function explainPut(
@@ -157,10 +157,10 @@ export function explainPut(
     if (stood === undefined) explain.push({ kind: "created", device, path, service });
     return;
   }
-  if (before !== undefined && valuesEqual(before, after)) return;
+  if (before !== undefined && sameText(before, after)) return;
   explain.push({ kind: "set", device, path, service, before, after });
   for (const { service: overridden, value } of others)
-    if (value !== undefined && !valuesEqual(value, after))
+    if (value !== undefined && !sameText(value, after))
       explain.push({ kind: "overrides", device, path, service, overridden, before, after });
 }
 

@@ -4,7 +4,7 @@
  */
 import { type Item, itemsEqual, itemsEqualButTypes } from "../../model/item.ts";
 import type { Schema } from "../../model/schema.ts";
-import { valuesEqual } from "../../model/value.ts";
+import { sameText } from "../../model/value.ts";
 import { itemValue } from "./assert-yields.ts";
 import { basisOf } from "./basis.ts";
 import type {
@@ -19,7 +19,7 @@ import type {
 import { type DeviceDraft, draftsOf, linksEqual, optionalValuesEqual } from "./device-draft.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { retypeItem, retypeLink, retypeWords } from "./retype.ts";
-import { judgedPaths, servicesNear, statusOf, statusesEqual } from "../status.ts";
+import { judgedPaths, servicesNear, statusOf, statusesEqual, unmetRequirement } from "../status.ts";
 
 export interface ObservedDevice {
   readonly device: DeviceId;
@@ -138,7 +138,7 @@ function takeItem(draft: DeviceDraft, item: Item, setBy: Setter): void {
     item.kind === "leaf" &&
     stored?.kind === "leaf" &&
     item.origin === "unknown" &&
-    valuesEqual(item.value, stored.value)
+    sameText(item.value, stored.value)
   )
     return;
   const retained = draft.item(item.path)?.retained === true;
@@ -158,7 +158,7 @@ function evidenceOf(draft: DeviceDraft, observed: ObservedDevice): readonly Evid
     if (link.absent === true || !touched.has(link.path)) continue;
     const item = draft.item(link.path)?.item;
     const value = item === undefined ? undefined : itemValue(item);
-    if (item !== undefined && (link.value === undefined || optionalValuesEqual(value, link.value))) continue;
+    if (unmetRequirement(draft, { path: link.path, value: link.value }) === undefined) continue;
     const before = found.get(link.path);
     if (before !== undefined) {
       before.services.add(link.service);

@@ -30,5 +30,7 @@ export const quirks = [
   "insert-replaces-entry",
   /** One edit that removes a case of a choice and writes another fails. */
   "case-switch-in-one-edit-fails",
+  /** An OpenConfig interface that gets an IP address learns a neighbour, and for IPv6 a link-local address. Both show as configuration. */
+  "learned-entries-in-config",
 ] as const;
 export type Quirk = (typeof quirks)[number];

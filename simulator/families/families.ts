@@ -134,7 +134,7 @@ export const families: Readonly<Record<FamilyName, Family>> = {
         passwordMethod: "keyboard-interactive",
       },
     },
-    quirks: [],
+    quirks: ["learned-entries-in-config"],
   },
   "nokia-sros": {
     offer: {

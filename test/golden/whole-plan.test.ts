@@ -72,7 +72,10 @@ describe("plan of", () => {
       (schema) => valueOf(dataFromXmlText(schema, desired, { ...reading, source: "01-input-desired.xml" })),
     );
     try {
+      // A reserved node can only have become desired before the profile reserved it.
+      lab.changeProfile({ quirks: { ...profile.quirks, reserved: [] } });
       if (recorded !== undefined) await lab.record(recorded);
+      lab.changeProfile(profile);
       lab.show((schema) =>
         valueOf(dataFromJsonText(schema, observed, { ...reading, source: "02-input-observed.json" })),
       );

@@ -24,6 +24,8 @@ import { type InstanceDocument, type Submission, readSubmission } from "../../..
 import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { findDefinition } from "../../../services/documents/find-definition.ts";
 import { type Proposal, type ProposeOptions, type PutInstance, propose } from "../../../services/ownership/propose.ts";
+import { DesiredChange } from "../../../services/ownership/unsent-nodes.ts";
+import { noQuirks } from "../../../plan/device/device-quirks.ts";
 import { CliError } from "../../cli-error.ts";
 import { explanationText } from "../proposal-text.ts";
 import type { Session } from "../session.ts";
@@ -117,7 +119,22 @@ export async function compileOffline(
   );
   const configuration = options.base === undefined ? "unknown" : "known";
   const { state, proposal } = proposalOf(submission, { base, changes, configuration });
-  const result = resultOf({ base, changes, state, proposal }, withExemptions(policy, profile?.quirks.exemptions));
+  const exempting = withExemptions(policy, profile?.quirks.exemptions);
+  const unsendable = proposal.wishes.flatMap(({ device, put }) => {
+    const before = state.devices.get(device);
+    const writes = proposal.body.devices.find((each) => each.device === device);
+    if (before === undefined || writes === undefined) return [];
+    const change = new DesiredChange({
+      before,
+      writes,
+      schema,
+      policy: exempting,
+      quirks: profile?.quirks ?? noQuirks,
+    });
+    return change.refusals(put, configuration);
+  });
+  if (unsendable.length > 0) throw refusal(unsendable);
+  const result = resultOf({ base, changes, state, proposal }, exempting);
   const findings = result.devices.flatMap((each) => each.findings);
   const refused = policy !== undefined && findings.some((each) => each.severity === "error");
   return { result, text: textOf(result, refused ? policy.name : undefined), refused };

@@ -63,10 +63,11 @@ function parameterValue(value: unknown): ReactNode {
   return isTable ? <Lines lines={value.map((each) => JSON.stringify(each))} /> : JSON.stringify(value);
 }
 
-function requirementText({ device, path, reason, required, found }: Inconsistency): string {
+function requirementText({ device, path, reason, required, found, when }: Inconsistency): string {
   const values = [
     ...(required === undefined ? [] : [`required ${valueLabel(required)}`]),
     ...(found === undefined ? [] : [`found ${valueLabel(found)}`]),
+    ...(when === undefined ? [] : [`its when condition is false: ${when}`]),
   ];
   return `${device}: ${pathWords(path)}: ${[reason, ...values].join(", ")}`;
 }

@@ -240,3 +240,19 @@ test("case 150: control characters in a value are escaped", async () => {
   const { out } = await lab.run([...COMPILE, "control.yaml"]);
   expect(out).toContain(String.raw`+ /lab-net:net/nickname: a\nb\rc\u{9b}\u{202e} (control)`);
 });
+
+test("case 180: a node under a false when is refused; without a base, only if the files decide the condition", async () => {
+  lab.write(
+    "models/filter.yang",
+    `module filter { namespace "urn:t:filter"; prefix f; leaf family { type string; } leaf source { when "../family = 'v6'"; type string; } }`,
+  );
+  const files = (rules: string): string =>
+    `kind: definition\nname: f\nversion: 1\nrules: [${rules}]\n---\nkind: service\nname: f\ndefinition: f\ntargets: [r1]\n`;
+  const source = "{path: /filter:source, value: a}";
+  lab.write("source.yaml", files(source));
+  lab.write("both.yaml", files(`${source}, {path: /filter:family, value: v4}`));
+  const refusal = "on r1: /filter:source cannot be written because its when condition is false: ../family = 'v6'";
+  expect((await errors("both.yaml")).join("\n")).toContain(refusal);
+  expect((await errors("--base", "base.json", "source.yaml")).join("\n")).toContain(refusal);
+  expect((await compiled("source.yaml")).devices[0]?.findings).toMatchObject([{ code: "when-false" }]);
+});
