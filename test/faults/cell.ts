@@ -43,6 +43,8 @@ export interface Scenario {
   readonly afterApproval?: (trial: Trial) => Promise<void>;
   /** The subject's acceptable outcomes. Default: any that leaves it wholly changed or wholly unchanged. */
   readonly outcomes?: readonly DeviceOutcomeKind[];
+  /** Any known outcome will do, and a fault need not fire. */
+  readonly invariantsOnly?: true;
   /** Text that the subject's outcome must contain. */
   readonly reports?: RegExp;
   /** Text that it must not contain. */

@@ -383,8 +383,8 @@ async function rebootDuringCheck(trial: Trial): Promise<void> {
   const { subject, neighbour } = trial;
   await eventually("both writes", () => (!isUnchanged(trial) && neighbour.state().pending) || undefined);
   const seen = subject.rpcs().length;
-  const reads = (): number => subject.rpcs().filter(({ role }, index) => index >= seen && role === "read").length;
-  await eventually("a failed round of the check", () => (reads() > 3 && subject.sessions().length === 0) || undefined);
+  const hasPolled = (): boolean => subject.rpcs().length > seen + 8 && subject.sessions().length === 0;
+  await eventually("a failed round of the check", () => hasPolled() || undefined);
   subject.reboot();
 }
 

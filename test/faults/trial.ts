@@ -101,7 +101,7 @@ export class Trial {
         ({ outcomes }) => outcomes.length === 2 && outcomes.every(isKnown),
       );
     }
-    this.#require([...unmetExpectations(cell, evidence)], evidence);
+    if (!cell.scenario.invariantsOnly) this.#require([...unmetExpectations(cell, evidence)], evidence);
     return evidence;
   }
 

@@ -3,7 +3,14 @@ import { allCells, cellName } from "../faults/cell.ts";
 import { OUT_OF_BAND, violations } from "../faults/invariants.ts";
 import { DEVICE_FAULTS, INTERRUPTIONS, NO_FAULT, droppedSessions } from "../faults/scenarios.ts";
 import { CREDENTIALS_ENV } from "../support/pipeline-world.ts";
+import { runCount, testSeed } from "../support/seed.ts";
 import { Harness } from "./harness.ts";
+import { randomCells } from "./random-scenarios.ts";
+
+/** Of the two largest sweeps, the seed selects a fifth. `--long` runs all. */
+function sample<Item>(items: readonly Item[], offset: number): Item[] {
+  return items.filter((_, index) => (index + offset + testSeed()) % runCount(5, 1) === 0);
+}
 
 let harness: Harness;
 beforeAll(async () => {
@@ -19,13 +26,21 @@ describe("faults of a device", () => {
     });
   }
 
-  for (const cell of allCells([NO_FAULT])) {
+  for (const [index, cell] of allCells([NO_FAULT]).entries()) {
     test(`${cell.kind.name}, ${cell.policy}: session dropped before and after each request`, async () => {
       const { devices } = await harness.run(cell);
       const failures: string[] = [];
-      for (const scenario of droppedSessions(devices[0]!.requests))
+      for (const scenario of sample(droppedSessions(devices[0]!.requests), index))
         await harness.run({ ...cell, scenario }).catch((error: unknown) => failures.push(String(error)));
       expect(failures.length, failures.join("\n\n")).toBe(0);
+    });
+  }
+});
+
+describe("random faults", () => {
+  for (const cell of randomCells(runCount(60, 2000))) {
+    test(cellName(cell), async () => {
+      await harness.run(cell);
     });
   }
 });
@@ -33,8 +48,8 @@ describe("faults of a device", () => {
 describe.each([
   ["killed worker", "killWorker"],
   ["terminated workflow", "terminate"],
-] as const)("%s", (_name, interruption) => {
-  for (const cell of allCells(INTERRUPTIONS)) {
+] as const)("%s", (name, interruption) => {
+  for (const cell of sample(allCells(INTERRUPTIONS), name.length)) {
     test(cellName(cell), async () => {
       await harness.run(cell, async (trial, interruptions) => {
         await trial.approve();
