@@ -46,6 +46,8 @@ export interface DeviceSettings {
   readonly hello?: readonly string[];
   /** Devices in one network can establish BGP sessions. */
   readonly network?: SimulatedNetwork;
+  /** Time that a change of running takes to show in the operational state. Default: 0. */
+  readonly stateDelayMs?: number;
   /** Groups of leaf paths; a write to one leaf changes its whole group. */
   readonly mirrors?: readonly (readonly string[])[];
 }
@@ -67,6 +69,7 @@ export function createDevice(settings: DeviceSettings, onEdit: (edit: ReceivedEd
     quirks: [...(settings.family === undefined ? [] : families[settings.family].quirks), ...(settings.quirks ?? [])],
     mirrors: (settings.mirrors ?? []).map((paths) => mirrorOf(schema, paths)),
     network: settings.network,
+    stateDelayMs: settings.stateDelayMs,
     clock: systemClock,
   });
   const errors = recording === undefined ? device.load(config) : [];

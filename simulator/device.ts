@@ -35,6 +35,7 @@ import type { RecordedConfig } from "./families/recorded-config.ts";
 import { finishByFaults, refusedEdits, showByFaults } from "./faults/device-faults.ts";
 import type { Fault } from "./faults/faults.ts";
 import { storedByHabits } from "./faults/write-habits.ts";
+import { EffectiveConfig } from "./operational/effective-config.ts";
 import type { SimulatedNetwork } from "./operational/network.ts";
 import { OperationalState } from "./operational/operational-state.ts";
 import type { SessionId } from "./protocols/netconf/netconf-names.ts";
@@ -94,6 +95,7 @@ export interface DeviceOptions {
   readonly mirrors: readonly Mirror[];
   readonly quirks: readonly Quirk[];
   readonly network?: SimulatedNetwork | undefined;
+  readonly stateDelayMs?: number | undefined;
   readonly clock: Clock;
   readonly onEdit: (edit: ReceivedEdit) => void;
 }
@@ -114,6 +116,7 @@ export class Device {
   readonly #onEdit: (edit: ReceivedEdit) => void;
   readonly #clock: Clock;
   readonly #operational: OperationalState;
+  readonly #effective: EffectiveConfig;
   readonly #sessions = new Map<SessionId, DeviceSession>();
   #lastSession: SessionId = 0;
   #reads = 0;
@@ -140,7 +143,11 @@ export class Device {
           : checkAgainst(recorded, options.skippedMusts),
     };
     this.#state = initialDatastores(recorded ?? emptyTree(options.schema), options.offer);
-    this.#operational = new OperationalState(() => this.datastores.running, options.network);
+    this.#effective = new EffectiveConfig(options.stateDelayMs);
+    this.#operational = new OperationalState(
+      () => this.#effective.at(this.#clock.now(), this.datastores.running),
+      options.network,
+    );
   }
 
   /** When running last changed. */
@@ -364,7 +371,10 @@ export class Device {
   /** Takes the next state and sets the timer of what is pending in it. */
   #becomes(state: Datastores): void {
     const before = this.#state.pending;
-    if (state.running !== this.#state.running) this.#changedAt = this.#clock.now();
+    if (state.running !== this.#state.running) {
+      this.#changedAt = this.#clock.now();
+      this.#effective.noteReplaced(this.#state.running, this.#changedAt);
+    }
     this.#state = state;
     if (state.pending?.deadline !== before?.deadline) this.#setTimer();
   }

@@ -69,6 +69,7 @@ const configSchema = frontEndOptionsSchema.extend({
     .default({}),
   quirks: z.array(z.enum(quirks)).default([]),
   faults: faultListSchema.default([]),
+  stateDelayMs: z.int().min(0).exactOptional(),
   maxChunkBytes: z.int().positive().exactOptional(),
 });
 

@@ -1,7 +1,8 @@
 /** The device activities of a transaction. Each works on all devices of its batch at once. */
 import { Context } from "@temporalio/activity";
-import type { Batch, DeviceWrites } from "../../contract/activities/transaction.ts";
+import type { Batch, DeviceWrites, StepResult } from "../../contract/activities/transaction.ts";
 import { withHeartbeat } from "../heartbeat.ts";
+import { runBoundedStep } from "./bounded-step.ts";
 import { checkHealth, recordBaseline } from "./health/check-steps.ts";
 import { writeDevice } from "./write/commit-change.ts";
 import type { AttemptRequest, WriteServices } from "./write/device-attempt.ts";
@@ -15,17 +16,22 @@ const RESERVE_MS = 10_000;
 
 export function createDeviceWriteActivities(services: WriteServices): DeviceWrites {
   return {
-    preflightDevices: (batch) => eachDevice(batch, (request) => runStep(services, request, preflight)),
-    writeDevices: (batch) => eachDevice(batch, (request) => runStep(services, request, writeDevice)),
-    verifyDevices: (batch) => eachDevice(batch, (request) => runStep(services, request, verifyDevice)),
-    recordBaselines: (batch) => eachDevice(batch, (request) => runStep(services, request, recordBaseline)),
-    checkHealth: (batch) =>
-      eachDevice(batch, (request) =>
-        runStep(services, request, (attempt) => checkHealth(attempt, batch.elapsedMs ?? 0)),
-      ),
+    preflightDevices: (batch) => eachDevice(batch, (request) => runBoundedStep(services, request, preflight)),
+    writeDevices: (batch) => eachDevice(batch, (request) => runBoundedStep(services, request, writeDevice)),
+    verifyDevices: (batch) => eachDevice(batch, (request) => runBoundedStep(services, request, verifyDevice)),
+    recordBaselines: (batch) => eachDevice(batch, (request) => runBoundedStep(services, request, recordBaseline)),
+    checkHealth: (batch) => eachDevice(batch, (request) => healthStep(services, request, batch.elapsedMs ?? 0)),
     resolveDevices: (batch) => eachDevice(batch, (request) => resolveDevice(services, request)),
     saveRunning: ({ device }) => withHeartbeat(() => saveRunning(services, device)),
   };
+}
+
+async function healthStep(services: WriteServices, request: AttemptRequest, elapsedMs: number): Promise<StepResult> {
+  let holdSeconds = 0;
+  const result = await runStep(services, request, async (attempt) => {
+    holdSeconds = await checkHealth(attempt, elapsedMs);
+  });
+  return result.kind === "done" ? { ...result, holdSeconds } : result;
 }
 
 function eachDevice<Result extends { readonly kind: string }>(

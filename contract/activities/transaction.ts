@@ -160,9 +160,21 @@ export interface Batch extends OfTransaction {
 }
 
 export type StepResult =
-  | { readonly kind: "done" }
-  /** `busy` is worth waiting for until the deadline, `unreachable` for a few attempts. The others are final. */
-  | { readonly kind: "busy" | "unreachable" | "failed" | "stale" | "expired"; readonly message: string };
+  /** `holdSeconds`: how long the health checks of the device must keep passing. */
+  | { readonly kind: "done"; readonly holdSeconds?: number }
+  /** `busy` is worth waiting for until the deadline or its `limit`, `unreachable` for a few attempts. The others are final. */
+  | {
+      readonly kind: "busy" | "unreachable" | "failed" | "stale" | "expired";
+      readonly message: string;
+      readonly limit?: BusyLimit;
+    };
+
+/** How long a busy device is retried. */
+export interface BusyLimit {
+  readonly ms: number;
+  /** `while-held`: only while other devices hold the change. A wait for a lock costs nothing before that. */
+  readonly applies: "always" | "while-held";
+}
 
 export type Resolution =
   | { readonly kind: "resolved"; readonly outcome: DeviceOutcome; readonly saveFailed: boolean }

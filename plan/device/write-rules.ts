@@ -47,6 +47,9 @@ export const writeRules = z.object({
     ])
     .exactOptional()
     .describe("How the running configuration is made to survive a reboot. Default: if-advertised."),
+  busyRetrySeconds: seconds.describe(
+    "Seconds to retry a busy device while other devices hold the change. Default: 30.",
+  ),
   timeouts: z
     .strictObject({ request: seconds, read: seconds, commit: seconds })
     .exactOptional()
@@ -67,6 +70,14 @@ const DEFAULT_REQUEST_SECONDS = 60;
 export function replyTimeouts({ timeouts = {} }: { readonly timeouts?: WriteRules["timeouts"] }): ReplyTimeouts {
   const { request = DEFAULT_REQUEST_SECONDS, read = request, commit = request } = timeouts;
   return { requestMs: request * 1000, readMs: read * 1000, commitMs: commit * 1000 };
+}
+
+const DEFAULT_BUSY_RETRY_SECONDS = 30;
+
+export function busyRetryMs({
+  busyRetrySeconds = DEFAULT_BUSY_RETRY_SECONDS,
+}: Pick<WriteRules, "busyRetrySeconds">): number {
+  return busyRetrySeconds * 1000;
 }
 
 /** Is a device saved after a change? One without a setting of its own follows the `startup` field of its profile. */

@@ -34,25 +34,35 @@ export interface CheckTiming {
   readonly delaySeconds: number;
   /** From the first read until a failure is final. */
   readonly settleSeconds: number;
+  /** From the last write until a check that passed before it may end. Absent in plans of earlier versions. */
+  readonly holdSeconds?: number;
 }
 
 export type HealthCheck = CheckSubject & CheckTiming & { readonly service?: string };
 
-export function longestTiming(timings: readonly CheckTiming[]): CheckTiming {
-  const longest = (field: keyof CheckTiming): number => timings.reduce((most, each) => Math.max(most, each[field]), 0);
-  return { delaySeconds: longest("delaySeconds"), settleSeconds: longest("settleSeconds") };
+export function longestTiming(timings: readonly CheckTiming[]): Required<CheckTiming> {
+  const longest = (field: keyof CheckTiming): number =>
+    timings.reduce((most, each) => Math.max(most, each[field] ?? 0), 0);
+  return {
+    delaySeconds: longest("delaySeconds"),
+    settleSeconds: longest("settleSeconds"),
+    holdSeconds: longest("holdSeconds"),
+  };
 }
 
 /** Defined if the checks do not fit into the time from the first write to the decision. */
 export function timingRefusal(timings: readonly CheckTiming[], decisionMs: number): string | undefined {
-  const { delaySeconds, settleSeconds } = longestTiming(timings);
-  const [needed, available] = [delaySeconds + settleSeconds, decisionMs / 1000];
+  const { delaySeconds, settleSeconds, holdSeconds } = longestTiming(timings);
+  const [needed, available] = [Math.max(delaySeconds + settleSeconds, holdSeconds), decisionMs / 1000];
   if (timings.length === 0 || needed < available) return undefined;
-  return `the health checks may take ${String(needed)}s, but the decision is due after ${String(available)}s; shorten their delay and settling time, or raise transaction.confirmWindow`;
+  return `the health checks may take ${String(needed)}s, but the decision is due after ${String(available)}s; shorten their delay, settling or hold time, or raise transaction.confirmWindow`;
 }
 
 function checkShape(members: Readonly<Record<string, Shape>>): Shape {
-  return objectOf({ kind: text, ...members, delaySeconds: count, settleSeconds: count }, { service: text });
+  return objectOf(
+    { kind: text, ...members, delaySeconds: count, settleSeconds: count },
+    { holdSeconds: count, service: text },
+  );
 }
 
 export const healthChecksShape: Shape = described(

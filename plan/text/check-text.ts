@@ -8,6 +8,7 @@ export function checkText(check: HealthCheck): string {
     ...(check.service === undefined ? [] : [`service ${check.service}`]),
     ...(check.delaySeconds === 0 ? [] : [`delay ${String(check.delaySeconds)}s`]),
     `settle ${String(check.settleSeconds)}s`,
+    ...((check.holdSeconds ?? 0) > check.delaySeconds ? [`hold ${String(check.holdSeconds)}s`] : []),
   ];
   return `Health check: ${subjectText(check)} (${terms.join(", ")})`;
 }

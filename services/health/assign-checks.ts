@@ -59,7 +59,7 @@ export function monitoredResources({ details }: Service, device: DeviceId): read
 }
 
 function resourceChecks(
-  timing: Pick<CheckSpec, "delay" | "settle">,
+  timing: Pick<CheckSpec, "delay" | "settle" | "hold">,
   service: Service,
   device: DeviceId,
 ): readonly AssignedCheck[] {

@@ -18,4 +18,5 @@ export const checkRuleShape = {
   condition: template.describe("path: CEL over `value` and `before`; `${..}` is inserted as a literal."),
   delay: template.describe("Wait before the first read."),
   settle: template.describe("Time that the check has to pass after the delay."),
+  hold: template.describe("Time after the write for which a check that passed before it must keep passing."),
 };

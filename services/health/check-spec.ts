@@ -29,6 +29,9 @@ const condition = text(1000).superRefine((expression, context) => {
 const common = {
   delay: duration.exactOptional().describe("Wait before the first read. Default: 10s for interfaces and bgp, else 0s."),
   settle: duration.exactOptional().describe("Time that the check has to pass after the delay. Default: 60s."),
+  hold: duration
+    .exactOptional()
+    .describe("Time after the write for which a check that passed before it must keep passing. Default: 10s."),
   devices: z
     .array(name)
     .min(1)

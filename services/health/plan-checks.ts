@@ -20,6 +20,7 @@ export interface PlannedChange extends DeviceModel {
 /** Read at once, a link or session that the change breaks may still show as up. */
 const STAY_UP_DELAY_SECONDS = 10;
 const SETTLE_SECONDS = 60;
+const HOLD_SECONDS = 10;
 
 export function planChecks(assigned: readonly AssignedCheck[], change: PlannedChange): Result<readonly HealthCheck[]> {
   const checks = assigned.map((spec) =>
@@ -29,6 +30,7 @@ export function planChecks(assigned: readonly AssignedCheck[], change: PlannedCh
         ...subject,
         delaySeconds: durationSeconds(spec.delay ?? "") ?? (subject.kind === "stay-up" ? STAY_UP_DELAY_SECONDS : 0),
         settleSeconds: durationSeconds(spec.settle ?? "") ?? SETTLE_SECONDS,
+        holdSeconds: durationSeconds(spec.hold ?? "") ?? HOLD_SECONDS,
         ...(spec.service === undefined ? {} : { service: spec.service }),
       }),
     ),

@@ -1,7 +1,13 @@
 /** Evaluates health checks against a device's state before and after a change. */
 import type { DataTree } from "../../model/tree.ts";
 import { matchesWildcard } from "../../model/wildcard.ts";
-import type { CheckSubject, PathCheck, StatusCheck, StayUpCheck } from "../../plan/documents/health-check.ts";
+import type {
+  CheckSubject,
+  HealthCheck,
+  PathCheck,
+  StatusCheck,
+  StayUpCheck,
+} from "../../plan/documents/health-check.ts";
 import { KIND_NOUNS } from "../../plan/text/check-text.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import { decodeValue, encodeValue, readCondition, shownValue, usesBefore } from "./condition.ts";
@@ -20,8 +26,9 @@ export async function readBaseline(check: CheckSubject, state: DeviceState, runn
     if (unreadable.length > 0) throw new Error(unreadable[0]);
     return [...values].map(([path, value]) => [path, encodeValue(value)]);
   }
+  if (check.kind === "status")
+    return (await statusFailures(check, state)).length === 0 ? [[check.id, check.state]] : [];
   const statuses = [...(await state.statuses(check.of))];
-  if (check.kind === "status") return [];
   // Access control hides data without an error, and an empty baseline would pass any change.
   const configured = statusReader(state.model, check.of)?.enabled(running) ?? [];
   if (configured.length > 0 && statuses.every(([, status]) => status.state === "unknown"))
@@ -29,6 +36,14 @@ export async function readBaseline(check: CheckSubject, state: DeviceState, runn
       `the device reports no status for any configured ${KIND_NOUNS[check.of]}; check the user's read permissions`,
     );
   return statuses.filter(([id, { up }]) => up && !isExcepted(check, id)).map(([id, status]) => [id, status.state]);
+}
+
+/**
+ * A check that passed before the write may pass after it on the earlier state. So may any path check: its condition
+ * can be true of some nodes, or compare a counter that grows under either configuration.
+ */
+export function holdSecondsOf({ kind, holdSeconds = 0 }: HealthCheck, baseline: Baseline): number {
+  return kind === "path" || baseline.length > 0 ? holdSeconds : 0;
 }
 
 /** An interface includes its subinterfaces. */

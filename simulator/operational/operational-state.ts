@@ -1,4 +1,4 @@
-/** The operational state of one device. It follows the running configuration at once. */
+/** The operational state of one device. It follows the configuration that is in effect. */
 import type { DataTree } from "../../model/tree.ts";
 import { ietf } from "./models/ietf.ts";
 import { iosxe } from "./models/iosxe.ts";

@@ -1,5 +1,5 @@
 /** The steps after the decision, shared by a transaction and its recovery. Trouble with one device never holds up another. */
-import { condition } from "@temporalio/workflow";
+import { condition, patched } from "@temporalio/workflow";
 import type { Conclusion, Decided, Resolution } from "../../contract/activities/transaction.ts";
 import { transactionControl } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
@@ -21,6 +21,8 @@ import { isHistoryFull } from "../fleet/history-limit.ts";
 const ATTEMPTS_UNDER_LOCK = 3;
 /** Attempts stay frequent while a rollback timer runs. */
 const LONGEST_PAUSE_MS = 10_000;
+/** A compensation that takes longer no longer delays the next one, or the cancels. */
+const SLOW_COMPENSATION_MS = 5_000;
 
 interface Resolving {
   readonly state: TransactionState;
@@ -55,15 +57,25 @@ export async function carryOut(
   const runs = touched.flatMap(({ device }) => byId.get(device) ?? []);
   const isCompensated = ({ commitClass }: DeviceRun): boolean => decision === "abort" && commitClass !== "two-phase";
   const work: Promise<void>[] = [];
+  let guarded = runs.filter((run) => !isCompensated(run));
+  const resolveGuarded = (): void => {
+    for (const batch of batchesOf(guarded)) {
+      enterPhase(state, batch, decision === "confirm" ? "confirming" : "cancelling");
+      work.push(attemptBatch(state, batch).then((first) => followUp(resolving, batch, first)));
+    }
+    guarded = [];
+  };
   for (const batch of batchesOf(runs.filter(isCompensated).reverse())) {
     enterPhase(state, batch, "compensating");
-    const first = await attemptBatch(state, batch);
-    work.push(followUp(resolving, batch, first));
+    const attempt = attemptBatch(state, batch);
+    const isPrompt = runs.length === 1 || !patched("prompt-undo") || (await endsWithin(attempt, SLOW_COMPENSATION_MS));
+    if (isPrompt) work.push(followUp(resolving, batch, await attempt));
+    else {
+      work.push(attempt.then((first) => followUp(resolving, batch, first)));
+      resolveGuarded();
+    }
   }
-  for (const batch of batchesOf(runs.filter((run) => !isCompensated(run)))) {
-    enterPhase(state, batch, decision === "confirm" ? "confirming" : "cancelling");
-    work.push(attemptBatch(state, batch).then((first) => followUp(resolving, batch, first)));
-  }
+  resolveGuarded();
   const busy = new Set(runs);
   if (runs.length > 0)
     work.push(
@@ -78,6 +90,12 @@ export async function carryOut(
   noteOutcomes(state, conclusion.result.outcomes);
   enterStep(state, conclusion.result.kind);
   return conclusion;
+}
+
+function endsWithin(attempt: Promise<unknown>, ms: number): Promise<boolean> {
+  let hasEnded = false;
+  void attempt.then(() => (hasEnded = true));
+  return condition(() => hasEnded, ms);
 }
 
 function attemptBatch(state: TransactionState, batch: readonly DeviceRun[]): Promise<readonly Resolution[]> {

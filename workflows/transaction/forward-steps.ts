@@ -1,6 +1,6 @@
 /** The steps before the decision. A failure sets `state.abort`, after which every further step does nothing. */
-import { condition } from "@temporalio/workflow";
-import type { StepResult } from "../../contract/activities/transaction.ts";
+import { condition, patched } from "@temporalio/workflow";
+import type { BusyLimit, StepResult } from "../../contract/activities/transaction.ts";
 import type { DevicePhase } from "../../contract/messages.ts";
 import { longestTiming, timingRefusal } from "../../plan/documents/health-check.ts";
 import { backoffMs } from "../backoff.ts";
@@ -92,8 +92,12 @@ export async function writeAll(state: TransactionState, token: number): Promise<
     await runStep(pass, WRITE, group.slice(1));
   }
   // A later write may have cut off a device that was verified earlier.
-  if (writing.length > 1 && ofClass("two-phase").length < writing.length) await runStep(pass, VERIFY, writing);
+  const hasCommitted = ofClass("two-phase").length < writing.length;
+  if (writing.length > 1 && hasCommitted) await runStep(pass, VERIFY, writing);
   if (checked.length > 0 && !isAborting(state)) await awaitHealth(pass, checked);
+  // A check may have passed only because a device lost the change.
+  const isOutdated = checked.length > 0 || (hasCommitted && writing.length === 1);
+  if (isOutdated && !isAborting(state) && patched("verify-before-decision")) await runStep(pass, VERIFY, writing);
   return pass.deadline;
 }
 
@@ -105,7 +109,10 @@ function refuseLongChecks(state: TransactionState, runs: readonly DeviceRun[]): 
   if (reason !== undefined) state.abort ??= { kind: "aborted", reason };
 }
 
-/** Repeats all health checks until they pass in the same round: a device that passed may fail while another settles. */
+/**
+ * Repeats all health checks until they pass in the same round: a device that passed may fail while another settles.
+ * A device may show its earlier state for a while, so checks that passed before the write must pass for their hold time.
+ */
 async function awaitHealth(pass: Pass, runs: readonly DeviceRun[]): Promise<void> {
   const { state, deadline } = pass;
   const { delaySeconds, settleSeconds } = longestTiming(runs.flatMap(({ health }) => health ?? []));
@@ -113,15 +120,28 @@ async function awaitHealth(pass: Pass, runs: readonly DeviceRun[]): Promise<void
     condition(() => isAborting(state), Math.max(1, Math.min(ms, deadline - workflowNow())));
   enterStep(state, HEALTH.name);
   enterPhase(state, runs, HEALTH.during);
+  const writtenAt = workflowNow();
   if (delaySeconds > 0) await pause(delaySeconds * 1000);
   const start = workflowNow();
   const unreachable = new Map<DeviceRun, number>();
+  const settledAt = start + settleSeconds * 1000;
+  let passingSince: number | undefined = writtenAt;
   for (let round = 0; !isAborting(state); round += 1) {
-    const timed = { ...pass, elapsedMs: workflowNow() - start };
+    const readAt = workflowNow();
+    const timed = { ...pass, elapsedMs: readAt - start };
     const open = await Promise.all(batchesOf(runs).map((batch) => runAttempt(timed, HEALTH, batch, unreachable)));
-    if (open.flat().length === 0) return;
+    if (open.flat().length === 0) {
+      passingSince ??= readAt;
+      const holdMs = 1000 * Math.max(...runs.map(({ holdSeconds = 0 }) => holdSeconds));
+      // A failure starts the hold time again, but does not extend the settling time.
+      const heldAt = Math.max(writtenAt + holdMs, Math.min(passingSince + holdMs, settledAt));
+      if (holdMs === 0 || readAt >= heldAt) return;
+      await pause(Math.min(heldAt - workflowNow(), Math.max(2_000, holdMs / 5)));
+      continue;
+    }
+    passingSince = undefined;
     // About ten rounds however long the settling time is, and the last one at its end.
-    const left = start + settleSeconds * 1000 - workflowNow();
+    const left = settledAt - workflowNow();
     await pause(Math.min(backoffMs(round, Math.max(2_000, settleSeconds * 125)), Math.max(1_000, left)));
   }
 }
@@ -137,8 +157,10 @@ async function runBatch(pass: Pass, step: Step, batch: readonly DeviceRun[]): Pr
   const unreachable = new Map<DeviceRun, number>();
   enterPhase(state, batch, step.during);
   for (let open = batch, attempt = 0; open.length > 0 && !isAborting(state); attempt += 1) {
-    if (attempt > 0)
-      await condition(() => isAborting(state), Math.max(1, Math.min(backoffMs(attempt - 1), deadline - workflowNow())));
+    if (attempt > 0) {
+      const until = Math.min(deadline, ...open.flatMap(({ busyUntil }) => busyUntil ?? []));
+      await condition(() => isAborting(state), Math.max(1, Math.min(backoffMs(attempt - 1), until - workflowNow())));
+    }
     open = await runAttempt(pass, step, open, unreachable);
   }
 }
@@ -153,6 +175,10 @@ function runAttempt(
   const { state } = pass;
   return inWindow(state, asked, async () => {
     const results = await attemptBatch(pass, step, asked);
+    for (const [index, run] of asked.entries()) {
+      const result = results[index];
+      if (result?.kind === "done") run.holdSeconds = result.holdSeconds;
+    }
     enterPhase(
       state,
       asked.filter((_, index) => results[index]?.kind === "done"),
@@ -193,9 +219,10 @@ function needsRetry(
   unreachable: Map<DeviceRun, number>,
 ): boolean {
   if (result === undefined || result.kind === "done") return false;
-  const { kind, message } = result;
+  const { kind, message, limit } = result;
+  const isTooLong = limit !== undefined && isBusyTooLong(state, run, limit);
   if (kind === "unreachable") unreachable.set(run, (unreachable.get(run) ?? 0) + 1);
-  if (kind === "busy" || (kind === "unreachable" && unreachable.get(run) !== UNREACHABLE_ATTEMPTS)) {
+  if ((kind === "busy" && !isTooLong) || (kind === "unreachable" && unreachable.get(run) !== UNREACHABLE_ATTEMPTS)) {
     noteTrouble(state, run, message);
     return true;
   }
@@ -203,7 +230,18 @@ function needsRetry(
   if (state.abort === undefined || (kind === "stale" && state.abort.kind === "aborted"))
     state.abort = {
       kind: kind === "stale" || kind === "expired" ? kind : "aborted",
-      reason: `${run.name}: ${message}`,
+      reason: `${run.name}: ${message}${isTooLong ? ` (retried for ${String(limit.ms / 1000)}s)` : ""}`,
     };
   return false;
+}
+
+/** The limit runs from the first busy answer to which it applies. */
+function isBusyTooLong({ runs }: TransactionState, run: DeviceRun, { ms, applies }: BusyLimit): boolean {
+  if (applies === "always" || runs.some((other) => other !== run && holdsChange(other)))
+    run.busyUntil ??= workflowNow() + ms;
+  return workflowNow() >= (run.busyUntil ?? Infinity);
+}
+
+function holdsChange({ phase }: DeviceRun): boolean {
+  return phase === "prepared" || phase === "verifying";
 }

@@ -17,6 +17,10 @@ export interface DeviceRun extends Participant {
   failures: number;
   trouble: string | undefined;
   outcome: DeviceOutcome | undefined;
+  /** Epoch milliseconds. When it is no longer retried for being busy in the current phase. */
+  busyUntil?: number | undefined;
+  /** From the latest round of health checks that it passed. */
+  holdSeconds?: number | undefined;
 }
 
 export type TransactionStep =
@@ -89,7 +93,7 @@ export function enterStep(state: TransactionState, step: TransactionStep | Apply
 }
 
 export function enterPhase(state: TransactionState, runs: readonly DeviceRun[], phase: DevicePhase): void {
-  for (const run of runs) Object.assign(run, { phase, failures: 0, trouble: undefined });
+  for (const run of runs) Object.assign(run, { phase, failures: 0, trouble: undefined, busyUntil: undefined });
   show(state);
 }
 

@@ -3,7 +3,7 @@ import { cutText } from "../../../contract/cut-outcomes.ts";
 import { type HealthCheck, longestTiming } from "../../../plan/documents/health-check.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import type { DeviceState } from "../../../services/health/device-state.ts";
-import { type Baseline, checkFailures, readBaseline } from "../../../services/health/run-checks.ts";
+import { type Baseline, checkFailures, holdSecondsOf, readBaseline } from "../../../services/health/run-checks.ts";
 import { readFormat } from "../../documents.ts";
 import type { DeviceAttempt } from "../write/device-attempt.ts";
 import { StepError, failureKind } from "../write/step-error.ts";
@@ -25,6 +25,11 @@ interface Failure {
   readonly text: string;
 }
 
+interface Round {
+  readonly failures: readonly Failure[];
+  readonly holdSeconds: number;
+}
+
 export async function recordBaseline(attempt: DeviceAttempt): Promise<void> {
   const { section, planned } = attempt.approved;
   const baselines: Baseline[] = [];
@@ -37,22 +42,25 @@ export async function recordBaseline(attempt: DeviceAttempt): Promise<void> {
   await attempt.report({ baseline: await attempt.services.documents.put(JSON.stringify(document)) });
 }
 
-/** A failure is `busy`, which the workflow retries, while its check has settling time left. */
-export async function checkHealth(attempt: DeviceAttempt, elapsedMs: number): Promise<void> {
+/**
+ * Returns the seconds for which the checks must keep passing.
+ * A failure is `busy`, which the workflow retries, while its check has settling time left.
+ */
+export async function checkHealth(attempt: DeviceAttempt, elapsedMs: number): Promise<number> {
   const { checks = [] } = attempt.approved.section;
   const seconds = elapsedMs / 1000;
-  const failures = await readFailures(attempt, checks).catch((error: unknown) => {
+  const { failures, holdSeconds } = await readRound(attempt, checks).catch((error: unknown) => {
     const isFinal = failureKind(error) === "failed" || seconds >= longestTiming(checks).settleSeconds;
     throw new StepError(isFinal ? "failed" : "busy", `health check unreadable: ${attempt.describe(error)}`);
   });
-  if (failures.length === 0) return;
+  if (failures.length === 0) return holdSeconds;
   const final = failures.filter(({ check }) => seconds >= check.settleSeconds);
   throw final.length === 0
     ? new StepError("busy", `health check has not passed: ${failuresText(failures)}`)
     : new StepError("failed", `health check failed: ${failuresText(final)}`);
 }
 
-async function readFailures(attempt: DeviceAttempt, checks: readonly HealthCheck[]): Promise<readonly Failure[]> {
+async function readRound(attempt: DeviceAttempt, checks: readonly HealthCheck[]): Promise<Round> {
   const { baseline } = attempt.progress;
   if (baseline === undefined) throw new StepError("failed", "the state before the change was not recorded");
   const { baselines } = await readFormat<BaselineDocument>(
@@ -65,7 +73,8 @@ async function readFailures(attempt: DeviceAttempt, checks: readonly HealthCheck
     for (const [index, check] of checks.entries()) {
       for (const text of await checkFailures(check, state, baselines[index] ?? [])) failures.push({ check, text });
     }
-    return failures;
+    const holds = checks.map((check, index) => holdSecondsOf(check, baselines[index] ?? []));
+    return { failures, holdSeconds: Math.max(0, ...holds) };
   });
 }
 

@@ -12,6 +12,7 @@ export interface CheckFlags {
   readonly checks?: readonly string[];
   readonly checkDelay?: string;
   readonly settle?: string;
+  readonly checkHold?: string;
   readonly skipServiceChecks?: true;
 }
 
@@ -24,15 +25,24 @@ export const checkFlags = (): readonly Option[] => [
     duration,
   ),
   option("--settle <duration>", "time that these checks have to pass (default 60s)").argParser(duration),
+  option(
+    "--check-hold <duration>",
+    "time that a check which passed before the change must keep passing (default 10s)",
+  ).argParser(duration),
   option("--skip-service-checks", "leave out the health checks that services state"),
 ];
 
 export function checkOptions(flags: CheckFlags): CheckOptions {
-  const { check = [], checks: files = [], checkDelay: delay, settle } = flags;
-  const timing = { ...(delay === undefined ? {} : { delay }), ...(settle === undefined ? {} : { settle }) };
+  const { check = [], checks: files = [], checkDelay: delay, settle, checkHold: hold } = flags;
+  const timing = {
+    ...(delay === undefined ? {} : { delay }),
+    ...(settle === undefined ? {} : { settle }),
+    ...(hold === undefined ? {} : { hold }),
+  };
   const checks = [...check.flatMap((each) => each.split(",")).map(namedCheck), ...files.flatMap(fileChecks)];
   if (checks.length === 0 && (delay ?? settle) !== undefined)
     throw usageError("--settle and --check-delay need --check or --checks");
+  if (checks.length === 0 && hold !== undefined) throw usageError("--check-hold needs --check or --checks");
   return {
     ...(checks.length === 0 ? {} : { checks: checks.map((each) => ({ ...timing, ...each })) }),
     ...(flags.skipServiceChecks === true ? { serviceChecks: "skip" } : {}),

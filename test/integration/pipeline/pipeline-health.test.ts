@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.stop());
 
-const AT_ONCE = { delay: "0s", settle: "0s" } as const;
+const AT_ONCE = { delay: "0s", settle: "0s", hold: "0s" } as const;
 const BGP_STAYS_UP = { checks: [{ check: "bgp", ...AT_ONCE }] } as const;
 const DESCRIPTION = { path: `${PORT}/config/description`, value: "uplink" };
 const WRONG_AS = { path: `${BGP}/global/config/as`, value: 64999, when: "device.endsWith('1')" };
@@ -29,6 +29,7 @@ const tenure = (...args: readonly string[]): Promise<CliOutcome> => runInProcess
 async function routers(
   name: string,
   kinds: readonly DeviceKind[] = [TWO_PHASE, TWO_PHASE],
+  stateDelayMs = 0,
 ): Promise<readonly Simulator[]> {
   const network = new SimulatedNetwork();
   const devices = await Promise.all(
@@ -39,6 +40,7 @@ async function routers(
         modules: ROUTER_MODULES,
         initialConfigXml,
         network,
+        stateDelayMs,
       });
       const settings = { hostKey: undefined, ...kind.settings(device), name: device.name, modules: ROUTER_MODULES };
       expect(await site.add(settings)).toMatchObject({ kind: "completed" });
@@ -80,7 +82,7 @@ it("rolls a change that drops a BGP session back on every device, of every proto
   expect(put.err).toBe("");
   const plan = JSON.parse(put.out) as PlanSummary;
   expect((await tenure("plan", "show", plan.plan)).out).toContain(
-    "Health check: BGP sessions stay up (delay 1s, settle 0s)",
+    "Health check: BGP sessions stay up (delay 1s, settle 0s, hold 10s)",
   );
 
   const ended = await site.apply(plan);
@@ -103,7 +105,7 @@ it("rolls a change that drops a BGP session back on every device, of every proto
 it("checks and shows the status of a declared resource, which names its port by unit 0", async () => {
   const [device] = await routers("port", [TWO_PHASE]);
   const text = "{kind: Interface, name: uplink, targets: [port1], spec: {name: eth0.0, description: uplink}}";
-  const plan = await site.put(text, { checks: [{ check: "resources" }] });
+  const plan = await site.put(text, { checks: [{ check: "resources", hold: "0s" }] });
   expect((await site.section(plan, "port1")).checks).toMatchObject([{ id: "eth0.0", state: "up", service: "uplink" }]);
   expect((await site.apply(plan)).state).toBe("applied");
   device?.edit(portXml("<config><enabled>false</enabled></config>"));
@@ -112,6 +114,25 @@ it("checks and shows the status of a declared resource, which names its port by 
   expect((await tenure("state", "port1", "/interfaces/interface/state/oper-status")).out).toContain(
     'oper-status "DOWN"',
   );
+});
+
+it("case 193: undoes a change that drops a session only a moment after the write", async () => {
+  const direct = DEVICE_KINDS.find(({ commitClass }) => commitClass === "direct")!;
+  await routers("lag", [direct, direct], 1_500);
+  const set = await tenure(
+    "set",
+    "lag1",
+    WRONG_AS.path,
+    "64999",
+    "--check",
+    "bgp-peer=192.0.2.2",
+    "--settle",
+    "0s",
+    "--json",
+  );
+  const ended = await site.apply(JSON.parse(set.out) as PlanSummary);
+  expect(outcomes(ended)).toEqual(["compensated"]);
+  expect(ended.outcomes[0]?.message).toContain("BGP session 192.0.2.2 is active, expected up");
 });
 
 it("stops a rollout whose canary fails its check", async () => {
@@ -171,6 +192,7 @@ it("keeps the commit pending until a service's check settles, also in a later dr
     path: `${BGP}/neighbors/neighbor/state/session-state`,
     condition: "value == 'ESTABLISHED'",
     settle: "5m",
+    hold: "0s",
   };
   await site.submit(service("late", [DESCRIPTION], [check]), { mode: "record" });
   const request = { direction: "enforce", devices: ["late1"] } as const;

@@ -133,7 +133,9 @@ test("a failed health check rolls its device back and stops the next batch", asy
   const file = join(site.folder, "checks.json");
   await writeFile(
     file,
-    JSON.stringify({ checks: [{ check: "path", path: mtuPath("eth1"), condition: "value < 5000", settle: "0s" }] }),
+    JSON.stringify({
+      checks: [{ check: "path", path: mtuPath("eth1"), condition: "value < 5000", settle: "0s", hold: "0s" }],
+    }),
   );
   const plan = await planBy(`set h* ${mtuPath("eth1")} 5000 --batch-size 1 --checks ${file}`);
   h2.clearRpcs();

@@ -170,6 +170,57 @@ describe.concurrent("all-or-nothing", () => {
     expect(outcomesOf(result)).toEqual(["a compensated", "b compensated", "c compensated", "d rolled-back"]);
   });
 
+  test("case 171: a device that lost the change during the health checks aborts the transaction", async () => {
+    const rebooted = device("reboot-r1");
+    rebooted.health = { delaySeconds: 0, settleSeconds: 10 };
+    rebooted.next("health", (proceed) => {
+      rebooted.revert();
+      rebooted.next("verify", () => ({ kind: "failed", message: "the change is gone" }));
+      return proceed();
+    });
+    const result = await (await approved({ name: "reboot", devices: ["r1", "r2"] })).result();
+    expect(outcomesOf(result)).toEqual(["r1 rolled-back", "r2 rolled-back"]);
+    expect(result.revision).toBeUndefined();
+  });
+
+  test("case 193: a check that passes on the earlier state is repeated during its hold time", async () => {
+    const slow = device("hold-r1");
+    slow.health = { delaySeconds: 0, settleSeconds: 0 };
+    slow.next("health", () => ({ kind: "done", holdSeconds: 30 }));
+    slow.next("health", () => ({ kind: "failed", message: "the session is active" }));
+    const result = await (await approved({ name: "hold", devices: ["r1"] })).result();
+    expect(outcomesOf(result)).toEqual(["r1 rolled-back"]);
+  });
+
+  test("case 172: a silent device delays neither the next compensation nor the cancels", async () => {
+    for (const name of ["b", "c", "d"]) device(`mum-${name}`).commitClass = "direct";
+    device("mum-d").next("prepare", () => ({ kind: "failed", message: "rejected" }));
+    const { opened, open } = gate();
+    device("mum-c").next("cancel", (proceed) => opened.then(proceed));
+    const handle = await approved({ name: "mum", devices: ["a", "b", "c", "d"] });
+    await until("a and b are undone", () => ["cancel a", "cancel b"].every((line) => written("mum").includes(line)));
+    open();
+    expect(outcomesOf(await handle.result())).toEqual([
+      "a rolled-back",
+      "b compensated",
+      "c compensated",
+      "d not-applied",
+    ]);
+  });
+
+  test.each([
+    ["held", ["r1", "r2"], "while-held", "aborted"],
+    ["alone", ["r2"], "while-held", "applied"],
+    ["doomed", ["r2"], "always", "aborted"],
+  ] as const)("a busy device is retried for a bounded time: %s", async (name, devices, applies, state) => {
+    const busy = device(`${name}-r2`);
+    busy.commitClass = "direct";
+    for (let count = 0; count < 2; count += 1)
+      busy.next("prepare", () => ({ kind: "busy", message: "try later", limit: { ms: 1, applies } }));
+    expect(await (await approved({ name, devices })).result()).toMatchObject({ state });
+    if (state === "aborted") expect(environment.world.plan(name).reason).toContain(`${name}-r2: try later`);
+  });
+
   test("a confirm whose reply is lost is sent again", async () => {
     device("again-r1").next("confirm", (proceed) => {
       proceed();

@@ -14,7 +14,7 @@ import type { CheckSpec } from "../../../../services/health/check-spec.ts";
 import { instanceChecks } from "../../../../services/health/compile-checks.ts";
 import { DeviceState, devicePath } from "../../../../services/health/device-state.ts";
 import { planChecks } from "../../../../services/health/plan-checks.ts";
-import { checkFailures, readBaseline } from "../../../../services/health/run-checks.ts";
+import { checkFailures, holdSecondsOf, readBaseline } from "../../../../services/health/run-checks.ts";
 import { BGP, ROUTER_MODULES } from "../../../support/health/routers.ts";
 import { jsonTree } from "../../../support/json-tree.ts";
 import { valueOf } from "../../../support/results.ts";
@@ -52,6 +52,18 @@ describe("status checks", () => {
     const isDown = { kind: "status", of: "Interface", id: "a", state: "down" } as const;
     expect(await failures(isDown, {}, { a: {} })).toEqual(["interface a is unknown, expected down"]);
     expect(await failures(isDown, {}, { a: down })).toEqual([]);
+  });
+
+  it.each([
+    [{ check: "interface", name: "a" }, up, 10],
+    [{ check: "interface", name: "a" }, down, 0],
+    [{ check: "interface", name: "a", state: "down", hold: "1m" }, down, 60],
+    [{ check: "interfaces", delay: "0s" }, up, 10],
+    [{ check: "path", path: STATE, condition: "true" }, up, 10],
+  ] as const)("case 193: %j holds if it passed before the write (%j)", async (spec, before, seconds) => {
+    const config = jsonTree(schema, ports({}));
+    const [check] = valueOf(planChecks([spec], { ...model, before: config, after: config }));
+    expect(holdSecondsOf(check!, await readBaseline(check!, device(ports({ a: before })), config))).toBe(seconds);
   });
 
   it("take unit 0 for its port", async () => {
