@@ -52,6 +52,12 @@ export function filterDevices<D extends SelectableDevice>(selector: string, devi
   return terms.kind === "ok" ? devices.filter((device) => terms.value.every((term) => matches(term, device))) : [];
 }
 
+export function selects(nameOrSelector: string, device: SelectableDevice): boolean {
+  return isSelector(nameOrSelector)
+    ? filterDevices(nameOrSelector, [device]).length > 0
+    : nameOrSelector === device.name;
+}
+
 /** The matching devices of the whole inventory, in order. Errors: no match, or a label that no device has. */
 export function selectDevices<D extends SelectableDevice>(
   selector: string,

@@ -50,7 +50,10 @@ export function createPlanActivities(
       const present = await context.store.plan(request.plan);
       if (present !== undefined) return storedPlan(present.plan, { unreachable: request.unreachable.length });
       const named = await Promise.all(
-        request.sections.map(async (each) => ({ ...each, name: (await context.device(each.device)).name })),
+        request.sections.map(async (each) => {
+          const { name, labels } = await context.device(each.device);
+          return { ...each, name, labels };
+        }),
       );
       const unread = await Promise.all(
         request.unreachable.map(async ({ device }) => (await context.device(device)).name),
@@ -63,7 +66,11 @@ export function createPlanActivities(
       const effects = await effectsOf(context, request);
       const approval = requirementOf(context.approvalPolicy, {
         direction: request.direction,
-        devices: risks.map(({ name, impact }) => ({ name, impact: IMPACT_CLASSES.filter((each) => each in impact) })),
+        devices: risks.map(({ name, impact }, index) => ({
+          name,
+          labels: named[index]?.labels,
+          impact: IMPACT_CLASSES.filter((each) => each in impact),
+        })),
       });
       const header = planHeader({
         direction: request.direction,

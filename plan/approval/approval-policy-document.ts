@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { readPolicy } from "../../codec/yaml/read-policy.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { isSelector, parseSelector } from "../../model/device-selector.ts";
 import { type PolicyDiagnosticCode, type PositionOf, fieldProblem, readFields } from "../../model/document-fields.ts";
 import { type ApprovalPolicy, type ApprovalRule, groupsOf, strictest } from "./approval-policy.ts";
 import { stillNeeded } from "./approvals.ts";
@@ -16,6 +17,17 @@ const people = z
   .array(z.string().min(1))
   .min(1)
   .refine((each) => new Set(each).size === each.length, "a name is listed twice");
+const nameOrSelector = z
+  .string()
+  .min(1)
+  .superRefine((text, context) => {
+    // A rule for a name that no device can have would never apply.
+    if (!isSelector(text) && !/[\s,]/u.test(text)) return;
+    const terms = parseSelector(text);
+    if (terms.kind === "ok") return;
+    for (const { message, expected = "" } of terms.diagnostics)
+      context.addIssue(`${message}; expected one name, or ${expected}`);
+  });
 
 const policySchema = z
   .strictObject({
@@ -44,11 +56,11 @@ const policySchema = z
                 "Changes of desired state (change), drift plans that write to devices (enforce) or to desired state (accept), goal files of hosts (export).",
               ),
             devices: z
-              .array(z.string().min(1))
+              .array(nameOrSelector)
               .min(1)
               .optional()
               .describe(
-                "Plans for any of these devices; * is a wildcard. With impact, only operations on these devices count.",
+                "Plans for any of these devices, by name or selector. With impact, only operations on these devices count.",
               ),
             approvals: count.optional().describe("Number of approvals required."),
             groups: z.record(name, count).optional().describe("Number of approvals required from each group."),

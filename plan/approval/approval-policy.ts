@@ -2,6 +2,7 @@
  * Who has to approve a plan, and how many. An approval policy asks for more eyes where more can break: by what the operations may do to the
  * network, by the direction of the plan, by its devices. What it asks of a plan stands in the plan's header, so the digest covers it.
  */
+import { type SelectableDevice, selects } from "../../model/device-selector.ts";
 import type { ImpactClass } from "../operation.ts";
 import type { ApprovalRequirement, PlanDirection } from "../documents/plan-document.ts";
 
@@ -21,7 +22,7 @@ export interface ApprovalRule extends ApprovalNeeds {
   /** An operation of one of these classes. */
   readonly impact?: readonly ImpactClass[];
   readonly direction?: readonly PlanDirection[];
-  /** Names of devices; `*` stands for any characters. */
+  /** Names or selectors. */
   readonly devices?: readonly string[];
   readonly author?: "may-not-approve";
 }
@@ -35,7 +36,7 @@ export interface ApprovalNeeds {
 /** What a policy looks at. */
 export interface PlanInQuestion {
   readonly direction: PlanDirection;
-  readonly devices: readonly { readonly name: string; readonly impact: readonly ImpactClass[] }[];
+  readonly devices: readonly (SelectableDevice & { readonly impact: readonly ImpactClass[] })[];
 }
 
 /** The policy where none is configured: one person approves everything. */
@@ -79,12 +80,7 @@ function applies({ direction, devices, impact }: ApprovalRule, plan: PlanInQuest
   if (devices === undefined && impact === undefined) return true;
   return plan.devices.some(
     (device) =>
-      (devices?.some((pattern) => matches(pattern, device.name)) ?? true) &&
+      (devices?.some((each) => selects(each, device)) ?? true) &&
       (impact?.some((each) => device.impact.includes(each)) ?? true),
   );
-}
-
-function matches(pattern: string, name: string): boolean {
-  const parts = pattern.split("*").map((part) => part.replace(/[^\w-]/gu, "\\$&"));
-  return new RegExp(`^${parts.join(".*")}$`, "u").test(name);
 }

@@ -1,10 +1,12 @@
 /** Which checks apply to one device: those of the request, and those of the services that the plan changes. */
-import { type SelectableDevice, filterDevices, isSelector } from "../../model/device-selector.ts";
+import { type SelectableDevice, selects } from "../../model/device-selector.ts";
 import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import { type StatusSubject, peerSubject } from "../../resources/status.ts";
 import type { DeviceId, ServiceState } from "../desired-state.ts";
 import type { CheckSpec } from "./check-spec.ts";
 import type { AssignedCheck } from "./plan-checks.ts";
+
+export { selects };
 
 export interface CheckOptions {
   readonly checks?: readonly CheckSpec[] | undefined;
@@ -35,12 +37,6 @@ export function assignChecks(
     ),
   );
   return [...requested, ...stated];
-}
-
-export function selects(nameOrSelector: string, device: SelectableDevice): boolean {
-  return isSelector(nameOrSelector)
-    ? filterDevices(nameOrSelector, [device]).length > 0
-    : nameOrSelector === device.name;
 }
 
 export interface MonitoredResource extends StatusSubject {
