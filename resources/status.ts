@@ -19,12 +19,26 @@ export interface ResourceStatus extends StatusSubject {
   readonly state: string;
 }
 
+/** The prefixes of one address family that a BGP session's import policy accepted. */
+export interface PrefixCount extends StatusSubject {
+  readonly family: string;
+  readonly accepted: number;
+}
+
+export interface PrefixReader {
+  /** Nodes to read, without list keys. Empty if the device's modules have no counts. */
+  readonly paths: (schema: Schema) => readonly string[];
+  readonly list: (state: DataTree) => readonly PrefixCount[];
+}
+
 export interface StatusReader {
   /** Leafs to read, without list keys. Empty if the device has no state model. May be outside the managed modules. */
   readonly paths: (schema: Schema) => readonly string[];
   readonly list: (state: DataTree) => readonly ResourceStatus[];
   /** The interfaces or peers that are configured and not shut down. */
   readonly enabled: (config: DataTree) => readonly StatusSubject[];
+  /** Only for BGP sessions. */
+  readonly prefixes?: PrefixReader;
   /** For a model in which the default VRF may have any name. */
   readonly defaultVrf?: Pick<StatusReader, "paths"> & { readonly name: (state: DataTree) => string | undefined };
 }
@@ -36,6 +50,16 @@ export function statusReaderOf(family: ModelFamily, kind: StatusKind): StatusRea
 export function peerSubject(address: string, vrf: string | undefined): StatusSubject {
   const name = ipv6Address(address.toLowerCase());
   return vrf === undefined || vrf.toLowerCase() === "default" ? { name } : { name, vrf };
+}
+
+/** Empty if the device did not report the count. */
+export function reportedCount(
+  session: StatusSubject,
+  family: string,
+  reported: string | number | undefined,
+): PrefixCount[] {
+  const accepted = Number(reported);
+  return accepted >= 0 ? [{ ...session, family: family.replace(/^.*:/u, ""), accepted }] : [];
 }
 
 export function reportedStatus(subject: StatusSubject, reported: string | undefined): ResourceStatus {

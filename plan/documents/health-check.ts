@@ -20,6 +20,15 @@ export interface StatusCheck {
   readonly state: "up" | "down";
 }
 
+/** Sessions that are established before the change keep a share of their accepted prefixes. */
+export interface PrefixCheck {
+  readonly kind: "prefixes";
+  readonly percent: number;
+  /** One session, spelled as in StatusCheck. Absent: all but those in `except`. */
+  readonly id?: string;
+  readonly except: readonly string[];
+}
+
 export interface PathCheck {
   readonly kind: "path";
   readonly path: string;
@@ -27,7 +36,7 @@ export interface PathCheck {
   readonly condition: string;
 }
 
-export type CheckSubject = StayUpCheck | StatusCheck | PathCheck;
+export type CheckSubject = StayUpCheck | StatusCheck | PrefixCheck | PathCheck;
 
 export interface CheckTiming {
   /** From the last write to the first read. */
@@ -58,10 +67,12 @@ export function timingRefusal(timings: readonly CheckTiming[], decisionMs: numbe
   return `the health checks may take ${String(needed)}s, but the decision is due after ${String(available)}s; shorten their delay, settling or hold time, or raise transaction.confirmWindow`;
 }
 
-function checkShape(members: Readonly<Record<string, Shape>>): Shape {
+type Members = Readonly<Record<string, Shape>>;
+
+function checkShape(members: Members, optional: Members = {}): Shape {
   return objectOf(
     { kind: text, ...members, delaySeconds: count, settleSeconds: count },
-    { holdSeconds: count, service: text },
+    { ...optional, holdSeconds: count, service: text },
   );
 }
 
@@ -70,6 +81,7 @@ export const healthChecksShape: Shape = described(
     unionOf("kind", {
       "stay-up": checkShape({ of: oneOf(MONITORED_KINDS), except: arrayOf(text) }),
       status: checkShape({ of: oneOf(MONITORED_KINDS), id: text, state: oneOf(["up", "down"]) }),
+      prefixes: checkShape({ percent: count, except: arrayOf(text) }, { id: text }),
       path: checkShape({ path: text, condition: text }),
     }),
   ),

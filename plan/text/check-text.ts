@@ -13,10 +13,18 @@ export function checkText(check: HealthCheck): string {
   return `Health check: ${subjectText(check)} (${terms.join(", ")})`;
 }
 
+function exceptText(ids: readonly string[]): string {
+  return ids.length === 0 ? "" : `, except ${ids.join(", ")}`;
+}
+
 function subjectText(check: CheckSubject): string {
   switch (check.kind) {
     case "stay-up":
-      return `${KIND_NOUNS[check.of]}s stay up${check.except.length === 0 ? "" : `, except ${check.except.join(", ")}`}`;
+      return `${KIND_NOUNS[check.of]}s stay up${exceptText(check.except)}`;
+    case "prefixes":
+      return check.id === undefined
+        ? `BGP sessions keep ${String(check.percent)}% of their accepted prefixes${exceptText(check.except)}`
+        : `BGP session ${check.id} keeps ${String(check.percent)}% of its accepted prefixes`;
     case "status":
       return `${KIND_NOUNS[check.of]} ${check.id} is ${check.state}`;
     case "path":

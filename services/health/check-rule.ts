@@ -7,13 +7,17 @@ const template = z.string().min(1).optional();
 export const checkRuleShape = {
   check: z.enum(CHECK_NAMES),
   name: template.describe("interface: its name."),
-  address: template.describe("bgp-peer: its address."),
-  vrf: template.describe("bgp-peer: its VRF."),
+  address: template.describe("bgp-peer, bgp-prefixes: its address."),
+  vrf: template.describe("bgp-peer, bgp-prefixes: its VRF."),
+  percent: z
+    .union([z.number(), z.string()])
+    .optional()
+    .describe("bgp-prefixes: share of its accepted prefixes that a session must keep."),
   state: template.describe("interface, bgp-peer: up (default) or down."),
   except: z
     .union([z.string(), z.array(z.string())])
     .optional()
-    .describe("interfaces, bgp: those that may go down."),
+    .describe("interfaces, bgp, bgp-prefixes: those that may go down."),
   path: template.describe("path: operational data; `${..}` in quoted key values only."),
   condition: template.describe("path: CEL over `value` and `before`; `${..}` is inserted as a literal."),
   delay: template.describe("Wait before the first read."),

@@ -18,6 +18,9 @@ const text = (max: number): z.ZodString =>
     .max(max)
     .regex(/^[^\p{Cs}\p{Noncharacter_Code_Point}]*$/u, "expected valid Unicode");
 const name = text(255);
+const address = z.union([z.ipv4(), z.ipv6()], "expected an IPv4 or IPv6 address");
+const except = z.array(name).max(100).exactOptional();
+const PERCENT = "expected a whole number from 1 to 100";
 const state = z.enum(["up", "down"]).exactOptional().describe("Default: up.");
 
 const condition = text(1000).superRefine((expression, context) => {
@@ -40,21 +43,36 @@ const common = {
     .describe("Names or selectors. Default: all devices of the plan."),
 };
 
-export const CHECK_NAMES = ["interfaces", "bgp", "resources", "interface", "bgp-peer", "path"] as const;
+export const CHECK_NAMES = ["interfaces", "bgp", "resources", "interface", "bgp-peer", "bgp-prefixes", "path"] as const;
 
 export const checkSpecSchema = z.discriminatedUnion(
   "check",
   [
-    z.strictObject({ check: z.enum(["interfaces", "bgp"]), except: z.array(name).max(100).exactOptional(), ...common }),
+    z.strictObject({ check: z.enum(["interfaces", "bgp"]), except, ...common }),
     z.strictObject({ check: z.literal("resources"), ...common }),
     z.strictObject({ check: z.literal("interface"), name, state, ...common }),
     z.strictObject({
       check: z.literal("bgp-peer"),
-      address: z.union([z.ipv4(), z.ipv6()], "expected an IPv4 or IPv6 address"),
+      address,
       vrf: name.exactOptional(),
       state,
       ...common,
     }),
+    z
+      .strictObject({
+        check: z.literal("bgp-prefixes"),
+        percent: z
+          .int(PERCENT)
+          .min(1, PERCENT)
+          .max(100, PERCENT)
+          .describe("Share of its accepted prefixes that a session must keep."),
+        address: address.exactOptional().describe("Default: every session that is established before the change."),
+        vrf: name.exactOptional(),
+        except,
+        ...common,
+      })
+      .refine((spec) => spec.vrf === undefined || spec.address !== undefined, "vrf needs an address")
+      .refine((spec) => spec.except === undefined || spec.address === undefined, "give either address or except"),
     z.strictObject({ check: z.literal("path"), path: text(1000), condition, ...common }),
   ],
   `expected check: ${CHECK_NAMES.join(" | ")}`,

@@ -86,6 +86,20 @@ export class DeviceState {
     return this.#defaultVrf;
   }
 
+  /** Accepted prefixes by `subjectId` and address family. A session whose counts are unknown is absent. */
+  async prefixCounts(): Promise<ReadonlyMap<string, ReadonlyMap<string, number>>> {
+    const counts = new Map<string, Map<string, number>>();
+    const reader = statusReader(this.model, "BGPPeer")?.prefixes;
+    if (reader === undefined) return counts;
+    for (const path of reader.paths(this.model.schema)) {
+      for (const { family, accepted, ...session } of reader.list(await this.#read(this.#pattern(path)))) {
+        const id = subjectId(session);
+        counts.set(id, (counts.get(id) ?? new Map<string, number>()).set(family, accepted));
+      }
+    }
+    return counts;
+  }
+
   async values(text: string): Promise<PathValues> {
     const pattern = this.#pattern(text);
     const { roots, unmanaged = [] } = await this.#read(pattern);

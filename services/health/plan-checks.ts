@@ -2,7 +2,7 @@
 import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
-import type { CheckSubject, HealthCheck, MonitoredKind } from "../../plan/documents/health-check.ts";
+import type { CheckSubject, HealthCheck } from "../../plan/documents/health-check.ts";
 import { KIND_NOUNS } from "../../plan/text/check-text.ts";
 import { type StatusReader, peerSubject } from "../../resources/status.ts";
 import { checkProblem } from "./check-problem.ts";
@@ -47,13 +47,21 @@ function subjectOf(spec: AssignedCheck, change: PlannedChange): Result<CheckSubj
     }));
   const of = spec.check === "interface" || spec.check === "interfaces" ? "Interface" : "BGPPeer";
   const reader = statusReader(change, of);
-  if (reader === undefined) return unsupported(of);
+  if (reader === undefined) return unsupported(`${KIND_NOUNS[of]}s`);
   if (spec.check === "interface" || spec.check === "bgp-peer") {
     const id = spec.check === "interface" ? spec.name : subjectId(peerSubject(spec.address, spec.vrf));
     return ok({ kind: "status", of, id, state: spec.state ?? "up" });
   }
-  const except = (spec.except ?? []).map((each) => (of === "BGPPeer" ? sessionPattern(each) : each));
-  return ok({ kind: "stay-up", of, except: [...new Set([...except, ...takenDown(reader, change)])].sort() });
+  const stated = (spec.except ?? []).map((each) => (of === "BGPPeer" ? sessionPattern(each) : each));
+  const except = [...new Set([...stated, ...takenDown(reader, change)])].sort();
+  if (spec.check !== "bgp-prefixes") return ok({ kind: "stay-up", of, except });
+  if ((reader.prefixes?.paths(change.schema) ?? []).length === 0) return unsupported("accepted prefixes");
+  const { percent, address, vrf } = spec;
+  return ok(
+    address === undefined
+      ? { kind: "prefixes", percent, except }
+      : { kind: "prefixes", percent, id: subjectId(peerSubject(address, vrf)), except: [] },
+  );
 }
 
 /** Spells an address as session ids do. The VRF follows ` vrf `, or `@` as in `--check`. */
@@ -72,8 +80,8 @@ function takenDown(reader: StatusReader, { before, after }: PlannedChange): read
     .filter((id) => !remaining.has(id));
 }
 
-function unsupported(kind: MonitoredKind): Result<never> {
-  const message = `cannot check ${KIND_NOUNS[kind]}s: the device has no supported state model for them`;
+function unsupported(subjects: string): Result<never> {
+  const message = `cannot check ${subjects}: the device has no supported state model for them`;
   const remedy = "use a path check, or limit the check with `devices` in a check file";
   return failure([{ ...checkProblem("check-unsupported", message), remedy }]);
 }

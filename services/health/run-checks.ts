@@ -12,6 +12,7 @@ import { KIND_NOUNS } from "../../plan/text/check-text.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import { decodeValue, encodeValue, readCondition, shownValue, usesBefore } from "./condition.ts";
 import { type DeviceState, statusReader } from "./device-state.ts";
+import { establishedSession, prefixBaseline, prefixFailures } from "./prefix-check.ts";
 
 /** What one check needs of the time before the change: ids with their states, or paths with encoded values. */
 export type Baseline = readonly (readonly [string, string])[];
@@ -28,6 +29,15 @@ export async function readBaseline(check: CheckSubject, state: DeviceState, runn
   }
   if (check.kind === "status")
     return (await statusFailures(check, state)).length === 0 ? [[check.id, check.state]] : [];
+  if (check.kind === "stay-up") return upBefore(check, state, running);
+  const sessions =
+    check.id === undefined
+      ? (await upBefore({ kind: "stay-up", of: "BGPPeer", except: check.except }, state, running)).map(([id]) => id)
+      : [await establishedSession(check.id, state)];
+  return prefixBaseline(sessions, state);
+}
+
+async function upBefore(check: StayUpCheck, state: DeviceState, running: DataTree): Promise<Baseline> {
   const statuses = [...(await state.statuses(check.of))];
   // Access control hides data without an error, and an empty baseline would pass any change.
   const configured = statusReader(state.model, check.of)?.enabled(running) ?? [];
@@ -58,6 +68,8 @@ export function checkFailures(check: CheckSubject, state: DeviceState, baseline:
       return stayUpFailures(check, state, baseline);
     case "status":
       return statusFailures(check, state);
+    case "prefixes":
+      return prefixFailures(check, state, baseline);
     case "path":
       return pathFailures(check, state, new Map(baseline));
   }

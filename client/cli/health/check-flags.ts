@@ -16,7 +16,8 @@ export interface CheckFlags {
   readonly skipServiceChecks?: true;
 }
 
-const FORMS = "interfaces, bgp, resources, interface=NAME or bgp-peer=ADDRESS[@VRF]";
+const FORMS =
+  "interfaces, bgp, resources, interface=NAME, bgp-peer=ADDRESS[@VRF] or bgp-prefixes=PERCENT[@ADDRESS[@VRF]]";
 
 export const checkFlags = (): readonly Option[] => [
   repeated("--check <check>", `roll back unless this is up afterwards: ${FORMS}; may be repeated`),
@@ -51,11 +52,18 @@ export function checkOptions(flags: CheckFlags): CheckOptions {
 
 function namedCheck(text: string): CheckSpec {
   const [, check, name] = /^([^=]*)(?:=(.*))?$/su.exec(text.trim()) ?? [];
-  const [, address, vrf] = /^([^@]*)(?:@(.*))?$/su.exec(name ?? "") ?? [];
-  const fields = Object.entries(check === "bgp-peer" ? { check, address, vrf } : { check, name });
+  const fields = Object.entries({ check, ...argumentFields(check, name) });
   const parsed = checkSpecSchema.safeParse(Object.fromEntries(fields.filter(([, value]) => value !== undefined)));
   if (parsed.success) return parsed.data;
   throw usageError(`invalid --check ${JSON.stringify(text)}; expected ${FORMS}`);
+}
+
+function argumentFields(check: string | undefined, text: string | undefined): Readonly<Record<string, unknown>> {
+  if (check !== "bgp-peer" && check !== "bgp-prefixes") return { name: text };
+  const [, first = "", rest] = /^([^@]*)(?:@(.*))?$/su.exec(text ?? "") ?? [];
+  if (check === "bgp-peer") return { address: first, vrf: rest };
+  const percent = /^\d+%?$/u.test(first) ? Number.parseInt(first, 10) : first;
+  return { percent, ...(rest === undefined ? {} : argumentFields("bgp-peer", rest)) };
 }
 
 function fileChecks(path: string): readonly CheckSpec[] {

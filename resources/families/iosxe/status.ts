@@ -6,11 +6,13 @@ import {
   type StatusReader,
   type StatusSubject,
   peerSubject,
+  reportedCount,
   reportedStatus,
 } from "../../status.ts";
 
 const INTERFACE = "Cisco-IOS-XE-interfaces-oper:interfaces/interface";
 const NEIGHBOR = "Cisco-IOS-XE-bgp-oper:bgp-state-data/neighbors/neighbor";
+const PREFIXES = "prefix-activity/received/current-prefixes";
 const OPER_STATUS: Readonly<Record<string, string>> = { ready: "up", "no-pass": "down", test: "testing" };
 
 export const interfaceStatus: StatusReader = {
@@ -39,12 +41,19 @@ export const peerStatus: StatusReader = {
   list(state) {
     const sessions = new Map<string, ResourceStatus>();
     for (const entry of select(state, NEIGHBOR)) {
-      const subject = peerSubject(keyText(entry, "neighbor-id"), keyText(entry, "vrf-name"));
+      const subject = sessionOf(entry);
       const key = JSON.stringify(subject);
       if (sessions.get(key)?.up !== true)
         sessions.set(key, reportedStatus(subject, leafText(entry, "session-state")?.replace("fsm-", "")));
     }
     return [...sessions.values()];
+  },
+  prefixes: {
+    paths: (schema) => existingPaths(schema, [`${NEIGHBOR}/${PREFIXES}`]),
+    list: (state) =>
+      select(state, NEIGHBOR).flatMap((entry) =>
+        reportedCount(sessionOf(entry), keyText(entry, "afi-safi"), leafText(entry, PREFIXES)),
+      ),
   },
   enabled: (config) =>
     select(config, "native/router/bgp").flatMap((bgp) => [
@@ -54,6 +63,10 @@ export const peerStatus: StatusReader = {
       ),
     ]),
 };
+
+function sessionOf(entry: DataNode): StatusSubject {
+  return peerSubject(keyText(entry, "neighbor-id"), keyText(entry, "vrf-name"));
+}
 
 /** Older releases keep peer groups in the list of neighbors. */
 function enabledPeers(parents: readonly DataNode[], vrf: string | undefined): StatusSubject[] {

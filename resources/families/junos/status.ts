@@ -17,11 +17,8 @@ export const interfaceStatus: StatusReader = {
 
 export const peerStatus: StatusReader = {
   paths: openconfig.peerStatus.paths,
-  /** Older releases call the default instance `master`. */
-  list: (state) =>
-    openconfig.peerStatus
-      .list(state)
-      .map(({ vrf, ...status }) => (vrf === undefined || vrf === "master" ? status : { ...status, vrf })),
+  list: (state) => openconfig.peerStatus.list(state).map(withoutMaster),
+  prefixes: { paths: openconfig.prefixes.paths, list: (state) => openconfig.prefixes.list(state).map(withoutMaster) },
   enabled: (config) =>
     select(config, "configuration").flatMap((root) => [
       ...enabledPeers(root, undefined),
@@ -30,6 +27,11 @@ export const peerStatus: StatusReader = {
       ),
     ]),
 };
+
+/** Older releases call the default instance `master`. */
+function withoutMaster<T extends StatusSubject>({ vrf, ...rest }: T): Omit<T, "vrf"> & Pick<StatusSubject, "vrf"> {
+  return vrf === undefined || vrf === "master" ? rest : { ...rest, vrf };
+}
 
 function enabledPeers(instance: DataNode, vrf: string | undefined): StatusSubject[] {
   return enabledAt(instance, "protocols/bgp")

@@ -1,6 +1,13 @@
 import type { DataNode, DataTree } from "../../../model/tree.ts";
-import { existingPaths, keyText, leafText, select } from "../../mapping/local-names.ts";
-import { type StatusReader, type StatusSubject, peerSubject, reportedStatus } from "../../status.ts";
+import { childNamed, existingPaths, keyText, leafText, select } from "../../mapping/local-names.ts";
+import {
+  type PrefixReader,
+  type StatusReader,
+  type StatusSubject,
+  peerSubject,
+  reportedCount,
+  reportedStatus,
+} from "../../status.ts";
 
 const INTERFACE = "openconfig-interfaces:interfaces/interface";
 const SUBINTERFACE = "subinterfaces/subinterface";
@@ -19,7 +26,29 @@ export const interfaceStatus: StatusReader = {
   enabled: (config) => enabledOf(select(config, INTERFACE).filter(isEnabled).flatMap(withSubinterfaces)),
 };
 
+export const prefixes: PrefixReader = {
+  paths: (schema) => existingPaths(schema, [`${INSTANCE}/${PROTOCOL}/${NEIGHBOR}/afi-safis/afi-safi/state/prefixes`]),
+  list: (state) =>
+    peers(state).flatMap(([session, peer]) =>
+      select(peer, "afi-safis/afi-safi").flatMap((entry) =>
+        select(entry, "state/prefixes").flatMap((counts) => {
+          const family = keyText(entry, "afi-safi-name");
+          // `accepted` is an augmentation of Junos.
+          const accepted = leafText(counts, "accepted");
+          // Before `received-pre-policy` was added, `received` could include the prefixes that a policy rejects.
+          const isAfterPolicy =
+            accepted !== undefined || childNamed(state.schema, counts.schema, "received-pre-policy") !== undefined;
+          return [
+            ...reportedCount(session, family, accepted ?? leafText(counts, "received")),
+            ...(isAfterPolicy ? [] : reportedCount(session, `${family}, installed`, leafText(counts, "installed"))),
+          ];
+        }),
+      ),
+    ),
+};
+
 export const peerStatus: StatusReader = {
+  prefixes,
   paths: (schema) => existingPaths(schema, [`${INSTANCE}/${PROTOCOL}/${NEIGHBOR}/state/session-state`]),
   list: (state) =>
     peers(state).map(([subject, node]) => reportedStatus(subject, leafText(node, "state/session-state"))),

@@ -1,9 +1,18 @@
 import type { DataNode } from "../../../model/tree.ts";
 import { existingPaths, keyText, leafText, select } from "../../mapping/local-names.ts";
-import { type StatusReader, type StatusSubject, peerSubject, reportedStatus } from "../../status.ts";
+import {
+  type PrefixCount,
+  type StatusReader,
+  type StatusSubject,
+  peerSubject,
+  reportedCount,
+  reportedStatus,
+} from "../../status.ts";
 
 const INTERFACE = "srl_nokia-interfaces:interface";
 const INSTANCE = "srl_nokia-network-instance:network-instance";
+/** Older releases have a container for each address family instead of the list. */
+const FAMILIES = ["afi-safi", "ipv4-unicast", "ipv6-unicast", "evpn"];
 
 export const interfaceStatus: StatusReader = {
   paths: (schema) => existingPaths(schema, [`${INTERFACE}/oper-state`, `${INTERFACE}/subinterface/oper-state`]),
@@ -27,6 +36,17 @@ export const peerStatus: StatusReader = {
         reportedStatus(subjectOf(peer, instance), leafText(peer, "session-state")),
       ),
     ),
+  prefixes: {
+    paths: (schema) =>
+      existingPaths(
+        schema,
+        FAMILIES.map((family) => `${INSTANCE}/protocols/bgp/neighbor/${family}`),
+      ),
+    list: (state) =>
+      select(state, INSTANCE).flatMap((instance) =>
+        select(instance, "protocols/bgp/neighbor").flatMap((peer) => prefixCounts(subjectOf(peer, instance), peer)),
+      ),
+  },
   enabled: (config) =>
     select(config, INSTANCE)
       .filter(isEnabled)
@@ -37,6 +57,16 @@ export const peerStatus: StatusReader = {
           .map((peer) => subjectOf(peer, instance)),
       ),
 };
+
+function prefixCounts(session: StatusSubject, peer: DataNode): PrefixCount[] {
+  return FAMILIES.flatMap((name) => select(peer, name)).flatMap((family) =>
+    reportedCount(
+      session,
+      family.kind === "entry" ? keyText(family, "afi-safi-name") : family.schema.name,
+      Number(leafText(family, "received-routes")) - Number(leafText(family, "rejected-routes")),
+    ),
+  );
+}
 
 function withSubinterfaces(port: DataNode): { readonly name: string; readonly node: DataNode }[] {
   const name = keyText(port, "name");
