@@ -10,6 +10,7 @@ import type { Diagnostic } from "../model/diagnostic.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError, messageWithAdvice } from "../providers/error.ts";
 import { CredentialsError } from "../runtime/credentials.ts";
 import { OwnerError } from "../runtime/owner-client.ts";
+import { defectText, isDefect, logDefect } from "./defect.ts";
 
 const typeOfCode: Readonly<Record<ProviderErrorCode, FailureType>> = {
   UnsupportedField: FailureType.unsupportedField,
@@ -40,7 +41,7 @@ export class RefusedError extends Error {
   }
 }
 
-/** An unexpected exception is probably a defect. Retrying it for ever would hold the workflow's locks for ever. */
+/** Any other unexpected exception may be a defect too. Retrying it for ever would hold the workflow's locks for ever. */
 const UNEXPECTED_ATTEMPTS = 20;
 
 export function toApplicationFailure(error: unknown, attempt = 1): ApplicationFailure {
@@ -53,6 +54,7 @@ export function toApplicationFailure(error: unknown, attempt = 1): ApplicationFa
     return make(error.message, FailureType.authenticationFailed, "never", [], error);
   if (isStoreError(error)) return ofStoreError(error);
   if (error instanceof OwnerError) return make(error.message, FailureType.internal, "later", [], error);
+  if (isDefect(error)) return make(defectText(error), FailureType.internal, "never", [], error);
   const message = error instanceof Error ? error.message : String(error);
   return make(message, FailureType.internal, attempt < UNEXPECTED_ATTEMPTS ? "later" : "never", [], error);
 }
@@ -127,6 +129,7 @@ export function translated<T extends object>(activities: T): T {
         try {
           return await activity(...args);
         } catch (error) {
+          if (isDefect(error)) logDefect(error);
           throw toApplicationFailure(error, asyncLocalStorage.getStore()?.info.attempt);
         }
       },

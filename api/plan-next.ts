@@ -30,7 +30,7 @@ export async function nextCommands(
     return [{ purpose: "end the quarantine", command: scope.remedy }];
   const hasChanged = facts.revision !== undefined || facts.outcomes.some(({ kind }) => kind === "applied");
   return [
-    ...(scope.kind === "devices"
+    ...(scope.kind === "devices" && (await mayRetryHelp(store, view, scope.devices))
       ? [{ purpose: "retry under the same approval", command: `tenure plan retry ${plan}` }]
       : []),
     refresh,
@@ -38,4 +38,12 @@ export async function nextCommands(
       ? [{ purpose: "undo it", command: `tenure plan revert ${plan}` }]
       : []),
   ];
+}
+
+/** A retry sends the same operations. One rejection aborts an all-or-nothing plan again. */
+async function mayRetryHelp(store: GraphStore, { plan }: PlanView, devices: readonly string[]): Promise<boolean> {
+  const outcomes = await store.outcomes(plan.plan);
+  const rejecting = new Set(outcomes.filter(({ outcome }) => outcome.rejected === true).map(({ device }) => device));
+  const isOpen = (device: string): boolean => !rejecting.has(device);
+  return plan.policy === "per-device" ? devices.some(isOpen) : devices.every(isOpen);
 }

@@ -49,6 +49,7 @@ const factsSchema: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
   baseline: text,
   warnings: z.array(z.string()).exactOptional(),
   failure: text,
+  rejected: flag,
   trouble: text,
   troubles: count,
   blocked: z.enum(["no", "login", "conflict"]).exactOptional(),

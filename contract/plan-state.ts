@@ -50,6 +50,8 @@ export interface DeviceOutcome {
   readonly differences: readonly PathDifference[];
   /** Warnings of the device, and of Tenure about it: not saved, unguarded write, out-of-band change rolled back. */
   readonly warnings?: readonly string[] | undefined;
+  /** The device rejected the content of the change, and would reject a retry. */
+  readonly rejected?: true | undefined;
   /** The transaction that has already journalled this outcome. */
   readonly transaction?: string | undefined;
 }

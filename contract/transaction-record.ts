@@ -46,6 +46,8 @@ export interface DeviceFacts {
   readonly warnings?: readonly string[];
   /** Why the device failed before the decision. Empty: a later attempt succeeded. */
   readonly failure?: string;
+  /** The device rejected the content of the change. */
+  readonly rejected?: boolean;
   /** Why the latest attempt to resolve the device failed, and how many have. */
   readonly trouble?: string;
   readonly troubles?: number;

@@ -147,8 +147,11 @@ function installRuntimeOnce(logger: Logger): void {
   installed = true;
   const forward = new DefaultLogger("WARN", ({ level, message, meta }) => {
     if (EXPECTED.test(message)) return;
-    if (level === "ERROR") logger.error({ temporal: meta }, message);
-    else logger.warn({ temporal: meta }, message);
+    // The message of an error is not enumerable, so JSON leaves it out.
+    const error: unknown = meta?.["error"];
+    const fields = { temporal: meta, ...(error instanceof Error && { error: error.message }) };
+    if (level === "ERROR") logger.error(fields, message);
+    else logger.warn(fields, message);
   });
   Runtime.install({ shutdownSignals: [], logger: forward });
 }

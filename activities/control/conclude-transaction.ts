@@ -4,6 +4,7 @@ import type { DeviceProgress, TransactionRecord } from "../../contract/transacti
 import { isStoreError } from "../../graph/store-error.ts";
 import { isUnresolved, outcomeOf } from "../../graph/transactions/device-progress.ts";
 import { recordQuarantine, recordSaving } from "../../graph/transactions/quarantine.ts";
+import { defectText, isDefect, logDefect } from "../defect.ts";
 import type { GraphContext } from "./graph-context.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
 import { commitBody } from "./revision-activities.ts";
@@ -49,7 +50,10 @@ async function commitRevision(context: GraphContext, record: TransactionRecord):
     });
   } catch (error) {
     if (isStoreError(error, "bad-body")) return { kind: "stale", reasons: [error.message] };
-    throw error;
+    if (!isDefect(error)) throw error;
+    // Recovery would meet it again and again, with the locks held. The plan ends partial instead.
+    logDefect(error);
+    return { kind: "stale", reasons: [defectText(error)] };
   }
 }
 
@@ -91,7 +95,12 @@ export async function concludeTransaction(
   abort: Abort | undefined,
 ): Promise<void> {
   const { transactions, locks } = context.store;
-  await releaseDevices(context, { transaction, devices: Object.keys(transactions.get(transaction).devices), abort });
+  const devices = Object.keys(transactions.get(transaction).devices);
+  await releaseDevices(context, { transaction, devices, abort }).catch((error: unknown) => {
+    if (!isDefect(error)) throw error;
+    // The transaction journal keeps the outcomes, and recovery copies them later, without the locks.
+    logDefect(error);
+  });
   await locks.release({ request: transaction });
   await transactions.update(transaction, { header: { concluded: true } });
 }

@@ -10,7 +10,12 @@ import type {
 import { FailureType } from "../../contract/failure.ts";
 import type { LockEntry } from "../../graph/lock-table.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { isRecoverable, isTouched, quarantineMessage } from "../../graph/transactions/device-progress.ts";
+import {
+  isConfirmable,
+  isRecoverable,
+  isTouched,
+  quarantineMessage,
+} from "../../graph/transactions/device-progress.ts";
 import { RefusedError, translated } from "../to-application-failure.ts";
 import { participantOf } from "./open-transaction.ts";
 import { type ListStore, loadList } from "../../graph/documents/stored-list.ts";
@@ -72,7 +77,9 @@ export function createLockActivities(options: LockActivityOptions): LockActiviti
   });
 }
 
-async function decide(store: LockStore, request: DecideRequest): Promise<DecisionValue> {
+async function decide(store: LockStore, asked: DecideRequest): Promise<DecisionValue> {
+  const devices = Object.values(store.transactions.find(asked.transaction)?.devices ?? {});
+  const request: DecideRequest = devices.every(isConfirmable) ? asked : { ...asked, value: "abort" };
   const open = await store.transactions.decide(request);
   if (open !== undefined) return open;
   // A cancel may come before the transaction begins, or while it does.

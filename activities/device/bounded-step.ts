@@ -1,10 +1,14 @@
-/** Adds to a busy result how long the device may be retried. */
+/** Runs a step before the decision, and notes whether and for how long it is worth repeating. */
 import type { BusyLimit, StepResult } from "../../contract/activities/transaction.ts";
 import { busyRetryMs } from "../../plan/device/write-rules.ts";
-import { ProviderErrorCode, isProviderError } from "../../providers/error.ts";
+import { type DeviceReport, ProviderErrorCode, isProviderError } from "../../providers/error.ts";
 import { OwnerError } from "../../runtime/owner-client.ts";
+import { isDefect, logDefect } from "../defect.ts";
 import type { AttemptRequest, DeviceAttempt, WriteServices } from "./write/device-attempt.ts";
 import { runStep } from "./write/run-step.ts";
+
+const CONTENT_TAGS =
+  /^(?:invalid-value|too-big|data-missing|(?:bad|missing|unknown)-(?:element|attribute|namespace))$/u;
 
 export async function runBoundedStep(
   services: WriteServices,
@@ -13,14 +17,25 @@ export async function runBoundedStep(
 ): Promise<StepResult> {
   const found: { limit?: BusyLimit } = {};
   const result = await runStep(services, request, (attempt) =>
-    step(attempt).catch((error: unknown) => {
+    step(attempt).catch(async (error: unknown) => {
+      if (isDefect(error)) logDefect(error);
+      const { code, reports = [] } = isProviderError(error) ? error : {};
+      // gNMI has no error reports.
+      const isContent = reports.length === 0 ? attempt.progress.commit === "rejected" : reports.some(blamesContent);
+      // It only selects the advice, so the step's own error goes first.
+      if (code === ProviderErrorCode.DeviceRejected && isContent)
+        await attempt.report({ rejected: true }).catch(() => undefined);
       // A device may report a rejection as a failed precondition, and then repeats it for ever.
-      const mayBeRejection = isProviderError(error) && error.code === ProviderErrorCode.FailedPrecondition;
+      const applies = code === ProviderErrorCode.FailedPrecondition ? "always" : "while-held";
       // A restart of the Tenure server is not the device's doing.
-      if (!(error instanceof OwnerError))
-        found.limit = { ms: busyRetryMs(attempt.base.profile), applies: mayBeRejection ? "always" : "while-held" };
+      if (!(error instanceof OwnerError)) found.limit = { ms: busyRetryMs(attempt.base.profile), applies };
       throw error;
     }),
   );
   return result.kind === "busy" ? { ...result, ...found } : result;
+}
+
+/** Without a node or a constraint, `operation-failed` may as well mean that the device is out of memory. */
+function blamesContent({ tag, path, appTag }: DeviceReport): boolean {
+  return CONTENT_TAGS.test(tag) || (tag === "operation-failed" && (path ?? appTag) !== undefined);
 }

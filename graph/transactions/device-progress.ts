@@ -8,6 +8,11 @@ export function isUnresolved({ state, outcome, blocked }: DeviceProgress): boole
   return state !== "intended" && (outcome === undefined || blocked === "conflict");
 }
 
+/** A transaction is confirmed only if each of its devices was verified or has nothing to write. */
+export function isConfirmable({ state, operations }: DeviceProgress): boolean {
+  return operations === 0 || state === "verified" || state === "confirmed";
+}
+
 /** Is there work left that needs no person? */
 export function isRecoverable({ recorded = false, blocked = "no" }: DeviceProgress): boolean {
   return !recorded && blocked === "no";
@@ -34,7 +39,13 @@ export function jobOf(header: TransactionHeader, progress: DeviceProgress, now: 
 export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, reason?: string): DeviceOutcome {
   const { transaction, decision } = header;
   const { device, state, outcome, failure, trouble, seen, warnings = [] } = progress;
-  const common = { device, transaction, differences: [], ...(warnings.length === 0 ? {} : { warnings }) };
+  const common = {
+    device,
+    transaction,
+    differences: [],
+    ...(warnings.length === 0 ? {} : { warnings }),
+    ...(progress.rejected === true && decision === "abort" && { rejected: true as const }),
+  };
   const bystander = decision === "abort" ? "the transaction was aborted" : undefined;
   if (outcome !== undefined) return { ...common, ...outcome, message: outcome.message ?? bystander };
   if (state !== "intended") {
@@ -42,7 +53,7 @@ export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, r
     const message = [failure, trouble ?? "no worker reported on the device", next].filter(Boolean).join(". ");
     return { ...common, kind: "unknown", message, observation: undefined };
   }
-  return decision === "confirm"
+  return decision === "confirm" && progress.operations === 0
     ? { ...common, kind: "applied", message: "nothing to write", observation: seen }
     : { ...common, kind: "not-applied", message: [failure, reason].find(Boolean), observation: seen };
 }

@@ -168,7 +168,7 @@ export class FakeTransactions {
     const checked = preflight(device, progress);
     if (checked.kind !== "done") return checked;
     void this.journal.update(transaction, {
-      devices: { [device.id]: { state: "sent", sentAt: this.#world.log.length } },
+      devices: { [device.id]: { state: "verified", sentAt: this.#world.log.length } },
     });
     if (device.commitClass === "two-phase") device.pending = { before: device.running };
     device.running = partsOf(progress.section).wanted;

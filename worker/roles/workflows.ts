@@ -25,7 +25,11 @@ export function workflowWorker({ base }: RoleContext, scope: string): Promise<Wo
       applyTransaction: ["NondeterminismError"],
       recoverTransaction: ["NondeterminismError"],
       rollOut: ["NondeterminismError"],
+      // These hold locks, which are freed only when their workflow has ended.
       readDevices: ["NondeterminismError"],
+      importDevices: ["NondeterminismError"],
+      checkDrift: ["NondeterminismError"],
+      saveDevice: ["NondeterminismError"],
     },
   });
 }

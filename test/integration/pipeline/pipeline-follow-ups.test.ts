@@ -48,6 +48,16 @@ const FULL: Fault = {
   action: { kind: "fail", tag: "operation-failed", message: "out of memory" },
 };
 
+test.concurrent("no retry is suggested for a change that a device rejected", async () => {
+  const [, strict] = await site.imported(["lax", "strict"]);
+  const plan = await site.put(jumbo("strict", ["lax", "strict"]));
+  const action = { kind: "fail", tag: "invalid-value", message: "mtu too large" } as const;
+  strict.setFaults([{ ...FULL, operation: "edit-config", action }]);
+  const { out } = await approve(plan);
+  expect(out).toContain("mtu too large");
+  expect(out).not.toContain("tenure plan retry");
+});
+
 test.concurrent("an aborted plan is retried whole under its approval, then reverted", async () => {
   const [a1, a2] = await site.imported(["a1", "a2"]);
   const plan = await site.put(jumbo("a", ["a1", "a2"]));

@@ -221,6 +221,12 @@ describe.concurrent("all-or-nothing", () => {
     if (state === "aborted") expect(environment.world.plan(name).reason).toContain(`${name}-r2: try later`);
   });
 
+  test("a confirm is answered abort if the journal does not show every device as verified", async () => {
+    device("unwritten-r2").next("prepare", () => ({ kind: "done" }));
+    const result = await (await approved({ name: "unwritten", devices: ["r1", "r2"] })).result();
+    expect(outcomesOf(result)).toEqual(["r1 rolled-back", "r2 not-applied"]);
+  });
+
   test("a confirm whose reply is lost is sent again", async () => {
     device("again-r1").next("confirm", (proceed) => {
       proceed();
