@@ -39,6 +39,7 @@ import { addWebhookRoutes } from "./webhooks/webhook-routes.ts";
 import { addEditRoutes } from "./changes/edit-routes.ts";
 import { addWatchRoutes } from "./drift-watch/watch-routes.ts";
 import type { WatchService } from "./drift-watch/watch-service.ts";
+import { addDeviceTestRoutes } from "./device-test/test-routes.ts";
 
 export interface ApiOptions extends DeploymentOptions {
   readonly store: GraphStore;
@@ -141,6 +142,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addWatchRoutes(app, store, options.watches);
   addServiceRoutes(app, context);
   addEditRoutes(app, context);
+  addDeviceTestRoutes(app, context);
   addRollbackRoutes(app, context);
   addPlanRoutes(app, context);
   addRecoveryRoutes(app, context);

@@ -189,7 +189,7 @@ function evidenceOf({ kind, expected, found, observation, services }: Evidence) 
   return { kind, expected, found, observation, services };
 }
 
-async function treeOf({ schemas }: ApiContext, desired: DesiredDevice): Promise<DataTree> {
+export async function treeOf({ schemas }: ApiContext, desired: DesiredDevice): Promise<DataTree> {
   const schema = await schemas.get(desired.moduleSet);
   return must(
     "desired state",

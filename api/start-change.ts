@@ -45,10 +45,16 @@ export async function startChange(
     throw badRequest("--record writes to no device, so it cannot run health checks; give them to the later plan");
   if (change.mode === "record" && change.rollout !== undefined)
     throw badRequest("--record writes to no device, so it has no rollout; give its options to the later plan");
+  if (
+    change.test !== undefined &&
+    (change.rollout !== undefined || change.checks !== undefined || change.unrelated === "allow")
+  )
+    throw badRequest("a device test has no rollout, health checks or --allow-unrelated");
   const options: PlanOptions = {
     policy: change.policy ?? (change.rollout === undefined ? "all-or-nothing" : "per-device"),
     includeDrift: change.includeDrift ?? "leave",
     ...permissionsOf(change),
+    ...(change.test === undefined ? {} : { test: change.test }),
   };
   await checkRollout(store, options);
   const ids = newSubmission();

@@ -17,6 +17,7 @@ import type { DeviceView } from "./api/devices.ts";
 import type { RolloutCounts, RolloutRequest } from "../plan/rollout/rollout.ts";
 import type { SubmittedFiles } from "../services/documents/origins.ts";
 import type { DevicesRead } from "./workflows/read-progress.ts";
+import type { TestTerms } from "../plan/device-test/terms.ts";
 
 /** Header that names the acting person, percent-encoded, until there are users. */
 export const ACTOR_HEADER = "x-tenure-actor";
@@ -100,6 +101,8 @@ export interface ChangeOptions extends PlanPermissions {
   readonly mode: "plan" | "preview" | "record";
   readonly policy?: TransactionPolicy | undefined;
   readonly includeDrift?: "include" | "leave" | undefined;
+  /** Set by the server for a device test; no request has it. */
+  readonly test?: TestTerms | undefined;
 }
 export interface PutServicesRequest extends ChangeOptions, SubmittedFiles {}
 export type RemoveServiceRequest = ChangeOptions;

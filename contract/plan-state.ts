@@ -1,5 +1,6 @@
 /** States of a plan and outcomes of a device: the same words in CLI, API, journal and Temporal. */
 import type { PathDifference } from "../plan/apply/differences.ts";
+import type { TestReport } from "../plan/device-test/report.ts";
 
 export const PlanState = {
   planning: "planning",
@@ -54,6 +55,8 @@ export interface DeviceOutcome {
   readonly rejected?: true | undefined;
   /** The transaction that has already journalled this outcome. */
   readonly transaction?: string | undefined;
+  /** Of a device test. */
+  readonly test?: TestReport | undefined;
 }
 
 export type { PathDifference };

@@ -4,6 +4,7 @@ import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from 
 import type { TransactionTiming } from "./workflows/transaction.ts";
 import type { List } from "./list.ts";
 import type { RolloutRequest } from "../plan/rollout/rollout.ts";
+import type { TestTerms } from "../plan/device-test/terms.ts";
 
 /** Names under which workflows are registered. */
 export const WorkflowName = {
@@ -82,6 +83,8 @@ export interface PlanOptions extends CheckOptions, PlanLabel {
   readonly rollout?: RolloutRequest | undefined;
   /** Digest of the proposal that a refreshed plan completes. The checks of its services still run. */
   readonly completes?: string | undefined;
+  /** Set: the plan is a device test. */
+  readonly test?: TestTerms | undefined;
 }
 
 /** The earlier plan that a new one replaces or reverts. */

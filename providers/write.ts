@@ -92,6 +92,8 @@ export interface DeviceWriter {
   readonly sequence?: WriteSequence | undefined;
   readonly confirmedCommit?: ConfirmedCommit;
   readonly saving: Saving;
+  /** Absent: the device has no readable startup datastore. */
+  readonly readStartup?: (schema: Schema) => Promise<ConfigRead>;
 }
 
 export interface WriteConfig {

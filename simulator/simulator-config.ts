@@ -14,7 +14,7 @@ const offered = z.enum(["offered", "none"]).exactOptional();
 const configSchema = frontEndOptionsSchema.extend({
   name: z.string().min(1),
   /** YANG files or directories; like all files, relative to the configuration file. */
-  modules: z.array(z.string()).min(1),
+  modules: z.array(z.string()).min(1).optional(),
   implement: z.array(z.string()).exactOptional(),
   features: z.record(z.string(), z.array(z.string())).exactOptional(),
   family: z.enum(familyNames).exactOptional(),
@@ -73,18 +73,54 @@ const configSchema = frontEndOptionsSchema.extend({
   maxChunkBytes: z.int().positive().exactOptional(),
 });
 
+const playerSchema = z.looseObject({ recording: z.string().optional() });
+
+/** As `tenure device test --record` writes it. It may come from somebody else, so it names no files, users or ports. */
+const recordingSchema = z.object({
+  format: z.literal("tenure-recording/1"),
+  simulator: z.object({
+    ...configSchema.pick({
+      recorded: true,
+      implement: true,
+      features: true,
+      withDefaults: true,
+      offer: true,
+      quirks: true,
+    }).shape,
+    gnmi: z.object({ commitConfirmed: z.string() }).exactOptional(),
+    restconf: z.object({}).exactOptional(),
+  }),
+  modules: z.array(z.object({ name: z.string(), text: z.string() })),
+  configXml: z.string(),
+});
+
+function checked<T>(schema: z.ZodType<T>, value: unknown, file: string): T {
+  const parsed = schema.safeParse(value);
+  if (parsed.success) return parsed.data;
+  throw new SimulatorError(`${file}: ${z.prettifyError(parsed.error)}`);
+}
+
 /**
  * Reads the configuration of a simulator process: JSON with the fields of `SimulatorOptions`, files in place of long texts (`modules`,
  * `hostKeyFile`, `initialConfigFile`). Throws a SimulatorError that names the file and every field that is wrong.
  */
 export async function readSimulatorConfig(file: string): Promise<SimulatorOptions> {
-  const parsed = configSchema.safeParse(parseJson(await readFile(file, "utf8"), file));
-  if (!parsed.success) throw new SimulatorError(`${file}: ${z.prettifyError(parsed.error)}`);
-  const { modules, hostKeyFile, initialConfigFile, ...rest } = parsed.data;
   const read = (name: string): Promise<string> => readFile(resolve(dirname(file), name), "utf8");
+  const { recording: played, ...given } = checked(playerSchema, parseJson(await readFile(file, "utf8"), file), file);
+  const recording =
+    played === undefined ? undefined : checked(recordingSchema, parseJson(await read(played), played), played);
+  const { modules, hostKeyFile, initialConfigFile, ...rest } = checked(
+    configSchema,
+    { ...recording?.simulator, ...given },
+    file,
+  );
+  const sources =
+    modules === undefined ? recording?.modules : await readModules(modules.map((name) => resolve(dirname(file), name)));
+  if (sources === undefined) throw new SimulatorError(`${file}: give modules or a recording`);
   return {
     ...rest,
-    modules: await readModules(modules.map((name) => resolve(dirname(file), name))),
+    modules: sources,
+    ...(recording === undefined ? {} : { initialConfigXml: recording.configXml }),
     ...(hostKeyFile === undefined ? {} : { hostKey: await read(hostKeyFile) }),
     ...(initialConfigFile === undefined ? {} : { initialConfigXml: await read(initialConfigFile) }),
   };

@@ -45,10 +45,11 @@ export async function beginTransaction(
   if ((await store.decision(transaction)) !== undefined)
     await store.transactions.decide({ transaction, value: "abort", deadline: undefined });
   const { devices } = store.transactions.get(transaction);
-  return {
-    kind: "open",
-    participants: input.devices.flatMap(({ device }) => devices[device] ?? []).map(participantOf),
-  };
+  const participants = input.devices.flatMap(({ device }) => devices[device] ?? []).map(participantOf);
+  const tested = input.test === undefined ? undefined : input.devices[0];
+  if (tested === undefined) return { kind: "open", participants };
+  const { write } = JSON.parse(await context.read(tested.section)) as Pick<PlanSection, "write">;
+  return { kind: "open", participants: participants.map((each) => ({ ...each, isSaved: write?.saving === "saved" })) };
 }
 
 async function isPartOfPlan(context: GraphContext, input: ApplyTransactionInput): Promise<boolean> {
@@ -63,6 +64,7 @@ async function isPartOfPlan(context: GraphContext, input: ApplyTransactionInput)
     ).map(identity),
   );
   return (
+    (input.test === undefined) === (options.test === undefined) &&
     (input.unrelated === "refuse" || options.unrelated === "allow") &&
     input.devices.every((each) => planned.has(identity(each)))
   );

@@ -30,6 +30,7 @@ import { createRetryActivities } from "./retry-activities.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
 import { loadList } from "../../graph/documents/stored-list.ts";
 import { rolloutTerms } from "../fleet/rollout-terms.ts";
+import { testRefusal } from "../../plan/device-test/terms.ts";
 
 export function createPlanActivities(
   context: GraphContext,
@@ -60,6 +61,8 @@ export function createPlanActivities(
       );
       await refuseRetiredKeys(context, request, (sections[0] ?? request.unreachable[0])?.device);
       await refuseUnusedChecks(context, request);
+      const { test } = request.options;
+      if (test !== undefined) await refuseUnsafeTest(context, named);
       const risks = await reviewSections(context, request.direction, named);
       const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
       if (refusal !== undefined) throw new RefusedError(refusal, []);
@@ -84,6 +87,7 @@ export function createPlanActivities(
         ...(request.proposal === undefined ? {} : { proposal: request.proposal }),
         ...(request.body === undefined ? {} : { revisionBody: request.body }),
         approval,
+        ...(test === undefined ? {} : { test }),
         ...effects,
         ...(await rolloutTerms(context.store, request)),
         ...(await proposalTerms(context, request)),
@@ -139,6 +143,16 @@ export function createPlanActivities(
       });
     },
   };
+}
+
+async function refuseUnsafeTest(
+  { read }: GraphContext,
+  sections: readonly { readonly name: string; readonly section: string }[],
+): Promise<void> {
+  for (const { name, section } of sections) {
+    const refusal = testRefusal(name, (await readFormat<PlanSection>(read, section, sectionFormat)).operations);
+    if (refusal !== undefined) throw new RefusedError(refusal, []);
+  }
 }
 
 /** Records the drift that each section shows and returns its risks. One pass, because sections can be large. */

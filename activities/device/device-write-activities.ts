@@ -10,6 +10,7 @@ import { preflight } from "./write/preflight.ts";
 import { resolveDevice, runStep } from "./write/run-step.ts";
 import { saveRunning } from "./write/save.ts";
 import { verifyDevice } from "./write/verify.ts";
+import { runProbe } from "./device-test/probes.ts";
 
 /** The end of an attempt's time is kept for closing sessions and reporting. */
 const RESERVE_MS = 10_000;
@@ -22,6 +23,13 @@ export function createDeviceWriteActivities(services: WriteServices): DeviceWrit
     recordBaselines: (batch) => eachDevice(batch, (request) => runBoundedStep(services, request, recordBaseline)),
     checkHealth: (batch) => eachDevice(batch, (request) => healthStep(services, request, batch.elapsedMs ?? 0)),
     resolveDevices: (batch) => eachDevice(batch, (request) => resolveDevice(services, request)),
+    testDevice: async (batch) => {
+      const probed = await eachDevice(batch, async (request) => ({
+        kind: "done",
+        found: await runProbe(services, request, batch),
+      }));
+      return probed[0]?.found ?? { steps: [] };
+    },
     saveRunning: ({ device }) => withHeartbeat(() => saveRunning(services, device)),
   };
 }

@@ -54,7 +54,7 @@ export function addEditRoutes(app: FastifyInstance, context: ApiContext): void {
   });
 }
 
-async function storeEdit(store: GraphStore, devices: readonly string[], edit: Edit): Promise<string> {
+export async function storeEdit(store: GraphStore, devices: readonly string[], edit: Edit): Promise<string> {
   const box = await openSecretBox(store.paths.secretKeys);
   const { sealed, ciphertext } = box.seal({ ...EDIT_PLACE, type: "string", text: JSON.stringify(edit) });
   await store.sealedDocuments.put(sealed, ciphertext);

@@ -15,6 +15,7 @@ import { type MetadataOptions, metadataOf, metadataOptions, metadataRemovalOptio
 import { formatLabels } from "../../model/device-metadata.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { CliError, usageError } from "../cli-error.ts";
+import { addDeviceTest } from "./device/device-test.ts";
 
 interface ContactOptions extends SettingOptions, MetadataOptions {
   readonly wait: boolean;
@@ -160,6 +161,7 @@ export function addDevice(program: Command, cli: CliRun): void {
   }
 
   addDeviceRecoveryVerbs(device, cli);
+  addDeviceTest(device, cli);
 
   addVerb(device, cli, {
     usage: "remove <name>",

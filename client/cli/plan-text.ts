@@ -7,6 +7,7 @@ import { counted, namesText } from "../../plan/text/value-text.ts";
 import { compareNames, deviceRanges } from "../../plan/review/device-ranges.ts";
 import { groupBy } from "../../plan/review/group-by.ts";
 import { distinctReason } from "../../plan/review/redundant-status.ts";
+import { reportLines } from "../../plan/device-test/report.ts";
 
 export function planTable(plans: readonly PlanSummary[], empty: string): string {
   const rows = plans.map((plan) => [
@@ -112,7 +113,7 @@ export function outcomeLines(outcomes: readonly PlanOutcome[]): readonly string[
 
 function deviceLines(
   label: string,
-  { name, kind, message, warnings = [], differences }: PlanOutcome,
+  { name, kind, message, warnings = [], differences, test }: PlanOutcome,
 ): readonly string[] {
   const detail = message?.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;
   return [
@@ -122,6 +123,7 @@ function deviceLines(
     ...differences.map(
       ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,
     ),
+    ...(test === undefined ? [] : ["", ...reportLines(name, test)]),
   ];
 }
 

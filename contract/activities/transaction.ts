@@ -7,6 +7,7 @@ import type { DeviceOutcome } from "../plan-state.ts";
 import type { SaveResult } from "../transaction-record.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, SaveDeviceInput } from "../workflows/transaction.ts";
 import type { List } from "../list.ts";
+import type { TestFindings, TestProbe } from "../../plan/device-test/report.ts";
 
 export interface LockRequest {
   /** Idempotency key of the request; the transaction, import or commit it is for. */
@@ -39,6 +40,8 @@ export interface Participant {
   readonly site?: DeviceReference["site"];
   /** The longest times of its health checks; absent without checks. */
   readonly health?: CheckTiming | undefined;
+  /** Device tests: the plan saves the device. */
+  readonly isSaved?: boolean;
 }
 
 export type DecisionValue = "confirm" | "abort";
@@ -203,5 +206,7 @@ export interface DeviceWrites {
   checkHealth(batch: Batch & { readonly elapsedMs?: number | undefined }): Promise<readonly StepResult[]>;
   /** Carries out the decision: confirms and saves, or cancels and compensates. */
   resolveDevices(batch: Batch): Promise<readonly Resolution[]>;
+  /** One probe of a device test. `waitMs` outlasts the rollback timer. */
+  testDevice(batch: Batch & { readonly probe: TestProbe; readonly waitMs: number }): Promise<TestFindings>;
   saveRunning(request: { readonly device: DeviceReference }): Promise<SaveResult>;
 }

@@ -1,5 +1,6 @@
 /** Inputs and results of transactions. */
 import type { DeviceOutcome, PlanDirection } from "../plan-state.ts";
+import type { TestFindings } from "../../plan/device-test/report.ts";
 
 /** Milliseconds. The window is the confirm time-out of a prepared device, the reserve what is kept back to confirm in. */
 export interface TransactionTiming {
@@ -34,8 +35,13 @@ export interface ApplyTransactionInput {
   /** Id of the rollout workflow that runs it. Absent: it has a workflow of its own. */
   readonly host?: string | undefined;
   readonly timing: TransactionTiming;
+  /** Set for the transactions of a device test, which always abort. */
+  readonly test?: TestRound | undefined;
 }
+export type TestRound = "rollback" | "confirm";
 export interface ApplyTransactionResult {
+  /** Of a round of a device test. */
+  readonly findings?: readonly TestFindings[];
   readonly kind: "applied" | "partial" | "aborted" | "stale" | "cancelled" | "expired";
   readonly revision: number | undefined;
   readonly outcomes: readonly DeviceOutcome[];

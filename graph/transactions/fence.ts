@@ -25,14 +25,14 @@ export async function askFence(store: GraphStore, question: FenceQuestion): Prom
   const { transaction, device, token, write } = question;
   const record = store.transactions.find(transaction);
   const progress = record?.devices[device];
-  if (record !== undefined && progress !== undefined && precedesDecision(progress, write)) {
+  if (record !== undefined && progress !== undefined && precedesDecision({ record, progress }, write)) {
     const refusal = (await approvalRefusal(store, record)) ?? (await pauseRefusal(store, progress));
     if (refusal !== undefined) return { refusal };
   }
   return store.transactions.advance(question, (open, now) => {
     const refusal = decisionRefusal(open, write);
     if (refusal !== undefined) return refusal;
-    if (precedesDecision(open.progress, write) && !store.locks.holds(token, `device/${device}`))
+    if (precedesDecision(open, write) && !store.locks.holds(token, `device/${device}`))
       return { code: "lock-lost", message: `transaction ${transaction} no longer holds the lock of the device` };
     return journalled(open, write, now);
   });
@@ -76,15 +76,15 @@ async function pauseRefusal(store: GraphStore, progress: DeviceProgress): Promis
 }
 
 /** The other writes carry out the decision: a pause or expiry does not stop them, and they do not read the graph. */
-function precedesDecision({ commitClass }: DeviceProgress, write: WriteKind): boolean {
-  return write === "confirm" ? commitClass !== "two-phase" : write !== "undo";
+function precedesDecision({ record, progress }: OpenDevice, write: WriteKind): boolean {
+  return write === "confirm" ? progress.commitClass !== "two-phase" || record.test === "confirm" : write !== "undo";
 }
 
 function decisionRefusal({ record, progress }: OpenDevice, write: WriteKind): FenceRefusal | undefined {
   const { transaction, decision } = record;
   if (progress.outcome !== undefined)
     return { code: "decided", message: `transaction ${transaction} is finished with the device` };
-  const needed = precedesDecision(progress, write) ? undefined : "confirm";
+  const needed = precedesDecision({ record, progress }, write) ? undefined : "confirm";
   if (write === "undo" ? decision !== "confirm" : decision === needed) return undefined;
   return {
     code: "decided",

@@ -17,6 +17,10 @@ export function hasSecretName({ name, parent, schemaPath }: DataSchemaNode): boo
   return parent?.kind === "container" && VALUE_NAME.test(name) && SECRET_NAME.test(parent.name);
 }
 
+export function hasSecretValue(text: string): boolean {
+  return SECRET_VALUE.test(text);
+}
+
 /** Their schema paths, sorted. Judged by name, and by values in the form of a password hash or private key. */
 export function possibleSecrets(tree: DataTree, profile: DeviceProfile): readonly string[] {
   const suspect = new Map<DataSchemaNode, boolean>();

@@ -31,6 +31,7 @@ import { findingShape, insertShape } from "./finding-shape.ts";
 import { type HealthCheck, healthChecksShape } from "./health-check.ts";
 import { type SectionWrite, sectionWriteShape } from "./section-write.ts";
 import { type Rollout, rolloutShape } from "../rollout/rollout.ts";
+import { type TestTerms, testTermsShape } from "../device-test/terms.ts";
 
 export const headerFormat = "tenure-plan/1";
 export const sectionFormat = "tenure-plan-section/1";
@@ -114,6 +115,8 @@ export interface PlanHeader {
   readonly rollout?: Rollout;
   /** Rollbacks: the revision of the first import of each device that is newer than the target. */
   readonly importedLater?: Readonly<Record<string, number>>;
+  /** Present: the plan is a device test. */
+  readonly test?: TestTerms;
   /** Section digests by device name. */
   readonly sections: Readonly<Record<string, Digest>>;
 }
@@ -376,6 +379,7 @@ export const headerShape = objectOf(
     ),
     importedLater: described(recordOf(count), "Rollbacks: first import of each device that is newer than the target."),
     rollout: rolloutShape,
+    test: testTermsShape,
     unread: described(arrayOf(text), "Devices that could not be read when the plan was made: nothing is sent to them."),
     affected: arrayOf(
       objectOf(

@@ -9,12 +9,13 @@ import { pathWords } from "./path-words.ts";
 import type { DiffLine, ReviewBlock } from "./review.ts";
 import { rolloutLines } from "../rollout/rollout-text.ts";
 import { groupBy } from "./group-by.ts";
+import { testTermsText } from "../device-test/terms.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
   const { scope, approval } = header;
   const author = approval.author === "may-approve" ? "" : ", not from its author";
   return [
-    policyText(header),
+    header.test === undefined ? policyText(header) : testTermsText(header.test),
     ...rolloutLines(header.rollout),
     ...(scope.kind === "devices" ? scope.paths.map((path) => `Limited to ${path}.`) : []),
     ...(header.includeDrift ? ["Also corrects all other drift on these devices."] : []),

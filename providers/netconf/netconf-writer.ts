@@ -31,7 +31,8 @@ interface Target {
 export function netconfWriter(session: NetconfSession, profile: DeviceProfile): DeviceWriter | undefined {
   const { capabilities } = session;
   const target: Target = { session, profile };
-  const common = { locks: locksOf(target), saving: savingOf(target) };
+  const readStartup: DeviceWriter["readStartup"] = (schema) => readDatastore(session, profile, "startup", schema);
+  const common = { locks: locksOf(target), saving: savingOf(target), ...(capabilities.startup ? { readStartup } : {}) };
   if (capabilities.candidate) {
     return {
       ...common,

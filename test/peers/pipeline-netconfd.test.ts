@@ -133,6 +133,18 @@ describeNetconfd("the pipeline on netconfd", () => {
     expect(await site.importOf("peer")).toMatchObject([{ kind: "imported" }]);
   }
 
+  it("passes the device test", async () => {
+    await importPeer();
+    const before = await seenBy(other);
+    const plan = await site.planOf(await site.api.post("/devices/peer/test", { timerSeconds: 15 }));
+    const ended = await site.apply(plan);
+    expect(ended, JSON.stringify(ended.outcomes)).toMatchObject({
+      state: "applied",
+      outcomes: [{ kind: "compensated" }],
+    });
+    expect(await seenBy(other)).toBe(before);
+  });
+
   it("adds, imports, plans, applies, undoes a failed change, finds drift, enforces it, and removes", async () => {
     const wanted = await settings();
     const wrongKey = { kind: "pinned", sha256: `SHA256:${"A".repeat(43)}` };

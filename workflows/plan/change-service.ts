@@ -86,7 +86,7 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
         source: {
           kind: "change",
           proposal: compiled.proposal,
-          body: compiled.empty ? undefined : compiled.body,
+          body: compiled.empty || input.options.test !== undefined ? undefined : compiled.body,
           devices: compiled.devices,
           keys,
           submission: input.submission,

@@ -22,6 +22,7 @@ import { graph } from "../activity-proxies.ts";
 import { awaitStart } from "./await-start.ts";
 import { isStored } from "../../contract/list.ts";
 import { applyRollout } from "./run-rollout.ts";
+import { runTest } from "../device-test/run-test.ts";
 
 export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult> {
   const run = newPlanRun(withFittingPolicy(input));
@@ -70,7 +71,8 @@ async function planThenApply(run: PlanRun): Promise<void> {
 }
 
 function apply(run: PlanRun, made: MadePlan): Promise<void> {
-  const { policy, rollout } = run.input.options;
+  const { policy, rollout, test } = run.input.options;
+  if (test !== undefined) return runTest(run, made, test);
   const { devices, unreachable } = made;
   if (policy === "all-or-nothing") return applyTogether(run, made);
   if (rollout !== undefined || isStored(devices) || isStored(unreachable)) return applyRollout(run, made);

@@ -134,7 +134,7 @@ export function transactionInput({ input }: PlanRun, made: MadePlan, part: Trans
 }
 
 /** Never throws: what becomes of one device neither ends nor hides the others. */
-async function runTransaction(run: PlanRun, input: ApplyTransactionInput): Promise<ApplyTransactionResult> {
+export async function runTransaction(run: PlanRun, input: ApplyTransactionInput): Promise<ApplyTransactionResult> {
   const { transaction } = input;
   run.unstarted -= 1;
   if (isCancelRequested(run))

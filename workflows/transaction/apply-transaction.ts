@@ -24,6 +24,7 @@ import { acquireLocks } from "../with-locks.ts";
 import { carryOut } from "./carry-out.ts";
 import { writeAll } from "./forward-steps.ts";
 import { type TransactionState, enterStep, isAborting, newRun, newState, CANCELLED } from "./transaction-state.ts";
+import { TestRun } from "../device-test/test-steps.ts";
 
 export async function applyTransaction(input: ApplyTransactionInput): Promise<ApplyTransactionResult> {
   const state = newState(input);
@@ -50,11 +51,13 @@ export async function runTransaction(
   });
   if (begun.kind !== "open") return refused(input, begun);
   state.runs = begun.participants.map(newRun).sort((a, b) => compareText(a.name, b.name));
+  const test = input.test === undefined ? undefined : new TestRun(state, input.test);
   let deadline: number | undefined;
   try {
     const { token } = await lock(state, input);
     await checkBase(state, input);
-    deadline = await writeAll(state, token);
+    if (test === undefined) deadline = await writeAll(state, token);
+    else await test.write(token);
   } catch (error) {
     state.abort ??= { kind: "aborted", reason: failureWords(error).message };
   }
@@ -68,7 +71,8 @@ export async function runTransaction(
       kind: "aborted",
       reason: "not every device was verified in time; raise transaction.confirmWindow",
     };
-  return (await carryOut(state, decided, timing.reserveMs)).result;
+  const { result } = await carryOut(state, decided, timing.reserveMs);
+  return test === undefined ? result : test.finish(result);
 }
 
 /** A cancel ends the wait at once. */

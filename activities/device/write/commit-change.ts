@@ -28,7 +28,13 @@ const AFTER_COMMIT: Readonly<Record<CommitClass, (session: WriteSession) => Prom
   direct: (session) => undoingOnError(session, compensateNow, () => verifyBeside(session)),
 };
 
-export async function writeDevice(attempt: DeviceAttempt): Promise<void> {
+/** Lets a device test look at the device right after the commit, and decide whether the usual steps follow. */
+type AfterCommit = (session: WriteSession, proceed: () => Promise<void>) => Promise<void>;
+
+export async function writeDevice(
+  attempt: DeviceAttempt,
+  after: AfterCommit = (_, proceed) => proceed(),
+): Promise<void> {
   const { state, commitClass, commit, failure } = attempt.progress;
   if (state === "confirmed" || (commitClass === "two-phase" && commit === "effective")) return;
   // The change itself may have ended the session, and the device rolled back because of that. It is not repeated.
@@ -41,7 +47,7 @@ export async function writeDevice(attempt: DeviceAttempt): Promise<void> {
     if (state !== "intended" && (await tookEffect(session))) return;
     await withStagedChange(session, async (change) => {
       const missing = await sendCommit(session, change);
-      await AFTER_COMMIT[commitClass](session).catch((error: unknown) => {
+      await after(session, () => AFTER_COMMIT[commitClass](session)).catch((error: unknown) => {
         for (const answer of missing.slice(0, MAX_MISSING))
           attempt.warn(`the device found nothing to delete: ${answer}`);
         throw error;

@@ -1,0 +1,100 @@
+/** The result of `tenure device test`: a verdict for each step, and the profile that the failed steps call for. */
+import type { WriteRules } from "../device/write-rules.ts";
+
+export const TEST_STEPS = [
+  "locks",
+  "validation",
+  "commit",
+  "rollback",
+  "confirm",
+  "save",
+  "restore",
+  "save-restored",
+] as const;
+export type TestStepName = (typeof TEST_STEPS)[number];
+
+/** The activities of a test, each with the step that fails if it throws. */
+export const STEP_OF = {
+  locks: "locks",
+  validation: "validation",
+  commit: "commit",
+  "commit-unconfirmed": "commit",
+  "read-rollback": "rollback",
+  confirm: "confirm",
+  "read-confirm": "confirm",
+  save: "save",
+  "read-restored": "restore",
+  "read-saved": "save-restored",
+} as const satisfies Record<string, TestStepName>;
+export type TestProbe = keyof typeof STEP_OF;
+
+export type ProfileOverrides = Pick<WriteRules, "commitClass" | "locks" | "validation"> & { readonly save?: "none" };
+
+export interface TestStep {
+  readonly step: TestStepName;
+  /** `unverified`: no read can show the result. `skipped`: the device does not offer it. `not-run`: the test ended before. */
+  readonly verdict: "passed" | "failed" | "unverified" | "skipped" | "not-run";
+  readonly detail: string;
+  readonly overrides?: ProfileOverrides;
+}
+
+/** The profile under which the device was tested. */
+export interface TestedProfile {
+  readonly name: string;
+  readonly provider: string;
+}
+
+export interface TestFindings {
+  readonly steps: readonly TestStep[];
+  readonly tested?: TestedProfile | undefined;
+  /** Set if the plan can no longer be applied. */
+  readonly ended?: "stale" | "expired";
+}
+
+export interface TestReport {
+  readonly passed: boolean;
+  readonly steps: readonly TestStep[];
+  readonly overrides: ProfileOverrides;
+  /** A profile file with the overrides. Absent: there are none. */
+  readonly profile?: { readonly name: string; readonly yaml: string };
+}
+
+export function hasFailed(steps: readonly TestStep[]): boolean {
+  return steps.some(({ verdict }) => verdict === "failed");
+}
+
+/** Most steps run twice. A failure outweighs any other verdict; otherwise the later one counts. */
+export function testReport(device: string, findings: readonly TestFindings[]): TestReport {
+  const all = findings.flatMap(({ steps }) => steps);
+  const steps = TEST_STEPS.map((step): TestStep => {
+    const results = all.filter((each) => each.step === step);
+    const failure = results.find(({ verdict }) => verdict === "failed");
+    return failure ?? results.at(-1) ?? { step, verdict: "not-run", detail: "" };
+  });
+  const overrides = steps.reduce<ProfileOverrides>((merged, step) => ({ ...merged, ...step.overrides }), {});
+  const tested = findings.find((each) => each.tested !== undefined)?.tested;
+  const passed = steps.every(({ verdict }) => verdict !== "failed" && verdict !== "not-run");
+  if (tested === undefined || Object.keys(overrides).length === 0) return { passed, steps, overrides };
+  const name = `${tested.name}-${device}`.toLowerCase().replace(/[^a-z0-9]+/gu, "-");
+  const fields = { kind: "device-profile", name, provider: tested.provider, extends: tested.name, ...overrides };
+  const yaml = Object.entries(fields)
+    .map(([field, value]) => `${field}: ${Array.isArray(value) ? `[${value.join(", ")}]` : value}\n`)
+    .join("");
+  return { passed, steps, overrides, profile: { name, yaml } };
+}
+
+export function reportLines(device: string, { passed, steps, profile }: TestReport): readonly string[] {
+  const lines = [
+    `Test of ${device}: ${passed ? "passed" : "failed"}`,
+    ...steps.map(({ step, verdict, detail }) => `  ${step.padEnd(13)}  ${verdict.padEnd(10)}  ${detail}`.trimEnd()),
+  ];
+  if (profile === undefined) return lines;
+  return [
+    ...lines,
+    "",
+    `${device} needs these overrides. Save them as profiles/${profile.name}.yaml in the data directory:`,
+    "",
+    ...profile.yaml.split("\n"),
+    `Restart tenure up, then run: tenure device set ${device} --profile ${profile.name} && tenure device test ${device}`,
+  ];
+}

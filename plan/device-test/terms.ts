@@ -1,0 +1,35 @@
+/** What the approver of a device test agrees to. The terms are in the plan's header, and so in its digest. */
+import { type Shape, count, described, objectOf } from "../documents/document-shape.ts";
+import type { OperationDocument } from "../documents/operation-json.ts";
+
+export interface TestTerms {
+  /** The rollback timer of the test's confirmed commits. */
+  readonly timerSeconds: number;
+}
+
+/** Some devices count the timer in minutes. The longest must fit into one activity. */
+export const TIMER_SECONDS = { least: 5, usual: 60, most: 300 } as const;
+
+export const testTermsShape: Shape = described(
+  objectOf({ timerSeconds: count }),
+  "A device test: the change is written up to twice and undone each time. Desired state does not change.",
+);
+
+export function testTermsText({ timerSeconds }: TestTerms): string {
+  return `Device test: where the device offers it, the change rolls back once by a ${timerSeconds} s timer. It is then written, confirmed, saved, undone and saved again. Desired state does not change.`;
+}
+
+/** Why these operations are not harmless enough for a test; undefined if they are. */
+export function testRefusal(
+  device: string,
+  operations: readonly Pick<OperationDocument, "op" | "path" | "impact">[],
+): string | undefined {
+  const [only, ...more] = operations;
+  const other = `Choose another leaf: tenure device test ${device} --path PATH`;
+  if (only === undefined) return `${device} already has the test value. Choose another with --value`;
+  if (more.length > 0 || (only.op !== "create" && only.op !== "replace"))
+    return `the test would change more than one leaf on ${device}. Check for pending changes with: tenure drift ${device}. ${other}`;
+  return only.impact === "ordinary"
+    ? undefined
+    : `a test does not change ${only.path} on ${device}: its impact is ${only.impact}. ${other}`;
+}

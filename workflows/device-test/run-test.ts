@@ -1,0 +1,55 @@
+/** An approved device test becomes two transactions: one is left to roll back, one is confirmed and then undone. */
+import { isStored } from "../../contract/list.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import { attemptId } from "../../contract/workflows.ts";
+import type { ApplyTransactionResult, TestRound } from "../../contract/workflows/transaction.ts";
+import { hasFailed, testReport } from "../../plan/device-test/report.ts";
+import type { TestTerms } from "../../plan/device-test/terms.ts";
+import { awaitDevice, deviceDeadline } from "../plan/await-devices.ts";
+import type { MadePlan } from "../plan/make-plan.ts";
+import { type PlanRun, enter, nameOf } from "../plan/plan-run.ts";
+import { runTransaction, transactionInput } from "../plan/run-transactions.ts";
+import { ROUND_OVER } from "./test-steps.ts";
+
+export async function runTest(run: PlanRun, made: MadePlan, { timerSeconds }: TestTerms): Promise<void> {
+  const [device] = isStored(made.devices) ? [] : made.devices;
+  if (device === undefined) throw new RangeError("a device test needs one device");
+  const timing = { ...run.input.timing, confirmWindowMs: timerSeconds * 1000 };
+  const round = (test: TestRound, transaction: string): Promise<ApplyTransactionResult> =>
+    runTransaction(run, {
+      ...transactionInput(run, made, { transaction, devices: [device], body: undefined }),
+      timing,
+      test,
+    });
+  run.unstarted = 2;
+  await enter(run, PlanState.applying);
+  const deadline = deviceDeadline(run);
+  if (deadline !== undefined) await awaitDevice(run, device, deadline);
+
+  const first = await round("rollback", `${attemptId(run.input)}/rollback`);
+  const goesOn = isComplete(first) && first.findings?.some(({ steps }) => hasFailed(steps)) === false;
+  const results = goesOn ? [first, await round("confirm", attemptId(run.input))] : [first];
+  const last = results.at(-1) ?? first;
+  const name = nameOf(run, device.device);
+  const test = testReport(
+    name,
+    results.flatMap(({ findings = [] }) => findings),
+  );
+  const failure = test.steps.find(({ verdict }) => verdict === "failed");
+  const cause = failure === undefined ? undefined : `the test of ${name} failed at step ${failure.step}`;
+  // The latest round that wrote says what the device holds. Recovery may still change an unknown outcome.
+  const written = results.filter(({ outcomes }) => outcomes.some(({ kind }) => kind !== "not-applied")).at(-1) ?? last;
+  run.outcomes = written.outcomes.map((outcome) => {
+    if (outcome.kind === "unknown") return outcome;
+    const message = written.kind === "partial" ? outcome.message : undefined;
+    return { ...outcome, message, test, transaction: undefined };
+  });
+  if (last.kind === "cancelled") run.reason ??= last.reason;
+  else run.reason = isComplete(last) ? cause : [cause, last.reason].filter(Boolean).join("; ");
+  await enter(run, isComplete(last) && test.passed ? PlanState.applied : last.kind);
+}
+
+/** The round ran to its end, and the device is restored. */
+function isComplete({ kind, reason }: ApplyTransactionResult): boolean {
+  return kind === "aborted" && reason === ROUND_OVER;
+}
