@@ -1,9 +1,10 @@
 /** What an import makes of the desired configuration. It replaces no node in which a drift check finds no difference. */
-import { formatInstancePath, isWithin, listPath } from "../../model/path.ts";
-import { type Children, type DataTree, hasChildren } from "../../model/tree.ts";
-import { isSet } from "../compare/set-content.ts";
+import { type InstancePath, formatInstancePath, isWithin, listPath } from "../../model/path.ts";
+import { type Children, type DataTree, findNode, hasChildren } from "../../model/tree.ts";
+import { activeCases, isSet, replacingChoice } from "../compare/set-content.ts";
 import type { Finding } from "../finding.ts";
 import { operationPath } from "../operation.ts";
+import { schemaAlong } from "../schema-along.ts";
 import { type DesiredComparison, type DesiredOptions, compareDesired, whenRulesOf } from "./compare-desired.ts";
 import { withStoredNodes } from "./desired-scope.ts";
 import { withoutReserved } from "./without-nodes.ts";
@@ -61,11 +62,19 @@ function withWaitingNodes(
     withStoredNodes(
       tree,
       stored,
-      // A node in a choice could end up beside another case.
-      (node, other, path) =>
-        other === undefined && node.schema.cases.length === 0 && paths.has(formatInstancePath(path)),
+      (_node, other, path) => other === undefined && paths.has(formatInstancePath(path)) && !hasOtherCase(tree, path),
     );
   return restored(waitingPaths(whenRulesOf(shown, options).possible(restored(waiting)).findings));
+}
+
+/** Whether the tree selects another case of a choice that the node or one of its ancestors is in. */
+function hasOtherCase(tree: DataTree, path: InstancePath): boolean {
+  return schemaAlong(tree.schema, path).some((schema, depth) => {
+    const parent = findNode(tree, path.slice(0, depth));
+    const siblings =
+      depth === 0 ? tree.roots : parent !== undefined && hasChildren(parent) ? parent.children : undefined;
+    return siblings !== undefined && replacingChoice(schema, activeCases(siblings)) !== undefined;
+  });
 }
 
 function waitingPaths(findings: readonly Finding[]): ReadonlySet<string> {

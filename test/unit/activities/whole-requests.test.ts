@@ -20,7 +20,7 @@ const modules = [
         leaf mixed { type union { type uint8; type string; } }
         leaf own { type string; }
         list port { key id; leaf id { type uint8; } leaf mode { type string; } leaf enabled { type boolean; default true; }
-          container v6 { when "../mode = 'v6'"; leaf source { type string; } } }
+          choice match { leaf any { type empty; } container v6 { when "../mode = 'v6'"; leaf source { type string; } } } }
         list neighbor { key ip; leaf ip { type string; } leaf mac { type string; } } } }`,
   },
 ];
@@ -89,6 +89,11 @@ test("case 180: a service is inconsistent while another change makes its when fa
   await expect(lab.record(match)).rejects.toThrow("when condition is false");
   await lab.record(mode("v6"));
   expect(await statusOf(lab, "match")).toBe("consistent");
+  // The device has another case of the choice: the node is gone for good.
+  await lab.record(mode("v4"));
+  lab.show(box({ port: [{ id: 1, mode: "v4", any: [null] }] }));
+  expect(await lab.import()).toMatchObject({ kind: "imported", affectedServices: ["match"] });
+  expect(await lab.drift()).toMatchObject({ kind: "in-sync" });
 });
 
 test("cases 181, 182: a default in effect and a union value with the same text meet requirements", async () => {
