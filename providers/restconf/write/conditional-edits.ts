@@ -1,6 +1,7 @@
 /** Sends the requests of one change, each on the condition that nobody else has written since the change's base was read. */
 import { formatInstancePath, isWithin, listPath } from "../../../model/path.ts";
 import { compare } from "../../../plan/compare/compare.ts";
+import { withoutVolatile } from "../../../plan/device/without-nodes.ts";
 import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { type Operation, impliedDeletes, operationPath } from "../../../plan/operation.ts";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
@@ -82,7 +83,8 @@ export class ConditionalEdits {
     const implied = this.#hasWritten ? operations.slice(0, done + 1).flatMap(impliedDeletes) : [];
     const paths = new Set([...own, ...implied].map(({ path }) => formatInstancePath(path)));
     const lists = new Set(own.map(listOf));
-    const foreign = compare(current.tree, base.tree, { defaultsMode: base.basicMode }).operations.find((found) => {
+    const [now, before] = [withoutVolatile(current.tree, profile.quirks), withoutVolatile(base.tree, profile.quirks)];
+    const foreign = compare(now, before, { defaultsMode: base.basicMode }).operations.find((found) => {
       if (isWithin(operationPath(found), paths)) return false;
       if (found.op === "move") return !lists.has(listOf(found));
       // A device may show a secret differently in each read.
