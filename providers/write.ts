@@ -29,7 +29,7 @@ export interface Change {
   readonly base: ConfigRead;
   /** Clear text of a secret in `operations`. Never store or log it. */
   readonly reveal: (sealed: SealedValue, path: InstancePath) => string;
-  /** A `commit` that is not atomic reports its requests here, in order, so that only what was written is undone. */
+  /** A `commit` that sends a request for each operation reports the answers here, in order, so that only what was written is undone. */
   readonly onAnswer?: (part: PartAnswer) => void;
 }
 

@@ -1,5 +1,7 @@
 /** The outcome of a device as one pure function of the evidence, for every protocol and commit class. */
 import type { DataTree } from "../../model/tree.ts";
+import { secretReturnOf } from "../device/secret-rule.ts";
+import { writtenSecrets } from "../device/written-secrets.ts";
 import type { CommitClass } from "../device/write-rules.ts";
 import type { Operation } from "../operation.ts";
 import { type Compensation, type CompensationFacts, planCompensation, refusalsLine } from "./compensation.ts";
@@ -61,6 +63,14 @@ export function heldSinceWrite(
   return isReverted ? "previous" : held;
 }
 
+/** Can a read prove that the device holds the whole change? Not if it cannot verify a secret that was not accepted. */
+export function isProvable({ operations, device }: PlannedChange, authorship: Evidence["authorship"]): boolean {
+  const { possible, unwritten } = byAuthorship(operations, authorship);
+  return [...writtenSecrets([...possible, ...unwritten])].every(
+    ({ schema }) => secretReturnOf(device.quirks.secrets, schema) === "stable",
+  );
+}
+
 /** `<ok/>` to a confirm proves nothing: some servers answer it after they have rolled back. */
 function afterConfirm(change: PlannedChange, evidence: Evidence): FinalVerdict {
   const { live, confirm, timerMayRun } = evidence;
@@ -99,11 +109,12 @@ function afterAbort(change: PlannedChange, evidence: Evidence): Verdict {
     compensation.operations.length === 0 &&
     (held === "previous" || (held === "either" && hasEnded));
   const wasShown = shownBy(change, evidence);
+  const wasLive = change.operations.some(wasShown);
   if (commitClass === "direct") {
     if (isGone && byAuthorship(change.operations, evidence.authorship).accepted.length === 0)
       return compensated(change, evidence, { operations: [], refused: [] }, []);
-  } else if (isGone && (hasEnded || commit !== "effective" || change.operations.some(wasShown))) {
-    return undone(commit === "rejected" && commits === 1 ? "not-applied" : "rolled-back", differences, []);
+  } else if (isGone && (hasEnded || commit !== "effective" || wasLive)) {
+    return undone(commit === "rejected" && commits === 1 && !wasLive ? "not-applied" : "rolled-back", differences, []);
   }
   if (isGuarded && timerMayRun) return { kind: "pending" };
 
@@ -165,7 +176,7 @@ function compensated(
   if (problems.length > 0) return { kind: "compensation-refused", differences, says: problems };
   const unverified = `No read showed the write of ${pathsLine(hidden)}. The device accepted the inverse, which a read cannot verify`;
   // Without an inverse: every request failed, or the device still shows what it was asked to delete or move.
-  if (compensations === 0) return undone("not-applied", differences, ["No part of the write took effect"]);
+  if (compensations === 0) return undone("not-applied", differences, ["No read shows any part of the write"]);
   return undone("compensated", differences, hidden.length > 0 ? [unverified] : []);
 }
 

@@ -18,8 +18,8 @@ export interface AuthorshipRun {
 
 /** The answer to one of several requests of a write. */
 export interface PartAnswer {
-  /** The node that it addressed. Undefined: an unspecified part of the change. */
-  readonly path: string | undefined;
+  /** The node that it addressed. */
+  readonly path: string;
   /** `missing`: a delete found nothing to delete. */
   readonly answer: "accepted" | "missing" | "failed";
   readonly message?: string;
@@ -45,13 +45,15 @@ export function authorshipRuns(
   end: WriteEnd,
 ): readonly AuthorshipRun[] {
   const byPath = new Map(parts.map((part, index) => [part.path, ofPart(part, index, parts.length, end)]));
-  const isUnlocated = end === "partial-conflict" && operations.length > 1;
-  const whole = byPath.get(undefined) ?? (isUnlocated ? "possible" : OF_END[end]);
+  const isUnlocated = end === "partial-conflict" && (operations.length > 1 || operations[0]?.op === "replace");
+  const whole = isUnlocated ? "possible" : OF_END[end];
   const kindOf = (operation: Operation): Authorship => {
-    if (parts.length === 0 || byPath.has(undefined)) return whole;
+    if (parts.length === 0) return whole;
     const [own, ...implied] = pathsOf(operation).map((path) => byPath.get(formatInstancePath(path)));
     if (own !== undefined) return own;
-    return end === "accepted" || implied.some((kind) => kind !== undefined) ? "possible" : "unwritten";
+    return end === "accepted" || implied.some((kind) => kind !== undefined && kind !== "unwritten")
+      ? "possible"
+      : "unwritten";
   };
   const runs: { kind: Authorship; count: number }[] = [];
   for (const kind of operations.map(kindOf)) {
@@ -63,8 +65,7 @@ export function authorshipRuns(
 }
 
 function ofPart({ answer }: PartAnswer, index: number, count: number, end: WriteEnd): Authorship {
-  // After the first request, a node may be missing because an earlier edit deleted it implicitly.
-  if (answer === "missing") return index === 0 ? "unwritten" : "possible";
+  if (answer === "missing") return "unwritten";
   if (answer === "accepted") return "accepted";
   return index === count - 1 ? OF_END[end] : "possible";
 }

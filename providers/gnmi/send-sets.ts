@@ -23,7 +23,6 @@ export async function sendSets(session: GnmiSession, change: Change, commit: Com
     try {
       if (done > 0 && done === prerequisites) await verifyPrerequisites(session, change);
       await session.client.set({ ...request, extension: commit === undefined ? [] : [{ commit }] }, secrets);
-      change.onAnswer?.({ path: undefined, answer: "accepted" });
     } catch (error) {
       if (!isProviderError(error)) throw error;
       const notes = [

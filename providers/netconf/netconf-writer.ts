@@ -190,7 +190,6 @@ async function sendEdits(target: Target, change: Change): Promise<WriteReply> {
   for (const [index, config] of render(target, change).entries()) {
     try {
       warnings.push(...(await rpc.editConfig(session, { ...options, config })).warnings);
-      change.onAnswer?.({ path: undefined, answer: "accepted" });
     } catch (error) {
       if (index === 0 || !isProviderError(error)) throw error;
       const message = `${error.message}; earlier edits of the change are in effect`;

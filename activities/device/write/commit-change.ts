@@ -1,7 +1,9 @@
 /** The write sequence of each commit class, up to the decision. */
+import { isProvable } from "../../../plan/apply/judge-outcome.ts";
 import type { CommitClass } from "../../../plan/device/write-rules.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
+import { authorshipOf } from "./evidence.ts";
 import { awaitLateCommit, cancelPending, sendConfirm } from "./pending-commit.ts";
 import { withStagedChange } from "./preflight.ts";
 import { sendCommit, warnOfIgnoredError } from "./send-commit.ts";
@@ -62,7 +64,7 @@ async function tookEffect(session: WriteSession): Promise<boolean> {
   const { commit, commits, failure = "the commit was not answered" } = attempt.progress;
   const running = await session.readRunning();
   const held = await attempt.held(running);
-  if (held === "planned" || commit === "effective") {
+  if ((held === "planned" && isProvable(attempt.base, authorshipOf(attempt))) || commit === "effective") {
     if (held === "planned" && commit === "rejected") warnOfIgnoredError(attempt, failure);
     await verifyRead(attempt, running, "later");
     return true;

@@ -17,33 +17,53 @@ export async function compensate(session: WriteSession, running: Snapshot): Prom
   const verdict = await verdictOn(attempt, running);
   if (verdict.kind !== "compensate") return;
   const { operations, unseen } = verdict;
-  // An unanswered commit has arrived only if the device shows all of it.
-  if (unseen.length === 0) await attempt.report({ commit: "effective" });
-  if (operations.length > 0) await writeInverse(session, operations, running);
+  // Otherwise a part of an unanswered commit may still be on its way.
+  if ((await attempt.held(running)) === "planned") await attempt.report({ commit: "effective" });
+  if (operations.length > 0) await countedInverse(session, operations, running);
   if (unseen.length === 0) return;
   awaitLateCommit(session);
   // A separate request, so that a device that refuses it still gets the rest undone.
-  await writeInverse(session, unseen, operations.length === 0 ? running : await session.readRunning()).catch(
-    (error: unknown) => {
-      if (!hasErrorTag(error, ["data-missing", "NOT_FOUND"])) throw error;
-    },
-  );
+  const read = operations.length === 0 ? running : await session.readRunning();
+  const isDone = await countedInverse(session, unseen, read).then(() => true, ifMissing);
+  // One missing node fails an atomic request whole.
+  if (!isDone && unseen.length > 1)
+    for (const each of unseen) await writeInverse(session, [each], await session.readRunning()).catch(ifMissing);
   await attempt.report({ unseenUndone: true });
 }
 
-async function writeInverse(session: WriteSession, operations: readonly Operation[], running: Snapshot): Promise<void> {
-  const { attempt, writer } = session;
+function ifMissing(error: unknown): false {
+  if (hasErrorTag(error, ["data-missing", "NOT_FOUND"])) return false;
+  throw error;
+}
+
+async function countedInverse(
+  session: WriteSession,
+  operations: readonly Operation[],
+  running: Snapshot,
+): Promise<void> {
+  const { attempt } = session;
   const { compensations = 0 } = attempt.progress;
   if (compensations >= MAX_COMPENSATIONS)
     throw new StepError("failed", `${compensations} attempts to undo the change had no effect`);
+  await writeInverse(session, operations, running, compensations + 1);
+}
+
+/** `count` is journalled as the number of inverse writes before this one leaves. */
+async function writeInverse(
+  session: WriteSession,
+  operations: readonly Operation[],
+  running: Snapshot,
+  count?: number,
+): Promise<void> {
+  const { attempt, writer } = session;
   const foreign = await foreignEdits(session, running);
   if (foreign !== undefined) throw new StepError("busy", `cannot compensate while ${foreign}`);
   const change = await attempt.change(operations, running);
   await attempt.fence("undo");
-  if (compensations === 0) await attempt.report({ compensations, seen: await attempt.keep(running) });
+  if (count === 1) await attempt.report({ compensations: 0, seen: await attempt.keep(running) });
   await discardingOnError(session, async () => {
     await stage(session, change, rebased({ ...attempt.base, operations }, running.tree));
-    await attempt.report({ compensations: compensations + 1 });
+    if (count !== undefined) await attempt.report({ compensations: count });
     attempt.noteWarnings(await writer.commit(change));
   });
 }

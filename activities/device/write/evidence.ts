@@ -33,6 +33,9 @@ export async function verdictOn(attempt: DeviceAttempt, live: Snapshot, tried?: 
 }
 
 /** A commit is repeated only after one that was unanswered, so what a repeat finds may be our own. */
-function authorshipOf({ progress }: DeviceAttempt): readonly AuthorshipRun[] | undefined {
-  return progress.commits > 1 ? undefined : progress.authorship;
+export function authorshipOf({ progress, base }: DeviceAttempt): readonly AuthorshipRun[] | undefined {
+  const { commits, commit, authorship } = progress;
+  if (commits > 1) return undefined;
+  // Earlier releases journalled only the answer.
+  return authorship ?? (commit === "rejected" ? [{ kind: "possible", count: base.operations.length }] : undefined);
 }

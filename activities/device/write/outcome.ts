@@ -57,5 +57,6 @@ export async function keepPending(attempt: DeviceAttempt, running: Snapshot): Pr
 async function warnOfLostChanges(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
   const seen = await attempt.observed(attempt.progress.seen);
   const lost = seen === undefined ? [] : lostInRollback(attempt.base, seen, running);
-  if (lost.length > 0) attempt.warn(`the rollback also undid out-of-band changes: ${differencesLine(lost)}`);
+  if (lost.length > 0)
+    attempt.warn(`the rollback also undid values that the plan did not set: ${differencesLine(lost)}`);
 }

@@ -1,5 +1,6 @@
 /** Sends the commit of a change and journals what the device's answers prove. */
 import type { DeviceFacts } from "../../../contract/transaction-record.ts";
+import { isProvable } from "../../../plan/apply/judge-outcome.ts";
 import { differencesFromBefore } from "../../../plan/apply/side-effects.ts";
 import { verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { type PartAnswer, type WriteEnd, authorshipRuns } from "../../../plan/apply/write-answers.ts";
@@ -77,7 +78,7 @@ async function afterFailedCommit(
   // A part of the change may block new logins, so this session may be the only way to undo it.
   const running = await session.readRunning().catch(() => undefined);
   if (running === undefined) throw failure;
-  const isShown = (await attempt.held(running)) === "planned";
+  const isShown = (await attempt.held(running)) === "planned" && isProvable(attempt.base, facts.authorship);
   if (isOpen && !isConflict && isShown && verifyExpected(attempt.base, running).mismatches.length === 0) return;
   // Without a lock, the cause of the error may be another client's edit, which this read would show as ours.
   if (lockTargets(session).length > 0) await attempt.report(await firstReadFacts(attempt, running));
@@ -90,7 +91,10 @@ async function afterFailedCommit(
 }
 
 /** With such an error-app-tag, or on an unchanged device, these errors mean a violated constraint (RFC 7950, 15). */
-async function wasPreempted({ attempt, readRunning }: WriteSession, error: ProviderError): Promise<boolean> {
+async function wasPreempted(session: WriteSession, error: ProviderError): Promise<boolean> {
+  const { attempt, readRunning } = session;
+  // Some devices let their CLI ignore a lock, so `data-exists` counts under one too.
+  if (lockTargets(session).length > 0 && hasErrorTag(error, ["data-missing"])) return false;
   if (!hasErrorTag(error, ["data-exists", "data-missing", "ALREADY_EXISTS"])) return false;
   if (error.reports.some(({ appTag }) => appTag === "instance-required" || appTag === "missing-choice")) return false;
   const running = await readRunning().catch(() => undefined);
@@ -106,11 +110,17 @@ async function uncounted(attempt: DeviceAttempt, error: Error): Promise<Error> {
 
 /** Some devices start the timer of a commit that they reject, and some apply a part of it. */
 async function isUnchangedAfterRejection(session: WriteSession): Promise<boolean> {
-  await cancelPending(session);
   const { attempt } = session;
-  const running = await session.readRunning();
-  const held = await attempt.held(running);
-  if (held !== "previous" && held !== "either") return false;
-  // Any other difference is named in the outcome.
-  return attempt.progress.commitClass !== "direct" || differencesFromBefore(attempt.base, running).length === 0;
+  const isDirect = attempt.progress.commitClass === "direct";
+  try {
+    const running = await session.readRunning();
+    const held = await attempt.held(running);
+    // Any other difference of a `direct` device is named in its outcome.
+    if (held === "previous" || held === "either")
+      return !isDirect || differencesFromBefore(attempt.base, running).length === 0;
+    if (!isDirect) await attempt.report({ seen: await attempt.keep(running) });
+    return false;
+  } finally {
+    await cancelPending(session);
+  }
 }

@@ -82,7 +82,7 @@ async function sendEach(
         if (isMissing(reply)) continue;
         client.checkWritten(reply);
         deleted.push(request);
-        onAnswer?.({ path: request.name, answer: "accepted" });
+        onAnswer?.({ path: request.name ?? request.path, answer: "accepted" });
       } catch (error) {
         if (!isRefusal(error)) throw error;
         refused.push(request);
@@ -91,18 +91,20 @@ async function sendEach(
     if (refused.length > 0 && refused.length < deletes.length) await deleteImplied(refused, done);
   };
   for (const [done, { implied, ...request }] of requests.entries()) {
+    const path = request.name ?? request.path;
     try {
       await deleteImplied(implied, done);
       const reply = await edits.send(request, done);
       // An earlier edit may have deleted the node implicitly.
       if (request.method === "DELETE" && isMissing(reply)) {
-        onAnswer?.({ path: request.name, answer: "missing", message: client.rejection(reply).message });
+        onAnswer?.({ path, answer: "missing", message: client.rejection(reply).message });
         continue;
       }
       client.checkWritten(reply);
-      onAnswer?.({ path: request.name, answer: "accepted" });
+      onAnswer?.({ path, answer: "accepted" });
     } catch (error) {
-      onAnswer?.({ path: request.name, answer: "failed" });
+      // An edit that may be repeated, such as one whose If-Match failed, has changed nothing.
+      if (!(isProviderError(error) && error.retryable)) onAnswer?.({ path, answer: "failed" });
       const applied = done + deleted.length;
       if (applied === 0 || !isProviderError(error)) throw error;
       throw partlyApplied(

@@ -224,8 +224,11 @@ describe.concurrent("after the decision", () => {
     const [device] = await site.imported(["l1"], DIRECT);
     expect(await tenure("device", "set", "l1", "--timeout", "commit=1")).toMatchObject({ code: 0 });
     device.setFaults([fault("write", HOLD)]);
-    expect((await site.apply(await put(["l1"]))).reason).toContain("timeouts.commit");
-    expect(device.rpcs().filter(({ role }) => role === "write")).toHaveLength(1);
+    const ended = await site.apply(await put(["l1"]));
+    expect(ended.reason).toContain("timeouts.commit");
+    // The second write is the inverse of the unanswered one.
+    expect(device.rpcs().filter(({ role }) => role === "write")).toHaveLength(2);
+    expect([ended.outcomes[0]?.kind, device.configXml("running").includes("9000")]).toEqual(["compensated", false]);
   });
 
   test("case 124: a refused save leaves the device applied and NotSaved, and is retried", async () => {

@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { judgeOutcome } from "../../../../plan/apply/judge-outcome.ts";
+import { isProvable, judgeOutcome } from "../../../../plan/apply/judge-outcome.ts";
 import { authorshipRuns } from "../../../../plan/apply/write-answers.ts";
 import { compare } from "../../../../plan/compare/compare.ts";
 import { plainDevice } from "../../../../plan/device/device-words.ts";
 import { operationPath } from "../../../../plan/operation.ts";
+import { box, known, sealed } from "../device-model.ts";
 import { explicit, net } from "../plan-model.ts";
 
 function change(before, after) {
@@ -158,6 +159,20 @@ test("a later change by somebody else stays and is named", () => {
 test("a failed request that left no trace is not applied, and gets no inverse", () => {
   const authorship = authorshipRuns(RENAME.operations, [], "refused");
   expect(judge(RENAME, OLD, { commit: "rejected", authorship }).kind).toBe("not-applied");
+});
+
+test("a rejected commit that a read showed was live is rolled back", () => {
+  const evidence = { commitClass: "two-phase", commit: "rejected", cancelled: true };
+  expect(judge(RENAME, OLD, evidence).kind).toBe("not-applied");
+  expect(judge(RENAME, OLD, { ...evidence, seen: NEW }).kind).toBe("rolled-back");
+});
+
+test("a read cannot prove a refused write of a secret that the device masks", () => {
+  const user = (letter) => box({ user: [{ name: "a", password: sealed(letter) }] });
+  const device = known({ secrets: [{ path: "/box:box/box:user/box:password", returned: "opaque" }] });
+  const planned = { device, operations: compare(user("2"), user("1"), explicit).operations };
+  const after = (end) => isProvable(planned, authorshipRuns(planned.operations, [], end));
+  expect([after("accepted"), after("refused")]).toEqual([true, false]);
 });
 
 test.each([
