@@ -59,10 +59,24 @@ export const peerCapability: Capability<PeerSpec> = {
         if (spec[`${direction}Policy`] === undefined && config.supports(leaf)) config.set(leaf, "ACCEPT_ROUTE");
       }
     }
+    acceptAtNeighbor(request, peer);
   },
   delete: (request) => [neighbor(request)],
   status: peerStatus,
 };
+
+/** Some devices read default policies only at the neighbor. EOS, known by its augmentation, reads those of the family. */
+function acceptAtNeighbor(request: ResourceRequest<PeerSpec>, peer: ConfigNode): void {
+  const { spec } = request;
+  if (networkInstance(request, spec.vrf).supports("protocols/protocol/bgp/global/vpn-ipv4")) return;
+  const own = peerFamilies(spec).map((version) => `:${version.toUpperCase()}_UNICAST`);
+  // An address family that the resource does not manage would inherit the policy.
+  if (peer.entries("afi-safis/afi-safi").some(({ key }) => !own.some((name) => key.endsWith(name)))) return;
+  for (const direction of ["import", "export"] as const) {
+    const leaf = `apply-policy/config/default-${direction}-policy`;
+    if (spec[`${direction}Policy`] === undefined && peer.supports(leaf)) peer.set(leaf, "ACCEPT_ROUTE");
+  }
+}
 
 function neighbor(request: ResourceRequest<PeerSpec>): ConfigNode {
   const instance = networkInstance(request, request.spec.vrf).for("");

@@ -8,7 +8,7 @@ import { vrfCapability } from "./vrf.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",
-  version: 1,
+  version: 2,
   recognises: ({ module }) => /^openconfig-(interfaces|network-instance|system|vlan)$/u.test(module),
   kinds: {
     VRF: vrfCapability,
