@@ -77,7 +77,7 @@ function probeLocks(attempt: DeviceAttempt, note: Note): Promise<void> {
 function probeValidation(attempt: DeviceAttempt, note: Note): Promise<void> {
   return withWriteSession(attempt, async (session) => {
     const { candidate } = session.writer;
-    const { validation = "none" } = attempt.base.profile;
+    const { validation } = attempt.base.profile;
     if (candidate === undefined || validation !== "validate") {
       note(
         "validation",
