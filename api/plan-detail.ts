@@ -35,7 +35,7 @@ function damageReason(error: unknown): readonly string[] {
 export async function planDetail(context: ApiContext, view: PlanView): Promise<PlanDetail> {
   const { store } = context;
   const { plan, digest } = view.plan;
-  const { sections, allowUnrelated } = await readHeader(store, digest);
+  const { sections, allowUnrelated, test } = await readHeader(store, digest);
   const line = await planLine(context, view);
   const outcomes = await planOutcomes(store, await store.outcomes(plan));
   const window = await planWindow(store, plan);
@@ -61,7 +61,7 @@ export async function planDetail(context: ApiContext, view: PlanView): Promise<P
     approvals: (await store.approvals(plan)).map(planApproval),
     outcomes,
     window: (at ?? until) === undefined ? undefined : { at, until },
-    next: await nextCommands(store, view, { ...line, outcomes, allowUnrelated }),
+    next: await nextCommands(store, view, { ...line, outcomes, allowUnrelated, isTest: test !== undefined }),
   };
 }
 

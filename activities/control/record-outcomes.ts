@@ -30,6 +30,8 @@ export async function recordOutcomes(
         ? `${plan}/${device}/${retry ?? state}`
         : `${transaction}/${device}/${outcome.kind}/${String(outcome.warnings?.length ?? 0)}`;
     await store.recordOutcome({ plan, transaction, device, outcome, key });
+    // A device test repeats an outcome after its locks are released. Its transactions have recorded the condition.
+    if (outcome.test !== undefined) return;
     const sync = await syncAfterPlan(context, {
       outcome: { device, ...outcome },
       section: entriesFor(stored.sections, [device])[0]?.section,

@@ -4,7 +4,7 @@ import type { DataSchemaNode } from "../../model/schema.ts";
 import type { Value } from "../../model/value.ts";
 import { hasSecretName, hasSecretValue } from "../device/possible-secrets.ts";
 
-const ACCOUNT = /^(?:user|user-?name|local-user|authorized-keys?|community)$/u;
+const ACCOUNT = /^(?:user|user-?name|local-user|authorized-keys?|(?:snmp-)?community|trap-group)$/u;
 const KEY = /(?:^|-)key$/u;
 const URL_LOGIN = /:\/\/[^\s/]*@/u;
 

@@ -49,6 +49,8 @@ export interface TestFindings {
   readonly tested?: TestedProfile | undefined;
   /** Set if the plan can no longer be applied. */
   readonly ended?: "stale" | "expired";
+  /** The fence refused the probe's write, so it was not sent. */
+  readonly fenced?: boolean;
 }
 
 export interface TestReport {

@@ -71,6 +71,8 @@ export class TestRun {
         result: { kind: "failed", message },
       });
     await this.#probe(run, "save");
+    // A pause or an expired approval forbids the second save too.
+    if (this.#findings.at(-1)?.fenced === true) this.#maySave = false;
   }
 
   /** The steps after the undo. */

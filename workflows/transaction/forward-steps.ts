@@ -158,7 +158,8 @@ async function runBatch(pass: Pass, step: Step, batch: readonly DeviceRun[]): Pr
   enterPhase(state, batch, step.during);
   for (let open = batch, attempt = 0; open.length > 0 && !isAborting(state); attempt += 1) {
     if (attempt > 0) {
-      const until = Math.min(deadline, ...open.flatMap(({ busyUntil }) => busyUntil ?? []));
+      const limits = open.flatMap(({ busyUntil }) => busyUntil ?? []).filter((at) => at > workflowNow());
+      const until = Math.min(deadline, ...limits);
       await condition(() => isAborting(state), Math.max(1, Math.min(backoffMs(attempt - 1), until - workflowNow())));
     }
     open = await runAttempt(pass, step, open, unreachable);

@@ -12,7 +12,7 @@ import {
 } from "../../../plan/device-test/report.ts";
 import type { LockTarget } from "../../../providers/write.ts";
 import { writeDevice } from "../write/commit-change.ts";
-import type { AttemptRequest, DeviceAttempt, WriteServices } from "../write/device-attempt.ts";
+import { type AttemptRequest, type DeviceAttempt, FencedError, type WriteServices } from "../write/device-attempt.ts";
 import { sendConfirm } from "../write/pending-commit.ts";
 import { runStep } from "../write/run-step.ts";
 import { saveAfterChange } from "../write/save.ts";
@@ -48,12 +48,21 @@ export async function runProbe(
     steps.push({ step, verdict, detail, ...(overrides && { overrides }) });
   };
   let tested: TestFindings["tested"];
+  let refusal: Pick<TestFindings, "fenced"> = {};
   const result = await runStep(services, request, (attempt) => {
     tested = { name: attempt.base.profile.name, provider: attempt.device.provider };
-    return PROBES[probe](attempt, note, waitMs);
+    return PROBES[probe](attempt, note, waitMs).catch((error: unknown) => {
+      if (error instanceof FencedError) refusal = { fenced: true };
+      throw error;
+    });
   });
   if (result.kind !== "done") note(STEP_OF[probe], "failed", result.message);
-  return { steps, tested, ...(result.kind === "stale" || result.kind === "expired" ? { ended: result.kind } : {}) };
+  return {
+    steps,
+    tested,
+    ...refusal,
+    ...(result.kind === "stale" || result.kind === "expired" ? { ended: result.kind } : {}),
+  };
 }
 
 function probeLocks(attempt: DeviceAttempt, note: Note): Promise<void> {

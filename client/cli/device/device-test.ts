@@ -91,6 +91,8 @@ async function recorded(
     const cause = error instanceof Error ? error.message : String(error);
     throw new CliError({ code: "unwritable", message: `cannot write the recording to ${file}: ${cause}` });
   });
-  session.remark(`Wrote ${file}. It has no secrets, but has addresses and descriptions; read it before you share it.`);
+  session.remark(
+    `Wrote ${file}. Known secrets are removed, but addresses and descriptions are not; read it before you share it.`,
+  );
   return code;
 }

@@ -39,7 +39,10 @@ export class ConditionalEdits {
     if (reply.status !== 412) return reply;
     // A server may keep a tag for each resource (RFC 8040, 3.5.2), and a new resource matches no tag.
     const own = request.method === "PATCH" ? undefined : await this.#resourceCondition(request);
-    if (own === undefined) return { ...reply, mayConflict: (await readDatastoreTag(this.#session)) !== tag };
+    if (own === undefined) {
+      const latest = (await readDatastoreTag(this.#session)) ?? (await this.#reread(done));
+      return { ...reply, mayConflict: latest !== tag };
+    }
     if (own["if-match"] === tag) return reply;
     const current = await this.#reread(done);
     if (!this.#hasWritten && current !== tag) return { ...reply, mayConflict: true };

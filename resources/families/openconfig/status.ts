@@ -1,6 +1,7 @@
 import type { DataNode, DataTree } from "../../../model/tree.ts";
 import { childNamed, existingPaths, keyText, leafText, select } from "../../mapping/local-names.ts";
 import {
+  type PrefixCount,
   type PrefixReader,
   type StatusReader,
   type StatusSubject,
@@ -33,15 +34,13 @@ export const prefixes: PrefixReader = {
       select(peer, "afi-safis/afi-safi").flatMap((entry) =>
         select(entry, "state/prefixes").flatMap((counts) => {
           const family = keyText(entry, "afi-safi-name");
+          const has = (leaf: string): boolean => childNamed(state.schema, counts.schema, leaf) !== undefined;
+          const count = (leaf: string): readonly PrefixCount[] =>
+            reportedCount(session, family, leafText(counts, leaf));
           // `accepted` is an augmentation of Junos.
-          const accepted = leafText(counts, "accepted");
+          if (has("accepted")) return count("accepted");
           // Before `received-pre-policy` was added, `received` could include the prefixes that a policy rejects.
-          const isAfterPolicy =
-            accepted !== undefined || childNamed(state.schema, counts.schema, "received-pre-policy") !== undefined;
-          return [
-            ...reportedCount(session, family, accepted ?? leafText(counts, "received")),
-            ...(isAfterPolicy ? [] : reportedCount(session, `${family}, installed`, leafText(counts, "installed"))),
-          ];
+          return count(has("received-pre-policy") ? "received" : "installed");
         }),
       ),
     ),
