@@ -1,7 +1,7 @@
 /** Lists whose keys refer to leafs of the entry itself, as OpenConfig's do to `../config/KEY`. An entry is invalid without them. */
 import type { InstancePath } from "./path.ts";
 import type { DataSchemaNode, LeafSchema, ListSchema } from "./schema.ts";
-import { type Children, type DataNode, type DataTree, hasChildren, segmentOf } from "./tree.ts";
+import { type Children, type DataNode, type DataTree, entryKeys, hasChildren, segmentOf } from "./tree.ts";
 
 export interface KeyTarget {
   readonly key: LeafSchema;
@@ -21,7 +21,10 @@ export function keyTargets(list: ListSchema): readonly KeyTarget[] {
   });
 }
 
-/** Removes the entries of such lists that hold only their keys. A device reports one for a port that has only state. */
+/**
+ * Removes the entries of such lists that hold only their keys. A device reports one for a port that has only state.
+ * An entry whose keys equal the defaults of their targets stays, as long as its parent does: a server may trim defaults.
+ */
 export function withoutStateEntries(tree: DataTree, keeps: (entry: InstancePath) => boolean): DataTree {
   const lists = new Map<DataSchemaNode, boolean>();
   const hasTargets = (list: ListSchema): boolean => {
@@ -39,7 +42,7 @@ export function withoutStateEntries(tree: DataTree, keeps: (entry: InstancePath)
       const left = prune(node.children);
       const isGone =
         node.kind === "entry"
-          ? hasTargets(node.schema) && areKeys(left) && !keeps(above.map(segmentOf))
+          ? hasTargets(node.schema) && areKeys(left) && !hasDefaultKeys(node) && !keeps(above.map(segmentOf))
           : left !== node.children && left.size === 0 && !node.schema.presence;
       above.pop();
       if (isGone) (copy ??= new Map(children)).delete(id);
@@ -56,7 +59,23 @@ export function holdsOnlyKeys(node: DataNode | undefined): boolean {
   return node?.kind === "entry" && areKeys(node.children);
 }
 
+/** Descendant entries that hold only default keys do not count: they may be state too. */
 function areKeys(children: Children): boolean {
-  for (const child of children.values()) if (child.kind !== "leaf" || !child.schema.isKey) return false;
+  for (const child of children.values()) {
+    if (child.kind === "leaf" && child.schema.isKey) continue;
+    const isImplied = child.kind === "container" ? !child.schema.presence : hasDefaultKeys(child);
+    if (!isImplied || !hasChildren(child) || !areKeys(child.children)) return false;
+  }
   return true;
+}
+
+function hasDefaultKeys(node: DataNode): boolean {
+  if (node.kind !== "entry") return false;
+  const targets = keyTargets(node.schema);
+  return (
+    targets.length > 0 &&
+    targets.every(({ key, leaf }) =>
+      entryKeys(node).some(({ name, value }) => name === key.name && value === leaf.defaultText),
+    )
+  );
 }
