@@ -3,7 +3,7 @@ import type { Option } from "commander";
 import type { ChangeOptions, StartedSubmission } from "../../contract/api.ts";
 import type { ProposalDocument } from "../../contract/documents.ts";
 import { ExitCode } from "./exit-code.ts";
-import { followText, proposalText } from "./proposal-text.ts";
+import { followText, proposalText, skippedLines } from "./proposal-text.ts";
 import type { Session } from "./session.ts";
 import { choice, noWait, option } from "./verb.ts";
 import { waitForSubmission } from "./wait.ts";
@@ -41,12 +41,18 @@ export async function followChange(
   session: Session,
   started: StartedSubmission,
   flags: ChangeFlags,
+  { isLoad = false }: { readonly isLoad?: boolean } = {},
 ): Promise<ExitCode> {
   if (!flags.wait) return printStarted(session, started);
   const view = await waitForSubmission(session, started.submission);
-  if (view.kind === "planned") return presentPlan(session, { submission: view.submission, ...view.plan }, flags);
-  const proposal = JSON.parse(await session.api.getText(`/documents/${view.proposal}`)) as ProposalDocument;
+  if (view.kind === "planned") {
+    if (isLoad && view.plan.proposal !== undefined)
+      remarkSkipped(session, await fetchProposal(session, view.plan.proposal));
+    return presentPlan(session, { submission: view.submission, ...view.plan }, flags);
+  }
+  const proposal = await fetchProposal(session, view.proposal);
   const isDone = flags.preview !== true && view.revision === undefined;
+  if (isDone) remarkSkipped(session, proposal);
   session.result(
     { submission: view.submission, proposal: view.proposal, revision: view.revision, content: proposal },
     () => {
@@ -59,6 +65,14 @@ export async function followChange(
 }
 
 /** What was compiled says nothing that desired state does not say. */
+async function fetchProposal(session: Session, digest: string): Promise<ProposalDocument> {
+  return JSON.parse(await session.api.getText(`/documents/${digest}`)) as ProposalDocument;
+}
+
+function remarkSkipped(session: Session, proposal: ProposalDocument): void {
+  for (const line of skippedLines(proposal)) session.remark(line);
+}
+
 function nothingToDo({ kind, to }: ProposalDocument): string {
   if (kind === "rollback" && to === undefined) return "nothing of that plan is left to revert";
   return to === undefined

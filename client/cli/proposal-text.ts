@@ -37,6 +37,11 @@ export function proposalText(proposal: ProposalDocument): string {
 }
 
 /** A rule that the proposal would break, in a line. */
+/** The warnings about entries that a load left out. */
+export function skippedLines({ findings = [] }: Pick<ProposalDocument, "findings">): readonly string[] {
+  return findings.filter(({ code }) => code === "volatile-entry").map(findingText);
+}
+
 function findingText({ severity, name, path, message, code }: ProposalFinding): string {
   return `${severity}: device ${name} ${path}: ${message} [${code}]`;
 }

@@ -25,6 +25,8 @@ export interface CompiledEdit {
   readonly yields: readonly Yield[];
   /** Subtrees in which everything but the yields is deleted. */
   readonly clear: readonly string[];
+  /** Paths of the volatile entries that a load left out. */
+  readonly skipped?: readonly string[];
 }
 
 export type EditDiagnosticCode = "edit-path" | "not-set";
@@ -87,13 +89,14 @@ function compileLoad(
   { file, replace = [] }: LoadEdit,
   { base, target }: YieldContext & { readonly target: EditTarget },
 ): Result<CompiledEdit> {
-  const yields = fileYields(file, base, target);
-  if (yields.kind === "error") return yields;
+  const read = fileYields(file, base, target);
+  if (read.kind === "error") return read;
+  const { yields, skipped = [] } = read.value;
   const subtrees = replace.map((text): Result<string> => {
     const parsed = parseDevicePath(target.schema, target.desired, text);
     if (parsed.kind === "error") return parsed;
     const root = formatInstancePath(parsed.value.path);
-    if (yields.value.some((each) => isInSubtree(each.text, root))) return ok(root);
+    if (yields.some((each) => isInSubtree(each.text, root))) return ok(root);
     return failure([
       editProblem(
         "not-set",
@@ -103,7 +106,8 @@ function compileLoad(
     ]);
   });
   const clear = allOk(subtrees);
-  return clear.kind === "ok" ? withKeyTargets({ yields: yields.value, clear: clear.value }, { base, target }) : clear;
+  if (clear.kind === "error") return clear;
+  return mapOk(withKeyTargets({ yields, clear: clear.value }, { base, target }), (edit) => ({ ...edit, skipped }));
 }
 
 function startOf(source: string): SourcePosition {

@@ -2,8 +2,9 @@
 import { looksLikeXml } from "../../codec/input/saved-session.ts";
 import { itemsOf } from "../../codec/items.ts";
 import { readYamlDocument, type PositionedEntry } from "../../codec/yaml/read-yaml.ts";
-import { type Result, allOk, failure, ok } from "../../model/diagnostic.ts";
+import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
+import { formatInstancePath } from "../../model/path.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import { displayValue } from "../../model/value.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
@@ -24,12 +25,22 @@ export interface EditTarget extends CompileTarget {
 
 type Yields = Result<readonly Yield[]>;
 
+interface FileYields {
+  readonly yields: readonly Yield[];
+  /** Paths of the volatile entries that were left out. */
+  readonly skipped?: readonly string[];
+}
+
 const FINGERPRINT = /^secret [^\s:]+:[0-9a-f]{12}$/u;
 
-export function fileYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
+export function fileYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
   const isYaml = /\.ya?ml$/iu.test(file.name) || !(looksLikeXml(file.text) || /^\s*[{[]/u.test(file.text));
-  const yields = isYaml ? yamlYields(file, base, target) : treeYields(file, base, target);
-  return yields.kind === "ok" ? allOk(yields.value.map((each) => withStoredSecret(each, target))) : yields;
+  const read = isYaml
+    ? mapOk(yamlYields(file, base, target), (yields) => ({ yields }))
+    : treeYields(file, base, target);
+  if (read.kind === "error") return read;
+  const kept = allOk(read.value.yields.map((each) => withStoredSecret(each, target)));
+  return mapOk(kept, (yields) => ({ ...read.value, yields }));
 }
 
 function yamlYields({ name, text }: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
@@ -56,7 +67,7 @@ function withModule(member: PositionedEntry, { schema, desired }: EditTarget): P
   return parsed?.kind === "ok" ? { ...member, key: parsed.value.schema?.id ?? member.key } : member;
 }
 
-function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
+function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
   const profile = { ...target.profile, unknownNodes: "error", invalidValues: "error" } as const;
   const tree = readDataOrGoal(target.schema, file, {
     format: looksLikeXml(file.text) ? "xml" : "json",
@@ -85,11 +96,9 @@ function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget)
         ruleProblem("rule-not-writable", `${path} is unmanaged: ${message}`, base.writer, "a file without this node"),
       ),
     );
-  return ok(
-    itemsOf(withoutVolatile(tree.value, profile.quirks))
-      .filter(isConfigured)
-      .map((item) => itemYield(item, base, target)),
-  );
+  const skipped: string[] = [];
+  const items = itemsOf(withoutVolatile(tree.value, profile.quirks, (path) => skipped.push(formatInstancePath(path))));
+  return ok({ yields: items.filter(isConfigured).map((item) => itemYield(item, base, target)), skipped });
 }
 
 function itemYield(item: Item, base: YieldBase, target: EditTarget): Yield {

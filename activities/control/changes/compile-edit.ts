@@ -1,6 +1,6 @@
 /** Compiles a stored `set`, `delete` or `load` request for each of its devices. */
 import { setImmediate } from "node:timers/promises";
-import { EDIT_PLACE, type EditDocument } from "../../../contract/documents.ts";
+import { EDIT_PLACE, type EditDocument, type ProposalFinding } from "../../../contract/documents.ts";
 import { type Result, mapOk } from "../../../model/diagnostic.ts";
 import { byDevice } from "../../../services/compile/device-results.ts";
 import { type SecretKeeper, sealYields } from "../../../services/compile/secret-values.ts";
@@ -38,10 +38,23 @@ export async function compileStoredEdit(
     };
     results.push({ id, device: record.name, result: await compileSealed(edit, target, keeperOf(id)) });
   }
+  const edits = must(byDevice(results));
   return {
     state,
-    proposal: must(proposeEdit(state, await schemasFor(context, state), must(byDevice(results)), actor)),
+    proposal: must(proposeEdit(state, await schemasFor(context, state), edits, actor)),
+    warnings: results.flatMap(({ id, device }) => skippedWarnings(id, device, edits.get(id)?.skipped ?? [])),
   };
+}
+
+function skippedWarnings(device: string, name: string, paths: readonly string[]): readonly ProposalFinding[] {
+  return paths.map((path) => ({
+    device,
+    name,
+    path,
+    code: "volatile-entry",
+    severity: "warning",
+    message: "not loaded, because the device's profile treats such an entry as state (volatile)",
+  }));
 }
 
 async function decrypted({ store, openSecrets }: GraphContext, { edit }: EditDocument): Promise<Edit> {

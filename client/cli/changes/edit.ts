@@ -73,5 +73,7 @@ function insertOf({ first, last, before, after }: SetFlags): SetEdit["insert"] {
 
 async function submit({ session, args, options }: VerbCall<ChangeFlags>, edit: Edit): Promise<ExitCode> {
   const request = { ...changeOptions(options), devices: [argument(args, 0)], edit };
-  return followChange(session, await session.api.post<StartedSubmission>("/edits", request), options);
+  return followChange(session, await session.api.post<StartedSubmission>("/edits", request), options, {
+    isLoad: edit.kind === "load",
+  });
 }

@@ -12,11 +12,9 @@ const schema = valueOf(
 );
 const PORT = "/ports:ports/port[name='a']";
 
-function compiled(edit: Edit): CompiledEdit {
+function compiled(edit: Edit, profile = standardProfile("gnmi")): CompiledEdit {
   const desired = new OwnershipStory().import("r1", { set: [] }).state.devices.get("id-r1")!;
-  return valueOf(
-    compileEdit(edit, { device: "r1", desired, schema, profile: standardProfile("gnmi"), isSecret: () => false }),
-  );
+  return valueOf(compileEdit(edit, { device: "r1", desired, schema, profile, isSecret: () => false }));
 }
 
 test("case 195: a new entry gets the leafs that its keys refer to", () => {
@@ -35,4 +33,19 @@ test.each([
   ["/units", "/units"],
 ])("case 195: deleting %s of an entry deletes the entry if a key would lose its target", (below, deleted) => {
   expect(compiled({ kind: "delete", path: PORT + below }).clear).toEqual([PORT + deleted]);
+});
+
+test("load of a saved reply names the volatile entries that it skips", () => {
+  const standard = standardProfile("gnmi");
+  const volatile = [{ path: "/ports:ports/ports:port", without: "config/note" }];
+  const port = [
+    { name: "a", config: { name: "a" } },
+    { name: "b", config: { name: "b", note: "x" } },
+  ];
+  const { yields, skipped } = compiled(
+    { kind: "load", file: { name: "reply.json", text: JSON.stringify({ "ports:ports": { port } }) } },
+    { ...standard, quirks: { ...standard.quirks, volatile } },
+  );
+  expect(skipped).toEqual([PORT]);
+  expect(new Set(yields.map(({ text }) => text.includes("[name='b']")))).toEqual(new Set([true]));
 });
