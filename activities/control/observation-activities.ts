@@ -9,6 +9,7 @@ import { readScopeReport, recordScope } from "../../graph/device-scope.ts";
 import { redactRecord } from "../../plan/device/redact-stored.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import type { DataTree } from "../../model/tree.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { DesiredDevice, DesiredState, RevisionBody, Setter } from "../../services/desired-state.ts";
 import { affectedServices, importReport } from "../../services/ownership/import-report.ts";
@@ -22,7 +23,7 @@ import { IMPORTED, recordCondition, recordSeen, seenRevision } from "./record-co
 import { RefusedError } from "../to-application-failure.ts";
 import { loadList } from "../../graph/documents/stored-list.ts";
 import { createMutex } from "../../graph/mutex.ts";
-import { type UnsentLinks, hasUnsentNodes, withUnsentStatuses } from "../../services/ownership/unsent-nodes.ts";
+import { type UnsentLinks, withUnsentStatuses } from "../../services/ownership/unsent-nodes.ts";
 import { deviceChange } from "./changes/unsent-nodes.ts";
 import { narrowState } from "./fleet/narrow-state.ts";
 
@@ -246,7 +247,12 @@ async function changeOfImport(context: GraphContext, key: string, observed: Type
 }
 
 /** An observation and what it is typed against. */
-type TypedObservation = ObservedDevice & Pick<TakenConfiguration, "isExcluded"> & { readonly moduleSet: string };
+type TypedObservation = ObservedDevice &
+  Pick<TakenConfiguration, "isExcluded"> & {
+    readonly moduleSet: string;
+    /** The running configuration, for an import. */
+    readonly shown?: DataTree;
+  };
 
 async function observedDevice(
   context: GraphContext,
@@ -265,6 +271,7 @@ async function observedDevice(
     scope: scopeReport === undefined ? {} : { scopeReport, unmanaged: unmanaged.length },
     device,
     items: itemsOf(tree),
+    shown,
     observation,
     moduleSet: document.moduleSet,
     ...(seen === undefined ? {} : { seen }),
@@ -329,11 +336,14 @@ async function bodyOfObservation(
   const exclusions = new Map(observed.map(({ device, isExcluded }) => [device, isExcluded]));
   const evidence = body.evidence.filter(({ device, path }) => exclusions.get(device)?.(path) !== true);
   const unsent: UnsentLinks = new Map();
-  for (const writes of hasUnsentNodes(state) ? body.devices : [])
-    unsent.set(writes.device, (await deviceChange(context, { state, schemas }, writes)).unsentLinks());
-  // A node that the device shows was sent, whatever its condition says.
+  for (const { device, shown } of observed) {
+    if (state.devices.get(device)?.links.length === 0) continue;
+    const none = { device, moduleSet: undefined, put: [], remove: [], putLinks: [], removeLinks: [] };
+    const writes = body.devices.find((each) => each.device === device) ?? none;
+    unsent.set(device, (await deviceChange(context, { state, schemas }, writes)).unsentLinks(shown));
+  }
   return {
-    ...withUnsentStatuses(state, body, unsent, "end-only"),
+    ...withUnsentStatuses(state, body, unsent, setBy.kind === "import" ? "begin-and-end" : "end-only"),
     evidence: await redacted(context, schemas, evidence),
   };
 }

@@ -9,7 +9,7 @@ import type { Item } from "../../model/item.ts";
 import { type InstancePath, formatInstancePath, subtreeRoots } from "../../model/path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import { hasWhen } from "../../model/subtree-summary.ts";
-import { type DataTree, emptyTree, walkTree } from "../../model/tree.ts";
+import { type DataTree, emptyTree, findNode, walkTree } from "../../model/tree.ts";
 import { namesIn } from "../../model/validation/expression-names.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { RefusedNode } from "../../model/validation/refused-nodes.ts";
@@ -41,7 +41,7 @@ interface ChangeInput {
 interface UnsentLink {
   readonly link: ServiceLink;
   readonly when: string;
-  /** The node existed before the change, and its condition was true. */
+  /** The change made the condition of an existing node false, or an import found that the device lacks the node. */
   readonly isNew: boolean;
 }
 
@@ -76,8 +76,8 @@ export class DesiredChange {
     }));
   }
 
-  /** The links, after the writes, to nodes under a false condition. */
-  unsentLinks(): readonly UnsentLink[] {
+  /** The links, after the writes, to nodes under a false condition. `shown`: the running configuration of an import. */
+  unsentLinks(shown?: DataTree): readonly UnsentLink[] {
     const { before, writes } = this.#input;
     const conditions = this.#conditionsAfter();
     if (conditions.size === 0) return [];
@@ -86,7 +86,10 @@ export class DesiredChange {
     return [...before.links.filter((link) => !replaced.has(keyOf(link))), ...writes.putLinks].flatMap((link) => {
       const refused = link.absent === true ? undefined : covering(conditions, link.path);
       if (refused === undefined) return [];
-      const isNew = before.items.has(link.path) && covering(this.#conditionsBefore(), link.path) === undefined;
+      const isNew =
+        shown === undefined
+          ? before.items.has(link.path) && covering(this.#conditionsBefore(), link.path) === undefined
+          : findNode(shown, refused.path) === undefined;
       return [{ link, when: refused.when.expression.text, isNew }];
     });
   }
@@ -198,10 +201,6 @@ export function withUnsentStatuses(
   }
   for (const { kind, name } of body.services) if (kind === "remove") unsent.delete(name);
   return unsent.size === 0 ? body : withReasons(state, body, unsent);
-}
-
-export function hasUnsentNodes({ services }: DesiredState): boolean {
-  return [...services.values()].some(({ status }) => reasonsOf(status).some(isUnsent));
 }
 
 function withReasons(

@@ -96,6 +96,30 @@ test("case 180: a service is inconsistent while another change makes its when fa
   expect(await lab.drift()).toMatchObject({ kind: "in-sync" });
 });
 
+test("case 180: an import finds a node that was stored under a false when and never sent", async () => {
+  const lab = await open({ port: [{ id: 1, mode: "v4" }] });
+  // The exemption stores what earlier versions accepted.
+  lab.changeProfile({ quirks: { ...noQuirks, exemptions: [{ module: "m", reason: "test" }] } });
+  await lab.record(match);
+  lab.changeProfile({ quirks: noQuirks });
+  expect(await statusOf(lab, "match")).toBe("consistent");
+  lab.show(box({ port: [{ id: 1, mode: "v4", v6: { source: "a" } }] }));
+  expect(await lab.import()).toMatchObject({ kind: "unchanged" });
+  lab.show(box({ port: [{ id: 1, mode: "v4" }] }));
+  expect(await lab.import()).toMatchObject({ kind: "imported", changed: 0, removed: 0, affectedServices: ["match"] });
+  expect(await statusOf(lab, "match")).toBe("inconsistent");
+  expect(await lab.import()).toMatchObject({ kind: "unchanged" });
+  await lab.record(mode("v6"));
+  expect(await statusOf(lab, "match")).toBe("consistent");
+});
+
+test("case 180: an imported node that a later change disabled exempts no plan from the refusal", async () => {
+  const lab = await open({ port: [{ id: 1 }, { id: 2, mode: "v6", v6: { source: "b" } }] });
+  await lab.record(service("other", { path: "/m:box/port[id='2']/mode", value: "v4" }));
+  lab.show(box({ port: [{ id: 1 }, { id: 2, mode: "v4" }] }));
+  await expect(lab.plan({ kind: "put", yaml: match })).rejects.toThrow("when condition is false");
+});
+
 test("cases 181, 182: a default in effect and a union value with the same text meet requirements", async () => {
   const lab = await open({ mixed: 7, port: [{ id: 1 }, { id: 2 }] });
   await lab.record(service("up", { path: `${PORT}/enabled`, value: true }, { path: "/m:box/mixed", value: 7 }));
