@@ -4,6 +4,7 @@ import { readScopeReport } from "../../graph/device-scope.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { DesiredScope } from "../../plan/device/desired-scope.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profile.ts";
+import { withoutImportedState } from "../../plan/device/imported-state.ts";
 import { fingerprintTree } from "../device/seal-tree.ts";
 import type { GraphContext } from "./graph-context.ts";
 
@@ -12,10 +13,12 @@ export async function comparableGoal(
   context: GraphContext,
   { device, scopeReport }: ObservationDocument,
   profile: DeviceProfile,
-  goal: DataTree,
+  { goal, running }: { readonly goal: DataTree; readonly running: DataTree },
 ): Promise<DataTree> {
   const { unmanaged = [] } = (await readScopeReport(context.store, scopeReport)) ?? {};
-  const managed = new DesiredScope(profile, unmanaged, [goal]).unread.prune(goal);
+  const readable = new DesiredScope(profile, unmanaged, [goal]).unread.prune(goal);
+  const protocol = (await context.store.device(device))?.provider;
+  const managed = withoutImportedState(readable, { protocol, stored: goal, running });
   const box = await context.openSecrets?.();
   return box === undefined
     ? managed

@@ -78,7 +78,8 @@ async function compareRead(
   const { profile } = await readKnowledge(read, observed.knowledge);
   const running = treeOfContent(schema, await read(observed.content));
   const items = [...desired.items.values()].map(({ item }) => item);
-  const goal = await comparableGoal(context, observed, profile, must("desired state", treeFromItems(schema, items)));
+  const stored = must("desired state", treeFromItems(schema, items));
+  const goal = await comparableGoal(context, observed, profile, { goal: stored, running });
   const { inSync } = compareDesired(goal, running, {
     defaultsMode: observed.basicMode,
     device: { quirks: profile.quirks, memory: await readMemory(store, observed.device) },

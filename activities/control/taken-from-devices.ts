@@ -59,7 +59,7 @@ export async function configurationToImport(
   });
   const tree = importedTree({
     stored: stored.value,
-    goal: await comparableGoal(context, observation, profile, all.prune(stored.value)),
+    goal: await comparableGoal(context, observation, profile, { goal: all.prune(stored.value), running: shown }),
     shown,
     taken,
     isOutdated:

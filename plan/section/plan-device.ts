@@ -1,8 +1,7 @@
 /** Plans one device: ordered operations with their causes and impact, the expected state, and findings. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { formatInstancePath, isWithin } from "../../model/path.ts";
-import { holdsOnlyKeys, withoutStateEntries } from "../../model/key-targets.ts";
-import { type DataTree, findNode } from "../../model/tree.ts";
+import type { DataTree } from "../../model/tree.ts";
 import type { ValidationFinding } from "../../model/validation/finding.ts";
 import { withExemptions } from "../../model/validation/policy.ts";
 import { attributeOperations } from "../attribute.ts";
@@ -10,6 +9,7 @@ import { applyOperations } from "../compare/apply-operations.ts";
 import { WhenRules } from "../compare/when-rules.ts";
 import { type Comparison, compareGoal } from "../device/compare-device.ts";
 import { DesiredScope } from "../device/desired-scope.ts";
+import { withoutImportedState } from "../device/imported-state.ts";
 import { endangeredNodes } from "../device/unmanaged-guard.ts";
 import type { AcceptedDrift } from "../drift.ts";
 import type { Finding } from "../finding.ts";
@@ -87,13 +87,8 @@ function prepare(input: PlanningInput): Planning {
 }
 
 function managedPart({ input, scope }: Pick<Planning, "input" | "scope">, goal: DataTree): DataTree {
-  const managed = input.seal(scope.index.prune(goal));
-  if (input.protocol !== "gnmi" && input.protocol !== "restconf") return managed;
-  // Earlier versions imported entries that exist only as state. A new entry stays, for validation to refuse.
-  return withoutStateEntries(
-    managed,
-    (entry) => findNode(input.goalBefore, entry) === undefined || holdsOnlyKeys(findNode(input.observed.tree, entry)),
-  );
+  const { protocol, goalBefore: stored, observed } = input;
+  return withoutImportedState(input.seal(scope.index.prune(goal)), { protocol, stored, running: observed.tree });
 }
 
 function orderAndAttribute(planning: Planning, wanted: Comparison): Comparison {

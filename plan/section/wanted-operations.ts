@@ -6,6 +6,7 @@ import { valuesEqual } from "../../model/value.ts";
 import type { WhenRules } from "../compare/when-rules.ts";
 import { type Comparison, type GoalOptions, compareGoal } from "../device/compare-device.ts";
 import { type DesiredScope, withStoredNodes } from "../device/desired-scope.ts";
+import { withoutImportedState } from "../device/imported-state.ts";
 import { withoutReserved } from "../device/without-nodes.ts";
 import { type AcceptedDrift, type DriftRequest, acceptDrift, changeOfItems, enforceDrift } from "../drift.ts";
 import type { Finding } from "../finding.ts";
@@ -55,7 +56,12 @@ function changeOnly(planning: Planning): Comparison {
   const before = whens.possible(planning.goalBefore);
   const put = input.change.put.filter(({ path }) => scope.index.covering(path) === undefined);
   const change = withAwakened(planning, { put, remove: removedPaths(observed, input.change) }, before.findings);
-  const { operations, findings } = towards(planning, input.seal(changeTarget(observed, change)), observed);
+  const target = withoutImportedState(changeTarget(observed, change), {
+    protocol: input.protocol,
+    stored: input.goalBefore,
+    running: observed,
+  });
+  const { operations, findings } = towards(planning, input.seal(target), observed);
   const alone = new Set(findings.flatMap((each) => (each.kind === "left-alone" ? [each.path] : [])));
   const drift = changeDrift(before.tree, observed, change, options).filter(
     (each) => each.kind !== "left-alone" || !alone.has(each.path),

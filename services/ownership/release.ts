@@ -1,7 +1,7 @@
 /**
  * Rules 4 and 5: what goes when services let go of items. An owned item goes only where no surviving service owns or
  * depends on it or on anything below it, and no remaining leafref points at it. What stays keeps its value; nothing
- * earlier comes back. Unowned items outside a removed entry are never swept.
+ * earlier comes back. Unowned items outside a removed entry are never swept, except an entry that was only state.
  *
  * First it is decided what stays, until nothing more is added to that (what stays may refer to, or stand in, something
  * that was about to go); only then is anything removed.
@@ -12,6 +12,7 @@ import type { ServiceLink } from "../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 import type { Explanation, Keeper } from "./explanation.ts";
 import { Referrers } from "./referrers.ts";
+import { removeStateEntries } from "./state-entries.ts";
 import { removeItem } from "./delete-nodes.ts";
 
 type KeptReason = Extract<Explanation, { readonly kind: "kept" }>["reason"];
@@ -40,6 +41,7 @@ export function release(draft: DeviceDraft, released: readonly ServiceLink[], ex
   }
   const referring = { of: (path: string) => referredTo.get(path) ?? referrers.of(path), to: referrers.to };
   releaseRetained(draft, released, referring, explain);
+  removeStateEntries(draft, [...owned.values()], referrers, explain);
 }
 
 /** One link a path: where several services let go at once, the wish to keep and the narrower scope win. */

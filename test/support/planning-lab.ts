@@ -59,6 +59,8 @@ export interface LabPlan {
 export interface LabOptions {
   readonly modules: readonly YangSource[];
   readonly profile?: Partial<DeviceProfile>;
+  /** Name of the provider; `memory` by default. */
+  readonly provider?: string;
   readonly basicMode?: ConfigRead["basicMode"];
   readonly validationPolicy?: ValidationPolicy;
 }
@@ -117,7 +119,14 @@ export class PlanningLab {
       shown,
     );
     const device: DeviceReference = {
-      ...{ id: DEVICE, name: "r1", provider: "memory", host: "127.0.0.1", port: 830, credentials: `file:${login}` },
+      ...{
+        id: DEVICE,
+        name: "r1",
+        provider: options.provider ?? "memory",
+        host: "127.0.0.1",
+        port: 830,
+        credentials: `file:${login}`,
+      },
       ...{ hostKey: { kind: "accept-new" }, profile: undefined, moduleSet: undefined, announcement: undefined },
     };
     const contact = await lab.#run(() => lab.#devices.contactDevice({ device, modules: undefined }));
@@ -277,7 +286,7 @@ function memoryProvider(options: LabOptions, shown: Shown): Provider {
     writer: () => ({ confirmedCommit: { persistent: true }, saving: { method: shown.profile.save ?? "by-commit" } }),
   };
   return {
-    name: "memory",
+    name: options.provider ?? "memory",
     defaultPorts: { ssh: 830 },
     get profiles(): Provider["profiles"] {
       return [shown.profile];
