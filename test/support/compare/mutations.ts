@@ -102,8 +102,8 @@ export const mutations: readonly Mutation[] = [
   },
   {
     file: "plan/compare/compare.ts",
-    source: "if (valuesEqual(desired, observed)) return true;",
-    instead: 'if (valuesEqual(desired, observed) || desired.kind === "sealed") return true;',
+    source: "if (sameText(desired, observed)) return true;",
+    instead: 'if (sameText(desired, observed) || desired.kind === "sealed") return true;',
     harm: "a changed password never reaches the device",
   },
   {
