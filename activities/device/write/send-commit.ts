@@ -98,7 +98,10 @@ async function wasPreempted(session: WriteSession, error: ProviderError): Promis
   if (!hasErrorTag(error, ["data-exists", "data-missing", "ALREADY_EXISTS"])) return false;
   if (error.reports.some(({ appTag }) => appTag === "instance-required" || appTag === "missing-choice")) return false;
   const running = await readRunning().catch(() => undefined);
-  return running === undefined || differencesFromBefore(attempt.base, running).length > 0;
+  if (running === undefined) return true;
+  // The outcome compares this read with desired state, so that the device is no longer called in sync.
+  await attempt.report({ seen: await attempt.keep(running) });
+  return differencesFromBefore(attempt.base, running).length > 0;
 }
 
 /** The latest commit changed nothing. Returns the error to throw. */
