@@ -110,10 +110,12 @@ function afterAbort(change: PlannedChange, evidence: Evidence): Verdict {
     (held === "previous" || (held === "either" && hasEnded));
   const wasShown = shownBy(change, evidence);
   const wasLive = change.operations.some(wasShown);
+  // A `self-guarded` commit is judged from a later session, and the end of its own session rolls it back.
+  const isExplained = hasEnded || wasLive || commit !== "effective" || commitClass === "self-guarded";
   if (commitClass === "direct") {
     if (isGone && byAuthorship(change.operations, evidence.authorship).accepted.length === 0)
       return compensated(change, evidence, { operations: [], refused: [] }, []);
-  } else if (isGone && (hasEnded || commit !== "effective" || wasLive)) {
+  } else if (isGone && isExplained) {
     return undone(commit === "rejected" && commits === 1 && !wasLive ? "not-applied" : "rolled-back", differences, []);
   }
   if (isGuarded && timerMayRun) return { kind: "pending" };

@@ -17,9 +17,16 @@ function suggests({ next = [], plan }: PlanDetail, action: string): boolean {
   return next.some(({ command }) => command === `tenure plan ${action} ${plan}`);
 }
 
+/** A retry of a rejected change is not suggested, but helps once the cause on the device is removed. */
+function canRetry(plan: PlanDetail): boolean {
+  const hasFailed = plan.state === "aborted" || plan.state === "partial";
+  const wasRejected = plan.outcomes.some(({ rejected }) => rejected === true);
+  return suggests(plan, "retry") || (hasFailed && wasRejected && suggests(plan, "refresh"));
+}
+
 const ACTIONS: readonly PlanAction[] = [
   { label: "Apply now", name: "apply", applies: ({ state }) => state === "held" },
-  { label: "Retry failed devices", name: "retry", applies: (plan) => suggests(plan, "retry") },
+  { label: "Retry failed devices", name: "retry", applies: canRetry },
   { label: "Plan again", name: "refresh", makesPlan: true, applies: (plan) => suggests(plan, "refresh") },
   {
     label: "Plan a revert",

@@ -223,7 +223,7 @@ describe.concurrent("after the decision", () => {
   test("case 137: a commit that timed out is not repeated, and the message names the setting", async () => {
     const [device] = await site.imported(["l1"], DIRECT);
     expect(await tenure("device", "set", "l1", "--timeout", "commit=1")).toMatchObject({ code: 0 });
-    device.setFaults([fault("write", HOLD)]);
+    device.setFaults([fault("write", HOLD, { occurrence: 1 })]);
     const ended = await site.apply(await put(["l1"]));
     expect(ended.reason).toContain("timeouts.commit");
     // The second write is the inverse of the unanswered one.

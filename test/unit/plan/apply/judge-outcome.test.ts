@@ -56,11 +56,12 @@ describe("case 174: an accepted write that no read shows", () => {
     expect([kind, says.join(" ")]).toEqual(["compensation-refused", expect.stringMatching(/access denied.*may hold/u)]);
   });
 
-  test("is rolled back only after a cancel or the timer", () => {
+  test("is rolled back only after a cancel, the timer or the end of its session", () => {
     const guarded = { commitClass: "two-phase", timerMayRun: true };
     expect(judge(RENAME, OLD, guarded).kind).toBe("pending");
     expect(judge(RENAME, OLD, { ...guarded, cancelled: true }).kind).toBe("rolled-back");
     expect(judge(RENAME, OLD, { ...guarded, timerMayRun: false }).kind).toBe("rolled-back");
+    expect(judge(RENAME, OLD, { ...guarded, commitClass: "self-guarded" }).kind).toBe("rolled-back");
   });
 
   test("and that was stored under another key is named", () => {
