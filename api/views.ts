@@ -130,7 +130,7 @@ export async function planOutcomes(
 ): Promise<readonly PlanOutcome[]> {
   return Promise.all(
     outcomes.map(async ({ device, outcome }) => {
-      const { kind, message, observation, differences, warnings = [], test } = outcome;
+      const { kind, message, observation, differences, warnings = [], test, rejected } = outcome;
       return {
         device,
         name: (await store.device(device))?.name ?? device,
@@ -139,6 +139,7 @@ export async function planOutcomes(
         observation,
         differences,
         ...(warnings.length === 0 ? {} : { warnings }),
+        ...(rejected === true ? { rejected } : {}),
         ...(test === undefined ? {} : { test }),
       };
     }),

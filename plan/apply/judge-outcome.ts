@@ -23,6 +23,8 @@ export interface Evidence extends CompensationFacts {
   readonly confirm: "none" | "unanswered" | "done";
   readonly timerMayRun: boolean;
   readonly cancelled: boolean;
+  /** The device refused its running lock after the commit, which shows that the commit was pending. */
+  readonly wasPending: boolean;
   /** Inverse writes that were sent. */
   readonly compensations: number;
   /** The device acknowledged the inverse of the operations that no read showed. */
@@ -45,6 +47,9 @@ export type Verdict =
   | { readonly kind: "pending" }
   /** `unseen` is the inverse of accepted operations that the device does not show. */
   | { readonly kind: "compensate"; readonly operations: readonly Operation[]; readonly unseen: readonly Operation[] };
+
+const NO_SIGN_OF_COMMIT =
+  "No read showed the commit, and the device refused to cancel it. If it is pending all the same, its timer will roll it back";
 
 export function judgeOutcome(change: PlannedChange, evidence: Evidence): Verdict {
   return evidence.decision === "confirm" ? afterConfirm(change, evidence) : afterAbort(change, evidence);
@@ -115,8 +120,13 @@ function afterAbort(change: PlannedChange, evidence: Evidence): Verdict {
   if (commitClass === "direct") {
     if (isGone && byAuthorship(change.operations, evidence.authorship).accepted.length === 0)
       return compensated(change, evidence, { operations: [], refused: [] }, []);
-  } else if (isGone && isExplained) {
-    return undone(commit === "rejected" && commits === 1 && !wasLive ? "not-applied" : "rolled-back", differences, []);
+  } else if (isGone && (isExplained || !evidence.wasPending)) {
+    const says = isExplained ? [] : [NO_SIGN_OF_COMMIT];
+    return undone(
+      commit === "rejected" && commits === 1 && !wasLive ? "not-applied" : "rolled-back",
+      differences,
+      says,
+    );
   }
   if (isGuarded && timerMayRun) return { kind: "pending" };
 

@@ -26,6 +26,7 @@ export async function verdictOn(attempt: DeviceAttempt, live: Snapshot, tried?: 
     confirm: progress.state === "confirmed" ? "done" : (progress.confirm ?? "none"),
     timerMayRun: job.timerLeftMs > 0,
     cancelled: progress.cancelled === true,
+    wasPending: progress.pendingBlocksLock === true,
     compensations: progress.compensations ?? 0,
     unseenUndone: progress.unseenUndone === true,
     ...(tried && { tried }),

@@ -57,11 +57,18 @@ describe("case 174: an accepted write that no read shows", () => {
   });
 
   test("is rolled back only after a cancel, the timer or the end of its session", () => {
-    const guarded = { commitClass: "two-phase", timerMayRun: true };
+    const guarded = { commitClass: "two-phase", timerMayRun: true, wasPending: true };
     expect(judge(RENAME, OLD, guarded).kind).toBe("pending");
     expect(judge(RENAME, OLD, { ...guarded, cancelled: true }).kind).toBe("rolled-back");
     expect(judge(RENAME, OLD, { ...guarded, timerMayRun: false }).kind).toBe("rolled-back");
     expect(judge(RENAME, OLD, { ...guarded, commitClass: "self-guarded" }).kind).toBe("rolled-back");
+  });
+
+  test("does not wait for a timer of which there is no sign, and says so", () => {
+    expect(judge(RENAME, OLD, { commitClass: "two-phase", timerMayRun: true, wasPending: false })).toMatchObject({
+      kind: "rolled-back",
+      says: [expect.stringContaining("refused to cancel")],
+    });
   });
 
   test("and that was stored under another key is named", () => {
