@@ -26,6 +26,8 @@ const pureNpm = (name, fromFolders, packages) => ({
   to: { couldNotResolve: false, pathNot: [ours, ...packages.map((npm) => `(^|/)node_modules/${escape(npm)}/`)] },
 });
 
+const apiWithoutSchemas = "^contract/api/(client|protocol)\\.ts$";
+const providerInterfaces = "^providers/(capability|read|read-state|subscribe|write|error|registry)\\.ts$";
 const providerShared = ["^providers/[^/]+$", "^providers/transport/"];
 
 export default {
@@ -69,10 +71,17 @@ export default {
     {
       name: "contract-imports-types-only",
       comment:
-        "contract/ takes only types from other folders (`import type`), so that whoever loads it loads nothing else.",
+        "Outside contract/api/, contract/ takes only types from other folders (`import type`), so loading it loads nothing else.",
       severity: "error",
-      from: { path: "^contract/" },
-      to: { path: ours, pathNot: "^contract/", dependencyTypesNot: ["type-only"] },
+      from: { path: "^contract/", pathNot: "^contract/api/" },
+      to: { path: ours, pathNot: "^contract/(?!api/)", dependencyTypesNot: ["type-only"] },
+    },
+    {
+      name: "clients-load-no-schemas",
+      comment: "Loading the API's schemas would slow every command. Use `import type`; constants go in protocol.ts.",
+      severity: "error",
+      from: { path: ["^(client|console|workflows|runtime)/", apiWithoutSchemas] },
+      to: { path: "^contract/api/", pathNot: apiWithoutSchemas, dependencyTypesNot: ["type-only"] },
     },
     row(
       "workflows",
@@ -129,11 +138,34 @@ export default {
       },
     },
     row(
+      "server",
+      [...folders([...pureBesidesWorkflows, "graph", "runtime"]), providerInterfaces],
+      "server/ holds the rules. It does not know its callers, the routes and the activities.",
+    ),
+    {
+      name: "no-frameworks-in-rules",
+      comment: "HTTP belongs in api/, and Temporal's SDK in activities/ or behind runtime/temporal/.",
+      severity: "error",
+      from: { path: "^(server|graph)/" },
+      to: { path: "(^|/)node_modules/(fastify|@fastify|@temporalio)/" },
+    },
+    {
+      name: "adapters-use-server",
+      comment: "Routes and control activities reach the store through server/.",
+      severity: "error",
+      from: { path: "^(api|activities/control)/" },
+      to: { path: "^graph/", dependencyTypesNot: ["type-only"] },
+    },
+    {
+      name: "worker-only-wires",
+      comment: "Rules about plans and services belong in server/.",
+      severity: "error",
+      from: { path: "^worker/", pathNot: "^worker/settings/" },
+      to: { path: "^(plan|services|resources|codec)/", dependencyTypesNot: ["type-only"] },
+    },
+    row(
       "activities",
-      [
-        ...folders([...pureBesidesWorkflows, "graph", "runtime"]),
-        "^providers/(capability|read|read-state|subscribe|write|error|registry)\\.ts$",
-      ],
+      [...folders([...pureBesidesWorkflows, "graph", "runtime", "server"]), providerInterfaces],
       "Activities see providers through providers/{capability,read,read-state,subscribe,write,error,registry}.ts only; worker/ chooses the providers.",
     ),
     {
@@ -141,10 +173,10 @@ export default {
       comment:
         "What a device shows is compared through plan/device/compare-device.ts, so that what is peculiar to it is forgiven everywhere or nowhere.",
       severity: "error",
-      from: { path: "^activities/" },
+      from: { path: "^(activities|server)/" },
       to: { path: "^plan/compare/compare\\.ts$" },
     },
-    row("api", folders([...pureBesidesWorkflows, "graph", "runtime"]), "api/ reads the graph and talks to Temporal."),
+    row("api", folders([...pureBesidesWorkflows, "graph", "runtime", "server"]), "api/ adapts HTTP to server/."),
     row(
       "simulator",
       folders(["model", "codec", "proto"]),
@@ -152,7 +184,17 @@ export default {
     ),
     row(
       "worker",
-      folders([...pureBesidesWorkflows, "proto", "runtime", "graph", "providers", "activities", "api", "simulator"]),
+      folders([
+        ...pureBesidesWorkflows,
+        "proto",
+        "runtime",
+        "graph",
+        "server",
+        "providers",
+        "activities",
+        "api",
+        "simulator",
+      ]),
       "worker/ wires everything but the command line; workflows go to the bundler by path, never by import.",
     ),
     row(
@@ -175,7 +217,7 @@ export default {
       comment: "Two files that import each other are one concept, or one of them knows too much.",
       severity: "error",
       from: { path: ours },
-      to: { circular: true, viaOnly: { dependencyTypesNot: ["type-only"] } },
+      to: { circular: true },
     },
     {
       name: "no-unresolvable",

@@ -52,6 +52,8 @@ export default defineConfig({
       // Tests never use the SSH settings or the cache of whoever runs them.
       TENURE_SSH_CONFIG: "none",
       TENURE_CACHE_DIR: join(import.meta.dirname, ".cache", "tenure"),
+      // Every reply of the API is checked against its schema.
+      TENURE_CHECK_REPLIES: "1",
       // Temporal is a Go program: more memory for less CPU.
       GOGC: "400",
       // Each database that a test opens allocates much memory. Keeping it in the process saves the page faults.

@@ -8,8 +8,9 @@ import { type FailureDetails, FailureType, MAX_FAILURE_DIAGNOSTICS } from "../co
 import { type StoreError, isStoreError } from "../graph/store-error.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError, messageWithAdvice } from "../providers/error.ts";
-import { CredentialsError } from "../runtime/credentials.ts";
-import { OwnerError } from "../runtime/owner-client.ts";
+import { CredentialsError } from "../runtime/secrets/credentials.ts";
+import { OwnerError } from "../runtime/api/server-client.ts";
+import { RefusedError } from "../server/refused-error.ts";
 import { defectText, isDefect, logDefect } from "./defect.ts";
 
 const typeOfCode: Readonly<Record<ProviderErrorCode, FailureType>> = {
@@ -28,18 +29,6 @@ const typeOfCode: Readonly<Record<ProviderErrorCode, FailureType>> = {
   CapabilityMissing: FailureType.capabilityMissing,
   Cancelled: FailureType.outcomeUnknown,
 };
-
-/** Refused input: diagnostics with their places. */
-export class RefusedError extends Error {
-  readonly type: FailureType;
-  readonly diagnostics: readonly Diagnostic[];
-  constructor(message: string, diagnostics: readonly Diagnostic[], type: FailureType = FailureType.refused) {
-    super(message);
-    this.name = "RefusedError";
-    this.type = type;
-    this.diagnostics = diagnostics;
-  }
-}
 
 /** Any other unexpected exception may be a defect too. Retrying it for ever would hold the workflow's locks for ever. */
 const UNEXPECTED_ATTEMPTS = 20;

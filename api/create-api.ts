@@ -5,41 +5,44 @@
  */
 import Fastify, { type FastifyInstance } from "fastify";
 import type { Logger } from "pino";
-import type { ApiErrorBody } from "../contract/api.ts";
+import type { ApiErrorBody } from "../contract/api/common.ts";
 import { DEFAULT_TIMING, type TransactionTiming } from "../contract/workflows/transaction.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../graph/store.ts";
-import type { TemporalPort } from "../runtime/temporal-port.ts";
-import { errorAnswer } from "./api-error.ts";
-import { addReviewRoutes } from "./browse/review-routes.ts";
-import { addStructureRoutes } from "./browse/structure-routes.ts";
-import type { ApiContext } from "./context.ts";
-import { type DeploymentOptions, addDeploymentRoutes } from "./deployment/deployment-routes.ts";
-import { addDesiredRoutes } from "./desired-routes.ts";
-import { addDeviceRoutes } from "./device-routes.ts";
-import { addHistoryRoutes } from "./history-routes.ts";
-import { addHostRoutes } from "./host-routes.ts";
+import type { TemporalPort } from "../runtime/temporal/temporal-port.ts";
+import { errorAnswer } from "../server/request-error.ts";
+import { addReviewRoutes } from "./plans/review-routes.ts";
+import { addStructureRoutes } from "./history/structure-routes.ts";
+import type { RequestContext } from "../server/request-context.ts";
+import { type DeploymentOptions, addDeploymentRoutes } from "./system/deployment-routes.ts";
+import { addDesiredRoutes } from "./history/desired-routes.ts";
+import { addDeviceRoutes } from "./devices/device-routes.ts";
+import { addHistoryRoutes } from "./history/history-routes.ts";
+import { addHostRoutes } from "./hosts/host-routes.ts";
 import { addConsoleRoutes } from "./http/console-routes.ts";
-import { addInternalRoutes } from "./internal-routes.ts";
-import { addPlanRoutes } from "./plan-routes.ts";
-import { addRollbackRoutes } from "./rollback-routes.ts";
-import { addRunRoutes } from "./run-routes.ts";
-import { addServiceRoutes } from "./service-routes.ts";
-import { addStatusRoutes } from "./status-routes.ts";
+import { addInternalRoutes } from "./workers/internal-routes.ts";
+import { addPlanRoutes } from "./plans/plan-routes.ts";
+import { addRollbackRoutes } from "./changes/rollback-routes.ts";
+import { addRunRoutes } from "./system/run-routes.ts";
+import { addServiceRoutes } from "./services/service-routes.ts";
+import { addStatusRoutes } from "./system/status-routes.ts";
 import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
-import { addRecoveryRoutes } from "./recovery-routes.ts";
-import type { AuthSettings } from "../runtime/auth-settings.ts";
-import { auditRequests } from "./audit/audit-requests.ts";
-import { addAuditRoutes } from "./audit/audit-routes.ts";
+import { addRecoveryRoutes } from "./devices/recovery-routes.ts";
+import type { AuthSettings } from "../runtime/api/auth-settings.ts";
+import { auditRequests } from "./identity/audit-requests.ts";
+import { addAuditRoutes } from "./identity/audit-routes.ts";
 import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
-import { addOpenApi } from "./http/openapi.ts";
+import { openApiDocument } from "./http/openapi.ts";
+import { checkReplies } from "./http/check-replies.ts";
+import { requireDeclarations, route } from "./http/route.ts";
+import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/add-identity.ts";
-import type { WebhookQueue } from "./webhooks/webhook-queue.ts";
-import { addWebhookRoutes } from "./webhooks/webhook-routes.ts";
+import type { WebhookQueue } from "../server/webhooks/webhook-queue.ts";
+import { addWebhookRoutes } from "./system/webhook-routes.ts";
 import { addEditRoutes } from "./changes/edit-routes.ts";
-import { addWatchRoutes } from "./drift-watch/watch-routes.ts";
-import type { WatchService } from "./drift-watch/watch-service.ts";
-import { addDeviceTestRoutes } from "./device-test/test-routes.ts";
+import { addWatchRoutes } from "./devices/watch-routes.ts";
+import type { WatchService } from "../server/devices/watch/watch-service.ts";
+import { addDeviceTestRoutes } from "./devices/test-routes.ts";
 
 export interface ApiOptions extends DeploymentOptions {
   readonly store: GraphStore;
@@ -55,7 +58,7 @@ export interface ApiOptions extends DeploymentOptions {
   readonly version: string;
   /** Default `DEFAULT_TIMING`. */
   readonly timing?: TransactionTiming;
-  readonly approvalPolicy?: ApiContext["approvalPolicy"];
+  readonly approvalPolicy?: RequestContext["approvalPolicy"];
   /** Default 500 devices. */
   readonly transactionLimit?: number;
   /** The document of the device profiles that were given as files. Left out: none. */
@@ -68,7 +71,7 @@ const MAX_BODY_BYTES = 16 * 1024 * 1024;
 export function createApi(options: ApiOptions): FastifyInstance {
   const { store, temporal, logger, version } = options;
   const closing = new AbortController();
-  const context: ApiContext = {
+  const context: RequestContext = {
     store,
     temporal,
     version,
@@ -122,6 +125,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   });
   app.setErrorHandler((error, request, reply) => {
     const answer = errorAnswer(error);
+    reply.type("application/json; charset=utf-8");
     if (answer !== undefined && answer.status < 500) return reply.code(answer.status).send(answer.body);
     logger.error({ err: error, method: request.method, route: request.routeOptions.url }, "request failed");
     const body: ApiErrorBody = answer?.body ?? {
@@ -130,9 +134,12 @@ export function createApi(options: ApiOptions): FastifyInstance {
     };
     return reply.code(answer?.status ?? 500).send(body);
   });
-  addOpenApi(app, version);
+  requireDeclarations(app);
+  if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);
   addIdentity(app, store.users, options);
   auditRequests(app, store.audit, logger);
+  let openApi: Promise<Record<string, unknown>> | undefined;
+  route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
   addAuditRoutes(app, store.audit);
   addWebhookRoutes(app, options.webhooks ?? [], closing.signal);
   addDeploymentRoutes(app, context, options);

@@ -1,7 +1,7 @@
-import { newApiToken, writeApiAccess } from "../runtime/api-access.ts";
+import { newApiToken, writeApiAccess } from "../runtime/api/api-access.ts";
 import { packageVersion } from "../runtime/package-version.ts";
 import { type ApiOptions, createApi } from "./create-api.ts";
-import { type ListenSettings, listenOnNetwork } from "./deployment/network-listener.ts";
+import { type ListenSettings, listenOnNetwork } from "./http/network-listener.ts";
 
 export interface ServeOptions extends Omit<ApiOptions, "token" | "version"> {
   /** Default: a free port on loopback. */

@@ -1,6 +1,6 @@
 /** How long Chromium takes from a plan's address to its diff. */
 import type { Browser } from "playwright-core";
-import type { SignInLink } from "../contract/api/identity.ts";
+import type { SignInLink } from "../contract/api/identity/views.ts";
 import { launchChromium, missingChromium, openPage } from "../test/support/console/browser.ts";
 import { type Site, startSite } from "../test/support/pipeline-site.ts";
 import { type Bench, type BenchOptions, type Figure, median } from "./figure.ts";

@@ -1,18 +1,20 @@
 /** The client of the HTTP API. */
-import { ACTOR_HEADER, type ApiErrorBody } from "../contract/api.ts";
+import { ACTOR_HEADER } from "../contract/api/protocol.ts";
+import type { ApiErrorBody } from "../contract/api/common.ts";
+import { type ApiClient as Typed, type Transport, apiClient, apiRequest } from "../contract/api/client.ts";
 import { CliError } from "./cli-error.ts";
 import { type ServerChoice, serverAccess, unreachable, withLogoutAdvice } from "./remote/server-access.ts";
 import { type HttpResponse, httpRequest } from "./remote/http-request.ts";
 
 export type Query = Readonly<Record<string, string | number | undefined>>;
 
-/** Paths begin below `/v1`. Every method rejects with a CliError: what the API answered, or `not-running`. */
-export interface ApiClient {
+export interface LegacyClient {
   get<T>(path: string, query?: Query): Promise<T>;
   getText(path: string, query?: Query): Promise<string>;
   post<T>(path: string, body?: object): Promise<T>;
   delete<T>(path: string): Promise<T>;
 }
+export type ApiClient = Typed & LegacyClient;
 
 export interface ApiClientOptions extends ServerChoice {
   readonly actor: string;
@@ -21,53 +23,43 @@ export interface ApiClientOptions extends ServerChoice {
 /** Longer than the API waits for anything itself. */
 const TIMEOUT_MS = 90_000;
 
-export function createApiClient({ actor, ...server }: ApiClientOptions): ApiClient {
-  async function call(
-    method: string,
-    path: string,
-    more: { readonly query?: Query | undefined; readonly body?: object | undefined },
-  ): Promise<HttpResponse> {
-    // Asked at each call: after a restart the owner has another port and token.
+/** Every call rejects with a CliError: the server's error, or `not-running`. */
+export function createApiClient(options: ApiClientOptions): ApiClient {
+  const send = httpTransport(options);
+  return {
+    ...apiClient(send),
+    get: async (path, query) => (await send(apiRequest(`GET /v1${path}`, { query }))).json() as never,
+    getText: async (path, query) => (await send(apiRequest(`GET /v1${path}`, { query }))).text(),
+    post: async (path, body) => (await send(apiRequest(`POST /v1${path}`, { body }))).json() as never,
+    delete: async (path) => (await send(apiRequest(`DELETE /v1${path}`))).json() as never,
+  };
+}
+
+export function httpTransport({ actor, ...server }: ApiClientOptions): Transport {
+  return async ({ method, path, body }) => {
+    // Read for each request: after a restart, the server has another port and token.
     const access = await serverAccess(server);
-    const url = new URL(`/v1${path}`, access.address);
-    for (const [name, value] of Object.entries(more.query ?? {})) {
-      if (value !== undefined) url.searchParams.set(name, String(value));
-    }
+    const url = new URL(path, access.address);
+    const headers = {
+      ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
+      [ACTOR_HEADER]: encodeURIComponent(actor),
+      ...(body === undefined ? {} : { "content-type": "application/json" }),
+    };
     let response: HttpResponse;
     try {
-      response = await httpRequest(
-        url,
-        {
-          method,
-          headers: {
-            ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
-            [ACTOR_HEADER]: encodeURIComponent(actor),
-            ...(more.body === undefined ? {} : { "content-type": "application/json" }),
-          },
-          signal: AbortSignal.timeout(TIMEOUT_MS),
-        },
-        more.body && JSON.stringify(more.body),
-      );
+      response = await httpRequest(url, { method, headers, signal: AbortSignal.timeout(TIMEOUT_MS) }, body);
     } catch (error) {
       throw unreachable(server, access.address, error);
     }
     if (response.status === 401) throw new CliError(await withLogoutAdvice(server, await errorBody(response)));
     if (response.status >= 300) throw new CliError(await errorBody(response));
-    return response;
-  }
-
-  return {
-    get: (path, query) => jsonOf(call("GET", path, { query })),
-    getText: async (path, query) => (await call("GET", path, { query })).text(),
-    post: (path, body) => jsonOf(call("POST", path, { body })),
-    delete: (path) => jsonOf(call("DELETE", path, {})),
+    return { text: response.text, json: () => jsonOf(response) };
   };
 }
 
-async function jsonOf<T>(answer: Promise<HttpResponse>): Promise<T> {
-  const response = await answer;
+async function jsonOf(response: HttpResponse): Promise<unknown> {
   try {
-    return JSON.parse(await response.text()) as T;
+    return JSON.parse(await response.text());
   } catch (error) {
     const message = `${response.url.origin} sent an incomplete response, or is not a Tenure server`;
     throw new CliError({ code: "bad-answer", message }, error);

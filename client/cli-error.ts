@@ -1,4 +1,4 @@
-import type { ApiErrorBody } from "../contract/api.ts";
+import type { ApiErrorBody } from "../contract/api/common.ts";
 
 /** Why a command ends without its result: data first, prose at the end of the command line. */
 export class CliError extends Error {

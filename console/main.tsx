@@ -4,16 +4,16 @@ import { BrowserRouter, Route, Routes } from "react-router";
 import { queryClient } from "./api/queries.ts";
 import { Layout } from "./components/layout.tsx";
 import { PageHeader } from "./components/page-header.tsx";
-import { DevicePage } from "./pages/device/device-page.tsx";
-import { DevicesPage } from "./pages/device/devices-page.tsx";
-import { PlanPage } from "./pages/plan/plan-page.tsx";
-import { InboxPage, PlansPage } from "./pages/plan/plans-page.tsx";
-import { SubmissionPage } from "./pages/plan/submission-page.tsx";
-import { RevisionDiffPage } from "./pages/revision/diff-page.tsx";
-import { RevisionsPage } from "./pages/revision/revisions-page.tsx";
-import { ServicePage } from "./pages/service/service-page.tsx";
-import { ServicesPage } from "./pages/service/services-page.tsx";
-import { RequireSession } from "./session/require-session.tsx";
+import { DevicePage } from "./pages/devices/device-page.tsx";
+import { DevicesPage } from "./pages/devices/devices-page.tsx";
+import { PlanPage } from "./pages/plans/plan-page.tsx";
+import { InboxPage, PlansPage } from "./pages/plans/plans-page.tsx";
+import { SubmissionPage } from "./pages/changes/submission-page.tsx";
+import { RevisionDiffPage } from "./pages/history/diff-page.tsx";
+import { RevisionsPage } from "./pages/history/revisions-page.tsx";
+import { ServicePage } from "./pages/services/service-page.tsx";
+import { ServicesPage } from "./pages/services/services-page.tsx";
+import { RequireSession } from "./pages/identity/require-session.tsx";
 
 createRoot(document.getElementById("root") ?? document.body).render(
   <QueryClientProvider client={queryClient}>

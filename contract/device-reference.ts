@@ -1,5 +1,5 @@
 /** What an activity needs to reach a device. Credentials travel as a reference; the worker resolves it. */
-import type { CommitClass, WriteRules } from "../plan/device/write-rules.ts";
+import type { CommitClass, WriteRules } from "../plan/device/profile/write-rules.ts";
 
 export type HostKeyPolicy =
   | { readonly kind: "pinned"; readonly sha256: string }

@@ -2,7 +2,7 @@
 import type { AssignedCheck } from "../services/health/plan-checks.ts";
 import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
-import type { ScopeReport } from "../plan/device/scope-report.ts";
+import type { ScopeReport } from "../plan/device/scope/scope-report.ts";
 import type { Explanation } from "../services/ownership/explanation.ts";
 import type { DeviceWish } from "../services/ownership/propose.ts";
 import type { SealedValue } from "../model/value.ts";

@@ -1,7 +1,7 @@
 /** An open transaction as the transaction journal holds it, and the requests that device workers make about it. */
 import type { AuthorshipRun } from "../plan/apply/write-answers.ts";
 import type { CheckTiming } from "../plan/documents/health-check.ts";
-import type { CommitClass } from "../plan/device/write-rules.ts";
+import type { CommitClass } from "../plan/device/profile/write-rules.ts";
 import type { DecisionValue } from "./activities/transaction.ts";
 import type { DeviceReference } from "./device-reference.ts";
 import type { DeviceOutcome } from "./plan-state.ts";

@@ -8,7 +8,7 @@ import type { PathPattern } from "../model/paths/path-pattern.ts";
 import type { Schema } from "../model/schema.ts";
 import { UNMANAGED_REASONS } from "../model/unmanaged.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
-import { isStateSecret } from "../plan/device/state-secrets.ts";
+import { isStateSecret } from "../plan/device/secrets/state-secrets.ts";
 import type { DeviceConnection } from "./capability.ts";
 import { ProviderError, ProviderErrorCode } from "./error.ts";
 

@@ -8,8 +8,8 @@ import type { JsonValue } from "../codec/json/json-value.ts";
 import type { JsonQuirk } from "../codec/json/value-from-json.ts";
 import { type Result, formatDiagnostic, formatPlace } from "../model/diagnostic.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
-import { deviceReadOptions } from "../plan/device/managed-scope.ts";
-import type { ScopedRead } from "../plan/device/scope-report.ts";
+import { deviceReadOptions } from "../plan/device/scope/managed-scope.ts";
+import type { ScopedRead } from "../plan/device/scope/scope-report.ts";
 import { ProviderError, ProviderErrorCode } from "./error.ts";
 import type { DeviceConnection } from "./capability.ts";
 

@@ -10,7 +10,7 @@ import type { Schema } from "../model/schema.ts";
 import type { SealedValue } from "../model/value.ts";
 import type { PartAnswer } from "../plan/apply/write-answers.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
-import type { CommitClass, SaveMethod, WriteTraits } from "../plan/device/write-rules.ts";
+import type { CommitClass, SaveMethod, WriteTraits } from "../plan/device/profile/write-rules.ts";
 import type { WriteSequence } from "../plan/device/write-sequence.ts";
 import type { Operation } from "../plan/operation.ts";
 import type { DeviceConnection } from "./capability.ts";

@@ -2,14 +2,14 @@
  * Is a service consistent? It is when every item it owns or depends on exists with the value it requires, or
  * has that value by default. An inconsistency keeps the words in which it was first found until the requirement is met again.
  */
-import { itemValue } from "./ownership/assert-yields.ts";
+import { itemValue } from "./ownership/draft/assert-yields.ts";
 import type { DeviceId, Inconsistency, ServiceLink, ServiceStatus } from "./desired-state.ts";
-import { type DeviceDraft, optionalValuesEqual, placementsEqual } from "./ownership/device-draft.ts";
+import { type DeviceDraft, optionalValuesEqual, placementsEqual } from "./ownership/draft/device-draft.ts";
 import { isConfigured } from "../model/item.ts";
 import { listPathText, subtreeRoots } from "../model/path.ts";
 import { sameText } from "../model/value.ts";
-import { isDefaultInEffect, requiresDefault } from "./ownership/default-in-effect.ts";
-import { isPlaced } from "./ownership/list-order.ts";
+import { isDefaultInEffect, requiresDefault } from "./ownership/draft/default-in-effect.ts";
+import { isPlaced } from "./ownership/draft/list-order.ts";
 
 export type StatusCause =
   /** `writers` gives the service that last wrote a path, or ended its case, in the submission. */

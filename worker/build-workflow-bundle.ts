@@ -3,8 +3,8 @@ import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { bundleWorkflowCode, DefaultLogger } from "@temporalio/worker";
 import { modulePath } from "../runtime/package-root.ts";
-import { dataConverterPaths } from "./data-converter.ts";
-import { workflowBundlePath } from "./workflow-bundle-path.ts";
+import { dataConverterPaths } from "./temporal/data-converter.ts";
+import { workflowBundlePath } from "./temporal/workflow-bundle-path.ts";
 
 /**
  * Bundles `workflows/` for Temporal's sandbox ahead of time, which cuts a worker's start from seconds to half a second.

@@ -9,7 +9,7 @@ import { defaultDataFolder } from "../runtime/paths.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
 import { ROLES, type Role, runWorker } from "./run-worker.ts";
 import { requireTemporalSettings } from "./temporal/configured-server.ts";
-import { tuneHeap } from "./tune-heap.ts";
+import { tuneHeap } from "./process/tune-heap.ts";
 
 tuneHeap();
 

@@ -2,9 +2,9 @@ import { writeSync } from "node:fs";
 import { StoreError, type StoreErrorDetails, isStoreError } from "../graph/store-error.ts";
 import { type GraphStore, openStore } from "../graph/store.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
-import { SecretError } from "../runtime/secret-keys.ts";
+import { SecretError } from "../runtime/secrets/secret-keys.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
-import { endAtStandstill } from "./end-at-standstill.ts";
+import { endAtStandstill } from "./process/exit-on-hang.ts";
 import type { GraphEvent } from "../graph/start/graph-database.ts";
 
 /** What a maintenance program found: for programs, for people, and whether all is well. */

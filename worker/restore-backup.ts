@@ -1,7 +1,7 @@
 /** `tenure restore DIR`: proves a backup, puts it into the data folder, builds the graph and verifies the whole. */
 import { FINAL_PLAN_STATES, PlanState } from "../contract/plan-state.ts";
 import { restoreBackup } from "../graph/backup/restore-backup.ts";
-import { realFiles } from "../graph/files.ts";
+import { realFiles } from "../graph/disk/files.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { programArguments, runReported, withStore } from "./maintenance.ts";
 import { writeIdentity } from "./temporal/directory-identity.ts";

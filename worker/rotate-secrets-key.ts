@@ -1,7 +1,7 @@
 /** `tenure secrets rotate`. */
-import { type RotationReport, rotateKey } from "../activities/control/rekey/rotate-key.ts";
+import { type RotationReport, rotateKey } from "../server/secrets/rotate-key.ts";
 import { counted } from "../plan/text/value-text.ts";
-import { KEYS_VARIABLE } from "../runtime/secret-keys.ts";
+import { KEYS_VARIABLE } from "../runtime/secrets/secret-keys.ts";
 import { runMaintenance } from "./maintenance.ts";
 
 function reportText({ keyId, oldKeyIds, retired, revision, ciphertexts, stalePlans }: RotationReport): string {

@@ -4,8 +4,8 @@
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { mkdir } from "node:fs/promises";
-import { SEARCH_ATTRIBUTES } from "../contract/task-queue.ts";
-import { type TenureConfig, readConfig } from "./config.ts";
+import { SEARCH_ATTRIBUTES } from "../contract/temporal/task-queue.ts";
+import { type TenureConfig, readConfig } from "./settings/config.ts";
 import { modulePath } from "../runtime/package-root.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { type DevServer, startDevServer } from "../runtime/temporal/dev-server.ts";
@@ -14,7 +14,7 @@ import { obtainProgram } from "../runtime/temporal/install/obtain-program.ts";
 import { TEMPORAL_CLI } from "../runtime/temporal/install/programs.ts";
 import { devServerFile, temporalSettings } from "../runtime/temporal/settings.ts";
 import { withClient } from "../runtime/temporal/with-client.ts";
-import { welcomeLines } from "./welcome.ts";
+import { welcomeLines } from "./process/welcome.ts";
 
 const dataFolder = defaultDataFolder();
 const MAX_RESTARTS_A_MINUTE = 5;

@@ -10,7 +10,7 @@ import type { DeviceActivities, GraphActivities } from "../contract/activities.t
 import type { DeviceWrites, LockActivities, TransactionControl } from "../contract/activities/transaction.ts";
 import type { DeviceReference } from "../contract/device-reference.ts";
 import { FailureType } from "../contract/failure.ts";
-import { TaskQueue, siteQueue } from "../contract/task-queue.ts";
+import { TaskQueue, siteQueue } from "../contract/temporal/task-queue.ts";
 import type { TransactionTiming } from "../contract/workflows/transaction.ts";
 import type { WatchActivities } from "../contract/workflows/drift-watch.ts";
 

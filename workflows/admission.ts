@@ -14,8 +14,8 @@ import {
 import type { Admission, AdmissionActivities } from "../contract/activities/admission.ts";
 import { FailureType } from "../contract/failure.ts";
 import { Message } from "../contract/messages.ts";
-import { TaskQueue } from "../contract/task-queue.ts";
-import { unscoped } from "../contract/temporal-scope.ts";
+import { TaskQueue } from "../contract/temporal/task-queue.ts";
+import { unscoped } from "../contract/temporal/temporal-scope.ts";
 import { answering } from "./uncancellable.ts";
 
 /** These may start unsigned, from a schedule for example. They take no configuration, address or credentials as input. */

@@ -1,13 +1,13 @@
 /** The workflows of Tenure: a durable pipeline from a device's first contact to an approved, applied change. */
-export { addDevice, addDevices, probeDevice } from "./add-device.ts";
+export { addDevice, addDevices, probeDevice } from "./devices/add-device.ts";
 export { applyTransaction } from "./transaction/apply-transaction.ts";
 export { changeService } from "./plan/change-service.ts";
-export { checkDrift } from "./check-drift.ts";
-export { importDevices } from "./import-devices.ts";
+export { checkDrift } from "./devices/check-drift.ts";
+export { importDevices } from "./devices/import-devices.ts";
 export { planAndApply } from "./plan/plan-and-apply.ts";
-export { readState } from "./read-state.ts";
+export { readState } from "./devices/read-state.ts";
 export { recoverTransaction } from "./transaction/recover-transaction.ts";
 export { saveDevice } from "./transaction/save-device.ts";
 export { readDevices } from "./read/read-devices.ts";
 export { rollOut } from "./rollout/roll-out.ts";
-export { watchDrift } from "./watch-drift.ts";
+export { watchDrift } from "./devices/watch-drift.ts";

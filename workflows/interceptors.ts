@@ -4,7 +4,7 @@
  */
 import { ApplicationFailure, type WorkflowInterceptorsFactory, workflowInfo } from "@temporalio/workflow";
 import { FailureType } from "../contract/failure.ts";
-import { isUndecodable, requireFits } from "../contract/payload-converter.ts";
+import { isUndecodable, requireFits } from "../contract/temporal/payload-converter.ts";
 import { scopeInterceptor } from "./scope-interceptor.ts";
 import { batchingInterceptor } from "./fleet/batching.ts";
 import { admissionInbound, admissionOutbound } from "./admission.ts";

@@ -1,6 +1,6 @@
 /** Gives the task queues and workflow ids that a workflow names the scope of its own task queue. */
 import { type WorkflowOutboundCallsInterceptor, workflowInfo } from "@temporalio/workflow";
-import { scopeOf, scoped } from "../contract/temporal-scope.ts";
+import { scopeOf, scoped } from "../contract/temporal/temporal-scope.ts";
 
 function inScope(name: string | null | undefined): string {
   const { taskQueue } = workflowInfo();

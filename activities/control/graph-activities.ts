@@ -3,20 +3,20 @@
  * Every write is idempotent by business ids, so each may be delivered again.
  */
 import type { GraphActivities } from "../../contract/activities.ts";
-import { GraphContext, type GraphActivityOptions } from "./graph-context.ts";
+import { ServerContext, type ServerOptions } from "../../server/server-context.ts";
 import { beating } from "../heartbeat.ts";
-import { createHostGoalActivities } from "./host-goal-activities.ts";
-import { createInventoryActivities } from "./inventory-activities.ts";
-import { createObservationActivities } from "./observation-activities.ts";
-import { createPlanActivities } from "./plan-activities.ts";
-import { createProposalActivities } from "./proposal-activities.ts";
-import { createRevisionActivities } from "./revision-activities.ts";
+import { createHostGoalActivities } from "../../server/hosts/host-goals.ts";
+import { createInventoryActivities } from "../../server/devices/device-records.ts";
+import { createObservationActivities } from "../../server/devices/import/observations.ts";
+import { createPlanActivities } from "../../server/plans/plan-records.ts";
+import { createProposalActivities } from "../../server/changes/proposals.ts";
+import { createRevisionActivities } from "../../server/history/revisions.ts";
 import { translated } from "../to-application-failure.ts";
-import { createListActivities } from "../fleet/list-activities.ts";
-import { createRolloutActivities } from "../fleet/rollout-activities.ts";
+import { createListActivities } from "./list-activities.ts";
+import { createRolloutActivities } from "../../server/transactions/rollout/rollouts.ts";
 
-export function createGraphActivities(options: GraphActivityOptions): GraphActivities {
-  const context = new GraphContext(options);
+export function createGraphActivities(options: ServerOptions): GraphActivities {
+  const context = new ServerContext(options);
   const activities: GraphActivities = {
     ...createInventoryActivities(context),
     ...createProposalActivities(context),

@@ -2,17 +2,17 @@
 import { Context } from "@temporalio/activity";
 import type { TransactionControl } from "../../contract/activities/transaction.ts";
 import { isRecoverable } from "../../graph/transactions/device-progress.ts";
-import { hasFailedSave, quarantineOf, recordSaving } from "../../graph/transactions/quarantine.ts";
-import { INTERRUPTED, transactionResult } from "../../graph/transactions/transaction-result.ts";
-import { RefusedError } from "../to-application-failure.ts";
-import { checkBase } from "./check-base.ts";
-import { commitDecision, concludeTransaction, releaseDevices } from "./conclude-transaction.ts";
-import type { GraphContext } from "./graph-context.ts";
-import { adoptTransaction, beginTransaction, refreshReferences } from "./open-transaction.ts";
+import { hasFailedSave, quarantineOf, recordSaving } from "../../server/transactions/quarantine.ts";
+import { INTERRUPTED, transactionResult } from "../../server/transactions/transaction-result.ts";
+import { RefusedError } from "../../server/refused-error.ts";
+import { checkBase } from "../../server/transactions/check-base.ts";
+import { commitDecision, concludeTransaction, releaseDevices } from "../../server/transactions/conclude-transaction.ts";
+import type { ServerContext } from "../../server/server-context.ts";
+import { adoptTransaction, beginTransaction, refreshReferences } from "../../server/transactions/open-transaction.ts";
 
 const POLL_MS = 200;
 
-export function createTransactionActivities(context: GraphContext): Omit<TransactionControl, "commitRevision"> {
+export function createTransactionActivities(context: ServerContext): Omit<TransactionControl, "commitRevision"> {
   const { store } = context;
   return {
     beginTransaction: ({ input, parent }) => beginTransaction(context, input, parent),

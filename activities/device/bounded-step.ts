@@ -1,8 +1,8 @@
 /** Runs a step before the decision, and notes whether and for how long it is worth repeating. */
 import type { BusyLimit, StepResult } from "../../contract/activities/transaction.ts";
-import { busyRetryMs } from "../../plan/device/write-rules.ts";
+import { busyRetryMs } from "../../plan/device/profile/write-rules.ts";
 import { type DeviceReport, ProviderErrorCode, isProviderError } from "../../providers/error.ts";
-import { OwnerError } from "../../runtime/owner-client.ts";
+import { OwnerError } from "../../runtime/api/server-client.ts";
 import { isDefect, logDefect } from "../defect.ts";
 import type { AttemptRequest, DeviceAttempt, WriteServices } from "./write/device-attempt.ts";
 import { runStep } from "./write/run-step.ts";

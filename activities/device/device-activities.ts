@@ -4,8 +4,8 @@
  */
 import type { DeviceActivities } from "../../contract/activities.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
-import type { SecretBox } from "../../runtime/secrets.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 import { createContactActivities } from "./contact/contact-activities.ts";
 import { DeviceDocuments } from "./device-documents.ts";
 import { createDeviceReadActivities } from "./device-read-activities.ts";
@@ -14,7 +14,7 @@ import { translated } from "../to-application-failure.ts";
 
 export interface DeviceActivityOptions {
   readonly registry: ProviderRegistry;
-  readonly owner: OwnerClient;
+  readonly owner: ServerClient;
   readonly secrets: SecretBox;
 }
 

@@ -12,17 +12,24 @@ import type { DataTree } from "../../model/tree.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
 import type { Operation } from "../../plan/operation.ts";
 import { type PlanSection, parseSectionDocument } from "../../plan/documents/plan-document.ts";
-import { type ScopeReport, isEmptyReport, scopeReport } from "../../plan/device/scope-report.ts";
+import { type ScopeReport, isEmptyReport, scopeReport } from "../../plan/device/scope/scope-report.ts";
 import { withoutReserved } from "../../plan/device/without-nodes.ts";
 import { type DeviceConnection, capabilityMissing } from "../../providers/capability.ts";
 import { type ConfigRead, canReadConfig } from "../../providers/read.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profile.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
-import type { SecretBox } from "../../runtime/secrets.ts";
-import { type DeviceKnowledge, readKnowledge } from "../device-knowledge.ts";
-import { SchemaCache, canonicalText, contentText, must, readObservation, treeOfContent } from "../documents.ts";
-import { fingerprintTree, sealTree } from "./seal-tree.ts";
-import { RefusedError } from "../to-application-failure.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import type { SecretBox } from "../../runtime/secrets/secrets.ts";
+import { type DeviceKnowledge, readKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
+import {
+  SchemaCache,
+  canonicalText,
+  contentText,
+  must,
+  readObservation,
+  treeOfContent,
+} from "../../graph/documents/typed-documents.ts";
+import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
+import { RefusedError } from "../../server/refused-error.ts";
 
 /** A read of a device as it was kept. */
 export interface KeptObservation {
@@ -48,11 +55,11 @@ export interface SectionBase extends DeviceKnowledge {
 }
 
 export class DeviceDocuments {
-  readonly #owner: OwnerClient;
+  readonly #owner: ServerClient;
   readonly #secrets: SecretBox;
   readonly #schemas: SchemaCache;
 
-  constructor(owner: OwnerClient, secrets: SecretBox) {
+  constructor(owner: ServerClient, secrets: SecretBox) {
     this.#owner = owner;
     this.#secrets = secrets;
     this.#schemas = new SchemaCache((digest) => owner.getDocument(digest));

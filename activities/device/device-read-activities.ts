@@ -5,11 +5,11 @@ import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { isSavingEnabled } from "../../plan/device/write-rules.ts";
+import { isSavingEnabled } from "../../plan/device/profile/write-rules.ts";
 import type { DeviceConnection } from "../../providers/capability.ts";
 import { writeTraits } from "../../providers/write.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
 import type { DeviceDocuments } from "./device-documents.ts";
 import { withDevice } from "./device-session.ts";
 import { readDeviceState } from "./health/read-device-state.ts";
@@ -17,7 +17,7 @@ import { type SectionRequest, makeSection } from "./plan-section.ts";
 
 export interface DeviceReadOptions {
   readonly registry: ProviderRegistry;
-  readonly owner: OwnerClient;
+  readonly owner: ServerClient;
   readonly documents: DeviceDocuments;
 }
 

@@ -8,7 +8,7 @@ import type { DeviceConnection, Provider } from "../../providers/capability.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { ProviderError, ProviderErrorCode } from "../../providers/error.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
-import type { ReadDocument } from "../documents.ts";
+import type { ReadDocument } from "../../graph/documents/typed-documents.ts";
 import { resolveEndpoint } from "./contact/resolve-endpoint.ts";
 import { withHeartbeat } from "../heartbeat.ts";
 
@@ -50,23 +50,6 @@ export async function withDevice<T>(
     } finally {
       await connection.close();
     }
-  });
-}
-
-/** The profile of that name, given ones first; without a name the provider's general one. Throws InvalidArgument naming the known ones. */
-export function profileOf(
-  provider: Provider,
-  given: readonly DeviceProfile[],
-  name: string | undefined,
-): DeviceProfile {
-  if (name === undefined) return provider.profiles[0];
-  const all = [...given, ...provider.profiles];
-  const profile = all.find((each) => each.name === name);
-  if (profile !== undefined) return profile;
-  throw new ProviderError({
-    code: ProviderErrorCode.InvalidArgument,
-    message: `provider ${provider.name} has no profile ${name}`,
-    details: [{ fieldPath: "profile", description: `known: ${all.map((each) => each.name).join(", ")}` }],
   });
 }
 

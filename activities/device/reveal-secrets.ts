@@ -1,13 +1,13 @@
 /** Clear texts of the secrets that a change writes: fetched before the session opens, told only while it renders. */
 import type { SealedValue } from "../../model/value.ts";
 import type { Operation } from "../../plan/operation.ts";
-import { sentSecrets } from "../../plan/device/written-secrets.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
-import type { SecretBox } from "../../runtime/secrets.ts";
+import { sentSecrets } from "../../plan/device/secrets/written-secrets.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 
 export interface RevealOptions {
   readonly device: string;
-  readonly owner: Pick<OwnerClient, "getCiphertext">;
+  readonly owner: Pick<ServerClient, "getCiphertext">;
   readonly secrets: SecretBox;
 }
 

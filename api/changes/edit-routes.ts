@@ -1,15 +1,15 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import type { StartedSubmission } from "../../contract/api.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
 import { EDIT_PLACE, type EditDocument } from "../../contract/documents.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { openSecretBox } from "../../runtime/secrets.ts";
+import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import type { Edit } from "../../services/edits/edit.ts";
-import type { ApiContext } from "../context.ts";
-import { findDevices } from "../find-device.ts";
-import { route } from "../http/route.ts";
-import { changeOptionsShape, startChange } from "../start-change.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import { findDevices } from "../../server/devices/find-device.ts";
+import { legacyRoute } from "../http/route.ts";
+import { changeOptionsShape, startChange } from "../../server/changes/start-change.ts";
 
 const text = z.string().min(1);
 const insert = z.discriminatedUnion("where", [
@@ -37,8 +37,8 @@ const editSchema = z.discriminatedUnion("kind", [
   }),
 ]);
 
-export function addEditRoutes(app: FastifyInstance, context: ApiContext): void {
-  route(app, "POST /v1/edits", {
+export function addEditRoutes(app: FastifyInstance, context: RequestContext): void {
+  legacyRoute(app, "POST /v1/edits", {
     role: "operator",
     summary: "Set, delete or load configuration without a service",
     body: z.strictObject({ devices: z.array(text).min(1), edit: editSchema, ...changeOptionsShape }),

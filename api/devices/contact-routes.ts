@@ -2,20 +2,20 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
 import type { ContactRequest, ProbeResult } from "../../contract/activities/inventory.ts";
-import type { StartedRun } from "../../contract/api.ts";
-import type { ProbeReport, StartedDevice } from "../../contract/api/devices.ts";
+import type { StartedRun } from "../../contract/api/common.ts";
+import type { ProbeReport, StartedDevice } from "../../contract/api/devices/views.ts";
 import { formatAddress } from "../../contract/device-reference.ts";
 import { workflowId } from "../../contract/workflows.ts";
-import { deviceAt } from "../../graph/device-at.ts";
+import { deviceAt } from "../../graph/catalog/device-at.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { badRequest, conflict, notFound } from "../api-error.ts";
-import type { ApiContext } from "../context.ts";
-import { findDevice } from "../find-device.ts";
-import { isDeviceId, newRunId } from "../new-id.ts";
-import { route } from "../http/route.ts";
-import { changedDeviceRequest, newDeviceRequest } from "./contact-request.ts";
+import { badRequest, conflict, notFound } from "../../server/request-error.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import { findDevice } from "../../server/devices/find-device.ts";
+import { isDeviceId, newRunId } from "../../server/new-id.ts";
+import { legacyRoute } from "../http/route.ts";
+import { changedDeviceRequest, newDeviceRequest } from "../../server/devices/contact/contact-request.ts";
 import { uploadOptions } from "./module-upload.ts";
-import { settingsSchema } from "./settings-schema.ts";
+import { settingsSchema } from "../../server/devices/contact/settings-schema.ts";
 import { metadataShape } from "./metadata-routes.ts";
 import type { AddDeviceInput } from "../../contract/workflows/inventory.ts";
 
@@ -29,11 +29,11 @@ const setSchema = settingsSchema
   .extend({ removeProviderOptions: z.array(z.string()).optional(), removeModules: z.array(z.string()).optional() });
 const probeSchema = namedSchema.partial();
 
-export function addContactRoutes(app: FastifyInstance, context: ApiContext): void {
+export function addContactRoutes(app: FastifyInstance, context: RequestContext): void {
   const { store, temporal } = context;
   const upload = uploadOptions();
 
-  route(app, "POST /v1/devices", {
+  legacyRoute(app, "POST /v1/devices", {
     role: "admin",
     summary: "Add a device",
     body: addSchema,
@@ -50,7 +50,7 @@ export function addContactRoutes(app: FastifyInstance, context: ApiContext): voi
     },
   });
 
-  route(app, "POST /v1/devices/:device/settings", {
+  legacyRoute(app, "POST /v1/devices/:device/settings", {
     role: "admin",
     summary: "Change the connection settings of a device",
     body: setSchema,
@@ -64,7 +64,7 @@ export function addContactRoutes(app: FastifyInstance, context: ApiContext): voi
     },
   });
 
-  route(app, "POST /v1/probes", {
+  legacyRoute(app, "POST /v1/probes", {
     role: "admin",
     summary: "Test the connection to a device",
     body: probeSchema,
@@ -79,7 +79,7 @@ export function addContactRoutes(app: FastifyInstance, context: ApiContext): voi
     },
   });
 
-  route(app, "GET /v1/probes/:probe", {
+  legacyRoute(app, "GET /v1/probes/:probe", {
     role: "viewer",
     summary: "Get the report of a probe",
     handle: async ({ params }): Promise<ProbeReport> => {
@@ -93,7 +93,7 @@ export function addContactRoutes(app: FastifyInstance, context: ApiContext): voi
 
 /** A recorded device is probed with its settings, changed by those of the request. */
 async function probeRequest(
-  context: ApiContext,
+  context: RequestContext,
   { name, ...settings }: z.infer<typeof probeSchema>,
 ): Promise<ContactRequest> {
   if (name !== undefined && (settings.address === undefined || (await isRecorded(context.store, name)))) {
@@ -126,7 +126,7 @@ export async function refuseTakenAddress(store: GraphStore, { device }: ContactR
 }
 
 async function startContact(
-  { temporal }: ApiContext,
+  { temporal }: RequestContext,
   actor: string,
   contact: Omit<AddDeviceInput, "submission" | "actor">,
 ): Promise<StartedDevice> {

@@ -3,7 +3,7 @@ import type { FastifyInstance } from "fastify";
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
-import type { DeviceView } from "../../contract/api/devices.ts";
+import type { DeviceView } from "../../contract/api/devices/views.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { createMutex } from "../../graph/mutex.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -15,10 +15,10 @@ import {
   type Variable,
   changedMetadata,
 } from "../../model/device-metadata.ts";
-import type { ApiContext } from "../context.ts";
-import { findDevices } from "../find-device.ts";
-import { route } from "../http/route.ts";
-import { deviceViews } from "../views.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import { findDevices } from "../../server/devices/find-device.ts";
+import { legacyRoute } from "../http/route.ts";
+import { deviceViews } from "../../server/devices/device-views.ts";
 
 const MAX_CHARACTERS = 65_536;
 
@@ -63,10 +63,10 @@ const changeSchema = z.strictObject({
   removeVariables: z.array(z.string()).optional(),
 });
 
-export function addMetadataRoutes(app: FastifyInstance, { store }: ApiContext): void {
+export function addMetadataRoutes(app: FastifyInstance, { store }: RequestContext): void {
   // Each request merges into the result of the previous one.
   const updates = createMutex();
-  route(app, "POST /v1/devices/:device/metadata", {
+  legacyRoute(app, "POST /v1/devices/:device/metadata", {
     role: "operator",
     summary: "Set the labels and variables of a device",
     body: changeSchema,

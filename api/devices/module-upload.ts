@@ -4,7 +4,7 @@ import type { GivenModulesDocument, ModuleFolderDocument } from "../../contract/
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
 import type { DocumentStore } from "../../graph/documents/document-store.ts";
 import { outlineModule } from "../../model/module-outline.ts";
-import { ApiError, badRequest } from "../api-error.ts";
+import { RequestError, badRequest } from "../../server/request-error.ts";
 
 const DEFAULT_LIMIT_MB = 256;
 const FILES_AT_ONCE = 64;
@@ -20,7 +20,7 @@ export function uploadOptions(environment: NodeJS.ProcessEnv = process.env): Rou
       if (error.code !== "FST_ERR_CTP_BODY_TOO_LARGE") throw error;
       // A client that is still sending would see a closed connection instead of this error.
       reply.removeHeader("connection");
-      throw new ApiError(413, {
+      throw new RequestError(413, {
         code: "bad-request",
         message: `the YANG modules are too large: the limit is ${String(megabytes)} MB`,
         remedy: "give the folder of one release, or raise TENURE_MAX_YANG_MB for the Tenure server",

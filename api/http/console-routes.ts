@@ -3,7 +3,7 @@ import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import type { FastifyInstance } from "fastify";
 import { packageRoot } from "../../runtime/package-root.ts";
-import { route } from "./route.ts";
+import { legacyRoute } from "./route.ts";
 
 const HEADERS = {
   "content-security-policy": [
@@ -26,7 +26,7 @@ export function addConsoleRoutes(app: FastifyInstance): void {
   void app.register(fastifyStatic, { root: join(packageRoot, "dist", "console"), serve: false, acceptRanges: false });
 
   for (const endpoint of ["GET /", "GET /console"] as const) {
-    route(app, endpoint, {
+    legacyRoute(app, endpoint, {
       role: "public",
       summary: "Redirect to the console",
       status: 302,
@@ -34,7 +34,7 @@ export function addConsoleRoutes(app: FastifyInstance): void {
     });
   }
 
-  route(app, "GET /console/*", {
+  legacyRoute(app, "GET /console/*", {
     role: "public",
     summary: "Get a page or file of the console",
     handle: ({ params: { "*": file }, reply }) =>

@@ -3,7 +3,7 @@ import { STATUS_CODES } from "node:http";
 import type { Duplex } from "node:stream";
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { errorCode } from "../../runtime/durable-folder.ts";
-import { badRequest } from "../api-error.ts";
+import { badRequest } from "../../server/request-error.ts";
 
 export function answerBadUrl({ statusCode }: FastifyError, _request: FastifyRequest, reply: FastifyReply): void {
   const isLong = statusCode === 414;

@@ -1,105 +1,102 @@
-/** Serves an OpenAPI 3.1 document made from the route declarations. */
-import type { FastifyInstance } from "fastify";
+/** The OpenAPI 3.1 document of the `/v1` routes. */
+import swagger from "@fastify/swagger";
+import Fastify, { type FastifySchema } from "fastify";
+import { createJsonSchemaTransform, createJsonSchemaTransformObject } from "fastify-type-provider-zod";
 import { z } from "zod";
-import { type RouteDeclaration, route } from "./route.ts";
+import { errorBody } from "../../contract/api/common.ts";
+import type { RouteDeclaration } from "../../contract/api/route.ts";
+import { routes } from "../../contract/api/routes.ts";
 
-export interface DeclaredRoute extends RouteDeclaration {
-  readonly method: string;
-  readonly url: string;
+interface Document {
+  paths: Record<string, Record<string, { operationId: string; requestBody?: RequestBody }>>;
+  components: { schemas: Record<string, object> };
 }
 
-declare module "fastify" {
-  interface FastifyInstance {
-    readonly declaredRoutes: readonly DeclaredRoute[];
-  }
+interface RequestBody {
+  required: boolean;
+  content: { "application/json": { schema: { required?: readonly string[]; $ref?: string } } };
 }
 
-const errorSchema = z.looseObject({ code: z.string(), message: z.string(), remedy: z.string().optional() });
+const COMPONENTS = "#/components/schemas/";
 
-/** Call it before adding other routes. From then on, adding a route without a declaration throws. */
-export function addOpenApi(app: FastifyInstance, version: string): void {
-  const routes: DeclaredRoute[] = [];
-  app.decorate("declaredRoutes", routes);
-  app.addHook("onRoute", ({ method, url, config }) => {
-    if (config?.declaration === undefined) throw new TypeError(`${url} has no role: declare it with route()`);
-    if (method !== "HEAD") routes.push({ ...config.declaration, method: String(method), url });
+const zodToJsonConfig = {
+  override: ({ zodSchema: { _zod }, jsonSchema }: OverrideContext): void => {
+    // Later releases add fields to replies, so generated clients must accept unknown ones.
+    if (_zod.def.type === "object" && _zod.def.catchall === undefined) delete jsonSchema.additionalProperties;
+    if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
+    if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
+  },
+};
+type OverrideContext = Parameters<NonNullable<z.core.ToJSONSchemaParams["override"]>>[0];
+
+/** The generator reads routes from a Fastify instance. It gets one of its own, which never listens. */
+export async function openApiDocument(version: string): Promise<Record<string, unknown>> {
+  const app = Fastify({ exposeHeadRoutes: false });
+  app.setValidatorCompiler(() => () => true).setSerializerCompiler(() => JSON.stringify);
+  await app.register(swagger, {
+    openapi: {
+      openapi: "3.1.0",
+      info: { title: "Tenure", version },
+      components: { securitySchemes: { token: { type: "http", scheme: "bearer" } } },
+    },
+    convertConstToEnum: false,
+    transform: createJsonSchemaTransform({ zodToJsonConfig }),
+    transformObject: createJsonSchemaTransformObject({ zodToJsonConfig }),
   });
-  route(app, "GET /v1/openapi.json", {
-    role: "viewer",
-    summary: "Get this OpenAPI document",
-    handle: () =>
-      openApiDocument(
-        routes.filter(({ url }) => url.startsWith("/v1/")),
-        version,
-      ),
-  });
-}
-
-function openApiDocument(routes: readonly DeclaredRoute[], version: string): object {
-  const paths: Record<string, Record<string, object>> = {};
-  const schemas: Record<string, unknown> = { Error: jsonSchema(errorSchema) };
-  for (const declared of routes) {
-    const { url, method, body } = declared;
-    (paths[url.replace(/:(\w+)/gu, "{$1}")] ??= {})[method.toLowerCase()] = operation(declared);
-    if (body !== undefined) schemas[operationId(declared)] = component(body, operationId(declared));
+  for (const [endpoint, declaration] of Object.entries<RouteDeclaration>(routes)) {
+    const [method = "", url = ""] = endpoint.split(" ");
+    if (url.startsWith("/v1/"))
+      app.route({ method, url, schema: operation(method, url, declaration), handler: () => 0 });
   }
-  return {
-    openapi: "3.1.0",
-    info: { title: "Tenure", version },
-    paths,
-    components: { schemas, securitySchemes: { token: { type: "http", scheme: "bearer" } } },
-  };
+  await app.ready();
+  const document = app.swagger() as unknown as Document;
+  await app.close();
+  nameRequestBodies(document);
+  return { ...document, components: { ...document.components, schemas: usedSchemas(document) } };
 }
 
-function operation(declared: DeclaredRoute): object {
-  const { url, role, summary, body, query, status = 200 } = declared;
-  const id = operationId(declared);
-  const inPath = [...url.matchAll(/:(\w+)/gu)].map(([, name]) => ({
-    name,
-    in: "path",
-    required: true,
-    schema: { type: "string" },
-  }));
+function operation(method: string, url: string, declaration: RouteDeclaration): FastifySchema {
+  const { role, summary, description, body, query, reply, media, status = 200 } = declaration;
+  const content = (types: readonly string[], schema: z.ZodType) =>
+    Object.fromEntries(types.map((type) => [type, { schema }]));
+  const text = media && content(media, z.unknown());
   return {
-    operationId: id,
+    operationId: operationId(method, url),
     summary,
-    tags: [url.split("/")[2]],
+    ...(description && { description }),
+    tags: url.split("/").slice(2, 3),
     security: role === "public" ? [] : [role].flat().map((each) => ({ token: [each] })),
-    parameters: [...inPath, ...(query === undefined ? [] : queryParameters(query))],
-    requestBody: body && { required: !body.safeParse({}).success, content: jsonContent(id) },
-    responses: {
-      [status]: { description: "Success" },
-      default: { description: "Error", content: jsonContent("Error") },
+    ...(query && { querystring: query }),
+    ...(body && { body }),
+    response: {
+      [status]: { description: "Success", content: reply ? content(["application/json"], reply) : (text ?? {}) },
+      default: { description: "Error", content: content(["application/json"], errorBody) },
     },
   };
 }
 
 /** `GET /v1/plans/:plan` is `getPlansByPlan`. */
-function operationId({ method, url }: DeclaredRoute): string {
+function operationId(method: string, url: string): string {
   const words = url.slice("/v1".length).replaceAll(":", "by/");
   return method.toLowerCase() + words.replace(/\W+(\w)/gu, (_, letter: string) => letter.toUpperCase());
 }
 
-function queryParameters(query: z.ZodType): readonly object[] {
-  const { properties = {}, required = [] } = jsonSchema(query);
-  return Object.entries(properties).map(([name, schema]) => ({
-    name,
-    in: "query",
-    required: required.includes(name),
-    schema,
-  }));
+/** Each request body is a component with the name of its operation. A body without required fields is optional. */
+function nameRequestBodies({ paths, components }: Document): void {
+  for (const { operationId: id, requestBody } of Object.values(paths).flatMap((path) => Object.values(path))) {
+    if (requestBody === undefined) continue;
+    const json = requestBody.content["application/json"];
+    requestBody.required = json.schema.required !== undefined || !("properties" in json.schema);
+    components.schemas[id] = json.schema;
+    json.schema = { $ref: COMPONENTS + id };
+  }
 }
 
-function jsonContent(name: string): object {
-  return { "application/json": { schema: { $ref: `#/components/schemas/${name}` } } };
-}
-
-/** References within a recursive schema have to start at the document's root. */
-function component(schema: z.ZodType, name: string): unknown {
-  return JSON.parse(JSON.stringify(jsonSchema(schema)).replaceAll('"$ref":"#', `"$ref":"#/components/schemas/${name}`));
-}
-
-function jsonSchema(schema: z.ZodType): z.core.JSONSchema.BaseSchema {
-  const { $schema: _dialect, ...converted } = z.toJSONSchema(schema, { io: "input", unrepresentable: "any" });
-  return converted;
+/** The generator emits every named schema twice, for requests and for replies. */
+function usedSchemas({ paths, components: { schemas } }: Document): Record<string, object> {
+  const references = (part: unknown): string[] =>
+    [...JSON.stringify(part).matchAll(/"#\/components\/schemas\/(\w+)"/gu)].map(([, name = ""]) => name);
+  const used = new Set(references(paths));
+  for (const name of used) for (const other of references(schemas[name])) used.add(other);
+  return Object.fromEntries(Object.entries(schemas).filter(([name]) => used.has(name)));
 }

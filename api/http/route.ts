@@ -1,66 +1,88 @@
-/** Declares a route. Authorization, request validation and the OpenAPI document all read this one declaration. */
+/** Binds a handler to a route that `contract/api/` declares. */
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteShorthandOptions } from "fastify";
 import type { z } from "zod";
-import type { Role } from "../../contract/api/identity.ts";
-import { badRequest } from "../api-error.ts";
-import { actorOf, readInput } from "../request.ts";
-
-/** `public` needs no credential; `worker` needs the workers' credential. */
-export type RouteRole = Role | "worker" | "public";
-
-export interface RouteDeclaration<Body = unknown, Query = unknown> {
-  /** With a list, any one of the roles is enough. */
-  readonly role: RouteRole | readonly Role[];
-  readonly summary: string;
-  readonly body?: z.ZodType<Body>;
-  readonly query?: z.ZodType<Query>;
-  /** The status of a successful response; 200 by default. */
-  readonly status?: number;
-}
+import type { ParameterName, RouteDeclaration } from "../../contract/api/route.ts";
+import { type Declaration, type Endpoint, type Reply, routes } from "../../contract/api/routes.ts";
+import type { Output } from "../../contract/api/schema.ts";
+import { readInput } from "../../server/read-input.ts";
+import { badRequest } from "../../server/request-error.ts";
+import { actorOf } from "../identity/actor.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
     readonly declaration?: RouteDeclaration;
   }
+  interface FastifyInstance {
+    readonly declaredRoutes: readonly (RouteDeclaration & { readonly method: string; readonly url: string })[];
+  }
 }
 
-type Endpoint = `${"GET" | "POST" | "PUT" | "PATCH" | "DELETE"} /${string}`;
+type Validated<E extends Endpoint, Name extends string> = E extends unknown
+  ? Declaration<E> extends Record<Name, infer Schema>
+    ? Output<Schema>
+    : undefined
+  : never;
 
-type ParameterNames<Path> = Path extends `${infer Head}/${infer Rest}`
-  ? ParameterNames<Head> | ParameterNames<Rest>
-  : Path extends `:${infer Name}`
-    ? Name
-    : Extract<Path, "*">;
-
-interface Call<Path, Body, Query> {
-  readonly params: Readonly<Record<ParameterNames<Path>, string>>;
-  readonly body: Body;
-  readonly query: Query;
+export interface Call<E extends Endpoint> {
+  readonly params: Readonly<Record<ParameterName<E>, string>>;
+  readonly body: Validated<E, "body">;
+  readonly query: Validated<E, "query">;
   /** The caller's name. Reading it fails with 400 if an unverified caller gave none. */
   readonly actor: string;
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
 }
 
-interface Route<Path, Body, Query> extends RouteDeclaration<Body, Query> {
-  readonly options?: RouteShorthandOptions;
-  readonly handle: (call: Call<Path, Body, Query>) => unknown;
+type Handler<E extends Endpoint> = (call: Call<E>) => Reply<E> | Promise<Reply<E>>;
+
+/** Call it before adding routes. From then on, adding a route without a declaration throws. */
+export function requireDeclarations(app: FastifyInstance): void {
+  const declared: FastifyInstance["declaredRoutes"][number][] = [];
+  app.decorate("declaredRoutes", declared);
+  app.addHook("onRoute", ({ method, url, config }) => {
+    if (config?.declaration === undefined) throw new TypeError(`${url} has no role: declare it with route()`);
+    if (method !== "HEAD") declared.push({ ...config.declaration, method: String(method), url });
+  });
 }
 
-export function route<Path extends Endpoint, Body = undefined, Query = undefined>(
+export function route<E extends Endpoint>(
+  app: FastifyInstance,
+  endpoint: E,
+  handle: NoInfer<Handler<E>>,
+  options: RouteShorthandOptions = {},
+): void {
+  legacyRoute(app, endpoint, { ...(routes[endpoint] as RouteDeclaration), options, handle: handle as never });
+}
+
+type LegacyCall<Path, Body, Query> = Omit<Call<Endpoint>, "params" | "body" | "query"> & {
+  params: Readonly<Record<ParameterName<Path>, string>>;
+  body: Body;
+  query: Query;
+};
+
+export function legacyRoute<Path extends string, Body = undefined, Query = undefined>(
   app: FastifyInstance,
   endpoint: Path,
-  { handle, options, ...declaration }: Route<Path, Body, Query>,
+  {
+    handle,
+    options,
+    ...declaration
+  }: RouteDeclaration & {
+    body?: z.ZodType<Body>;
+    query?: z.ZodType<Query>;
+    options?: RouteShorthandOptions;
+    handle: (call: LegacyCall<Path, Body, Query>) => unknown;
+  },
 ): void {
   const [method = "", url = ""] = endpoint.split(" ");
-  const { body, query, status = 200 } = declaration;
+  const { body, query, status = 200, media: [type] = [] } = declaration;
   app.route({
     ...options,
     method,
     url,
     config: { declaration },
-    handler: (request, reply) =>
-      handle({
+    handler: (request, reply) => {
+      const call = {
         params: pathParameters(request),
         body: (body && readInput(body, request.body, "body")) as Body,
         query: (query && readInput(query, request.query, "query")) as Query,
@@ -69,7 +91,10 @@ export function route<Path extends Endpoint, Body = undefined, Query = undefined
         },
         request,
         reply: reply.code(status),
-      }),
+      };
+      if (type !== undefined) reply.type(`${type}; charset=utf-8`);
+      return handle(call);
+    },
   });
 }
 

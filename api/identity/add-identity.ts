@@ -1,11 +1,11 @@
 import type { FastifyInstance } from "fastify";
 import type { UserDirectory } from "../../graph/access/user-directory.ts";
-import { type AuthSettings, DEFAULT_AUTH } from "../../runtime/auth-settings.ts";
+import { type AuthSettings, DEFAULT_AUTH } from "../../runtime/api/auth-settings.ts";
 import { Authenticator, type ServerTokens } from "./authenticator.ts";
 import { CookieStore } from "./cookie-store.ts";
 import { guardRequest } from "./guard.ts";
 import type { IdentityContext } from "./identity-context.ts";
-import { addOidcRoutes } from "./oidc-routes.ts";
+import { addOidcRoutes } from "./oidc/oidc-routes.ts";
 import { checkRestrictedFields } from "./restricted-fields.ts";
 import { addSessionRoutes } from "./session-routes.ts";
 import { addTokenRoutes } from "./token-routes.ts";

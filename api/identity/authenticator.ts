@@ -1,8 +1,8 @@
 /** Turns bearer tokens and session credentials into callers. */
-import { ROLES } from "../../contract/api/identity.ts";
+import { ROLES } from "../../contract/api/protocol.ts";
 import { type UserDirectory, type UserRecord, hasUsers } from "../../graph/access/user-directory.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
-import type { AuthSettings } from "../../runtime/auth-settings.ts";
+import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
 import {
   AuthenticationError,
   type Caller,
@@ -11,7 +11,7 @@ import {
   unauthorized,
   withImpliedRoles,
 } from "./caller.ts";
-import { tokenView } from "./tokens.ts";
+import { tokenView } from "../../server/identity/tokens.ts";
 
 export interface ServerTokens {
   readonly token: string;

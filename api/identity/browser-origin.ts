@@ -1,8 +1,8 @@
 /** Protects browser sessions against cross-site requests and DNS rebinding. */
 import { isIP } from "node:net";
 import type { FastifyRequest } from "fastify";
-import type { AuthSettings } from "../../runtime/auth-settings.ts";
-import { ApiError, badRequest } from "../api-error.ts";
+import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
+import { RequestError, badRequest } from "../../server/request-error.ts";
 
 /** The origin that the client addressed. Behind a TLS proxy, only `auth.publicUrl` has the right scheme. */
 export function requestOrigin({ protocol, host, headers }: FastifyRequest, { publicUrl }: AuthSettings): URL {
@@ -16,7 +16,7 @@ export function requestOrigin({ protocol, host, headers }: FastifyRequest, { pub
 export function refuseUnknownHost(request: FastifyRequest, settings: AuthSettings): void {
   const { protocol, hostname } = requestOrigin(request, settings);
   if (protocol === "https:" || hostname === "localhost" || isIP(hostname.replace(/^\[|\]$/gu, "")) !== 0) return;
-  throw new ApiError(403, {
+  throw new RequestError(403, {
     code: "bad-host",
     message: `this server is not configured for the host name ${hostname}`,
     remedy: "set auth.publicUrl in config.yaml",
@@ -30,5 +30,6 @@ export function refuseCrossSite(request: FastifyRequest, settings: AuthSettings)
     site === undefined
       ? origin === undefined || origin === requestOrigin(request, settings).origin
       : site === "same-origin" || site === "none";
-  if (!isOwn) throw new ApiError(403, { code: "cross-site", message: "requests from other sites are not accepted" });
+  if (!isOwn)
+    throw new RequestError(403, { code: "cross-site", message: "requests from other sites are not accepted" });
 }

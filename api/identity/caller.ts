@@ -1,7 +1,7 @@
 /** Who sent a request, and which roles they have. */
 import type { FastifyRequest } from "fastify";
-import { ROLES, type Role } from "../../contract/api/identity.ts";
-import { ApiError } from "../api-error.ts";
+import { ROLES, type Role } from "../../contract/api/protocol.ts";
+import { RequestError } from "../../server/request-error.ts";
 
 /** What a caller proved. Roles are looked up at each request, so that a revocation takes effect at once. */
 export type Credential =
@@ -34,7 +34,7 @@ export function withImpliedRoles(roles: readonly Role[]): readonly Role[] {
   return ROLES.filter((role) => role === "viewer" || roles.includes(role) || roles.includes("admin"));
 }
 
-export class AuthenticationError extends ApiError {
+export class AuthenticationError extends RequestError {
   /** The owner of an expired or revoked token. */
   readonly user: string | undefined;
 
@@ -48,8 +48,8 @@ export function unauthorized(): AuthenticationError {
   return new AuthenticationError("unauthorized", "the request carries no valid token");
 }
 
-export function forbidden(message: string, remedy?: string): ApiError {
-  return new ApiError(403, { code: "forbidden", message, ...(remedy === undefined ? {} : { remedy }) });
+export function forbidden(message: string, remedy?: string): RequestError {
+  return new RequestError(403, { code: "forbidden", message, ...(remedy === undefined ? {} : { remedy }) });
 }
 
 export function callerOf({ caller }: FastifyRequest): Caller {

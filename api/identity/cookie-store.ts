@@ -1,6 +1,6 @@
 import { parse, serialize } from "cookie";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import type { AuthSettings } from "../../runtime/auth-settings.ts";
+import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
 import { requestOrigin } from "./browser-origin.ts";
 import { ExpiringSecrets } from "./expiring-secrets.ts";
 

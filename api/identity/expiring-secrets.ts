@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { newApiToken } from "../../runtime/api-access.ts";
+import { newApiToken } from "../../runtime/api/api-access.ts";
 
 /** Values in memory, each found by a random secret until it expires. */
 export class ExpiringSecrets<Value> {

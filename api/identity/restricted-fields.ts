@@ -3,8 +3,8 @@
  * name, here, so that a new route which shares one of these fields is covered too.
  */
 import { join, resolve, sep } from "node:path";
-import { isAllowedReference } from "../../runtime/allowed-reference.ts";
-import type { AuthSettings } from "../../runtime/auth-settings.ts";
+import { isAllowedReference } from "../../runtime/secrets/allowed-reference.ts";
+import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
 import { type Caller, forbidden, requireRole } from "./caller.ts";
 
 /** Deeper than any request schema nests credentials. */

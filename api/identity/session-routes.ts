@@ -1,8 +1,8 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import type { SessionView, SignInLink, SignInRequest } from "../../contract/api/identity.ts";
-import { ApiError } from "../api-error.ts";
-import { route } from "../http/route.ts";
+import type { SessionView, SignInLink, SignInRequest } from "../../contract/api/identity/views.ts";
+import { RequestError } from "../../server/request-error.ts";
+import { legacyRoute } from "../http/route.ts";
 import { requestOrigin } from "./browser-origin.ts";
 import { type Caller, type Credential, LOCAL_NAME, callerOf, forbidden } from "./caller.ts";
 import { ExpiringSecrets } from "./expiring-secrets.ts";
@@ -18,13 +18,13 @@ export function addSessionRoutes(app: FastifyInstance, context: IdentityContext)
   const { sessions, settings } = context;
   const codes = new ExpiringSecrets<Credential>(CODE_LIFETIME_MS);
 
-  route(app, "GET /v1/session", {
+  legacyRoute(app, "GET /v1/session", {
     role: "public",
     summary: "Get the caller's name and roles, and the sign-in methods",
     handle: ({ request }): SessionView => sessionView(context, request.caller),
   });
 
-  route(app, "POST /v1/session", {
+  legacyRoute(app, "POST /v1/session", {
     role: "public",
     summary: "Start a browser session with a sign-in code or a personal token",
     body: signInSchema,
@@ -36,7 +36,7 @@ export function addSessionRoutes(app: FastifyInstance, context: IdentityContext)
     },
   });
 
-  route(app, "DELETE /v1/session", {
+  legacyRoute(app, "DELETE /v1/session", {
     role: "public",
     summary: "End the browser session",
     options: { bodyLimit: 4096 },
@@ -46,7 +46,7 @@ export function addSessionRoutes(app: FastifyInstance, context: IdentityContext)
     },
   });
 
-  route(app, "POST /v1/session/codes", {
+  legacyRoute(app, "POST /v1/session/codes", {
     role: "viewer",
     summary: "Create a one-time sign-in link for the console",
     status: 201,
@@ -75,7 +75,7 @@ function signIn(
   }
   const credential = codes.take(request.code);
   if (credential !== undefined) return authenticator.byCredential(credential);
-  throw new ApiError(401, {
+  throw new RequestError(401, {
     code: "bad-code",
     message: "the sign-in link has expired or was already used",
     remedy: "tenure console",

@@ -1,13 +1,13 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import type { IssuedToken, TokenView } from "../../contract/api/identity.ts";
+import type { IssuedToken, TokenView } from "../../contract/api/identity/views.ts";
 import type { TokenRecord, UserDirectory } from "../../graph/access/user-directory.ts";
-import { badRequest, conflict, notFound } from "../api-error.ts";
-import { route } from "../http/route.ts";
-import { durationField } from "../plan-times.ts";
+import { badRequest, conflict, notFound } from "../../server/request-error.ts";
+import { legacyRoute } from "../http/route.ts";
+import { durationField } from "../../server/plans/plan-times.ts";
 import { type Caller, LOCAL_NAME, callerOf, requireRole } from "./caller.ts";
-import { issueToken, tokenView } from "./tokens.ts";
-import { findUser, userName } from "./users.ts";
+import { issueToken, tokenView } from "../../server/identity/tokens.ts";
+import { findUser, userName } from "../../server/identity/users.ts";
 
 const createSchema = z.strictObject({
   user: userName.optional(),
@@ -22,13 +22,13 @@ export function addTokenRoutes(app: FastifyInstance, users: UserDirectory): void
   const visibleTo = ({ name, roles }: Caller): readonly TokenRecord[] =>
     users.table.tokens.filter(({ user }) => user === name || roles.includes("admin"));
 
-  route(app, "GET /v1/tokens", {
+  legacyRoute(app, "GET /v1/tokens", {
     role: "viewer",
     summary: "List your tokens; for an admin, all tokens",
     handle: ({ request }): readonly TokenView[] => visibleTo(callerOf(request)).map(tokenView),
   });
 
-  route(app, "POST /v1/tokens", {
+  legacyRoute(app, "POST /v1/tokens", {
     role: "viewer",
     summary: "Create a token for yourself; as an admin, for any user",
     body: createSchema,
@@ -49,7 +49,7 @@ export function addTokenRoutes(app: FastifyInstance, users: UserDirectory): void
     },
   });
 
-  route(app, "DELETE /v1/tokens/:id", {
+  legacyRoute(app, "DELETE /v1/tokens/:id", {
     role: "viewer",
     summary: "Revoke one of your tokens; as an admin, any token",
     handle: async ({ params: { id }, request }): Promise<TokenView> => {

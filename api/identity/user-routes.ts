@@ -1,12 +1,13 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import { ROLES, type UserView } from "../../contract/api/identity.ts";
+import { ROLES } from "../../contract/api/protocol.ts";
+import type { UserView } from "../../contract/api/identity/views.ts";
 import type { UserDirectory, UserRecord } from "../../graph/access/user-directory.ts";
 import { compareText } from "../../model/compare-text.ts";
-import { conflict } from "../api-error.ts";
-import { route } from "../http/route.ts";
+import { conflict } from "../../server/request-error.ts";
+import { legacyRoute } from "../http/route.ts";
 import { callerOf } from "./caller.ts";
-import { changeUsers, findUser, refuseTakenName, userName } from "./users.ts";
+import { changeUsers, findUser, refuseTakenName, userName } from "../../server/identity/users.ts";
 
 const roles = z
   .array(z.enum(ROLES))
@@ -14,13 +15,13 @@ const roles = z
   .transform((given) => ROLES.filter((role) => given.includes(role)));
 
 export function addUserRoutes(app: FastifyInstance, users: UserDirectory): void {
-  route(app, "GET /v1/users", {
+  legacyRoute(app, "GET /v1/users", {
     role: "admin",
     summary: "List users",
     handle: (): readonly UserView[] => users.table.users.map(userView).sort((a, b) => compareText(a.name, b.name)),
   });
 
-  route(app, "POST /v1/users", {
+  legacyRoute(app, "POST /v1/users", {
     role: "admin",
     summary: "Add a user",
     body: z.strictObject({ name: userName, roles }),
@@ -35,7 +36,7 @@ export function addUserRoutes(app: FastifyInstance, users: UserDirectory): void 
     },
   });
 
-  route(app, "POST /v1/users/:user/roles", {
+  legacyRoute(app, "POST /v1/users/:user/roles", {
     role: "admin",
     summary: "Replace the roles of a user",
     body: z.strictObject({ roles }),
@@ -51,7 +52,7 @@ export function addUserRoutes(app: FastifyInstance, users: UserDirectory): void 
     },
   });
 
-  route(app, "DELETE /v1/users/:user", {
+  legacyRoute(app, "DELETE /v1/users/:user", {
     role: "admin",
     summary: "Remove a user and revoke their tokens",
     handle: async ({ params, request }): Promise<UserView> => {

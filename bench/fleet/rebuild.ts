@@ -1,7 +1,7 @@
 /** Time and memory of a graph rebuild, for two journals of which one is five times as large. */
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import { openDocumentStore } from "../../graph/documents/document-store.ts";
-import { realFiles } from "../../graph/files.ts";
+import { realFiles } from "../../graph/disk/files.ts";
 import { openJournal } from "../../graph/journal/journal.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { type BenchOptions, type Figure, boundedFigure, growthFigure, medianSample } from "../figure.ts";

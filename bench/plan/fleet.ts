@@ -18,8 +18,8 @@ import type { DeviceConnection, Provider } from "../../providers/capability.ts";
 import type { ReadConfig } from "../../providers/read.ts";
 import { netconfProfiles } from "../../providers/netconf/profiles.ts";
 import { ProviderRegistry } from "../../providers/registry.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
-import { openSecretBox } from "../../runtime/secrets.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { startClock } from "../clock.ts";
 import { type Sample, warmOf } from "../figure.ts";
 import { MODULE_SET_DOCUMENTS, SERVICE_MTU, deviceItems, deviceRecord, serviceSubmission } from "../graph/network.ts";
@@ -150,7 +150,7 @@ function providerOf(items: number): Provider {
 }
 
 /** The owner's documents without its API; a plan asks it for nothing else. */
-function ownerOf(store: GraphStore): OwnerClient {
+function ownerOf(store: GraphStore): ServerClient {
   const refuse = () => Promise.reject(new Error("unexpected call while planning"));
   return {
     getDocument: (digest) => store.documents.getText(digest),

@@ -1,55 +1,55 @@
 /** The top-level commands. Their code is loaded only when one is typed, so that `--help` stays fast. */
 import type { Command } from "commander";
-import type { CliRun } from "./verb.ts";
+import type { CliRun } from "./command.ts";
 
-interface VerbGroup {
+interface CommandGroup {
   readonly words: Readonly<Record<string, string>>;
   readonly load: () => Promise<(program: Command, cli: CliRun) => void>;
 }
 
 /** By their heading in help. */
-const GROUPS: Readonly<Record<string, readonly VerbGroup[]>> = {
+const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
   "Getting started": [
     {
       words: { demo: "Run a guided tour on simulated devices" },
-      load: async () => (await import("./demo.ts")).addDemo,
+      load: async () => (await import("./system/demo.ts")).addDemo,
     },
     {
       words: { up: "Start Temporal, the workers, the API and the console" },
-      load: async () => (await import("./programs.ts")).addUp,
+      load: async () => (await import("./system/programs.ts")).addUp,
     },
     {
       words: { status: "Show open plans, locks and device sync status" },
-      load: async () => (await import("./status.ts")).addStatus,
+      load: async () => (await import("./system/status.ts")).addStatus,
     },
     {
       words: { completion: "Print a shell completion script" },
-      load: async () => (await import("./completion.ts")).addCompletion,
+      load: async () => (await import("./system/completion.ts")).addCompletion,
     },
   ],
   Devices: [
     {
       words: { device: "Add, change, list and remove devices" },
-      load: async () => (await import("./device.ts")).addDevice,
+      load: async () => (await import("./devices/device.ts")).addDevice,
     },
     {
       words: { inventory: "Add and update devices from CSV, Ansible or Nornir" },
-      load: async () => (await import("./inventory/inventory.ts")).addInventory,
+      load: async () => (await import("./devices/inventory/inventory.ts")).addInventory,
     },
     {
       words: { import: "Store running configuration as desired state", drift: "Compare devices with desired state" },
-      load: async () => (await import("./observe.ts")).addObserve,
+      load: async () => (await import("./devices/import-and-drift.ts")).addObserve,
     },
     {
       words: { watch: "Check for drift on a schedule and when devices report changes" },
-      load: async () => (await import("./watch.ts")).addWatch,
+      load: async () => (await import("./devices/watch.ts")).addWatch,
     },
     {
       words: {
         resource: "Show the status of interfaces and BGP sessions",
         state: "Read operational data from a device",
       },
-      load: async () => (await import("./health/state.ts")).addState,
+      load: async () => (await import("./devices/state.ts")).addState,
     },
   ],
   Changes: [
@@ -63,19 +63,19 @@ const GROUPS: Readonly<Record<string, readonly VerbGroup[]>> = {
     },
     {
       words: { service: "Put, remove, compile and show network services" },
-      load: async () => (await import("./service.ts")).addService,
+      load: async () => (await import("./services/service.ts")).addService,
     },
     {
       words: { definition: "List, show and remove service definitions" },
-      load: async () => (await import("./definition.ts")).addDefinition,
+      load: async () => (await import("./services/definition.ts")).addDefinition,
     },
     {
       words: { plan: "Create, review, approve and follow plans" },
-      load: async () => (await import("./plan.ts")).addPlan,
+      load: async () => (await import("./plans/plan.ts")).addPlan,
     },
     {
       words: { rollback: "Plan a return to an earlier revision" },
-      load: async () => (await import("./rollback.ts")).addRollback,
+      load: async () => (await import("./changes/rollback.ts")).addRollback,
     },
   ],
   "Desired state": [
@@ -87,7 +87,7 @@ const GROUPS: Readonly<Record<string, readonly VerbGroup[]>> = {
         diff: "Compare two revisions",
         check: "Check the integrity of stored data",
       },
-      load: async () => (await import("./read.ts")).addRead,
+      load: async () => (await import("./history/read.ts")).addRead,
     },
   ],
   Team: [
@@ -109,24 +109,27 @@ const GROUPS: Readonly<Record<string, readonly VerbGroup[]>> = {
       words: { audit: "List decisions and refusals" },
       load: async () => (await import("./identity/audit.ts")).addAudit,
     },
-    { words: { webhook: "List and test webhooks" }, load: async () => (await import("./webhook.ts")).addWebhook },
+    {
+      words: { webhook: "List and test webhooks" },
+      load: async () => (await import("./system/webhook.ts")).addWebhook,
+    },
   ],
   Administration: [
     {
       words: { backup: "Back up the data directory", restore: "Restore a backup into a new data directory" },
-      load: async () => (await import("./history-verbs.ts")).addBackup,
+      load: async () => (await import("./history/maintenance.ts")).addBackup,
     },
     {
       words: { worker: "Run one worker", journal: "Verify the journal", graph: "Rebuild the graph" },
-      load: async () => (await import("./programs.ts")).addPrograms,
+      load: async () => (await import("./system/programs.ts")).addPrograms,
     },
     {
       words: { secrets: "Rotate or export the key that encrypts secrets" },
-      load: async () => (await import("./secrets.ts")).addSecrets,
+      load: async () => (await import("./system/secrets.ts")).addSecrets,
     },
     {
       words: { temporal: "Set up and check a Temporal server" },
-      load: async () => (await import("./temporal.ts")).addTemporal,
+      load: async () => (await import("./system/temporal.ts")).addTemporal,
     },
   ],
   "Files (no server needed)": [

@@ -2,8 +2,8 @@
 import { Command, CommanderError } from "commander";
 import { packageVersion } from "../../runtime/package-version.ts";
 import { ExitCode } from "./exit-code.ts";
-import { type Terminal, processTerminal } from "./terminal.ts";
-import type { CliRun } from "./verb.ts";
+import { type Terminal, processTerminal } from "./output/terminal.ts";
+import type { CliRun } from "./command.ts";
 import { addGroups } from "./command-groups.ts";
 
 /** The hidden command that completion scripts call. */
@@ -39,7 +39,7 @@ export async function runCli(argv: readonly string[], terminal: Terminal = proce
     );
   await addGroups(program, cli, firstWord(argv));
   if (argv[0] === COMPLETE) {
-    await (await import("./completion.ts")).complete(program, argv.slice(1), terminal);
+    await (await import("./system/completion.ts")).complete(program, argv.slice(1), terminal);
     return ExitCode.ok;
   }
   try {

@@ -1,12 +1,12 @@
 import { formatDiagnostic } from "../../model/diagnostic.ts";
 import type { TextLine } from "../../plan/review/review-text.ts";
-import { localActor } from "../../runtime/local-actor.ts";
+import { localActor } from "../../runtime/api/local-actor.ts";
 import { defaultDataFolder } from "../../runtime/paths.ts";
 import { type ApiClient, createApiClient } from "../api-client.ts";
 import { CliError } from "../cli-error.ts";
 import { ExitCode } from "./exit-code.ts";
-import { type Progress, createProgress } from "./progress.ts";
-import type { OutputForm, Terminal } from "./terminal.ts";
+import { type Progress, createProgress } from "./output/progress.ts";
+import type { OutputForm, Terminal } from "./output/terminal.ts";
 import { visibleText } from "../../model/visible-text.ts";
 import { blockText, hasColour, linesText, withNewline } from "./output/terminal-text.ts";
 

@@ -1,4 +1,7 @@
-import type { ApiErrorBody, PlanDetail, RetriedStep, RunView, SubmissionView } from "../../contract/api.ts";
+import type { ApiErrorBody, RetriedStep } from "../../contract/api/common.ts";
+import type { PlanDetail } from "../../contract/api/plans/views.ts";
+import type { RunView } from "../../contract/api/system/runs.ts";
+import type { SubmissionView } from "../../contract/api/changes/views.ts";
 import { CliError } from "../cli-error.ts";
 import { remoteOrigin } from "../remote/server-access.ts";
 import type { Session } from "./session.ts";

@@ -1,10 +1,10 @@
 /** Finds the server and the token for a command: by `TENURE_URL`, or in the data directory. */
-import type { ApiErrorBody } from "../../contract/api.ts";
-import { readApiAccess } from "../../runtime/api-access.ts";
+import type { ApiErrorBody } from "../../contract/api/common.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { errorCode } from "../../runtime/durable-folder.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
-import { isPrivateTransport } from "../../runtime/private-transport.ts";
+import { isPrivateTransport } from "../../runtime/api/private-transport.ts";
 import { CliError, usageError } from "../cli-error.ts";
 import { SavedToken } from "./saved-token.ts";
 

@@ -9,8 +9,10 @@ import {
   useQuery,
 } from "@tanstack/react-query";
 import { useNavigate } from "react-router";
-import type { StartedSubmission } from "../../contract/api.ts";
-import { RequestError, request, url } from "./request.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import type { CallArguments, CallInput } from "../../contract/api/client.ts";
+import type { Endpoint, Reply } from "../../contract/api/routes.ts";
+import { ApiError, api, request, url } from "./request.ts";
 
 export const SESSION = "/session";
 export const POLL = { refetchInterval: 5000 } as const;
@@ -20,11 +22,20 @@ export const queryClient: QueryClient = new QueryClient({
   defaultOptions: { queries: { retry: false, networkMode: "always" }, mutations: { networkMode: "always" } },
   queryCache: new QueryCache({
     onError: (error, { queryKey }) => {
-      if (error instanceof RequestError && error.status === 401 && queryKey[0] !== SESSION)
+      if (error instanceof ApiError && error.status === 401 && queryKey[0] !== SESSION)
         void queryClient.invalidateQueries({ queryKey: [SESSION] });
     },
   }),
 });
+
+export function useRoute<E extends Endpoint & `GET ${string}`>(
+  endpoint: E,
+  input: CallInput<E>,
+  options: Omit<UseQueryOptions<Reply<E>>, "queryKey"> = {},
+): UseQueryResult<Reply<E>> {
+  const args = [input] as CallArguments<E>;
+  return useQuery({ queryKey: [endpoint, input], queryFn: () => api.call(endpoint, ...args), ...options });
+}
 
 export function useGet<T>(path: string, options: Omit<UseQueryOptions<T>, "queryKey"> = {}): UseQueryResult<T> {
   return useQuery({ queryKey: [path], queryFn: () => request<T>("GET", path), ...options });

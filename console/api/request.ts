@@ -1,7 +1,9 @@
 /** Requests to the public API. The browser sends the session cookie. */
-import type { ApiErrorBody, RunView, StartedRun } from "../../contract/api.ts";
+import { type ApiClient, apiClient } from "../../contract/api/client.ts";
+import type { ApiErrorBody, StartedRun } from "../../contract/api/common.ts";
+import type { RunView } from "../../contract/api/system/runs.ts";
 
-export class RequestError extends Error {
+export class ApiError extends Error {
   readonly body: ApiErrorBody;
   readonly status: number | undefined;
 
@@ -19,15 +21,26 @@ export function url(parts: TemplateStringsArray, ...values: readonly (string | n
 
 const UNREACHABLE: ApiErrorBody = { code: "unreachable", message: "The Tenure server does not respond." };
 
+export const api: ApiClient = apiClient(async ({ method, path, body }) => {
+  const content = body === undefined ? {} : { headers: { "content-type": "application/json" }, body };
+  const fail = (): never => {
+    throw new ApiError(UNREACHABLE);
+  };
+  const response = await fetch(path, { method, ...content }).catch(fail);
+  const json = async (): Promise<unknown> => (response.status === 204 ? undefined : response.json().catch(fail));
+  if (!response.ok) throw new ApiError((await json()) as ApiErrorBody, response.status);
+  return { json, text: () => response.text().catch(fail) };
+});
+
 export async function request<T>(method: "GET" | "POST" | "DELETE", path: string, body?: object): Promise<T> {
   const content =
     body === undefined ? {} : { headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
   const fail = (): never => {
-    throw new RequestError(UNREACHABLE);
+    throw new ApiError(UNREACHABLE);
   };
   const response = await fetch(`/v1${path}`, { method, ...content }).catch(fail);
   const answer: unknown = response.status === 204 ? undefined : await response.json().catch(fail);
-  if (!response.ok) throw new RequestError(answer as ApiErrorBody, response.status);
+  if (!response.ok) throw new ApiError(answer as ApiErrorBody, response.status);
   return answer as T;
 }
 
@@ -38,6 +51,6 @@ export async function runToEnd<T>(path: string, body: object): Promise<T> {
   for (;;) {
     const view = await request<RunView<T>>("GET", url`/runs/${kind}/${id.join("/")}?wait=20`);
     if (view.kind === "completed") return view.result;
-    if (view.kind === "failed") throw new RequestError(view.error);
+    if (view.kind === "failed") throw new ApiError(view.error);
   }
 }

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from "react";
-import type { ConditionLine } from "../../contract/api.ts";
+import type { ConditionLine } from "../../contract/api/common.ts";
 import { Card } from "./page-header.tsx";
 import { Table } from "./table.tsx";
 import { Text, Time } from "./text.tsx";

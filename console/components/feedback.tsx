@@ -1,7 +1,7 @@
 /** States, errors and loading. Colour is never the only signal. */
 import type { UseQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { RequestError } from "../api/request.ts";
+import { ApiError } from "../api/request.ts";
 import { Text } from "./text.tsx";
 
 const TONES = {
@@ -47,7 +47,7 @@ export function Lines({ lines }: { readonly lines: readonly string[] }): ReactNo
 
 export function Failure({ error }: { readonly error: Error | null }): ReactNode {
   if (error === null) return null;
-  const { diagnostics = [], remedy = [] } = error instanceof RequestError ? error.body : {};
+  const { diagnostics = [], remedy = [] } = error instanceof ApiError ? error.body : {};
   const details = [...diagnostics.map(({ message }) => message), remedy].flat();
   const lines = new Set([error.message, ...details.filter((text) => !error.message.endsWith(text))]);
   return <Notice tone="bad" title="Error" lines={[...lines]} />;

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { NavLink, Outlet, useLocation } from "react-router";
-import { useInbox } from "../pages/plan/plans-page.tsx";
-import { Account } from "../session/account.tsx";
+import { useInbox } from "../pages/plans/plans-page.tsx";
+import { Account } from "../pages/identity/account.tsx";
 import { ThemeSelect } from "./theme.tsx";
 
 export function Layout(): ReactNode {

@@ -2,7 +2,7 @@
 import type { PlanLabel } from "../workflows.ts";
 import type { CheckTiming } from "../../plan/documents/health-check.ts";
 import type { DeviceReference } from "../device-reference.ts";
-import type { CommitClass } from "../../plan/device/write-rules.ts";
+import type { CommitClass } from "../../plan/device/profile/write-rules.ts";
 import type { DeviceOutcome } from "../plan-state.ts";
 import type { SaveResult } from "../transaction-record.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, SaveDeviceInput } from "../workflows/transaction.ts";

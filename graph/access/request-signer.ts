@@ -2,10 +2,10 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { join } from "node:path";
 import type { WorkflowRequest } from "../../contract/activities/admission.ts";
-import { unscoped } from "../../contract/temporal-scope.ts";
-import type { TemporalPort } from "../../runtime/temporal-port.ts";
+import { unscoped } from "../../contract/temporal/temporal-scope.ts";
+import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { readIfThere } from "../backup/backup-files.ts";
-import { realFiles, replaceFile } from "../files.ts";
+import { realFiles, replaceFile } from "../disk/files.ts";
 
 const KEY_BYTES = 32;
 

@@ -1,9 +1,9 @@
 /** Users and the hashes of their tokens. A log of its own, so that authentication never waits for the graph database. */
 import { join } from "node:path";
-import type { Role } from "../../contract/api/identity.ts";
-import type { AuthSettings } from "../../runtime/auth-settings.ts";
-import type { FileOperations } from "../files.ts";
-import { type FoldedLog, openFoldedLog } from "../folded-log.ts";
+import type { Role } from "../../contract/api/protocol.ts";
+import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
+import type { FileOperations } from "../disk/files.ts";
+import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
 
 export interface UserRecord {
   readonly name: string;

@@ -6,7 +6,7 @@
 import type { RevisionBody } from "../../services/desired-state.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import type { JournalRecord } from "../journal/record.ts";
-import { type Overflow, storedText } from "../stored-text.ts";
+import { type Overflow, storedText } from "../database/stored-text.ts";
 import type { Change, UpdateRow } from "./change.ts";
 import { applyRevision } from "./apply-revision.ts";
 import { conditionId, idempotencyIdOf, subjectKey } from "./forms.ts";

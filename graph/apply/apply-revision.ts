@@ -4,7 +4,7 @@ import { itemsEqualButTypes } from "../../model/item.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import type { RecordEnvelope, RevisionEntry } from "../journal/record.ts";
 import { OPEN_END } from "../schema/migrations.ts";
-import { type Overflow, storedText } from "../stored-text.ts";
+import { type Overflow, storedText } from "../database/stored-text.ts";
 import type { Change, EdgeEnd, EdgeName, EdgeRow, NodeRow, SpanEdge, UpdateRow } from "./change.ts";
 import { type ItemForm, type ServiceForm, WHOLE_DEVICE, itemId, versionId } from "./forms.ts";
 import type { Prior } from "./prior.ts";

@@ -2,7 +2,7 @@
  * The write set of one journal record, as rows: what is created, closed or updated, in order. The same list runs as
  * statements against the graph and against the in-memory image that a rebuild loads in bulk.
  */
-import type { PropertyValue } from "../ladybug.ts";
+import type { PropertyValue } from "../database/ladybug.ts";
 
 /** Columns of each node table, in the order in which statements name them; the first is the key. */
 export const NODE_COLUMNS = {

@@ -1,9 +1,9 @@
-import type { Run } from "../ladybug.ts";
-import { batches } from "../ladybug.ts";
+import type { Run } from "../database/ladybug.ts";
+import { batches } from "../database/ladybug.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import { DEFINITIONS_AT, ITEMS, KNOWN_SERVICES, SERVICE_AT, VERSIONS } from "../statements/reads.ts";
 import { OPEN_END } from "../schema/migrations.ts";
-import { loadText } from "../stored-text.ts";
+import { loadText } from "../database/stored-text.ts";
 import { type ItemForm, type ServiceForm, itemOfVersion, versionId } from "./forms.ts";
 import type { Prior, PriorItem, PriorKeys, PriorService } from "./prior.ts";
 import type { Catalog } from "../catalog/catalog.ts";

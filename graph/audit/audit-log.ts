@@ -2,9 +2,9 @@
  * The audit log holds API requests and a copy of the journal's decisions, and is never pruned. It catches up with the
  * journal before each use, so a crash loses no decision and a journal write never waits for it.
  */
-import type { AuditEntry, AuditEvent } from "../../contract/api/identity.ts";
+import type { AuditEntry, AuditEvent } from "../../contract/api/identity/views.ts";
 import type { CheckFinding } from "../check/finding.ts";
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
 import { createMutex } from "../mutex.ts";
 import { isStoreError } from "../store-error.ts";

@@ -1,9 +1,9 @@
 /** The files of the audit log: checksummed lines, a fixed number of entries in each file. */
 import { join } from "node:path";
-import type { AuditEntry } from "../../contract/api/identity.ts";
-import { type AppendLog, openAppendLog } from "../append-log.ts";
-import type { FileOperations } from "../files.ts";
-import { decodeLines, encodeLine } from "../folded-log.ts";
+import type { AuditEntry } from "../../contract/api/identity/views.ts";
+import { type AppendLog, openAppendLog } from "../disk/append-log.ts";
+import type { FileOperations } from "../disk/files.ts";
+import { decodeLines, encodeLine } from "../disk/folded-log.ts";
 import { StoreError } from "../store-error.ts";
 
 export const SEGMENT_ENTRIES = 2000;

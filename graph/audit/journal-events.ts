@@ -1,5 +1,5 @@
 /** The audit events that journal records stand for. */
-import type { AuditEvent } from "../../contract/api/identity.ts";
+import type { AuditEvent } from "../../contract/api/identity/views.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanEntry } from "../journal/plan-record.ts";
 import type { JournalEntry } from "../journal/record.ts";

@@ -1,7 +1,7 @@
 /** The user directory and the audit log in a backup. */
 import { join } from "node:path";
 import { digestOf } from "../canonical-json.ts";
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import { type FileWriter, type ListedFile, backupBroken, readIfThere } from "./backup-files.ts";
 
 const LOG_NAME = /^(users|audit-\d+)\.jsonl$/u;

@@ -5,7 +5,7 @@
  */
 import { dirname, join } from "node:path";
 import { type Digest, canonicalJson } from "../canonical-json.ts";
-import { type FileOperations, isMissing, replaceFile } from "../files.ts";
+import { type FileOperations, isMissing, replaceFile } from "../disk/files.ts";
 import { StoreError } from "../store-error.ts";
 
 export interface BackupManifest {

@@ -4,7 +4,7 @@ import { parseDocument } from "yaml";
 import { z } from "zod";
 import type { DataPaths } from "../../runtime/paths.ts";
 import { digestOf } from "../canonical-json.ts";
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import { type FileWriter, type ListedFile, backupBroken, readIfThere } from "./backup-files.ts";
 
 /** Tolerant, so that a mistake in `config.yaml` does not prevent a backup. */

@@ -1,6 +1,6 @@
 import { join, resolve } from "node:path";
 import { type Digest, digestOf } from "../canonical-json.ts";
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import { proveSegments } from "../journal/prove-segments.ts";
 import { segmentOf } from "../journal/segment.ts";
 import { isStoreError } from "../store-error.ts";

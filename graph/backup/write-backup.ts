@@ -1,11 +1,11 @@
 import { join, resolve } from "node:path";
 import type { DataPaths } from "../../runtime/paths.ts";
-import { encryptingKeyId } from "../../runtime/secrets.ts";
+import { encryptingKeyId } from "../../runtime/secrets/secrets.ts";
 import { digestOf } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { StoredFile } from "../documents/retained-files.ts";
 import { type SealedDocuments, fingerprintOfName } from "../documents/sealed-documents.ts";
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { Mutex } from "../mutex.ts";
 import { StoreError } from "../store-error.ts";

@@ -3,7 +3,7 @@ import type { ServiceLink } from "../../services/desired-state.ts";
 import { edgeOf } from "../apply/apply-revision.ts";
 import type { Change } from "../apply/change.ts";
 import { itemId } from "../apply/forms.ts";
-import type { ResultRow } from "../ladybug.ts";
+import type { ResultRow } from "../database/ladybug.ts";
 import type { DeviceCache } from "../reads/device-cache.ts";
 import type { RowReader } from "../reads/row-reader.ts";
 import type { DeviceIndex } from "./device-index.ts";

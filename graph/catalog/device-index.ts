@@ -1,5 +1,5 @@
 import { compareText } from "../../model/compare-text.ts";
-import { addressIdentity, type DeviceAddress } from "../device-at.ts";
+import { addressIdentity, type DeviceAddress } from "./device-at.ts";
 import type { DeviceRecord } from "../journal/device-record.ts";
 
 /** Device records by id, name and address, with the newest revision that wrote each. */

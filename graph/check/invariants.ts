@@ -1,4 +1,4 @@
-import type { Parameters, ResultRow, Run } from "../ladybug.ts";
+import type { Parameters, ResultRow, Run } from "../database/ladybug.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import * as statements from "../statements/checks.ts";
 import { type CheckCode, type CheckFinding, MAX_FINDINGS } from "./finding.ts";

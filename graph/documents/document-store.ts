@@ -7,7 +7,7 @@ import { randomUUID } from "node:crypto";
 import { dirname, join } from "node:path";
 import { LRUCache } from "lru-cache";
 import { type Digest, digestOf } from "../canonical-json.ts";
-import { type FileOperations, isMissing, replaceFile } from "../files.ts";
+import { type FileOperations, isMissing, replaceFile } from "../disk/files.ts";
 import { StoreError } from "../store-error.ts";
 import { type StoredFile, retainedFiles } from "./retained-files.ts";
 

@@ -2,7 +2,7 @@
  * How long a stored file stays that nothing names any more. Whoever puts content hands its digest to someone who will
  * name it in the journal a little later, so a young file is never taken; content that is put again counts as young.
  */
-import { type FileOperations } from "../files.ts";
+import { type FileOperations } from "../disk/files.ts";
 import { createKeyedMutex } from "./keyed-mutex.ts";
 
 /** Days for which a file stays though nothing names it. */

@@ -2,8 +2,8 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import type { SealedValue } from "../../model/value.ts";
 import type { Fingerprint } from "../../plan/device/device-memory.ts";
-import { encryptingKeyId } from "../../runtime/secrets.ts";
-import { type FileOperations, isMissing, replaceFile } from "../files.ts";
+import { encryptingKeyId } from "../../runtime/secrets/secrets.ts";
+import { type FileOperations, isMissing, replaceFile } from "../disk/files.ts";
 import { StoreError } from "../store-error.ts";
 import { type StoredFile, retainedFiles } from "./retained-files.ts";
 

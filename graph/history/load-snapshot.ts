@@ -11,7 +11,7 @@ import { readFormat } from "../documents/typed-documents.ts";
 import type { SnapshotEntry } from "../journal/record.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import { StoreError } from "../store-error.ts";
-import { type Overflow, storeOverflow, storedText } from "../stored-text.ts";
+import { type Overflow, storeOverflow, storedText } from "../database/stored-text.ts";
 import type {
   SnapshotConditions,
   SnapshotDevice,

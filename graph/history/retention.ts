@@ -9,7 +9,7 @@ import type { Digest } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { StoredFile } from "../documents/retained-files.ts";
 import type { SealedDocuments } from "../documents/sealed-documents.ts";
-import type { ParameterRow } from "../ladybug.ts";
+import type { ParameterRow } from "../database/ladybug.ts";
 import type { GraphImage } from "../start/image.ts";
 
 /** What nothing needs and nobody put lately. */

@@ -21,12 +21,12 @@ import type { DocumentStore } from "../documents/document-store.ts";
 import type { ConditionEntry, RevisionEntry } from "../journal/record.ts";
 import type { PlanRecord } from "../journal/plan-record.ts";
 import type { DeviceRecord } from "../journal/device-record.ts";
-import type { ParameterRow } from "../ladybug.ts";
-import { mayChange } from "../plan-transitions.ts";
+import type { ParameterRow } from "../database/ladybug.ts";
+import { mayChange } from "../journal/plan-transitions.ts";
 import type { ApprovalView, DecisionView, OutcomeView, PlanView, Recorded } from "../reads.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import type { GraphImage } from "../start/image.ts";
-import { loadText } from "../stored-text.ts";
+import { loadText } from "../database/stored-text.ts";
 import type {
   SnapshotDevice,
   SnapshotDocument,

@@ -1,4 +1,4 @@
-import { type CheckFinding, type CheckOptions, checkStore } from "../check.ts";
+import { type CheckFinding, type CheckOptions, checkStore } from "../check/check.ts";
 import { isStoreError } from "../store-error.ts";
 import { proveSnapshot } from "./prune.ts";
 

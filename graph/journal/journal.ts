@@ -5,9 +5,9 @@
  * records can be dropped, whole segments at a time, once a snapshot stands for them and a prune record says so.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { type AppendLog, openAppendLog } from "../append-log.ts";
+import { type AppendLog, openAppendLog } from "../disk/append-log.ts";
 import type { Digest } from "../canonical-json.ts";
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import { StoreError } from "../store-error.ts";
 import { type JournalBase, type SegmentsProof, proveSegments } from "./prove-segments.ts";
 import type { JournalEntry, JournalRecord } from "./record.ts";

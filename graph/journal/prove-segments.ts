@@ -2,7 +2,7 @@
  * The proof of a journal's files before anything is read from them: every record follows its predecessor, from record 1
  * or from the place that a prune record names, to the newest.
  */
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import { StoreError } from "../store-error.ts";
 import type { JournalRecord } from "./record.ts";
 import { CHAIN_START, type ChainPosition, openRecord } from "./record-line.ts";

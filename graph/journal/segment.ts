@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import type { ChainPosition } from "./record-line.ts";
 
 /** One journal file. Its name is the number of its first record, so that a record's file is found without reading. */

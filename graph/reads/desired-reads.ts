@@ -7,7 +7,7 @@ import type {
 } from "../../services/desired-state.ts";
 import { type DefinitionForm, type ServiceForm, conditionId } from "../apply/forms.ts";
 import { type VersionForm, byServiceAndPath, deviceState } from "../catalog/device-state.ts";
-import type { DeviceAddress } from "../device-at.ts";
+import type { DeviceAddress } from "../catalog/device-at.ts";
 import type { DeviceRecord } from "../journal/device-record.ts";
 import * as statements from "../statements/reads.ts";
 import { StoreError } from "../store-error.ts";

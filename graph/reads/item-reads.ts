@@ -9,7 +9,7 @@ import {
   itemId,
   versionId,
 } from "../apply/forms.ts";
-import type { ResultRow } from "../ladybug.ts";
+import type { ResultRow } from "../database/ladybug.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import * as statements from "../statements/reads.ts";
 import type { Reader } from "./reader.ts";

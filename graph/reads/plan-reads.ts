@@ -3,7 +3,7 @@ import { compareText } from "../../model/compare-text.ts";
 import type { GivenApproval } from "../../plan/approval/approvals.ts";
 import type { DecisionEntry, OutcomeEntry } from "../journal/record.ts";
 import type { ApprovalEntry, PlanEntry, PlanRecord, RefusalEntry } from "../journal/plan-record.ts";
-import type { ResultRow } from "../ladybug.ts";
+import type { ResultRow } from "../database/ladybug.ts";
 import * as statements from "../statements/reads.ts";
 import type { Reader, Recorded } from "./reader.ts";
 

@@ -1,6 +1,6 @@
 import { Catalog } from "../catalog/catalog.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
-import type { Run } from "../ladybug.ts";
+import type { Run } from "../database/ladybug.ts";
 import { type RowReader, createRowReader } from "./row-reader.ts";
 
 export type { Recorded } from "./row-reader.ts";

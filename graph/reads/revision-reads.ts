@@ -1,5 +1,5 @@
 import type { RevisionEntry } from "../journal/record.ts";
-import type { ResultRow } from "../ladybug.ts";
+import type { ResultRow } from "../database/ladybug.ts";
 import * as statements from "../statements/reads.ts";
 import { StoreError } from "../store-error.ts";
 import type { Reader, Recorded } from "./reader.ts";

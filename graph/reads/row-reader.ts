@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { DocumentStore } from "../documents/document-store.ts";
-import { type Parameters, type ResultRow, type Run, batches } from "../ladybug.ts";
-import { loadText } from "../stored-text.ts";
+import { type Parameters, type ResultRow, type Run, batches } from "../database/ladybug.ts";
+import { loadText } from "../database/stored-text.ts";
 
 /** When a record was journalled: ISO 8601, UTC. */
 export interface Recorded {

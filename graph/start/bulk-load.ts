@@ -1,6 +1,6 @@
 /** Fills an empty database with COPY. */
 import { EDGE_COLUMNS, type EdgeName, NODE_COLUMNS, type NodeName } from "../apply/change.ts";
-import type { Ladybug } from "../ladybug.ts";
+import type { Ladybug } from "../database/ladybug.ts";
 import { MIGRATIONS } from "../schema/migrations.ts";
 import { type BatchStatement, batchesOf } from "../statements/batch-statement.ts";
 import { COPY_EDGES, COPY_NODES } from "../statements/writes.ts";

@@ -6,14 +6,21 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { readPriorFromGraph } from "../apply/read-prior.ts";
 import { runChanges } from "../apply/run-changes.ts";
-import { messageOf } from "../append-log.ts";
+import { messageOf } from "../disk/append-log.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
-import type { FileOperations } from "../files.ts";
+import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { JournalRecord } from "../journal/record.ts";
-import { type Ladybug, type Run, isInterrupted, openLadybug, removeDatabase, restoreAside } from "../ladybug.ts";
+import {
+  type Ladybug,
+  type Run,
+  isInterrupted,
+  openLadybug,
+  removeDatabase,
+  restoreAside,
+} from "../database/ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
-import type { StandstillWatch } from "../standstill.ts";
+import type { StandstillWatch } from "../database/hang-watch.ts";
 import { StoreError } from "../store-error.ts";
 import { type GraphMeta, type Probe, probeDatabase } from "./probe.ts";
 import { rebuildGraph } from "./rebuild.ts";

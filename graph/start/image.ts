@@ -11,10 +11,10 @@ import {
 } from "../apply/change.ts";
 import type { ItemForm, ServiceForm } from "../apply/forms.ts";
 import type { PriorItem, PriorService, ReadPrior } from "../apply/prior.ts";
-import type { ParameterRow, PropertyValue } from "../ladybug.ts";
+import type { ParameterRow, PropertyValue } from "../database/ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
 import { inColumnOrder } from "../statements/batch-statement.ts";
-import { loadText } from "../stored-text.ts";
+import { loadText } from "../database/stored-text.ts";
 import { createImageItems } from "./image-items.ts";
 
 type Row = Record<string, PropertyValue>;

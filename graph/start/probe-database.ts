@@ -3,8 +3,8 @@
  * LadybugDB end the process that opens the file; then it is this one.
  */
 import { writeSync } from "node:fs";
-import { realFiles } from "../files.ts";
-import { openLadybug } from "../ladybug.ts";
+import { realFiles } from "../disk/files.ts";
+import { openLadybug } from "../database/ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
 import { META, META_OF_ANY_MODEL } from "../statements/reads.ts";
 

@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { modulePath } from "../../runtime/package-root.ts";
-import { isLockedElsewhere } from "../ladybug.ts";
+import { isLockedElsewhere } from "../database/ladybug.ts";
 import { StoreError } from "../store-error.ts";
 
 /** What the graph file says it holds: its model version and its last journal record. */

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type FileOperations, syncFile } from "../files.ts";
+import { type FileOperations, syncFile } from "../disk/files.ts";
 import type { ImageSource } from "../history/journal-image.ts";
-import { openLadybug, removeDatabase } from "../ladybug.ts";
-import type { StandstillWatch } from "../standstill.ts";
+import { openLadybug, removeDatabase } from "../database/ladybug.ts";
+import type { StandstillWatch } from "../database/hang-watch.ts";
 import { bulkLoad } from "./bulk-load.ts";
 import { partitionJournal } from "./partition-journal.ts";
 import { SpillFile } from "./spill-file.ts";

@@ -4,7 +4,7 @@ import { type AppliedRecord, applyRecord } from "../apply/apply-record.ts";
 import { type ReadPrior, priorKeysOf } from "../apply/prior.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { JournalRecord } from "../journal/record.ts";
-import { storeOverflow } from "../stored-text.ts";
+import { storeOverflow } from "../database/stored-text.ts";
 
 /** The write set of one record against a graph or an image; long texts are stored before it is handed out. */
 export async function writeSetOf(

@@ -1,4 +1,4 @@
-import type { ParameterRow, Parameters, PropertyValue } from "../ladybug.ts";
+import type { ParameterRow, Parameters, PropertyValue } from "../database/ladybug.ts";
 
 /**
  * A statement over `$rows`, and how it takes them. `structs`: a list of structs, which bind by position. `lines`: one

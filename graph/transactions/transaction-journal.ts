@@ -13,8 +13,8 @@ import type {
   TransactionHeader,
   TransactionRecord,
 } from "../../contract/transaction-record.ts";
-import type { FileOperations } from "../files.ts";
-import { type FoldedLog, openFoldedLog } from "../folded-log.ts";
+import type { FileOperations } from "../disk/files.ts";
+import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
 import { StoreError } from "../store-error.ts";
 import { isUnresolved, jobOf } from "./device-progress.ts";
 

@@ -15,20 +15,20 @@
  */
 import type { Result } from "../diagnostic.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, LeafrefType, Schema, SchemaExpression } from "../schema.ts";
-import { compileCall } from "./compile-call.ts";
-import { compileComparison } from "./compile-comparison.ts";
-import { compileFilter, compileUnion } from "./compile-node-sets.ts";
-import { compilePath } from "./compile-path.ts";
+import { compileCall } from "./compile/compile-call.ts";
+import { compileComparison } from "./compile/compile-comparison.ts";
+import { compileFilter, compileUnion } from "./compile/compile-node-sets.ts";
+import { compilePath } from "./compile/compile-path.ts";
 import type { XPathNode } from "./xpath-node.ts";
 import type { ArithmeticOperator, XPathExpression } from "./expression.ts";
-import { evaluationDepth } from "./evaluation-depth.ts";
-import { Frame } from "./frame.ts";
+import { evaluationDepth } from "./evaluate/evaluation-depth.ts";
+import { Frame } from "./evaluate/frame.ts";
 import { targetExpression } from "./leafref-targets.ts";
 import { ExpressionNames } from "./names.ts";
-import { type Operand, type ScalarOperand, booleanOperand, literalOperand, numberOperand } from "./operand.ts";
+import { type Operand, type ScalarOperand, booleanOperand, literalOperand, numberOperand } from "./compile/operand.ts";
 import { parseXPath } from "./parse-xpath.ts";
-import type { PossibleNodes } from "./possible-nodes.ts";
-import type { Scope } from "./scope.ts";
+import type { PossibleNodes } from "./compile/possible-nodes.ts";
+import type { Scope } from "./compile/scope.ts";
 import { type XPathDiagnostic, xpathDiagnostic } from "./xpath-diagnostic.ts";
 import type { XPathValue } from "./xpath-value.ts";
 

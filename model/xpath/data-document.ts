@@ -21,9 +21,9 @@ import {
 } from "../schema.ts";
 import { type DataNode, type DataTree, pathText } from "../tree.ts";
 import type { Value } from "../value.ts";
-import { childOrder } from "./child-order.ts";
-import { areChosen } from "./chosen-case.ts";
-import { defaultValue } from "./default-values.ts";
+import { childOrder } from "./evaluate/child-order.ts";
+import { areChosen } from "./evaluate/chosen-case.ts";
+import { defaultValue } from "./evaluate/default-values.ts";
 import { Instances, XPathNode, dataChildren, instancePathOf, keptBy, textOf } from "./xpath-node.ts";
 
 export { XPathNode, instancePathOf };

@@ -1,10 +1,10 @@
 /** What an expression asks about, found without data: to know whose change may give it another value. */
 import type { DataSchemaNode, Schema, SchemaExpression } from "../schema.ts";
-import { elementTest } from "./element-test.ts";
+import { elementTest } from "./compile/element-test.ts";
 import type { XPathAxis, XPathExpression, XPathLocationPath } from "./expression.ts";
 import { ExpressionNames } from "./names.ts";
 import { parseXPath } from "./parse-xpath.ts";
-import { type PossibleNode, type PossibleNodes, stepPossible } from "./possible-nodes.ts";
+import { type PossibleNode, type PossibleNodes, stepPossible } from "./compile/possible-nodes.ts";
 
 export interface LookedAt {
   readonly node: DataSchemaNode;

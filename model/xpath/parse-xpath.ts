@@ -13,9 +13,9 @@ import {
   type XPathExpression,
   type XPathStep,
 } from "./expression.ts";
-import { evaluationDepth } from "./evaluation-depth.ts";
-import { FUNCTION_NAMES, signatureOf, typeOf } from "./function-signatures.ts";
-import { Refusal, TokenCursor } from "./token-cursor.ts";
+import { evaluationDepth } from "./evaluate/evaluation-depth.ts";
+import { FUNCTION_NAMES, signatureOf, typeOf } from "./syntax/function-signatures.ts";
+import { Refusal, TokenCursor } from "./syntax/token-cursor.ts";
 import { type XPathDiagnostic, xpathDiagnostic } from "./xpath-diagnostic.ts";
 
 /** Bounds the stack that parsing, compiling and evaluating take. Real expressions nest less than ten deep. */

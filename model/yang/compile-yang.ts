@@ -14,18 +14,18 @@
 import { compareText } from "../compare-text.ts";
 import type { Result } from "../diagnostic.ts";
 import type { Schema, SchemaModule } from "../schema.ts";
-import { applyAugments } from "./apply-augments.ts";
-import { applyDeviations } from "./apply-deviations.ts";
-import { LeafrefBinder } from "./bind-leafrefs.ts";
-import { SchemaBuilder } from "./build-schema.ts";
-import { checkStatements } from "./check-statements.ts";
-import { checkTree } from "./check-tree.ts";
-import type { DraftNode } from "./draft-node.ts";
-import { TreeExpander } from "./expand-tree.ts";
-import { FeatureSet, type FeatureSelection } from "./feature-set.ts";
-import { finishDefaults } from "./finish-defaults.ts";
-import { type Implement, type ModuleSelector, linkModules } from "./link-modules.ts";
-import { type LinkedModule, ScopeTable } from "./linked-module.ts";
+import { applyAugments } from "./tree/apply-augments.ts";
+import { applyDeviations } from "./tree/apply-deviations.ts";
+import { LeafrefBinder } from "./types/bind-leafrefs.ts";
+import { SchemaBuilder } from "./tree/build-schema.ts";
+import { checkStatements } from "./syntax/check-statements.ts";
+import { checkTree } from "./tree/check-tree.ts";
+import type { DraftNode } from "./tree/draft-node.ts";
+import { TreeExpander } from "./tree/expand-tree.ts";
+import { FeatureSet, type FeatureSelection } from "./linking/feature-set.ts";
+import { finishDefaults } from "./types/finish-defaults.ts";
+import { type Implement, type ModuleSelector, linkModules } from "./linking/link-modules.ts";
+import { type LinkedModule, ScopeTable } from "./linking/linked-module.ts";
 import {
   type MissingModule,
   type ModuleCatalogue,
@@ -33,8 +33,8 @@ import {
   missingModules as missingInCatalogue,
   setAsideUnusable,
 } from "./module-catalogue.ts";
-import { DEFAULT_MAX_NODES } from "./node-budget.ts";
-import { moduleExtensions } from "./node-properties.ts";
+import { DEFAULT_MAX_NODES } from "./tree/node-budget.ts";
+import { moduleExtensions } from "./tree/node-properties.ts";
 import {
   type ModuleHeader,
   type ModuleReference,
@@ -42,9 +42,9 @@ import {
   parseYangModule,
   readModuleHeader,
 } from "./parse-yang-module.ts";
-import { resolveIdentities } from "./resolve-identities.ts";
-import { TypeResolver } from "./resolve-type.ts";
-import { emptyBlock } from "./schema-block.ts";
+import { resolveIdentities } from "./linking/resolve-identities.ts";
+import { TypeResolver } from "./types/resolve-type.ts";
+import { emptyBlock } from "./stored/schema-block.ts";
 import type { YangSource, YangStatement } from "./statement.ts";
 import { type Tolerance, type YangDiagnostic, type YangDiagnosticCode, YangReport } from "./yang-report.ts";
 

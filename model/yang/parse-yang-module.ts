@@ -1,8 +1,8 @@
 /** One text to one module: the checked statement tree plus the header that linking needs (RFC 7950 section 7.1, 7.2). */
 import { type Result, type SourcePosition, failure } from "../diagnostic.ts";
-import { checkGrammar } from "./check-grammar.ts";
-import type { YangVersion } from "./grammar.ts";
-import { parseStatements } from "./parse-statements.ts";
+import { checkGrammar } from "./syntax/check-grammar.ts";
+import type { YangVersion } from "./syntax/grammar.ts";
+import { parseStatements } from "./syntax/parse-statements.ts";
 import {
   type YangSource,
   type YangStatement,
@@ -12,7 +12,7 @@ import {
   findChild,
   findChildren,
 } from "./statement.ts";
-import { repairGrammar } from "./repair-grammar.ts";
+import { repairGrammar } from "./syntax/repair-grammar.ts";
 import { type Tolerance, type YangDiagnostic, YangReport } from "./yang-report.ts";
 
 /** An `import` or `include` statement. `prefix` is undefined for an include. */

@@ -13,9 +13,9 @@
  */
 import { type Diagnostic, type Result, failure } from "../diagnostic.ts";
 import type { Schema } from "../schema.ts";
-import type { SchemaBody } from "./schema-body.ts";
-import { readSchema } from "./schema-reader.ts";
-import { writeSchema } from "./schema-writer.ts";
+import type { SchemaBody } from "./stored/schema-body.ts";
+import { readSchema } from "./stored/schema-reader.ts";
+import { writeSchema } from "./stored/schema-writer.ts";
 
 const FORMAT = "tenure-schema";
 /** To be raised whenever the body, or what `schema.ts` says of a schema, changes. */

@@ -2,8 +2,8 @@
  * The lines of a tree diagram: a node, what hangs below it, aligned among its siblings (RFC 8340 section 2, spaced as
  * pyang does).
  */
-import { type DraftNode, isShorthandCase, propertyOf, propertyText } from "./draft-node.ts";
-import { statusOf } from "./node-properties.ts";
+import { type DraftNode, isShorthandCase, propertyOf, propertyText } from "./tree/draft-node.ts";
+import { statusOf } from "./tree/node-properties.ts";
 import { argumentOf, findChild, findChildren, splitName } from "./statement.ts";
 
 /** What stands around the nodes: it decides flags where `config` says nothing. */

@@ -6,15 +6,15 @@
  * `compileYang` to say.
  */
 import type { Result } from "../diagnostic.ts";
-import { applyAugments, followAbsolutePath } from "./apply-augments.ts";
-import { applyDeviations } from "./apply-deviations.ts";
-import { type DraftNode, isShorthandCase } from "./draft-node.ts";
-import { TreeExpander } from "./expand-tree.ts";
-import { FeatureSet, type FeatureSelection } from "./feature-set.ts";
-import { type ModuleSelector, linkModules } from "./link-modules.ts";
-import { type LinkedModule, ScopeTable, type SourceUnit } from "./linked-module.ts";
+import { applyAugments, followAbsolutePath } from "./tree/apply-augments.ts";
+import { applyDeviations } from "./tree/apply-deviations.ts";
+import { type DraftNode, isShorthandCase } from "./tree/draft-node.ts";
+import { TreeExpander } from "./tree/expand-tree.ts";
+import { FeatureSet, type FeatureSelection } from "./linking/feature-set.ts";
+import { type ModuleSelector, linkModules } from "./linking/link-modules.ts";
+import { type LinkedModule, ScopeTable, type SourceUnit } from "./linking/linked-module.ts";
 import { type ModuleCatalogue, catalogueModules, findModule } from "./module-catalogue.ts";
-import { DEFAULT_MAX_NODES } from "./node-budget.ts";
+import { DEFAULT_MAX_NODES } from "./tree/node-budget.ts";
 import type { YangModule } from "./parse-yang-module.ts";
 import { type YangSource, type YangStatement, argumentOf, findChildren } from "./statement.ts";
 import { type DiagramPlace, configOf, drawNodes, shownChildren } from "./tree-diagram-nodes.ts";

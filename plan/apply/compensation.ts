@@ -2,8 +2,8 @@
 import { formatInstancePath, isAtOrBelow } from "../../model/path.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
-import { secretReturnOf } from "../device/secret-rule.ts";
-import { writtenSecrets } from "../device/written-secrets.ts";
+import { secretReturnOf } from "../device/secrets/secret-rule.ts";
+import { writtenSecrets } from "../device/secrets/written-secrets.ts";
 import { type Operation, operationPath } from "../operation.ts";
 import { orderOperations } from "../order/order.ts";
 import { differencesFromBefore, isSideEffect } from "./side-effects.ts";

@@ -1,8 +1,8 @@
 /** The outcome of a device as one pure function of the evidence, for every protocol and commit class. */
 import type { DataTree } from "../../model/tree.ts";
-import { secretReturnOf } from "../device/secret-rule.ts";
-import { writtenSecrets } from "../device/written-secrets.ts";
-import type { CommitClass } from "../device/write-rules.ts";
+import { secretReturnOf } from "../device/secrets/secret-rule.ts";
+import { writtenSecrets } from "../device/secrets/written-secrets.ts";
+import type { CommitClass } from "../device/profile/write-rules.ts";
 import type { Operation } from "../operation.ts";
 import { type Compensation, type CompensationFacts, planCompensation, refusalsLine } from "./compensation.ts";
 import { differencesLine, pathsLine } from "./differences.ts";

@@ -2,7 +2,7 @@
 import { type Children, type DataNode, type DataTree, childrenOf } from "../../model/tree.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
 import type { Value } from "../../model/value.ts";
-import { hasSecretName, hasSecretValue } from "../device/possible-secrets.ts";
+import { hasSecretName, hasSecretValue } from "../device/secrets/possible-secrets.ts";
 
 const ACCOUNT = /^(?:user|user-?name|local-user|authorized-keys?|(?:snmp-)?community|trap-group)$/u;
 const KEY = /(?:^|-)key$/u;

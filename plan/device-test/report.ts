@@ -1,5 +1,5 @@
 /** The result of `tenure device test`: a verdict for each step, and the profile that the failed steps call for. */
-import type { WriteRules } from "../device/write-rules.ts";
+import type { WriteRules } from "../device/profile/write-rules.ts";
 
 export const TEST_STEPS = [
   "locks",

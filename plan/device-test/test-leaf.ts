@@ -2,7 +2,7 @@
 import { type InstancePath, formatInstancePath, isAncestorPath } from "../../model/path.ts";
 import type { DataSchemaNode, LeafSchema } from "../../model/schema.ts";
 import { type DataTree, findNode, hasChildren, walkTree } from "../../model/tree.ts";
-import { hasSecretName } from "../device/possible-secrets.ts";
+import { hasSecretName } from "../device/secrets/possible-secrets.ts";
 
 /** Best first. */
 const HARMLESS_NAMES = ["contact", "location", "description"];

@@ -10,12 +10,12 @@ import type { DeviceQuirks } from "./device-quirks.ts";
 import { type KnownDevice, type Reference, inWordsOf, plainDevice } from "./device-words.ts";
 import { type LeftAlone, sortFindings } from "../finding.ts";
 import { nodeToJson } from "../documents/node-json.ts";
-import { neededByKept } from "./needed-by-kept.ts";
-import { NodePatterns } from "./node-patterns.ts";
+import { neededByKept } from "./scope/needed-by-kept.ts";
+import { NodePatterns } from "./profile/node-patterns.ts";
 import { type DeleteOperation, type Operation, operationPath } from "../operation.ts";
-import { secretReturnOf } from "./secret-rule.ts";
+import { secretReturnOf } from "./secrets/secret-rule.ts";
 import { withoutEmptyParents, withoutReserved, withoutVolatile } from "./without-nodes.ts";
-import { writtenSecrets } from "./written-secrets.ts";
+import { writtenSecrets } from "./secrets/written-secrets.ts";
 
 export type { Comparison } from "../compare/compare.ts";
 

@@ -1,11 +1,11 @@
 /** A device profile: the behaviour of one device family, as data. */
 import type { DataSchemaNode } from "../../model/schema.ts";
 import type { DeviceQuirks } from "./device-quirks.ts";
-import type { DiscoveryRules } from "./discovery-rules.ts";
-import type { ErrorRules } from "./error-rules.ts";
-import type { ReadRules } from "./read-rules.ts";
-import type { WriteRules } from "./write-rules.ts";
-import { secretReturnOf } from "./secret-rule.ts";
+import type { DiscoveryRules } from "./profile/discovery-rules.ts";
+import type { ErrorRules } from "./profile/error-rules.ts";
+import type { ReadRules } from "./profile/read-rules.ts";
+import type { WriteRules } from "./profile/write-rules.ts";
+import { secretReturnOf } from "./secrets/secret-rule.ts";
 
 /** Data about one kind of device. Quirks are words here, never branches on a vendor's name. */
 export interface DeviceProfile extends DiscoveryRules, ErrorRules, ReadRules, WriteRules {

@@ -6,7 +6,7 @@
  * there. Where a list takes node patterns, a step may name entries by some of their keys: `/module:name/module:name[id='1']`.
  */
 import type { PolicyExemption } from "../../model/validation/policy.ts";
-import type { SecretRule } from "./secret-rule.ts";
+import type { SecretRule } from "./secrets/secret-rule.ts";
 import type { SoftReference } from "../order/schema-references.ts";
 
 export interface DeviceQuirks {

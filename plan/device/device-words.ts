@@ -15,8 +15,8 @@ import type { Value } from "../../model/value.ts";
 import { type DeviceMemory, type SecretReading, emptyMemory, sameFingerprint } from "./device-memory.ts";
 import { type DeviceQuirks, meaningBy, noQuirks } from "./device-quirks.ts";
 import type { Finding } from "../finding.ts";
-import { NodePatterns } from "./node-patterns.ts";
-import { secretReturnOf } from "./secret-rule.ts";
+import { NodePatterns } from "./profile/node-patterns.ts";
+import { secretReturnOf } from "./secrets/secret-rule.ts";
 import { vanishes } from "./without-nodes.ts";
 
 /** What is known of a device beyond its schema: the quirks of its kind, and what this one taught. */

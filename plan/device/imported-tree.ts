@@ -6,7 +6,7 @@ import type { Finding } from "../finding.ts";
 import { operationPath } from "../operation.ts";
 import { schemaAlong } from "../schema-along.ts";
 import { type DesiredComparison, type DesiredOptions, compareDesired, whenRulesOf } from "./compare-desired.ts";
-import { withStoredNodes } from "./desired-scope.ts";
+import { withStoredNodes } from "./scope/desired-scope.ts";
 import { withoutReserved } from "./without-nodes.ts";
 
 export interface ImportInput {

@@ -9,7 +9,7 @@ import type { Diagnostic, Result } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { ReadScope, ReadTree } from "../../codec/data-scope.ts";
 import type { DeviceProfile } from "./device-profile.ts";
-import { deviceReadOptions, managedRoots } from "./managed-scope.ts";
+import { deviceReadOptions, managedRoots } from "./scope/managed-scope.ts";
 
 interface TextFile {
   readonly name: string;

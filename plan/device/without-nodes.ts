@@ -4,7 +4,7 @@ import { type Children, type DataNode, type DataTree, entryKeys, hasChildren, se
 import { matchesWildcard } from "../../model/wildcard.ts";
 import { isSet } from "../compare/set-content.ts";
 import type { DeviceQuirks, VolatileRule } from "./device-quirks.ts";
-import { NodePatterns } from "./node-patterns.ts";
+import { NodePatterns } from "./profile/node-patterns.ts";
 
 /** Without reserved nodes and volatile entries. The same tree where there are none; `left` is told of each reserved node. */
 export function withoutReserved(

@@ -13,7 +13,7 @@ import type {
 } from "../../model/schema.ts";
 import { hasReference } from "../../model/subtree-summary.ts";
 import { childSchemas, isParentSchema } from "../../model/schema.ts";
-import { type LeafrefName, type LeafrefPath, parseLeafrefPath } from "../../model/yang/leafref-path.ts";
+import { type LeafrefName, type LeafrefPath, parseLeafrefPath } from "../../model/yang/types/leafref-path.ts";
 
 /** A reference that only convention knows: values of the leaf `from` name values of the leaf `to`. Both are schema paths. */
 export interface SoftReference {

@@ -1,7 +1,7 @@
 /** Some servers take a merge with `yang:insert` for a replace, so a moved entry is sent with its content. */
 import { type DataNode, type DataTree, childrenOf, findNode, hasChildren } from "../../model/tree.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
-import { type SecretRule, secretReturnOf } from "../device/secret-rule.ts";
+import { type SecretRule, secretReturnOf } from "../device/secrets/secret-rule.ts";
 import type { Operation } from "../operation.ts";
 import { PathIndex } from "../path-index.ts";
 import { explicitDeletes } from "./explicit-deletes.ts";

@@ -1,5 +1,5 @@
 /** Findings and ownership changes as sentences. */
-import { warningText } from "../device/scope-text.ts";
+import { warningText } from "../device/scope/scope-text.ts";
 import type { ServiceLine } from "../documents/plan-document.ts";
 import type { Finding, LeftAlone } from "../finding.ts";
 import { counted, valueText } from "../text/value-text.ts";

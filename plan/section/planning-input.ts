@@ -6,7 +6,7 @@ import type { Attribution } from "../attribute.ts";
 import type { ServerDefaultsMode } from "../compare/compare.ts";
 import type { DeviceProfile } from "../device/device-profile.ts";
 import type { KnownDevice } from "../device/device-words.ts";
-import type { ScopedRead } from "../device/scope-report.ts";
+import type { ScopedRead } from "../device/scope/scope-report.ts";
 import type { ManagementAccess } from "../management-path.ts";
 import type { OperationCause } from "../operation.ts";
 import type { DeviceChange } from "../target.ts";

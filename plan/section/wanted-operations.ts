@@ -5,7 +5,7 @@ import { type DataTree, findNode } from "../../model/tree.ts";
 import { valuesEqual } from "../../model/value.ts";
 import type { WhenRules } from "../compare/when-rules.ts";
 import { type Comparison, type GoalOptions, compareGoal } from "../device/compare-device.ts";
-import { type DesiredScope, withStoredNodes } from "../device/desired-scope.ts";
+import { type DesiredScope, withStoredNodes } from "../device/scope/desired-scope.ts";
 import { withoutImportedState } from "../device/imported-state.ts";
 import { withoutReserved } from "../device/without-nodes.ts";
 import { type AcceptedDrift, type DriftRequest, acceptDrift, changeOfItems, enforceDrift } from "../drift.ts";

@@ -1,6 +1,6 @@
 /** The gNMI provider. Each connection is one gRPC channel. */
-import { standardProfile } from "../../plan/device/standard-profile.ts";
-import { replyTimeouts } from "../../plan/device/write-rules.ts";
+import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
+import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { ConnectRequest, DeviceConnection, ListModules, Provider } from "../capability.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { ReadConfig } from "../read.ts";

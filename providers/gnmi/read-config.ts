@@ -1,7 +1,7 @@
 /** Reads the configuration with Get: from the root, or in parts if the root is refused or too large. */
 import type { ContainerSchema, DataSchemaNode, Schema } from "../../model/schema.ts";
-import { managedRoots } from "../../plan/device/managed-scope.ts";
-import { replyTimeouts } from "../../plan/device/write-rules.ts";
+import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
+import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { Notification } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import type { ConfigRead } from "../read.ts";

@@ -3,7 +3,7 @@ import type { ReadTree } from "../../codec/data-scope.ts";
 import { gnmiPatternElem } from "../../codec/path/gnmi-path.ts";
 import { type PathPattern, type PatternStep, isWildcard, patternSteps } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
-import { replyTimeouts } from "../../plan/device/write-rules.ts";
+import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { Notification, Path } from "../../proto/gnmi.ts";
 import { grpcStatusOf } from "../transport/grpc-error.ts";
 import { ConfigCollector } from "./decode/config-collector.ts";

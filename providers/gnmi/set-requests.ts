@@ -5,7 +5,7 @@ import { formatDiagnostic } from "../../model/diagnostic.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { findNode, hasChildren, segmentOf, walkNode } from "../../model/tree.ts";
 import { applyOperations } from "../../plan/compare/apply-operations.ts";
-import { secretReturnOf } from "../../plan/device/secret-rule.ts";
+import { secretReturnOf } from "../../plan/device/secrets/secret-rule.ts";
 import { type GnmiChanges, type GnmiSet, type GnmiUpdate, renderGnmiSet } from "../../plan/render/render-gnmi-set.ts";
 import type { SetRequest, Update } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";

@@ -1,7 +1,7 @@
 /** Subscribe ONCE as a way to read the configuration, and ON_CHANGE to learn of changes. */
 import { formatGnmiPath } from "../../codec/path/gnmi-path-text.ts";
 import type { Schema } from "../../model/schema.ts";
-import { exclusionsOf, managedRoots } from "../../plan/device/managed-scope.ts";
+import { exclusionsOf, managedRoots } from "../../plan/device/scope/managed-scope.ts";
 import type { Notification, Path } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { ConfigRead } from "../read.ts";

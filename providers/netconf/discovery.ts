@@ -1,6 +1,6 @@
 /** The YANG modules of a NETCONF server, from its YANG library, its hello and its schema list (RFC 6022). */
 import { type XmlElement, xmlElement } from "../../codec/xml/xml-element.ts";
-import type { DiscoveryRules } from "../../plan/device/discovery-rules.ts";
+import type { DiscoveryRules } from "../../plan/device/profile/discovery-rules.ts";
 import type { AdvertisedModule, FetchModule, ListModules, ModuleList, ModuleName } from "../capability.ts";
 import { isProviderError, ProviderErrorCode } from "../error.ts";
 import { libraryModules } from "../library-modules.ts";

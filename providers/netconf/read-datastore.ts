@@ -11,7 +11,12 @@ import { withImplicitAppends } from "../../plan/render/implicit-appends.ts";
 import type { Schema } from "../../model/schema.ts";
 import { type ConfigRead, configRead } from "../read.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { deviceReadOptions, excludedModules, managedRoots, unreadModules } from "../../plan/device/managed-scope.ts";
+import {
+  deviceReadOptions,
+  excludedModules,
+  managedRoots,
+  unreadModules,
+} from "../../plan/device/scope/managed-scope.ts";
 import { supportsWithDefaults } from "../../codec/netconf/capabilities.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
 import { type Datastore, type ReadOptions, getConfig } from "./client/operations.ts";

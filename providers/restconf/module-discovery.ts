@@ -3,7 +3,7 @@ import { decodeLossy } from "../../codec/decode-text.ts";
 import { readModuleLibrary } from "../../codec/netconf/module-list.ts";
 import { monitoringNamespace, yangLibraryNamespace } from "../../codec/netconf/namespaces.ts";
 import { type XmlElement, textOf } from "../../codec/xml/xml-element.ts";
-import { replyTimeouts } from "../../plan/device/write-rules.ts";
+import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { FetchModule, ListModules, ModuleList, ModuleName } from "../capability.ts";
 import { libraryModules } from "../library-modules.ts";
 import { bodyKind, childTexts, descendants } from "./client/reply-document.ts";

@@ -1,5 +1,5 @@
 /** The error for a device's refusal in any protocol, after the `errors` rules of its profile. */
-import { type ErrorRule, findErrorRule } from "../../plan/device/error-rules.ts";
+import { type ErrorRule, findErrorRule } from "../../plan/device/profile/error-rules.ts";
 import { ProviderErrorCode as Code, ProviderError, type ProviderErrorInput } from "../error.ts";
 
 /** A rule never makes a write with an unknown outcome, or a rejected login, safe to repeat. */

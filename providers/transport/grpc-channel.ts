@@ -9,7 +9,7 @@ import {
   type ServiceError,
   status as Status,
 } from "@grpc/grpc-js";
-import type { ErrorRule } from "../../plan/device/error-rules.ts";
+import type { ErrorRule } from "../../plan/device/profile/error-rules.ts";
 import type { Credentials, TlsEndpoint } from "../capability.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import { RpcEffect } from "./classify-error.ts";

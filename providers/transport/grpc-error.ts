@@ -1,6 +1,6 @@
 /** Words a failed gRPC call as a ProviderError. */
 import { status as Status } from "@grpc/grpc-js";
-import type { ErrorRule } from "../../plan/device/error-rules.ts";
+import type { ErrorRule } from "../../plan/device/profile/error-rules.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import { type ReplyFailure, RpcEffect, classifyGrpcStatus, classifyReplyFailure } from "./classify-error.ts";
 import { deviceError } from "./device-error.ts";

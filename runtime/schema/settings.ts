@@ -1,7 +1,7 @@
 /** Environment settings of the YANG compiler and its cache. */
 import { join } from "node:path";
 import { type Result, failure, ok } from "../../model/diagnostic.ts";
-import { DEFAULT_MAX_NODES, MAX_NODES_SETTING } from "../../model/yang/node-budget.ts";
+import { DEFAULT_MAX_NODES, MAX_NODES_SETTING } from "../../model/yang/tree/node-budget.ts";
 import type { Environment } from "../environment.ts";
 import { cacheFolder } from "../paths.ts";
 

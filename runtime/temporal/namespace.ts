@@ -2,7 +2,7 @@
 import { status } from "@grpc/grpc-js";
 import { type Client, isGrpcServiceError } from "@temporalio/client";
 import proto from "@temporalio/proto";
-import { SEARCH_ATTRIBUTES } from "../../contract/task-queue.ts";
+import { SEARCH_ATTRIBUTES } from "../../contract/temporal/task-queue.ts";
 import { TemporalServerError } from "./temporal-server-error.ts";
 
 /** IndexedValueType of Temporal's API. */

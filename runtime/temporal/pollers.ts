@@ -1,6 +1,6 @@
 import type { Client, WorkflowExecutionDescription } from "@temporalio/client";
 import proto from "@temporalio/proto";
-import type { RetriedStep } from "../../contract/api.ts";
+import type { RetriedStep } from "../../contract/api/common.ts";
 
 const { PendingActivityState, TaskQueueType } = proto.temporal.api.enums.v1;
 const NOTABLE_WAIT_MS = 5000;

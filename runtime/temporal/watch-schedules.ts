@@ -1,10 +1,10 @@
 /** The Temporal Schedules of drift watches. */
 import { type Client, ScheduleAlreadyRunning, ScheduleNotFoundError, ServiceError } from "@temporalio/client";
-import type { DriftWatch, ScheduleState } from "../../contract/api/drift-watch.ts";
-import { TaskQueue } from "../../contract/task-queue.ts";
-import { scoped } from "../../contract/temporal-scope.ts";
+import type { DriftWatch, ScheduleState } from "../../contract/api/devices/watches.ts";
+import { TaskQueue } from "../../contract/temporal/task-queue.ts";
+import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { WorkflowName, workflowId } from "../../contract/workflows.ts";
-import { TemporalUnavailableError } from "../temporal-port.ts";
+import { TemporalUnavailableError } from "./temporal-port.ts";
 import type { TemporalSettings } from "./settings.ts";
 import { withClient } from "./with-client.ts";
 

@@ -9,6 +9,7 @@ export const sourceFolders = [
   "proto",
   "runtime",
   "graph",
+  "server",
   "providers",
   "activities",
   "api",

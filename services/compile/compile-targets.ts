@@ -9,7 +9,7 @@ import { checkParameters } from "../documents/parameters.ts";
 import { withChecks } from "../health/compile-checks.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { type SecretKeeper, sealYields } from "./secret-values.ts";
-import type { ReadRules } from "../../plan/device/read-rules.ts";
+import type { ReadRules } from "../../plan/device/profile/read-rules.ts";
 import { type ResourceOptions, addResources } from "../resources/add-resources.ts";
 import { type DeviceResult, byDevice } from "./device-results.ts";
 

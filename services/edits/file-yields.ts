@@ -14,7 +14,7 @@ import { type YieldBase, bareYield, inListedOrder, memberYields } from "../compi
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
-import { itemValue } from "../ownership/assert-yields.ts";
+import { itemValue } from "../ownership/draft/assert-yields.ts";
 import type { LoadEdit } from "./edit.ts";
 import { parseDevicePath } from "./device-path.ts";
 

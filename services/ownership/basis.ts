@@ -3,7 +3,7 @@ import { compareText } from "../../model/compare-text.ts";
 import type { DesiredDevice, DesiredState, DeviceId, RevisionBasis } from "../desired-state.ts";
 import type { Judged } from "./judged.ts";
 import { SortedPaths } from "./sorted-paths.ts";
-import { type WatchedReference, referring, watchText } from "./watched-references.ts";
+import { type WatchedReference, referring, watchText } from "./checks/watched-references.ts";
 import { subtreeRoots } from "../../model/path.ts";
 
 /**

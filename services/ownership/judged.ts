@@ -2,9 +2,9 @@
 import { parentPathText } from "../../model/path.ts";
 import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import type { DeviceWrites } from "../desired-state.ts";
-import type { DeviceDraft } from "./device-draft.ts";
-import { otherCases } from "./end-other-cases.ts";
-import type { WatchedReference } from "./watched-references.ts";
+import type { DeviceDraft } from "./draft/device-draft.ts";
+import { otherCases } from "./draft/end-other-cases.ts";
+import type { WatchedReference } from "./checks/watched-references.ts";
 
 /** On one device. */
 export interface Judged {

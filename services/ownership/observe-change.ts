@@ -5,7 +5,7 @@
 import { type Item, itemsEqual, itemsEqualButTypes } from "../../model/item.ts";
 import type { Schema } from "../../model/schema.ts";
 import { sameText } from "../../model/value.ts";
-import { itemValue } from "./assert-yields.ts";
+import { itemValue } from "./draft/assert-yields.ts";
 import { basisOf } from "./basis.ts";
 import type {
   DesiredState,
@@ -16,7 +16,7 @@ import type {
   Setter,
   StatusWrite,
 } from "../desired-state.ts";
-import { type DeviceDraft, draftsOf, linksEqual, optionalValuesEqual } from "./device-draft.ts";
+import { type DeviceDraft, draftsOf, linksEqual, optionalValuesEqual } from "./draft/device-draft.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { retypeItem, retypeLink, retypeWords } from "./retype.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual, unmetRequirement } from "../status.ts";

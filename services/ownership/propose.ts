@@ -8,10 +8,10 @@ import type { Item } from "../../model/item.ts";
 import { parentPathText } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { InstanceDetails } from "../instance-details.ts";
-import { assertYields } from "./assert-yields.ts";
+import { assertYields } from "./draft/assert-yields.ts";
 import { basisOf } from "./basis.ts";
 import type { Yield } from "../compile/yield.ts";
-import { type SubmittedYield, conflictsOf } from "./conflicts.ts";
+import { type SubmittedYield, conflictsOf } from "./checks/conflicts.ts";
 import type {
   DefinitionWrite,
   DesiredState,
@@ -21,16 +21,20 @@ import type {
   ServiceWrite,
   StatusWrite,
 } from "../desired-state.ts";
-import { type DependencyDiagnosticCode, type SubmittedDependencies, dependencyCycles } from "./dependency-cycles.ts";
-import { type DeviceDraft, draftsOf, writtenPaths } from "./device-draft.ts";
+import {
+  type DependencyDiagnosticCode,
+  type SubmittedDependencies,
+  dependencyCycles,
+} from "./checks/dependency-cycles.ts";
+import { type DeviceDraft, draftsOf, writtenPaths } from "./draft/device-draft.ts";
 import type { Explanation } from "./explanation.ts";
 import { type Judged, judgedBy } from "./judged.ts";
-import { missingParents } from "./missing-parents.ts";
-import { release } from "./release.ts";
+import { missingParents } from "./checks/missing-parents.ts";
+import { release } from "./draft/release.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual, unmetRequirement } from "../status.ts";
-import { deleteNodes } from "./delete-nodes.ts";
-import { structuralOverrides } from "./overrides.ts";
-import { placeEntries, placedLists } from "./placement.ts";
+import { deleteNodes } from "./draft/delete-nodes.ts";
+import { structuralOverrides } from "./checks/overrides.ts";
+import { placeEntries, placedLists } from "./draft/placement.ts";
 
 /** One instance of the submission, compiled on each target. */
 export interface PutInstance {

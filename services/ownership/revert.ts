@@ -3,7 +3,7 @@ import { type Diagnostic, type Result, failure, ok } from "../../model/diagnosti
 import { type Item, itemsEqualButTypes } from "../../model/item.ts";
 import { isWithin, parentPathText, subtreeRoots } from "../../model/path.ts";
 import type { DesiredDevice, DesiredState, ServiceLink } from "../desired-state.ts";
-import { linksEqual } from "./device-draft.ts";
+import { linksEqual } from "./draft/device-draft.ts";
 import { instancesEqual } from "./instance-differences.ts";
 import { linkText } from "./link-index.ts";
 import { setterText } from "./setter-text.ts";

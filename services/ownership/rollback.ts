@@ -10,7 +10,7 @@ import { type Diagnostic, type Result, failure, ok } from "../../model/diagnosti
 import { compareText } from "../../model/compare-text.ts";
 import { itemsEqual } from "../../model/item.ts";
 import type { Schema } from "../../model/schema.ts";
-import { itemValue } from "./assert-yields.ts";
+import { itemValue } from "./draft/assert-yields.ts";
 import { basisOf } from "./basis.ts";
 import type {
   DefinitionWrite,
@@ -25,12 +25,12 @@ import type {
   ServiceWrite,
   StatusWrite,
 } from "../desired-state.ts";
-import { type DeviceDraft, draftsOf, linksEqual, writtenPaths } from "./device-draft.ts";
+import { type DeviceDraft, draftsOf, linksEqual, writtenPaths } from "./draft/device-draft.ts";
 import type { Explanation } from "./explanation.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { linkText } from "./link-index.ts";
 import { type Proposal, wishOf } from "./propose.ts";
-import { release } from "./release.ts";
+import { release } from "./draft/release.ts";
 import { retypeDevice, retypeWords } from "./retype.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual } from "../status.ts";
 import { instancesEqual } from "./instance-differences.ts";

@@ -2,7 +2,7 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
-import { managedRoots } from "../../plan/device/managed-scope.ts";
+import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
 import { FAMILIES, familyOf } from "../../resources/families.ts";
 import type { CompileOptions, InstanceTarget, PreparedInstance } from "../compile/compile-targets.ts";
 import { type DeviceResult, byDevice } from "../compile/device-results.ts";

@@ -5,7 +5,7 @@ import type { Value } from "../../model/value.ts";
 import type { DesiredView } from "../../resources/mapping/mapping.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice, DesiredItem } from "../desired-state.ts";
-import { itemValue } from "../ownership/assert-yields.ts";
+import { itemValue } from "../ownership/draft/assert-yields.ts";
 import { GrowingPaths, SortedPaths } from "../ownership/sorted-paths.ts";
 
 export class SubmissionView implements DesiredView {

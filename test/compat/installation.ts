@@ -3,7 +3,7 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import type { runCli } from "../../client/cli/main.ts";
-import { readApiAccess } from "../../runtime/api-access.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { eventually } from "../support/eventually.ts";
 import { CREDENTIALS_ENV } from "../support/pipeline-world.ts";
 

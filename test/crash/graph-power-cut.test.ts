@@ -5,7 +5,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { openAppendLog } from "../../graph/append-log.ts";
+import { openAppendLog } from "../../graph/disk/append-log.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { testFolder } from "../support/graph-bodies.ts";

@@ -3,7 +3,8 @@
  * the import with one revision, the plan waiting for its approval, with no revision before that.
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { RevisionLine, StartedRun } from "../../contract/api.ts";
+import type { RevisionLine } from "../../contract/api/history/views.ts";
+import type { StartedRun } from "../../contract/api/common.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { ImportDevicesResult } from "../../contract/workflows/observation.ts";
 import { eventually } from "../support/eventually.ts";

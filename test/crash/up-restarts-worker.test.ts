@@ -4,9 +4,10 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { createApiClient } from "../../client/api-client.ts";
-import type { HealthView, RunView } from "../../contract/api.ts";
-import type { DeviceView, StartedDevice } from "../../contract/api/devices.ts";
+import { rawApi } from "../support/raw-api.ts";
+import type { HealthView } from "../../contract/api/system/views.ts";
+import type { RunView } from "../../contract/api/system/runs.ts";
+import type { DeviceView, StartedDevice } from "../../contract/api/devices/views.ts";
 import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
 import { startSimulator } from "../../simulator/simulator.ts";
 import { eventually } from "../support/eventually.ts";
@@ -30,7 +31,7 @@ test("a killed worker is replaced, and the first contact that it was in goes on"
     up.kill("SIGKILL");
   });
 
-  const api = createApiClient({ dataFolder: folder, actor: "alice" });
+  const api = rawApi({ dataFolder: folder, actor: "alice" });
   const health = (): Promise<HealthView> => api.get<HealthView>("/health");
   const first = await eventually("the first worker", health);
 

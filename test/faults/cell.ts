@@ -1,6 +1,6 @@
 /** A cell of the fault matrix: one plan over two devices of its own, the subject with the fault and a neighbour. */
 import type { DeviceOutcomeKind, TransactionPolicy } from "../../contract/plan-state.ts";
-import type { CommitClass } from "../../plan/device/write-rules.ts";
+import type { CommitClass } from "../../plan/device/profile/write-rules.ts";
 import type { Quirk } from "../../simulator/datastore/quirks.ts";
 import type { Fault, FaultAction } from "../../simulator/faults/faults.ts";
 import { runCount, testSeed } from "../support/seed.ts";

@@ -1,5 +1,5 @@
 /** The rows of the fault matrix. A new protocol or way to commit needs one entry here. */
-import type { CommitClass } from "../../plan/device/write-rules.ts";
+import type { CommitClass } from "../../plan/device/profile/write-rules.ts";
 import type { Simulator, SimulatorOptions } from "../../simulator/simulator.ts";
 import { MODULES } from "./changes.ts";
 

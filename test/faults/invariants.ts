@@ -1,5 +1,5 @@
 /** The ten invariants of an apply, checked against what the simulated devices recorded. */
-import type { PlanOutcome } from "../../contract/api.ts";
+import type { PlanOutcome } from "../../contract/api/plans/views.ts";
 import type { RpcRecord } from "../../simulator/rpc-log.ts";
 import type { Simulator, SimulatorState } from "../../simulator/simulator.ts";
 import { type Change, contentOf, leafsOf, linkIs, linkOf } from "./changes.ts";

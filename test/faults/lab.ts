@@ -1,5 +1,6 @@
 /** One Tenure server that many cells share. */
-import type { PlanSummary, StartedRun, StartedSubmission } from "../../contract/api.ts";
+import type { PlanSummary } from "../../contract/api/plans/views.ts";
+import type { StartedRun, StartedSubmission } from "../../contract/api/common.ts";
 import { FINAL_PLAN_STATES } from "../../contract/plan-state.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { type Site, startSite } from "../support/pipeline-site.ts";

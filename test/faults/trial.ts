@@ -1,6 +1,6 @@
 /** One run of a cell, from approval to verdict. */
 import assert from "node:assert/strict";
-import type { PlanDetail } from "../../contract/api.ts";
+import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { eventually } from "../support/eventually.ts";
 import { type Cell, cellName, rejects } from "./cell.ts";

@@ -14,7 +14,7 @@ import type { Diagnostic, Result } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { type YangSource, compileYang } from "../../model/yang/compile-yang.ts";
-import { KEYWORDS } from "../../model/yang/grammar.ts";
+import { KEYWORDS } from "../../model/yang/syntax/grammar.ts";
 import { arbitraryModules, arbitrarySchema, arbitraryTree } from "../support/arbitrary-data.ts";
 import { outlineOf } from "../support/tree-outline.ts";
 import { mutate } from "./mutate.ts";

@@ -2,7 +2,7 @@ import { Worker } from "@temporalio/worker";
 import { describe, expect, test } from "vitest";
 import { WorkflowName } from "../../contract/workflows.ts";
 import { workflowBundlePath } from "../../worker/build-workflow-bundle.ts";
-import { dataConverterPaths } from "../../worker/data-converter.ts";
+import { dataConverterPaths } from "../../worker/temporal/data-converter.ts";
 import { readHistories, recordHistories } from "../support/workflow-histories.ts";
 
 /** Workflows that were started by an earlier version go on under this one: their histories still replay. */

@@ -3,9 +3,9 @@
  * plan. The lock table and the transaction journal are the product's.
  */
 import { createHash } from "node:crypto";
-import type { FileOperations } from "../../graph/files.ts";
+import type { FileOperations } from "../../graph/disk/files.ts";
 import type { ConditionEntry, OutcomeEntry } from "../../graph/journal/record.ts";
-import { openLocks } from "../../graph/locks.ts";
+import { openLocks } from "../../graph/locks/locks.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { openTransactionJournal } from "../../graph/transactions/transaction-journal.ts";
 import type { DesiredDevice, DeviceWrites } from "../../services/desired-state.ts";

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { type Context, asyncLocalStorage } from "@temporalio/activity";
 import { ActivityFailure, ApplicationFailure, TimeoutFailure, msToNumber } from "@temporalio/common";
 import type { ActivityOptions, Duration } from "@temporalio/workflow";
-import type { RunState, StartAnswer, StartRequest } from "../../runtime/temporal-port.ts";
+import type { RunState, StartAnswer, StartRequest } from "../../runtime/temporal/temporal-port.ts";
 import { PlayedTemporal } from "../support/api-server.ts";
 import { pause } from "./virtual-time.ts";
 import { ContinueAsNew, type Run, current, never } from "./workflow-stand-in.ts";

@@ -5,28 +5,28 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { asyncLocalStorage } from "@temporalio/activity";
 import { createGraphActivities } from "../../activities/control/graph-activities.ts";
-import { GraphContext } from "../../activities/control/graph-context.ts";
-import { createLockActivities } from "../../activities/control/lock-activities.ts";
+import { ServerContext } from "../../server/server-context.ts";
+import { createLockActivities } from "../../server/transactions/locks.ts";
 import { createDeviceActivities } from "../../activities/device/device-activities.ts";
 import { createApi } from "../../api/create-api.ts";
 import { treeFromItems } from "../../codec/items.ts";
-import { ACTOR_HEADER } from "../../contract/api.ts";
+import { ACTOR_HEADER } from "../../contract/api/protocol.ts";
 import { Message } from "../../contract/messages.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { ApplyTransactionInput } from "../../contract/workflows/transaction.ts";
-import { realFiles } from "../../graph/files.ts";
+import { realFiles } from "../../graph/disk/files.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { compileYang } from "../../model/yang/compile-yang.ts";
 import { createLogger } from "../../runtime/logging.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
-import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { checkBasis } from "../../services/ownership/basis.ts";
 import { generateTlsIdentity } from "../../simulator/protocols/certificates.ts";
 import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
 import { type Simulator, type SimulatorOptions, configXml, startSimulator } from "../../simulator/simulator.ts";
 import { createRegistry } from "../../worker/providers.ts";
-import { superviseRecovery } from "../../worker/recovery-supervisor.ts";
-import { localOwner } from "../../worker/roles/local-owner.ts";
+import { superviseRecovery } from "../../server/transactions/recovery-supervisor.ts";
+import { localOwner } from "../../worker/roles/local-server.ts";
 import * as workflows from "../../workflows/index.ts";
 import { type Cell, kindsOf, timeoutsOf } from "../faults/cell.ts";
 import { LEAF_CHANGE, MODULES, linkXml, planRequest } from "../faults/changes.ts";
@@ -153,7 +153,7 @@ export class Harness {
     }
   }
 
-  #equip(engine: Engine, store: GraphStore): GraphContext {
+  #equip(engine: Engine, store: GraphStore): ServerContext {
     const options = { store, registry, approval: { author: "may-approve" } } as const;
     engine.workflows = workflows;
     engine.activities = {
@@ -161,7 +161,7 @@ export class Harness {
       ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
       ...createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(localOwner(store)) }),
     };
-    return new GraphContext(options);
+    return new ServerContext(options);
   }
 
   #approved(cell: Cell): Promise<Approved> {
@@ -228,13 +228,13 @@ function startDevice(name: string, kind: DeviceKind, options: Partial<SimulatorO
 }
 
 /** A killed attempt no longer reaches the server. */
-function mortal(owner: OwnerClient): OwnerClient {
+function mortal(owner: ServerClient): ServerClient {
   const calls = Object.entries(owner).map(([name, call]: [string, (...args: unknown[]) => Promise<unknown>]) => [
     name,
     (...args: unknown[]) =>
       asyncLocalStorage.getStore()?.cancellationSignal.aborted ? Promise.reject(new Error("killed")) : call(...args),
   ]);
-  return Object.fromEntries(calls) as OwnerClient;
+  return Object.fromEntries(calls) as ServerClient;
 }
 
 function tenureOf({ plan, names, ids, transactions }: Approved, branch: Branch, engine: Engine): Tenure {

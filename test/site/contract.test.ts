@@ -7,7 +7,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { z } from "zod";
 import { readYaml, roundedData } from "../../codec/yaml/read-yaml.ts";
-import { processTerminal } from "../../client/cli/terminal.ts";
+import { processTerminal } from "../../client/cli/output/terminal.ts";
 import { createSession } from "../../client/cli/session.ts";
 import { projectGoal } from "../../client/cli/site/projector.ts";
 import { compileSite, type SiteRequest } from "../../goal/site/compile-site.ts";

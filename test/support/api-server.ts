@@ -2,11 +2,18 @@
 import { rmSync } from "node:fs";
 import { onTestFinished } from "vitest";
 import { type ServeOptions, serveApi } from "../../api/serve-api.ts";
-import { ACTOR_HEADER, type RetriedStep } from "../../contract/api.ts";
+import { ACTOR_HEADER } from "../../contract/api/protocol.ts";
+import type { RetriedStep } from "../../contract/api/common.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
-import { readApiAccess } from "../../runtime/api-access.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { createLogger } from "../../runtime/logging.ts";
-import type { RunState, StartRequest, TemporalPort, UpdateAnswer, UpdateRequest } from "../../runtime/temporal-port.ts";
+import type {
+  RunState,
+  StartRequest,
+  TemporalPort,
+  UpdateAnswer,
+  UpdateRequest,
+} from "../../runtime/temporal/temporal-port.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { type CliOutcome, runInProcess } from "./run-cli.ts";
 

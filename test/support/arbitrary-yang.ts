@@ -3,7 +3,7 @@
  * nodes of another module than their parent's become augments, some children become groupings and refines, some types
  * typedefs, and a fixed part holds the statements that have no generated counterpart. `picks` decides among the ways.
  */
-import { KEYWORDS } from "../../model/yang/grammar.ts";
+import { KEYWORDS } from "../../model/yang/syntax/grammar.ts";
 import { parseYangModule, type YangSource, type YangStatement } from "../../model/yang/compile-yang.ts";
 import type { TypeSchema } from "../../model/schema.ts";
 import type { NodeSpec } from "./schema-builder.ts";

@@ -4,15 +4,15 @@ import { join } from "node:path";
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { DefaultLogger } from "@temporalio/worker";
 import { onTestFinished } from "vitest";
-import { profilesDocument } from "../../activities/device-knowledge.ts";
+import { profilesDocument } from "../../server/devices/behaviour/device-knowledge.ts";
 import { createDeviceActivities } from "../../activities/device/device-activities.ts";
 import type { ContactRequest, ContactResult, ProbeResult } from "../../contract/activities/inventory.ts";
-import type { ProbeReport } from "../../contract/api/devices.ts";
+import type { ProbeReport } from "../../contract/api/devices/views.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
-import { openSecretBox } from "../../runtime/secrets.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { type Simulator, type SimulatorOptions, startSimulator } from "../../simulator/simulator.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { testFolder } from "./graph-bodies.ts";
@@ -44,7 +44,7 @@ export async function openContactLab(documents = new Map<string, string>()): Pro
   const owner = {
     getDocument: (digest) => Promise.resolve(documents.get(digest)),
     putDocuments: (texts) => Promise.resolve(texts.map(put)),
-  } as OwnerClient;
+  } as ServerClient;
   const secrets = await openSecretBox(join(home, "keys"));
   const activities = createDeviceActivities({ registry: createRegistry(), owner, secrets });
   const request = (port: number, { device, folder, profiles = [], ...rest }: ContactSettings = {}): ContactRequest => ({

@@ -5,7 +5,7 @@
 import { readdirSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { canonicalJson } from "../../graph/canonical-json.ts";
-import type { FileOperations } from "../../graph/files.ts";
+import type { FileOperations } from "../../graph/disk/files.ts";
 import type { GraphEvent } from "../../graph/start/graph-database.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import type { Evidence } from "../../services/desired-state.ts";

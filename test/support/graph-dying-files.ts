@@ -1,4 +1,4 @@
-import { type FileOperations, type OpenFile, realFiles } from "../../graph/files.ts";
+import { type FileOperations, type OpenFile, realFiles } from "../../graph/disk/files.ts";
 
 /** The disk of a process that dies at some step: from there on nothing is done any more. */
 export interface DyingFiles extends FileOperations {

@@ -1,4 +1,4 @@
-import { type FileOperations, type OpenFile, realFiles } from "../../graph/files.ts";
+import { type FileOperations, type OpenFile, realFiles } from "../../graph/disk/files.ts";
 
 export interface FileStep {
   readonly what: "write" | "sync" | "truncate" | "rename" | "sync-folder" | "open";

@@ -5,14 +5,9 @@
 import { rmSync } from "node:fs";
 import { removeAt, setItem } from "../../codec/edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
-import { compileRollback } from "../../activities/control/compile-rollback.ts";
-import {
-  type CompileContext,
-  compilePut,
-  compileRemove,
-  stateFor,
-} from "../../activities/control/compile-submission.ts";
-import { RefusedError } from "../../activities/to-application-failure.ts";
+import { compileRollback } from "../../server/changes/compile-rollback.ts";
+import { type CompileContext, compilePut, compileRemove, stateFor } from "../../server/changes/compile-submission.ts";
+import { RefusedError } from "../../server/refused-error.ts";
 import { renderGoal } from "../../goal/device-goal.ts";
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";

@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { FileOperations } from "../../graph/files.ts";
+import type { FileOperations } from "../../graph/disk/files.ts";
 import type { GraphEvent } from "../../graph/start/graph-database.ts";
 import { type DataPaths, dataPaths } from "../../runtime/paths.ts";
 import { type FileWatcher, type WatchedStep, watchedFiles } from "./graph-watched-files.ts";

@@ -1,7 +1,7 @@
 /** Owns the store of a folder with hardly any patience for its database, and rebuilds the graph until that ends the process. */
 import { writeSync } from "node:fs";
 import { openStore } from "../../graph/store.ts";
-import { endAtStandstill } from "../../worker/end-at-standstill.ts";
+import { endAtStandstill } from "../../worker/process/exit-on-hang.ts";
 import { deviceRecord } from "./graph-bodies.ts";
 
 const folder = process.argv[2];

@@ -2,8 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { openSync } from "node:fs";
 import { join } from "node:path";
-import { realFiles } from "../../graph/files.ts";
-import { acquireOwnerLock } from "../../graph/owner-lock.ts";
+import { realFiles } from "../../graph/disk/files.ts";
+import { acquireOwnerLock } from "../../graph/disk/directory-lock.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 
 const LIMIT = 64;

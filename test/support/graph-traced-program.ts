@@ -1,7 +1,7 @@
 /** One write of each kind, each acknowledged on standard output; run under a tracer of system calls. */
 import { writeSync } from "node:fs";
 import { openStore } from "../../graph/store.ts";
-import { openSecretBox } from "../../runtime/secrets.ts";
+import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { commit, deviceRecord, importBody } from "./graph-bodies.ts";
 
 const folder = process.argv[2];

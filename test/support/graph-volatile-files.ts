@@ -9,7 +9,7 @@
  */
 import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { type FileOperations, type OpenFile, realFiles } from "../../graph/files.ts";
+import { type FileOperations, type OpenFile, realFiles } from "../../graph/disk/files.ts";
 import type { Random } from "./graph-random-ops.ts";
 
 interface FileNode {

@@ -1,5 +1,5 @@
 /** The real files, with somebody looking on: told of each step before it is taken and after it succeeded. */
-import { type FileOperations, type OpenFile, realFiles } from "../../graph/files.ts";
+import { type FileOperations, type OpenFile, realFiles } from "../../graph/disk/files.ts";
 
 export interface WatchedStep {
   readonly what:

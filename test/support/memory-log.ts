@@ -1,4 +1,4 @@
-import type { FoldedLog } from "../../graph/folded-log.ts";
+import type { FoldedLog } from "../../graph/disk/folded-log.ts";
 
 /** A folded log without a file. */
 export function memoryLog<Table, Event>(

@@ -8,7 +8,7 @@ import { expect } from "vitest";
 import { removeAt, setItem } from "../../codec/edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
-import { checkBody } from "../../graph/check-body.ts";
+import { checkBody } from "../../graph/journal/check-body.ts";
 import { parseCanonicalPath, parseValue } from "../../model/values/canonical-value.ts";
 import { type Diagnostic, type Result, ok } from "../../model/diagnostic.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";

@@ -3,14 +3,11 @@ import { parseXml } from "../../codec/xml/read-xml.ts";
 import { type XmlElement, childElements, textOf } from "../../codec/xml/xml-element.ts";
 import { Client, Connection } from "@temporalio/client";
 import { expect } from "vitest";
-import type {
-  CheckView,
-  PlanDetail,
-  PlanSummary,
-  RevisionLine,
-  StartedSubmission,
-  SubmissionView,
-} from "../../contract/api.ts";
+import type { CheckView } from "../../contract/api/history/maintenance.ts";
+import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
+import type { RevisionLine } from "../../contract/api/history/views.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import type { SubmissionView } from "../../contract/api/changes/views.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import { openStore } from "../../graph/store.ts";
 import { eventually } from "./eventually.ts";

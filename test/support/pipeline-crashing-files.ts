@@ -1,4 +1,4 @@
-import { type FileOperations, type OpenFile, realFiles } from "../../graph/files.ts";
+import { type FileOperations, type OpenFile, realFiles } from "../../graph/disk/files.ts";
 import type { AppendedFile, CrashPoint } from "./pipeline-messages.ts";
 
 export interface CrashingFiles extends FileOperations {

@@ -6,18 +6,13 @@ import { writeFile } from "node:fs/promises";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type {
-  ApiErrorBody,
-  ChangeOptions,
-  PlanDetail,
-  PlanSummary,
-  RunView,
-  ServiceDetail,
-  StartedRun,
-  StartedSubmission,
-  SubmissionView,
-} from "../../contract/api.ts";
-import type { DeviceDetail, StartedDevice } from "../../contract/api/devices.ts";
+import type { ApiErrorBody, StartedRun, StartedSubmission } from "../../contract/api/common.ts";
+import type { ChangeOptions } from "../../contract/api/changes/requests.ts";
+import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
+import type { RunView } from "../../contract/api/system/runs.ts";
+import type { ServiceDetail } from "../../contract/api/services/views.ts";
+import type { SubmissionView } from "../../contract/api/changes/views.ts";
+import type { DeviceDetail, StartedDevice } from "../../contract/api/devices/views.ts";
 import type { ImportDevicesResult } from "../../contract/workflows/observation.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { type Simulator, type SimulatorOptions, startSimulator } from "../../simulator/simulator.ts";

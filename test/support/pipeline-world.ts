@@ -6,22 +6,17 @@
 import { mkdtemp, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type ApiClient, createApiClient } from "../../client/api-client.ts";
-import type {
-  ChangeOptions,
-  CreatePlanRequest,
-  DecisionAnswer,
-  PlanDetail,
-  PlanSummary,
-  RunView,
-  StartedRun,
-  StartedSubmission,
-  StatusView,
-  SubmissionView,
-} from "../../contract/api.ts";
-import type { StartedDevice } from "../../contract/api/devices.ts";
+import { type RawApi, rawApi } from "./raw-api.ts";
+import type { ChangeOptions } from "../../contract/api/changes/requests.ts";
+import type { CreatePlanRequest } from "../../contract/api/plans/requests.ts";
+import type { DecisionAnswer, PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
+import type { RunView } from "../../contract/api/system/runs.ts";
+import type { StartedRun, StartedSubmission } from "../../contract/api/common.ts";
+import type { StatusView } from "../../contract/api/system/views.ts";
+import type { SubmissionView } from "../../contract/api/changes/views.ts";
+import type { StartedDevice } from "../../contract/api/devices/views.ts";
 import { FINAL_PLAN_STATES, type PlanState } from "../../contract/plan-state.ts";
-import { SEARCH_ATTRIBUTES } from "../../contract/task-queue.ts";
+import { SEARCH_ATTRIBUTES } from "../../contract/temporal/task-queue.ts";
 import type { CheckDriftResult, DriftOutcome, ImportDevicesResult } from "../../contract/workflows/observation.ts";
 import type { AddDeviceResult } from "../../contract/workflows/inventory.ts";
 import type { YangSource } from "../../model/yang/compile-yang.ts";
@@ -39,7 +34,7 @@ export interface WorldDevice extends Partial<Omit<SimulatorOptions, "name" | "us
 export interface WorldOptions {
   /** Names, or simulator options beside the name; by default the demo's modules and two Ethernet ports, eth0 and eth1. */
   readonly devices: readonly (string | WorldDevice)[];
-  /** Seconds; see `transaction` in `worker/config.ts`. Default 60 and 10. */
+  /** Seconds; see `transaction` in `worker/settings/config.ts`. Default 60 and 10. */
   readonly transaction?: {
     readonly confirmWindow: number;
     readonly reserve?: number;
@@ -59,7 +54,7 @@ export interface WorldOptions {
 export interface World {
   readonly folder: string;
   readonly temporal: DevServer;
-  readonly api: ApiClient;
+  readonly api: RawApi;
   /** The device of that name. */
   device(name: string): Simulator;
   readonly devices: readonly Simulator[];
@@ -166,7 +161,7 @@ async function assemble(
     ask(what, question, limits).catch((error: unknown): never => {
       throw new Error(`${messageOf(error)}\nthe worker said:\n${worker.errors()}`, { cause: error });
     });
-  const api = createApiClient({ dataFolder: folder, actor: options.actor ?? "alice" });
+  const api = rawApi({ dataFolder: folder, actor: options.actor ?? "alice" });
 
   const device = (name: string): Simulator => {
     const found = devices.find((each) => each.name === name);
@@ -244,7 +239,7 @@ async function assemble(
 }
 
 interface Asking {
-  readonly api: ApiClient;
+  readonly api: RawApi;
   readonly eventually: typeof ask;
 }
 

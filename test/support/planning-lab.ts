@@ -11,7 +11,7 @@ import type { DeviceActivities, GraphActivities } from "../../contract/activitie
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { PlanOptions, Submission } from "../../contract/workflows.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
-import { recordLesson } from "../../graph/device-memory.ts";
+import { recordLesson } from "../../server/devices/behaviour/stored-behaviour.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { outlineModule } from "../../model/module-outline.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -32,8 +32,8 @@ import type { Provider } from "../../providers/capability.ts";
 import { type ConfigRead, configRead } from "../../providers/read.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { ProviderRegistry } from "../../providers/registry.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
-import { openSecretBox } from "../../runtime/secrets.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { valueOf } from "./results.ts";
 
@@ -295,7 +295,7 @@ function memoryProvider(options: LabOptions, shown: Shown): Provider {
   };
 }
 
-function ownerOf(store: GraphStore): OwnerClient {
+function ownerOf(store: GraphStore): ServerClient {
   const nobody = (): never => {
     throw new Error("a plan writes to no device");
   };

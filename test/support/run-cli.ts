@@ -1,5 +1,5 @@
 import { runCli } from "../../client/cli/main.ts";
-import type { Terminal } from "../../client/cli/terminal.ts";
+import type { Terminal } from "../../client/cli/output/terminal.ts";
 
 export interface CliOutcome {
   readonly code: number;

@@ -4,8 +4,8 @@ import { dataFromXmlText } from "../../codec/xml/data-from-xml-text.ts";
 import type { Schema } from "../../model/schema.ts";
 import { compileYang } from "../../model/yang/compile-yang.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { deviceReadOptions } from "../../plan/device/managed-scope.ts";
-import { standardProfile } from "../../plan/device/standard-profile.ts";
+import { deviceReadOptions } from "../../plan/device/scope/managed-scope.ts";
+import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
 import { valueOf } from "./results.ts";
 
 const BOX = `module box { yang-version 1.1; namespace "urn:t:box"; prefix b;

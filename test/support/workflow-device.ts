@@ -1,7 +1,7 @@
 /** The device of workflow tests: its configuration is one string, and a test scripts single answers. */
 import type { CheckTiming } from "../../plan/documents/health-check.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { CommitClass } from "../../plan/device/write-rules.ts";
+import type { CommitClass } from "../../plan/device/profile/write-rules.ts";
 
 export type DeviceStep =
   | "contact"

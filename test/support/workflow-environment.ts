@@ -4,7 +4,7 @@ import { Client, type WorkflowHandle } from "@temporalio/client";
 import type { TestWorkflowEnvironment } from "@temporalio/testing";
 import { DefaultLogger, Runtime, Worker } from "@temporalio/worker";
 import { register } from "tsx/cjs/api";
-import { SEARCH_ATTRIBUTES, TaskQueue, siteQueue } from "../../contract/task-queue.ts";
+import { SEARCH_ATTRIBUTES, TaskQueue, siteQueue } from "../../contract/temporal/task-queue.ts";
 import {
   type PlanAndApplyInput,
   type PlanResult,
@@ -15,10 +15,10 @@ import {
 import type { ApplyTransactionInput } from "../../contract/workflows/transaction.ts";
 import { Message, type PlanProgress } from "../../contract/messages.ts";
 import { workflowBundlePath } from "../../worker/build-workflow-bundle.ts";
-import { dataConverterPaths } from "../../worker/data-converter.ts";
+import { dataConverterPaths } from "../../worker/temporal/data-converter.ts";
 import { createLocalTemporal, createTimeSkippingTemporal } from "./temporal.ts";
 import { World } from "./workflow-world.ts";
-import { withBatches } from "../../activities/fleet/run-batch.ts";
+import { withBatches } from "../../activities/run-batch.ts";
 import { admitAll } from "./identity/admit-all.ts";
 import type { WatchActivities } from "../../contract/workflows/drift-watch.ts";
 

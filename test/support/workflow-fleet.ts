@@ -1,5 +1,5 @@
 /** The fleet activities of workflow tests. Lists are the real ones, on documents in memory. */
-import { createListActivities } from "../../activities/fleet/list-activities.ts";
+import { createListActivities } from "../../activities/control/list-activities.ts";
 import type { ListActivities, RolloutActivities } from "../../contract/activities/fleet.ts";
 import type { RolloutSchedule } from "../../contract/workflows/fleet.ts";
 import { type ListStore, storeList } from "../../graph/documents/stored-list.ts";

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { historyToJSON } from "@temporalio/common/lib/proto-utils.js";
 import { ApplicationFailure } from "@temporalio/common";
 import { Message } from "../../contract/messages.ts";
-import { TaskQueue } from "../../contract/task-queue.ts";
+import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { WorkflowName } from "../../contract/workflows.ts";
 import { WorkflowEnvironment, approval, gate, planInput, until } from "./workflow-environment.ts";
 import { loseReply, neverAnswer } from "./workflow-world.ts";

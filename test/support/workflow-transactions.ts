@@ -1,7 +1,7 @@
 /** The transaction activities of workflow tests: the real lock table and transaction journal, in memory, with fake devices. */
 import { Context } from "@temporalio/activity";
-import { createLockActivities } from "../../activities/control/lock-activities.ts";
-import { participantOf } from "../../activities/control/open-transaction.ts";
+import { createLockActivities } from "../../server/transactions/locks.ts";
+import { participantOf } from "../../server/transactions/open-transaction.ts";
 import type {
   Batch,
   DecisionValue,
@@ -13,8 +13,8 @@ import type {
 } from "../../contract/activities/transaction.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { DeviceProgress } from "../../contract/transaction-record.ts";
-import { EMPTY_LOCKS, type LockEvent, applyLockEvent, findEntry } from "../../graph/lock-table.ts";
-import { type Locks, createLocks } from "../../graph/locks.ts";
+import { EMPTY_LOCKS, type LockEvent, applyLockEvent, findEntry } from "../../graph/locks/lock-table.ts";
+import { type Locks, createLocks } from "../../graph/locks/locks.ts";
 import { isUnresolved } from "../../graph/transactions/device-progress.ts";
 import {
   type TransactionEvent,
@@ -22,7 +22,7 @@ import {
   type TransactionTable,
   applyTransactionEvent,
 } from "../../graph/transactions/transaction-journal.ts";
-import { transactionResult } from "../../graph/transactions/transaction-result.ts";
+import { transactionResult } from "../../server/transactions/transaction-result.ts";
 import { memoryLog } from "./memory-log.ts";
 import { type DeviceStep, type FakeDevice, partsOf, referenceTo } from "./workflow-device.ts";
 import type { ListStore } from "../../graph/documents/stored-list.ts";

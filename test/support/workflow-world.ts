@@ -9,7 +9,7 @@ import type { DeviceActivities, GraphActivities } from "../../contract/activitie
 import type { DecisionValue, LockActivities } from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { PlanState } from "../../contract/plan-state.ts";
-import { mayFollow } from "../../graph/plan-transitions.ts";
+import { mayFollow } from "../../graph/journal/plan-transitions.ts";
 import { type DeviceStep, FakeDevice, referenceTo, sectionOf } from "./workflow-device.ts";
 import { FakeTransactions } from "./workflow-transactions.ts";
 import { fleetActivities, memoryDocuments } from "./workflow-fleet.ts";

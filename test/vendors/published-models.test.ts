@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { IOS_XR, JUNOS_QFX, readVendorSet } from "../../bench/model/vendor-sets.ts";
 import { setAsideModules } from "../../model/absence.ts";
 import type { YangSource } from "../../model/yang/compile-yang.ts";
-import { nodeAtSchemaPath } from "../../model/yang/schema-path.ts";
+import { nodeAtSchemaPath } from "../../model/yang/tree/schema-path.ts";
 import { SchemaLoader } from "../../runtime/schema/schema-loader.ts";
 import { valueOf } from "../support/results.ts";
 

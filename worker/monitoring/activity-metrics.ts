@@ -1,6 +1,6 @@
 import type { ActivityInterceptorsFactory } from "@temporalio/worker";
 import { Gauge, Histogram, type Registry } from "prom-client";
-import { unscoped } from "../../contract/temporal-scope.ts";
+import { unscoped } from "../../contract/temporal/temporal-scope.ts";
 
 const BUCKETS = [0.01, 0.05, 0.25, 1, 5, 30, 120, 600];
 

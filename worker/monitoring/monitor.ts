@@ -1,7 +1,7 @@
 import Fastify from "fastify";
 import type { Logger } from "pino";
 import { Gauge, Registry, collectDefaultMetrics } from "prom-client";
-import { type Monitor, addMonitoringRoutes } from "../../api/deployment/monitoring-routes.ts";
+import { type Monitor, addMonitoringRoutes } from "../../api/system/monitoring-routes.ts";
 import { portVariable, variable } from "../../runtime/environment.ts";
 import { packageVersion } from "../../runtime/package-version.ts";
 import type { Closer } from "../roles/role-context.ts";

@@ -3,21 +3,21 @@ import { Worker } from "@temporalio/worker";
 import { createDeviceActivities } from "../../activities/device/device-activities.ts";
 import { DeviceDocuments } from "../../activities/device/device-documents.ts";
 import { holdSubscriptions } from "../../activities/device/watch/hold-subscriptions.ts";
-import { TaskQueue, siteQueue } from "../../contract/task-queue.ts";
-import { scoped } from "../../contract/temporal-scope.ts";
+import { TaskQueue, siteQueue } from "../../contract/temporal/task-queue.ts";
+import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { secretVariable } from "../../runtime/environment.ts";
-import { type OwnerClient, ownerClient } from "../../runtime/owner-client.ts";
+import { type ServerClient, ownerClient } from "../../runtime/api/server-client.ts";
 import { dataPaths } from "../../runtime/paths.ts";
-import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
+import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import type { RoleContext } from "./role-context.ts";
 import type { ServerLink } from "./server-link.ts";
-import { withBatches } from "../../activities/fleet/run-batch.ts";
+import { withBatches } from "../../activities/run-batch.ts";
 import { DeviceSlots } from "./device-slots.ts";
 
 export interface DeviceRole {
   readonly link: ServerLink;
   /** Replaces HTTP if the server is this process. */
-  readonly owner?: OwnerClient;
+  readonly owner?: ServerClient;
   readonly scope: string;
   /** Empty: the devices without a site. */
   readonly sites: readonly string[];

@@ -1,10 +1,10 @@
 /** Where the API listens: the TENURE_API_* variables, then `api` in `config.yaml`. */
 import { X509Certificate, createPrivateKey } from "node:crypto";
 import { resolve } from "node:path";
-import type { ListenSettings } from "../../api/deployment/network-listener.ts";
+import type { ListenSettings } from "../../api/http/network-listener.ts";
 import { type Environment, portVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
-import type { TenureConfig } from "../config.ts";
+import type { TenureConfig } from "../settings/config.ts";
 import { readUserFile } from "../../runtime/user-file.ts";
 
 const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/u;

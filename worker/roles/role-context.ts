@@ -2,8 +2,8 @@ import type { WorkerOptions } from "@temporalio/worker";
 import type { Logger } from "pino";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { TemporalSettings } from "../../runtime/temporal/settings.ts";
-import type { TenureConfig } from "../config.ts";
-import type { Monitor } from "../../api/deployment/monitoring-routes.ts";
+import type { TenureConfig } from "../settings/config.ts";
+import type { Monitor } from "../../api/system/monitoring-routes.ts";
 
 export type Closer = () => Promise<unknown>;
 

@@ -1,10 +1,10 @@
 /** How a worker reaches the Tenure server: by TENURE_URL, or through the data directory on the same machine. */
 import { setTimeout } from "node:timers/promises";
-import { WORKER_SETTINGS_PATH, type WorkerSettings } from "../../contract/api/workers.ts";
-import { type ApiAccess, readApiAccess } from "../../runtime/api-access.ts";
+import { WORKER_SETTINGS_PATH, type WorkerSettings } from "../../contract/api/system/workers.ts";
+import { type ApiAccess, readApiAccess } from "../../runtime/api/api-access.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
-import { OwnerError } from "../../runtime/owner-client.ts";
+import { OwnerError } from "../../runtime/api/server-client.ts";
 import { packageVersion } from "../../runtime/package-version.ts";
 import type { RoleContext } from "./role-context.ts";
 

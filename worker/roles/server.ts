@@ -2,47 +2,47 @@
 import { existsSync } from "node:fs";
 import { Worker } from "@temporalio/worker";
 import type { Logger } from "pino";
-import { createAdmissionActivities } from "../../activities/control/admission/admission-activities.ts";
+import { createAdmissionActivities } from "../../server/identity/admission.ts";
 import { createGraphActivities } from "../../activities/control/graph-activities.ts";
-import { type GraphActivityOptions, GraphContext } from "../../activities/control/graph-context.ts";
-import { createLockActivities } from "../../activities/control/lock-activities.ts";
-import { profilesDocument } from "../../activities/device-knowledge.ts";
+import { type ServerOptions, ServerContext } from "../../server/server-context.ts";
+import { createLockActivities } from "../../server/transactions/locks.ts";
+import { profilesDocument } from "../../server/devices/behaviour/device-knowledge.ts";
 import { serveApi } from "../../api/serve-api.ts";
-import { startWebhooks } from "../../api/webhooks/start-webhooks.ts";
-import { TaskQueue } from "../../contract/task-queue.ts";
-import { scoped } from "../../contract/temporal-scope.ts";
+import { startWebhooks } from "../../server/webhooks/start-webhooks.ts";
+import { TaskQueue } from "../../contract/temporal/task-queue.ts";
+import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { openRequestSigner, withSignatures } from "../../graph/access/request-signer.ts";
 import { hasUsers } from "../../graph/access/user-directory.ts";
-import type { FileOperations } from "../../graph/files.ts";
+import type { FileOperations } from "../../graph/disk/files.ts";
 import { isRepair } from "../../graph/start/graph-database.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { dataPaths } from "../../runtime/paths.ts";
-import { readKeyRing } from "../../runtime/secret-keys.ts";
-import { type SecretBox, openSecretBox } from "../../runtime/secrets.ts";
-import { connectTemporal } from "../../runtime/temporal-client.ts";
-import type { TemporalPort } from "../../runtime/temporal-port.ts";
+import { readKeyRing } from "../../runtime/secrets/secret-keys.ts";
+import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { connectTemporal } from "../../runtime/temporal/temporal-client.ts";
+import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { checkBasis } from "../../services/ownership/basis.ts";
-import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../config.ts";
-import { dataConverterPaths } from "../data-converter.ts";
-import { readGivenProfiles } from "../device-profiles.ts";
-import { endAtStandstill } from "../end-at-standstill.ts";
-import { superviseRecovery } from "../recovery-supervisor.ts";
-import { watchWaitingResources } from "../resource-retry.ts";
+import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../settings/config.ts";
+import { dataConverterPaths } from "../temporal/data-converter.ts";
+import { readGivenProfiles } from "../settings/device-profiles.ts";
+import { endAtStandstill } from "../process/exit-on-hang.ts";
+import { superviseRecovery } from "../../server/transactions/recovery-supervisor.ts";
+import { watchWaitingResources } from "../../server/changes/resources/resource-retry.ts";
 import { chooseScope } from "../temporal/choose-scope.ts";
 import { listenSettings } from "./listen-settings.ts";
 import type { RoleContext } from "./role-context.ts";
 import { workerToken } from "./server-link.ts";
-import { withBatches } from "../../activities/fleet/run-batch.ts";
-import { localOwner } from "./local-owner.ts";
-import type { OwnerClient } from "../../runtime/owner-client.ts";
-import { WatchService } from "../../api/drift-watch/watch-service.ts";
+import { withBatches } from "../../activities/run-batch.ts";
+import { localOwner } from "./local-server.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import { WatchService } from "../../server/devices/watch/watch-service.ts";
 import { WatchSchedules } from "../../runtime/temporal/watch-schedules.ts";
 
 export interface StartedServer {
   readonly api: string;
   readonly scope: string;
-  readonly owner: OwnerClient;
+  readonly owner: ServerClient;
   readonly createWorker: () => Promise<Worker>;
 }
 
@@ -59,7 +59,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   const temporal = withSignatures(connected, graph.access.signer, graph.access.hasUsers);
   closers.push(() => temporal.close());
   const timing = timingOf(config);
-  const control = new GraphContext(graph);
+  const control = new ServerContext(graph);
   closers.push(await superviseRecovery({ context: control, temporal, logger, timing }));
   const changes = { store: graph.store, temporal, timing, transactionLimit: config.transaction.maxDevices };
   closers.push(watchWaitingResources({ ...changes, context: control, logger }));
@@ -103,10 +103,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   };
 }
 
-async function openGraph(
-  context: RoleContext,
-  files: FileOperations | undefined,
-): Promise<Required<GraphActivityOptions>> {
+async function openGraph(context: RoleContext, files: FileOperations | undefined): Promise<Required<ServerOptions>> {
   const { dataFolder, config, registry, logger, monitor, closers } = context;
   const validationPolicy = await readConfiguredPolicy(dataFolder, config);
   const approval = await readConfiguredApproval(dataFolder, config);
@@ -149,7 +146,7 @@ async function openOwnedStore(
 
 interface Control {
   readonly watches: WatchService;
-  readonly graph: Required<GraphActivityOptions>;
+  readonly graph: Required<ServerOptions>;
   readonly temporal: TemporalPort;
   readonly scope: string;
 }

@@ -1,8 +1,8 @@
 /** The role `workflows`: runs workflow code and keeps no state. */
 import { Worker } from "@temporalio/worker";
-import { TaskQueue } from "../../contract/task-queue.ts";
-import { scoped } from "../../contract/temporal-scope.ts";
-import { workflowBundlePath } from "../workflow-bundle-path.ts";
+import { TaskQueue } from "../../contract/temporal/task-queue.ts";
+import { scoped } from "../../contract/temporal/temporal-scope.ts";
+import { workflowBundlePath } from "../temporal/workflow-bundle-path.ts";
 import type { RoleContext } from "./role-context.ts";
 
 /**

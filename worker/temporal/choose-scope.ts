@@ -1,7 +1,7 @@
-/** Decides which names a data directory uses in a shared namespace; see contract/temporal-scope.ts. */
+/** Decides which names a data directory uses in a shared namespace; see contract/temporal/temporal-scope.ts. */
 import type { Client } from "@temporalio/client";
 import type { Logger } from "pino";
-import { TaskQueue } from "../../contract/task-queue.ts";
+import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { hasPollers } from "../../runtime/temporal/pollers.ts";
 import { journalInode, readIdentity, writeIdentity } from "./directory-identity.ts";
 

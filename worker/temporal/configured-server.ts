@@ -1,6 +1,6 @@
 import { type TemporalSettings, temporalSettings } from "../../runtime/temporal/settings.ts";
 import { TemporalServerError } from "../../runtime/temporal/temporal-server-error.ts";
-import { readConfig } from "../config.ts";
+import { readConfig } from "../settings/config.ts";
 
 export async function requireTemporalSettings(dataFolder: string): Promise<TemporalSettings> {
   const settings = temporalSettings(dataFolder, (await readConfig(dataFolder)).temporal);

@@ -4,7 +4,7 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import { readIfThere } from "../../graph/backup/backup-files.ts";
-import { realFiles, replaceFile } from "../../graph/files.ts";
+import { realFiles, replaceFile } from "../../graph/disk/files.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 
 const identitySchema = z.object({

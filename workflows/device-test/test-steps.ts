@@ -7,7 +7,7 @@ import { workflowId } from "../../contract/workflows.ts";
 import type { ApplyTransactionResult, TestRound } from "../../contract/workflows/transaction.ts";
 import { STEP_OF, type TestFindings, type TestProbe, type TestStep, hasFailed } from "../../plan/device-test/report.ts";
 import { transactionControl } from "../activity-proxies.ts";
-import { failureWords } from "../failure-words.ts";
+import { failureWords } from "../failure-text.ts";
 import { activitiesFor } from "../transaction/batches.ts";
 import { saveDevice } from "../transaction/save-device.ts";
 import {

@@ -17,7 +17,7 @@ import {
 import { BATCH_RESULTS_SIGNAL, type BatchActivities, type CallResult } from "../../contract/activities/batch.ts";
 import { chunksOf } from "../../contract/list.ts";
 import { backoffMs } from "../backoff.ts";
-import { isUnserved } from "../failure-words.ts";
+import { isUnserved } from "../failure-text.ts";
 
 export const BATCH_SIZE = 25;
 

@@ -10,7 +10,7 @@ import {
   proxyActivities,
 } from "@temporalio/workflow";
 import type { DeviceActivities, GraphActivities } from "../../contract/activities.ts";
-import { TaskQueue } from "../../contract/task-queue.ts";
+import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
 import { graph, routeTo } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";

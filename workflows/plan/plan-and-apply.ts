@@ -3,7 +3,7 @@ import { getExternalWorkflowHandle, upsertSearchAttributes } from "@temporalio/w
 import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
 import { type PlanAndApplyInput, type PlanResult, type PlanRetry, workflowId } from "../../contract/workflows.ts";
 import { exportGoal, makeHostPlan } from "./export-goal.ts";
-import { failureWords } from "../failure-words.ts";
+import { failureWords } from "../failure-text.ts";
 import { type MadePlan, makePlan } from "./make-plan.ts";
 import { cancelPlan, setHandlers, withdrawSignal } from "./plan-messages.ts";
 import {

@@ -22,7 +22,7 @@ import {
 } from "../../contract/messages.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
 import { graph, locks } from "../activity-proxies.ts";
-import { cutText } from "../../contract/cut-outcomes.ts";
+import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { type PlanRun, enter, progressOf, showPlan } from "./plan-run.ts";
 import { answering } from "../uncancellable.ts";
 import { LATEST_TIME, windowText } from "../../plan/approval/approval-window.ts";

@@ -8,7 +8,7 @@ import { graph } from "../activity-proxies.ts";
 import type { applyTransaction } from "../transaction/apply-transaction.ts";
 import { ANY_TIME, type ApprovalWindow, heldText, utcText, windowText } from "../../plan/approval/approval-window.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
-import { cutText } from "../../contract/cut-outcomes.ts";
+import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { headOf } from "../../contract/list.ts";
 import type { PlanAttempt } from "../../contract/activities/fleet.ts";
 import type { NamedDevice } from "../../contract/workflows/fleet.ts";

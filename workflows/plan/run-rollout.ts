@@ -5,7 +5,7 @@ import { PlanState } from "../../contract/plan-state.ts";
 import { attemptId, workflowId } from "../../contract/workflows.ts";
 import type { RolloutInput, RolloutResult } from "../../contract/workflows/fleet.ts";
 import { graph } from "../activity-proxies.ts";
-import { failureWords } from "../failure-words.ts";
+import { failureWords } from "../failure-text.ts";
 import { PAGE_TASK_TIMEOUT } from "../fleet/pages.ts";
 import { rollOut } from "../rollout/roll-out.ts";
 import type { MadePlan } from "./make-plan.ts";

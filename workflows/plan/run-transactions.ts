@@ -11,8 +11,8 @@ import type {
 import { graph } from "../activity-proxies.ts";
 import { applyTransaction } from "../transaction/apply-transaction.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";
-import { cutOutcomes, cutText, notApplied } from "../../contract/cut-outcomes.ts";
-import { failureWords } from "../failure-words.ts";
+import { cutOutcomes, cutText, notApplied } from "../../contract/temporal/cut-outcomes.ts";
+import { failureWords } from "../failure-text.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import type { MadePlan } from "./make-plan.ts";
 import {

@@ -1,9 +1,9 @@
 import { workflowInfo } from "@temporalio/workflow";
 import type { DriftOutcome } from "../../contract/workflows/observation.ts";
 import { graph, readFrom, watchControl } from "../activity-proxies.ts";
-import { cutText } from "../../contract/cut-outcomes.ts";
-import { failureWords } from "../failure-words.ts";
-import { recordAnswered, recordSilent } from "../record-reach.ts";
+import { cutText } from "../../contract/temporal/cut-outcomes.ts";
+import { failureWords } from "../failure-text.ts";
+import { recordAnswered, recordSilent } from "../devices/record-reach.ts";
 import { withLocks } from "../with-locks.ts";
 import type { DriftJob } from "../../contract/workflows/fleet.ts";
 import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";

@@ -1,8 +1,8 @@
-import { cutText } from "../../contract/cut-outcomes.ts";
+import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import type { StateJob } from "../../contract/workflows/fleet.ts";
 import type { StateOutcome } from "../../contract/workflows/state.ts";
 import { graph, readFrom } from "../activity-proxies.ts";
-import { failureWords } from "../failure-words.ts";
+import { failureWords } from "../failure-text.ts";
 
 export async function deviceState({ query }: StateJob, device: string): Promise<StateOutcome> {
   try {

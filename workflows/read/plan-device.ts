@@ -1,11 +1,11 @@
 import { ApplicationFailure } from "@temporalio/workflow";
-import { cutText } from "../../contract/cut-outcomes.ts";
+import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { PlannedDevice } from "../../contract/planned-devices.ts";
 import type { PlanJob } from "../../contract/workflows/fleet.ts";
 import { graph, readFrom } from "../activity-proxies.ts";
-import { failureWords } from "../failure-words.ts";
-import { recordSilent } from "../record-reach.ts";
+import { failureWords } from "../failure-text.ts";
+import { recordSilent } from "../devices/record-reach.ts";
 import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";
 
 /** Throws if the request is refused, or if the plan is all-or-nothing and the device cannot be read. */

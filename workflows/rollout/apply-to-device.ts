@@ -1,7 +1,7 @@
 /** One device of a rollout. */
 import { workflowId } from "../../contract/workflows.ts";
 import type { RolloutDevice } from "../../contract/workflows/fleet.ts";
-import { failureWords } from "../failure-words.ts";
+import { failureWords } from "../failure-text.ts";
 import { isReady, pollDevice } from "../plan/await-devices.ts";
 import { runTransaction } from "../transaction/apply-transaction.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";

@@ -1,6 +1,6 @@
 /** The state of a rollout, the rule that stops it, and its messages. */
 import { defineQuery, defineSignal, setCurrentDetails, setHandler } from "@temporalio/workflow";
-import { cutText } from "../../contract/cut-outcomes.ts";
+import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { Message } from "../../contract/messages.ts";
 import type {
   RolloutDevice,

@@ -11,13 +11,13 @@ import {
   workflowInfo,
 } from "@temporalio/workflow";
 import type { Abort, LockGrant } from "../../contract/activities/transaction.ts";
-import { cutOutcomes, notApplied } from "../../contract/cut-outcomes.ts";
+import { cutOutcomes, notApplied } from "../../contract/temporal/cut-outcomes.ts";
 import { Message } from "../../contract/messages.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult } from "../../contract/workflows/transaction.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { transactionControl } from "../activity-proxies.ts";
-import { failureWords } from "../failure-words.ts";
+import { failureWords } from "../failure-text.ts";
 import { keywordList } from "../keyword-list.ts";
 import { uncancellable } from "../uncancellable.ts";
 import { acquireLocks } from "../with-locks.ts";

@@ -4,7 +4,7 @@ import type { Conclusion, Decided, Resolution } from "../../contract/activities/
 import { transactionControl } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
-import { failureWords } from "../failure-words.ts";
+import { failureWords } from "../failure-text.ts";
 import { activitiesFor, batchesOf, inWindow } from "./batches.ts";
 import { retrySave } from "./save-device.ts";
 import {

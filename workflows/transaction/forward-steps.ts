@@ -5,7 +5,7 @@ import type { DevicePhase } from "../../contract/messages.ts";
 import { longestTiming, timingRefusal } from "../../plan/documents/health-check.ts";
 import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
-import { failureWords } from "../failure-words.ts";
+import { failureWords } from "../failure-text.ts";
 import { activitiesFor, batchesOf, inWindow } from "./batches.ts";
 import {
   type DeviceRun,

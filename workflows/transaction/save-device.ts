@@ -13,7 +13,7 @@ import { workflowId } from "../../contract/workflows.ts";
 import type { SaveDeviceInput } from "../../contract/workflows/transaction.ts";
 import { graph, writeTo } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
-import { failureWords, isTerminalAccess } from "../failure-words.ts";
+import { failureWords, isTerminalAccess } from "../failure-text.ts";
 import { withLocks } from "../with-locks.ts";
 
 /** About a quarter of an hour. */

@@ -1,7 +1,7 @@
 /** What the workflow of a transaction knows about its devices, and how it shows that: query, details, search attribute. */
 import { defineQuery, defineSignal, setCurrentDetails, setHandler, upsertSearchAttributes } from "@temporalio/workflow";
 import type { Abort, DecisionValue, Participant } from "../../contract/activities/transaction.ts";
-import { cutOutcomes, cutText } from "../../contract/cut-outcomes.ts";
+import { cutOutcomes, cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { type DevicePhase, Message, type TransactionProgress } from "../../contract/messages.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import {

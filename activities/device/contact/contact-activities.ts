@@ -5,10 +5,10 @@ import { FailureType } from "../../../contract/failure.ts";
 import type { DiscoveryDocument, ModuleDownloads } from "../../../contract/module-documents.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
-import { CredentialsError } from "../../../runtime/credentials.ts";
-import type { OwnerClient } from "../../../runtime/owner-client.ts";
-import { type ReadDocument, canonicalText } from "../../documents.ts";
-import { RefusedError } from "../../to-application-failure.ts";
+import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
+import type { ServerClient } from "../../../runtime/api/server-client.ts";
+import { type ReadDocument, canonicalText } from "../../../graph/documents/typed-documents.ts";
+import { RefusedError } from "../../../server/refused-error.ts";
 import { type DeviceDocuments, announcementDigest } from "../device-documents.ts";
 import { type DiscoveredModules, discoverModules } from "./discover-modules.ts";
 import { discoveryReport, foundCommitClass } from "./discovery-report.ts";
@@ -18,7 +18,7 @@ import { probeReport } from "./probe-report.ts";
 
 export interface ContactOptions {
   readonly registry: ProviderRegistry;
-  readonly owner: OwnerClient;
+  readonly owner: ServerClient;
   readonly documents: DeviceDocuments;
 }
 

@@ -2,7 +2,7 @@
 import type { ContactRequest } from "../../../contract/activities/inventory.ts";
 import type { DiscoveryDocument } from "../../../contract/module-documents.ts";
 import { canFetchModule } from "../../../providers/capability.ts";
-import { type ReadDocument, readFormat } from "../../documents.ts";
+import { type ReadDocument, readFormat } from "../../../graph/documents/typed-documents.ts";
 import { announcementDigest } from "../device-documents.ts";
 import type { IdentifiedDevice } from "./identify-device.ts";
 import { type DownloadCache, type Downloader, releaseDigest } from "./module-downloads.ts";

@@ -3,7 +3,7 @@ import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { setAsideModules } from "../../../model/absence.ts";
 import { formatPlace } from "../../../model/diagnostic.ts";
-import { isSavingEnabled } from "../../../plan/device/write-rules.ts";
+import { isSavingEnabled } from "../../../plan/device/profile/write-rules.ts";
 import { writeTraits } from "../../../providers/write.ts";
 import type { IdentifiedDevice } from "./identify-device.ts";
 import type { ModuleSet } from "./module-sets.ts";

@@ -12,9 +12,10 @@ import {
   chooseProfile,
 } from "../../../providers/capability.ts";
 import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
-import { type GivenProfiles, readProfiles } from "../../device-knowledge.ts";
-import type { ReadDocument } from "../../documents.ts";
-import { type SessionRequest, profileOf, withDevice, withOverrides } from "../device-session.ts";
+import { type GivenProfiles, readProfiles } from "../../../server/devices/behaviour/device-knowledge.ts";
+import type { ReadDocument } from "../../../graph/documents/typed-documents.ts";
+import { type SessionRequest, withDevice, withOverrides } from "../device-session.ts";
+import { profileOf } from "../../../server/devices/behaviour/profile-of.ts";
 import { readModuleFolder } from "./module-folder.ts";
 import { isProtocolModule } from "./resolve-modules.ts";
 import { endpointCandidates, firstAnswering } from "./select-provider.ts";

@@ -7,7 +7,7 @@ import type { DownloadIndexDocument, DownloadsDocument } from "../../../contract
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { readModuleHeader } from "../../../model/yang/compile-yang.ts";
 import type { FetchModule, ModuleList } from "../../../providers/capability.ts";
-import { type ReadDocument, canonicalText, readFormat } from "../../documents.ts";
+import { type ReadDocument, canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
 import { isProtocolModule, moduleLabel } from "./resolve-modules.ts";
 
 export function releaseDigest(announcement: readonly string[], { modules, release, contentId }: ModuleList): string {

@@ -3,7 +3,7 @@ import type { GivenModulesDocument, ModuleFolderDocument } from "../../../contra
 import { compareText } from "../../../model/compare-text.ts";
 import { outlineModule } from "../../../model/module-outline.ts";
 import type { AdvertisedModule } from "../../../providers/capability.ts";
-import type { ReadDocument } from "../../documents.ts";
+import type { ReadDocument } from "../../../graph/documents/typed-documents.ts";
 
 export interface FolderFile extends Omit<ModuleFolderDocument["files"][number], "text"> {
   readonly load: () => Promise<string>;

@@ -1,11 +1,12 @@
 /** The report of `device probe`. Once the login has worked, a failure is part of the report. */
-import type { ProbeReport } from "../../../contract/api/devices.ts";
+import type { ProbeReport } from "../../../contract/api/devices/views.ts";
 import { formatAddress } from "../../../contract/device-reference.ts";
-import { type ScopeReport, scopeReport } from "../../../plan/device/scope-report.ts";
+import { type ScopeReport, scopeReport } from "../../../plan/device/scope/scope-report.ts";
 import { capabilityMissing } from "../../../providers/capability.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { canReadConfig } from "../../../providers/read.ts";
-import { RefusedError, toApplicationFailure } from "../../to-application-failure.ts";
+import { RefusedError } from "../../../server/refused-error.ts";
+import { toApplicationFailure } from "../../to-application-failure.ts";
 import { discoveryReport, foundCommitClass } from "./discovery-report.ts";
 import type { IdentifiedDevice } from "./identify-device.ts";
 import type { ModuleSet } from "./module-sets.ts";

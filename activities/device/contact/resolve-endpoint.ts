@@ -7,8 +7,8 @@ import type {
   TlsReference,
 } from "../../../contract/device-reference.ts";
 import type { ConnectRequest, HostKeyCheck, JumpHost, OpenSshFiles } from "../../../providers/capability.ts";
-import { resolveCredentials, resolveTlsCredentials } from "../../../runtime/credentials.ts";
-import type { ReadDocument } from "../../documents.ts";
+import { resolveCredentials, resolveTlsCredentials } from "../../../runtime/secrets/credentials.ts";
+import type { ReadDocument } from "../../../graph/documents/typed-documents.ts";
 
 type Login = Pick<ConnectRequest, "endpoint" | "credentials">;
 

@@ -4,7 +4,7 @@ import type { StateDocument, StateQuery } from "../../../contract/workflows/stat
 import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
 import { type DeviceState, devicePath, statusReader } from "../../../services/health/device-state.ts";
-import { RefusedError } from "../../to-application-failure.ts";
+import { RefusedError } from "../../../server/refused-error.ts";
 import { type DeviceDocuments, refuseOtherModules } from "../device-documents.ts";
 import { withDevice } from "../device-session.ts";
 import { stateOf } from "./state-of.ts";

@@ -3,7 +3,7 @@ import { timingRefusal } from "../../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { Operation } from "../../../plan/operation.ts";
 import { type PlannedChange, planChecks } from "../../../services/health/plan-checks.ts";
-import { RefusedError } from "../../to-application-failure.ts";
+import { RefusedError } from "../../../server/refused-error.ts";
 
 interface SectionChange extends PlannedChange {
   readonly decisionMs: number;

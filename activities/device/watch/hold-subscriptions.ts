@@ -2,9 +2,9 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Logger } from "pino";
-import type { Assignment } from "../../../contract/api/drift-watch.ts";
+import type { Assignment } from "../../../contract/api/devices/watches.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
-import type { SubscriptionClient } from "../../../runtime/owner-client.ts";
+import type { SubscriptionClient } from "../../../runtime/api/server-client.ts";
 import type { DeviceDocuments } from "../device-documents.ts";
 import { configEvents } from "./config-events.ts";
 import { DeviceSubscription, type Subscribe } from "./device-subscription.ts";

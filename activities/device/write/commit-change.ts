@@ -1,6 +1,6 @@
 /** The write sequence of each commit class, up to the decision. */
 import { isProvable } from "../../../plan/apply/judge-outcome.ts";
-import type { CommitClass } from "../../../plan/device/write-rules.ts";
+import type { CommitClass } from "../../../plan/device/profile/write-rules.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
 import { authorshipOf } from "./evidence.ts";

@@ -2,7 +2,7 @@
 import type { FinalVerdict } from "../../../plan/apply/judge-outcome.ts";
 import { isLesson } from "../../../plan/device/device-memory.ts";
 import type { ProviderError } from "../../../providers/error.ts";
-import { lessonOfWrite } from "../../lessons.ts";
+import { lessonOfWrite } from "../../../server/devices/behaviour/learned-behaviour.ts";
 import { foreignEdits } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { verdictOn } from "./evidence.ts";

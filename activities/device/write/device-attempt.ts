@@ -1,5 +1,5 @@
 /** One worker's turn at one device of a transaction: its journalled state, its plan section, and the ways to advance both. */
-import { cutText } from "../../../contract/cut-outcomes.ts";
+import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type {
   Claim,
@@ -18,15 +18,15 @@ import { type DeviceReport, isProviderError, messageWithAdvice } from "../../../
 import type { ConfigRead } from "../../../providers/read.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
 import type { Change } from "../../../providers/write.ts";
-import type { OwnerClient } from "../../../runtime/owner-client.ts";
-import type { SecretBox } from "../../../runtime/secrets.ts";
-import { readObservation, treeOfContent } from "../../documents.ts";
+import type { ServerClient } from "../../../runtime/api/server-client.ts";
+import type { SecretBox } from "../../../runtime/secrets/secrets.ts";
+import { readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceDocuments, SectionBase } from "../device-documents.ts";
 import { type Revealer, revealer } from "../reveal-secrets.ts";
 
 export interface WriteServices {
   readonly registry: ProviderRegistry;
-  readonly owner: OwnerClient;
+  readonly owner: ServerClient;
   readonly secrets: SecretBox;
   readonly documents: DeviceDocuments;
 }

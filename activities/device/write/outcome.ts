@@ -1,5 +1,5 @@
 /** Journals the final outcome of a device. */
-import { cutOutcomes } from "../../../contract/cut-outcomes.ts";
+import { cutOutcomes } from "../../../contract/temporal/cut-outcomes.ts";
 import type { DeviceOutcomeKind } from "../../../contract/plan-state.ts";
 import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { differencesLine, differencesOf } from "../../../plan/apply/differences.ts";

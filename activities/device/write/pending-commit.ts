@@ -1,5 +1,5 @@
 /** Confirming and cancelling a pending confirmed commit, each behind the fence. */
-import { replyTimeouts } from "../../../plan/device/write-rules.ts";
+import { replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
 import { capabilityMissing } from "../../../providers/capability.ts";
 import type { PendingCommitReply } from "../../../providers/write.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";

@@ -1,8 +1,8 @@
 /** Runs one step for one device. Every error becomes a result, so that the other devices of the batch are not affected. */
 import type { Resolution, StepResult } from "../../../contract/activities/transaction.ts";
-import { cutText } from "../../../contract/cut-outcomes.ts";
+import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import { ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
-import { MESSAGE_CHARACTERS, refusedDeletes } from "../../lessons.ts";
+import { MESSAGE_CHARACTERS, refusedDeletes } from "../../../server/devices/behaviour/learned-behaviour.ts";
 import { confirmDevice } from "./confirm-device.ts";
 import { type AttemptRequest, DeviceAttempt, FencedError, type WriteServices, errorText } from "./device-attempt.ts";
 import { finish } from "./outcome.ts";

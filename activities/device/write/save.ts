@@ -1,8 +1,8 @@
 /** Saving the running configuration. A failure is a result: the change is applied either way. */
-import { cutText } from "../../../contract/cut-outcomes.ts";
+import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { SaveResult } from "../../../contract/transaction-record.ts";
-import { isSavingEnabled } from "../../../plan/device/write-rules.ts";
+import { isSavingEnabled } from "../../../plan/device/profile/write-rules.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { type Saving, type WriteReply, writerOf } from "../../../providers/write.ts";
 import { withDevice, withOverrides } from "../device-session.ts";

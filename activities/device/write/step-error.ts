@@ -2,9 +2,9 @@
 import type { StepResult } from "../../../contract/activities/transaction.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
-import { CredentialsError } from "../../../runtime/credentials.ts";
-import { OwnerError } from "../../../runtime/owner-client.ts";
-import { RefusedError } from "../../to-application-failure.ts";
+import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
+import { OwnerError } from "../../../runtime/api/server-client.ts";
+import { RefusedError } from "../../../server/refused-error.ts";
 import { FencedError } from "./device-attempt.ts";
 
 export type FailureKind = Exclude<StepResult["kind"], "done">;

@@ -6,7 +6,7 @@ import { isWithin } from "../../../model/path.ts";
 import { touchedMismatches, verificationFailure, verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { operationPath } from "../../../plan/operation.ts";
 import { isProviderError } from "../../../providers/error.ts";
-import { canonicalText } from "../../documents.ts";
+import { canonicalText } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError, failureKind } from "./step-error.ts";
 import { type WriteSession, isRunningLockRefused, withReadSession, withWriteSession } from "./write-session.ts";

@@ -1,11 +1,11 @@
 /** `set`, `delete` and `load`. */
 import type { Command } from "commander";
-import type { StartedSubmission } from "../../../contract/api.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { Edit, SetEdit } from "../../../services/edits/edit.ts";
 import { readTextFile } from "../../text-file.ts";
-import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../change.ts";
+import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./change.ts";
 import type { ExitCode } from "../exit-code.ts";
-import { type CliRun, type VerbCall, addVerb, argument, option, repeated } from "../verb.ts";
+import { type CliRun, type CommandCall, addCommand, argument, option, repeated } from "../command.ts";
 
 interface SetFlags extends ChangeFlags {
   readonly secretRef?: string;
@@ -16,7 +16,7 @@ interface SetFlags extends ChangeFlags {
 }
 
 export function addEdit(program: Command, cli: CliRun): void {
-  addVerb<SetFlags>(program, cli, {
+  addCommand<SetFlags>(program, cli, {
     usage: "set <device> <path> [value]",
     summary: "Plan setting a leaf, entry or subtree. DEVICE is a name or a selector.",
     examples: [
@@ -44,7 +44,7 @@ export function addEdit(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb<ChangeFlags>(program, cli, {
+  addCommand<ChangeFlags>(program, cli, {
     usage: "delete <device> <path>",
     summary: "Plan deleting a node and everything below it. DEVICE is a name or a selector.",
     examples: ["tenure delete r1 '/vlans/vlan[id=20]'", "tenure delete site=ams '/system/dns-server[.=198.51.100.53]'"],
@@ -52,7 +52,7 @@ export function addEdit(program: Command, cli: CliRun): void {
     run: (call) => submit(call, { kind: "delete", path: argument(call.args, 1) }),
   });
 
-  addVerb<ChangeFlags & { readonly replace?: readonly string[] }>(program, cli, {
+  addCommand<ChangeFlags & { readonly replace?: readonly string[] }>(program, cli, {
     usage: "load <device> <file>",
     summary: "Plan merging an XML, JSON or YAML file into the configuration. DEVICE is a name or a selector.",
     examples: ["tenure load r1 ports.xml", "tenure load role=leaf vlans.yaml --replace /vlans"],
@@ -71,7 +71,7 @@ function insertOf({ first, last, before, after }: SetFlags): SetEdit["insert"] {
   return first === true ? { where: "first" } : last && { where: "last" };
 }
 
-async function submit({ session, args, options }: VerbCall<ChangeFlags>, edit: Edit): Promise<ExitCode> {
+async function submit({ session, args, options }: CommandCall<ChangeFlags>, edit: Edit): Promise<ExitCode> {
   const request = { ...changeOptions(options), devices: [argument(args, 0)], edit };
   return followChange(session, await session.api.post<StartedSubmission>("/edits", request), options, {
     isLoad: edit.kind === "load",

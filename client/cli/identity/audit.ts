@@ -1,11 +1,11 @@
 import type { Command } from "commander";
-import type { AuditEntry } from "../../../contract/api/identity.ts";
+import type { AuditEntry } from "../../../contract/api/identity/views.ts";
 import type { ApiClient, Query } from "../../api-client.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
-import { table } from "../table.ts";
-import { type CliRun, addVerb, choice, option } from "../verb.ts";
-import { timeText } from "../words.ts";
+import { table } from "../output/table.ts";
+import { type CliRun, addCommand, choice, option } from "../command.ts";
+import { timeText } from "../output/value-text.ts";
 
 interface AuditOptions
   extends Partial<Record<"actor" | "subject" | "plan" | "action" | "result" | "since" | "until", string>> {
@@ -16,7 +16,7 @@ interface AuditOptions
 const PAGE = 1000;
 
 export function addAudit(program: Command, cli: CliRun): void {
-  addVerb<AuditOptions>(program, cli, {
+  addCommand<AuditOptions>(program, cli, {
     usage: "audit",
     summary: "List decisions, refusals and changes to users, devices and desired state, oldest first.",
     examples: [

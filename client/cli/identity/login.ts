@@ -1,15 +1,15 @@
 import { createInterface } from "node:readline";
 import type { Command } from "commander";
-import type { SessionView, SignInLink } from "../../../contract/api/identity.ts";
+import type { SessionView, SignInLink } from "../../../contract/api/identity/views.ts";
 import { createApiClient } from "../../api-client.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { type ServerChoice, environmentToken, savedToken, serverAccess } from "../../remote/server-access.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
-import { type CliRun, addVerb } from "../verb.ts";
+import { type CliRun, addCommand } from "../command.ts";
 
 export function addLogin(program: Command, cli: CliRun): void {
-  addVerb(program, cli, {
+  addCommand(program, cli, {
     usage: "console",
     summary: "Print a sign-in link for the web console. It works once, within 15 minutes.",
     examples: ["tenure console"],
@@ -20,7 +20,7 @@ export function addLogin(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb(program, cli, {
+  addCommand(program, cli, {
     usage: "login",
     summary: "Check a personal token and save it for this server. The token comes from TENURE_TOKEN or standard input.",
     examples: ["tenure login", "TENURE_URL=https://tenure.example.net tenure login < token.txt"],
@@ -32,7 +32,7 @@ export function addLogin(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb(program, cli, {
+  addCommand(program, cli, {
     usage: "logout",
     summary: "Delete the saved token for this server. It stays valid until it expires or is revoked.",
     examples: ["tenure logout"],
@@ -43,7 +43,7 @@ export function addLogin(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb(program, cli, {
+  addCommand(program, cli, {
     usage: "whoami",
     summary: "Show your name and roles.",
     examples: ["tenure whoami"],

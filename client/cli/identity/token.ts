@@ -1,14 +1,14 @@
 import type { Command } from "commander";
-import type { IssuedToken, TokenView } from "../../../contract/api/identity.ts";
+import type { IssuedToken, TokenView } from "../../../contract/api/identity/views.ts";
 import { ExitCode } from "../exit-code.ts";
-import { table } from "../table.ts";
-import { type CliRun, addVerb, argument, option } from "../verb.ts";
-import { timeText } from "../words.ts";
+import { table } from "../output/table.ts";
+import { type CliRun, addCommand, argument, option } from "../command.ts";
+import { timeText } from "../output/value-text.ts";
 
 export function addToken(program: Command, cli: CliRun): void {
   const token = program.command("token").description("Create, list and revoke personal tokens");
 
-  addVerb<Partial<Record<"user" | "label" | "expires", string>>>(token, cli, {
+  addCommand<Partial<Record<"user" | "label" | "expires", string>>>(token, cli, {
     usage: "create",
     summary: "Create a personal token and print it. It cannot be shown again.",
     examples: ["tenure token create --label laptop", "tenure token create --user pipeline --expires 30d"],
@@ -25,7 +25,7 @@ export function addToken(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb(token, cli, {
+  addCommand(token, cli, {
     usage: "list",
     summary: "List your tokens. An admin sees all tokens.",
     examples: ["tenure token list"],
@@ -37,7 +37,7 @@ export function addToken(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb(token, cli, {
+  addCommand(token, cli, {
     usage: "revoke <id>",
     summary: "Revoke a token and end the console sessions that were started with it.",
     examples: ["tenure token revoke t-3f9c0a71d2e4"],

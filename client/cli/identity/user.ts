@@ -1,9 +1,10 @@
 import type { Command, Option } from "commander";
-import { ROLES, type UserView } from "../../../contract/api/identity.ts";
+import { ROLES } from "../../../contract/api/protocol.ts";
+import type { UserView } from "../../../contract/api/identity/views.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
-import { table } from "../table.ts";
-import { type CliRun, addVerb, argument, repeated } from "../verb.ts";
+import { table } from "../output/table.ts";
+import { type CliRun, addCommand, argument, repeated } from "../command.ts";
 
 interface RoleOptions {
   readonly role: readonly string[];
@@ -12,7 +13,7 @@ interface RoleOptions {
 export function addUser(program: Command, cli: CliRun): void {
   const user = program.command("user").description("Add, list and remove users");
 
-  addVerb<RoleOptions>(user, cli, {
+  addCommand<RoleOptions>(user, cli, {
     usage: "add <name>",
     summary: "Add a user. From the first user on, submitting and approving need a personal token.",
     examples: ["tenure user add admin1 --role admin", "tenure user add engineer1 --role operator --role approver"],
@@ -25,7 +26,7 @@ export function addUser(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb<RoleOptions>(user, cli, {
+  addCommand<RoleOptions>(user, cli, {
     usage: "set <name>",
     summary: "Replace the roles of a user. The change applies to existing tokens and sessions.",
     examples: ["tenure user set engineer1 --role viewer"],
@@ -37,7 +38,7 @@ export function addUser(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb(user, cli, {
+  addCommand(user, cli, {
     usage: "list",
     summary: "List users and their roles.",
     examples: ["tenure user list"],
@@ -49,7 +50,7 @@ export function addUser(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb(user, cli, {
+  addCommand(user, cli, {
     usage: "remove <name>",
     summary: "Remove a user, revoke their tokens and end their sessions.",
     examples: ["tenure user remove engineer1"],

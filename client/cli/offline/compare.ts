@@ -7,15 +7,15 @@ import type { DataTree } from "../../../model/tree.ts";
 import type { ServerDefaultsMode } from "../../../plan/compare/compare.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { compareGoal } from "../../../plan/device/compare-device.ts";
-import { DesiredScope } from "../../../plan/device/desired-scope.ts";
+import { DesiredScope } from "../../../plan/device/scope/desired-scope.ts";
 import { plainDevice } from "../../../plan/device/device-words.ts";
-import { endangeredNodes } from "../../../plan/device/unmanaged-guard.ts";
+import { endangeredNodes } from "../../../plan/device/scope/unmanaged-guard.ts";
 import { withoutReserved } from "../../../plan/device/without-nodes.ts";
 import { unmanagedDeletes } from "../../../plan/section/scope-checks.ts";
 import { type Finding, isUndecided } from "../../../plan/finding.ts";
 import { type Operation, operationPath } from "../../../plan/operation.ts";
 import { operationToLine } from "../../../plan/documents/operation-json.ts";
-import { sentSecrets } from "../../../plan/device/written-secrets.ts";
+import { sentSecrets } from "../../../plan/device/secrets/written-secrets.ts";
 import { orderOperations } from "../../../plan/order/order.ts";
 import {
   PROTOCOL_FORMS,
@@ -26,9 +26,9 @@ import {
 import { CliError, usageError } from "../../cli-error.ts";
 import { type TextFile, readTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
-import { PROTOCOL_NAMES, wholeListLines } from "../request-text.ts";
+import { PROTOCOL_NAMES, wholeListLines } from "../plans/request-text.ts";
 import type { Session } from "../session.ts";
-import { type CliRun, addVerb, argument, choice, repeated } from "../verb.ts";
+import { type CliRun, addCommand, argument, choice, repeated } from "../command.ts";
 import { TOLERANT_READ, fitting, formatOfFile } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { secretConcealer } from "./marked-secrets.ts";
@@ -47,7 +47,7 @@ interface CompareOptions extends SchemaOptions, ProfileOptions {
 const DEFAULTS: readonly ServerDefaultsMode[] = ["explicit", "trim", "report-all"];
 
 export function addCompare(program: Command, cli: CliRun): void {
-  addVerb<CompareOptions>(program, cli, {
+  addCommand<CompareOptions>(program, cli, {
     usage: "compare <desired> <observed>",
     summary:
       "List the operations that turn the observed configuration into the desired one, in execution order. " +

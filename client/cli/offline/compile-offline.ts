@@ -27,9 +27,9 @@ import { type Proposal, type ProposeOptions, type PutInstance, propose } from ".
 import { DesiredChange } from "../../../services/ownership/unsent-nodes.ts";
 import { noQuirks } from "../../../plan/device/device-quirks.ts";
 import { CliError } from "../../cli-error.ts";
-import { explanationText } from "../proposal-text.ts";
+import { explanationText } from "../changes/proposal-text.ts";
 import type { Session } from "../session.ts";
-import { table } from "../table.ts";
+import { table } from "../output/table.ts";
 import { fitting, formatOfFile } from "./data-file.ts";
 import { findingLine, plural, reportWarnings } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
@@ -37,10 +37,10 @@ import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } fro
 import { loadSchema } from "./schema.ts";
 import { offlineSecrets, secretConcealer } from "./marked-secrets.ts";
 import type { SchemaOptions } from "./schema-options.ts";
-import { type MetadataOptions, metadataOf } from "../device/metadata.ts";
+import { type MetadataOptions, metadataOf } from "../devices/metadata.ts";
 import type { DeviceMetadata } from "../../../model/device-metadata.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
-import { readServiceFiles } from "../changes/service-files.ts";
+import { readServiceFiles } from "../services/service-files.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 import { linesText } from "../output/terminal-text.ts";

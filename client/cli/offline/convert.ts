@@ -10,7 +10,7 @@ import type { Result } from "../../../model/diagnostic.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
-import { type CliRun, addVerb, argument, choice } from "../verb.ts";
+import { type CliRun, addCommand, argument, choice } from "../command.ts";
 import { DATA_FORMATS, type DataFormat, TOLERANT_READ, fitting, formatOfFile } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { countSecrets } from "./marked-secrets.ts";
@@ -27,7 +27,7 @@ interface ConvertOptions extends SchemaOptions, ProfileOptions {
 }
 
 export function addConvert(program: Command, cli: CliRun): void {
-  addVerb<ConvertOptions>(program, cli, {
+  addCommand<ConvertOptions>(program, cli, {
     usage: "convert <file>",
     summary:
       "Convert data between XML and RFC 7951 JSON, or to the canonical goal file. FILE - is standard input. Types, keys " +

@@ -8,10 +8,10 @@ import { repairXmlText } from "../../../codec/xml/repair-xml.ts";
 import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
 import { matchesWildcard } from "../../../model/wildcard.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import { profileCatalog } from "../../../plan/device/profile-catalog.ts";
+import { profileCatalog } from "../../../plan/device/profile/profile-catalog.ts";
 import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
 import { type TextFile, readFileBytes, readTextFile, textOf } from "../../text-file.ts";
-import { option } from "../verb.ts";
+import { option } from "../command.ts";
 import { loadProfile } from "./profile-file.ts";
 
 export interface ProfileOptions {

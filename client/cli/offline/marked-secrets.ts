@@ -3,11 +3,11 @@ import { createHmac, randomBytes } from "node:crypto";
 import type { DataSchemaNode } from "../../../model/schema.ts";
 import { type DataTree, walkTree } from "../../../model/tree.ts";
 import type { PlainValue, SealedValue } from "../../../model/value.ts";
-import { acceptsLiteral } from "../../../plan/device/secret-rule.ts";
+import { acceptsLiteral } from "../../../plan/device/secrets/secret-rule.ts";
 import type { InstanceTarget } from "../../../services/compile/compile-targets.ts";
-import { sealSecrets } from "../../../plan/device/seal-secrets.ts";
+import { sealSecrets } from "../../../plan/device/secrets/seal-secrets.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../../plan/device/device-profile.ts";
-import { standardProfile } from "../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 
 const STANDARD = standardProfile("netconf");
 const KEY = randomBytes(32);

@@ -8,9 +8,9 @@ import type { PathDiagnostic } from "../../../model/paths/path-diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
 import { CliError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
-import { type CliRun, addVerb, argument, choice } from "../verb.ts";
+import { type CliRun, addCommand, argument, choice } from "../command.ts";
 import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
-import { exclusionsOf } from "../../../plan/device/managed-scope.ts";
+import { exclusionsOf } from "../../../plan/device/scope/managed-scope.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
 import { type ProfileOptions, chosenProfile, profileOption } from "./device-profile.ts";
 import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
@@ -25,7 +25,7 @@ interface PathOptions extends SchemaOptions, ProfileOptions {
 const RESTCONF_DATA = "/restconf/data";
 
 export function addPath(program: Command, cli: CliRun): void {
-  addVerb<PathOptions>(program, cli, {
+  addCommand<PathOptions>(program, cli, {
     usage: "path <path>",
     summary:
       "Convert an instance path between XPath, RESTCONF and gNMI. The path must have " +

@@ -3,7 +3,7 @@
  * they share, which name modules and features.
  */
 import type { Option } from "commander";
-import { option, repeated } from "../verb.ts";
+import { option, repeated } from "../command.ts";
 
 export interface ModuleOptions {
   readonly module?: readonly string[];

@@ -1,16 +1,16 @@
 import type { Command } from "commander";
 import { ExitCode } from "../exit-code.ts";
-import { type CliRun, addVerb, choice, option } from "../verb.ts";
+import { type CliRun, addCommand, choice, option } from "../command.ts";
 import type { BaseFormat, ServiceCompileOptions } from "./compile-offline.ts";
 import { profileOption } from "./device-profile.ts";
 import { capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
-import { metadataOptions } from "../device/metadata.ts";
+import { metadataOptions } from "../devices/metadata.ts";
 
 const BASE_FORMATS: readonly BaseFormat[] = ["xml", "json", "goal"];
 
 /** `service compile`, beside the verbs that need a server; what it does is loaded when it runs. */
 export function addServiceCompile(service: Command, cli: CliRun): void {
-  addVerb<ServiceCompileOptions>(service, cli, {
+  addCommand<ServiceCompileOptions>(service, cli, {
     usage: "compile <files...>",
     summary:
       "Compile services without a server, and list each rule's data nodes and changes. " +

@@ -12,7 +12,7 @@ import {
 } from "../../../model/validation/policy.ts";
 import { validateTree } from "../../../model/validation/validate-tree.ts";
 import { ExitCode } from "../exit-code.ts";
-import { type CliRun, addVerb, argument, choice, option } from "../verb.ts";
+import { type CliRun, addCommand, argument, choice, option } from "../command.ts";
 import { DATA_FORMATS, type DataFormat, formatOfFile } from "./data-file.ts";
 import { findingLine, plural } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
@@ -37,7 +37,7 @@ interface ValidateOptions extends SchemaOptions, ProfileOptions {
 }
 
 export function addValidate(program: Command, cli: CliRun): void {
-  addVerb<ValidateOptions>(program, cli, {
+  addCommand<ValidateOptions>(program, cli, {
     usage: "validate <file>",
     summary:
       "Check a whole configuration against its modules: names, types, keys, mandatory, choices, counts, unique, " +

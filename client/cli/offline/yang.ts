@@ -3,10 +3,10 @@ import type { ParentSchemaNode, Schema } from "../../../model/schema.ts";
 import { expressionWarnings } from "../../../model/validation/expression-warnings.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { formatTreeDiagram } from "../../../model/yang/tree-diagram.ts";
-import { checkProfilePaths } from "../../../plan/device/profile-file.ts";
+import { checkProfilePaths } from "../../../plan/device/profile/profile-file.ts";
 import { ExitCode } from "../exit-code.ts";
-import { table } from "../table.ts";
-import { type CliRun, addVerb, argument, option } from "../verb.ts";
+import { table } from "../output/table.ts";
+import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { plural, reportWarnings } from "./findings.ts";
 import { loadProfileFile } from "./profile-file.ts";
 import { type ModuleOptions, capabilitiesOption, featuresOption, moduleOption } from "./schema-options.ts";
@@ -20,7 +20,7 @@ interface CheckOptions extends ModuleOptions {
 export function addYang(program: Command, cli: CliRun): void {
   const yang = program.command("yang").description("Check YANG modules and draw their trees");
 
-  addVerb<CheckOptions>(yang, cli, {
+  addCommand<CheckOptions>(yang, cli, {
     usage: "check <dir>",
     summary: "Compile the modules in a directory and report every error with file, line and column.",
     examples: [
@@ -59,7 +59,7 @@ export function addYang(program: Command, cli: CliRun): void {
     },
   });
 
-  addVerb<Pick<ModuleOptions, "features">>(yang, cli, {
+  addCommand<Pick<ModuleOptions, "features">>(yang, cli, {
     usage: "tree <dir> <module...>",
     summary: "Draw the tree diagrams of modules (RFC 8340). MODULE is NAME or NAME@REVISION.",
     examples: ["tenure yang tree ./models ietf-interfaces", "tenure yang tree ./models ietf-interfaces ietf-ip"],

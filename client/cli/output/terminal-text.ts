@@ -1,7 +1,7 @@
 /** The one place where lines become terminal output. Colour is added after escaping. */
 import { visibleText } from "../../../model/visible-text.ts";
 import type { LineStyle, TextLine } from "../../../plan/review/review-text.ts";
-import type { Terminal } from "../terminal.ts";
+import type { Terminal } from "./terminal.ts";
 
 const SGR: Readonly<Record<LineStyle, string>> = {
   create: "32",

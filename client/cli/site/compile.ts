@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import type { SitePlatform } from "../../../goal/site/compile-site.ts";
 import { ExitCode } from "../exit-code.ts";
-import { type CliRun, addVerb, choice, option } from "../verb.ts";
+import { type CliRun, addCommand, choice, option } from "../command.ts";
 import { orUnreadable } from "./unreadable.ts";
 
 const PLATFORMS: readonly SitePlatform[] = ["macos", "linux", "android"];
@@ -24,7 +24,7 @@ const HOST = "--host studio --platform macos --host-key ed25519:HEX --device-tru
 
 /** The verb has two names, and help in the words of either. What it does is loaded when it runs. */
 export function addCompile(site: Command, cli: CliRun, name: "compile" | "buildfile"): void {
-  addVerb<CompileOptions>(site, cli, {
+  addCommand<CompileOptions>(site, cli, {
     usage: name,
     summary:
       `${name === "compile" ? "" : "The same as compile. "}Compile the goal file of one host from a site model, YAML or JSON. ` +

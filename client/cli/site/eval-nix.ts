@@ -5,7 +5,7 @@ import { CliError } from "../../cli-error.ts";
 import { unreadable } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
-import { type CliRun, addVerb, argument, choice } from "../verb.ts";
+import { type CliRun, addCommand, argument, choice } from "../command.ts";
 import { runTool } from "./tool.ts";
 import { orUnreadable } from "./unreadable.ts";
 
@@ -14,7 +14,7 @@ interface EvalOptions {
 }
 
 export function addEvalNix(site: Command, cli: CliRun): void {
-  addVerb<EvalOptions>(site, cli, {
+  addCommand<EvalOptions>(site, cli, {
     usage: "eval-nix <file>",
     summary:
       "Evaluate a Nix site model and print it as JSON. Exit code 1 if evaluation fails, 2 if Nix or the file is missing.",

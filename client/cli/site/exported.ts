@@ -1,17 +1,18 @@
 import type { Command } from "commander";
-import type { HostView, StartedSubmission } from "../../../contract/api.ts";
+import type { HostView } from "../../../contract/api/hosts/views.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
-import { table } from "../table.ts";
-import { type CliRun, addVerb, argument, option } from "../verb.ts";
+import { table } from "../output/table.ts";
+import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { waitForPlan } from "../wait.ts";
-import { timeText } from "../words.ts";
+import { timeText } from "../output/value-text.ts";
 import { printDocument } from "../output/terminal-text.ts";
-import { presentPlan } from "../plan/new-plan.ts";
+import { presentPlan } from "../plans/new-plan.ts";
 
 /** Goal files that Tenure keeps: put, approved as a plan, and then fetched by the host. */
 export function addExported(site: Command, cli: CliRun): void {
-  addVerb(site, cli, {
+  addCommand(site, cli, {
     usage: "put <host> <file>",
     summary: "Plan a new goal file for a host. FILE - is standard input.",
     examples: ["tenure site put studio studio.json"],
@@ -24,7 +25,7 @@ export function addExported(site: Command, cli: CliRun): void {
     },
   });
 
-  addVerb(site, cli, {
+  addCommand(site, cli, {
     usage: "list",
     summary: "List hosts that have an approved goal file.",
     examples: ["tenure site list"],
@@ -38,7 +39,7 @@ export function addExported(site: Command, cli: CliRun): void {
     },
   });
 
-  addVerb<{ readonly out?: string }>(site, cli, {
+  addCommand<{ readonly out?: string }>(site, cli, {
     usage: "export <host>",
     summary: "Print the approved goal file of a host, byte for byte.",
     examples: ["tenure site export studio --out studio.json"],

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { CliRun } from "../verb.ts";
+import type { CliRun } from "../command.ts";
 import { addCompile } from "./compile.ts";
 import { addEvalNix } from "./eval-nix.ts";
 import { addExported } from "./exported.ts";

@@ -1,7 +1,7 @@
 /** The four RPCs of gNMI on one channel. Knows no schema. */
 import { status as Status } from "@grpc/grpc-js";
 import { formatGnmiPath } from "../../../codec/path/gnmi-path-text.ts";
-import type { ReplyTimeouts } from "../../../plan/device/write-rules.ts";
+import type { ReplyTimeouts } from "../../../plan/device/profile/write-rules.ts";
 import {
   type CapabilityResponse,
   type EmbeddedError,

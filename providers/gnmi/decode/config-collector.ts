@@ -5,7 +5,7 @@ import type { JsonValue } from "../../../codec/json/json-value.ts";
 import type { GnmiPath } from "../../../codec/path/gnmi-path-text.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../../model/schema.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import { managedRoots } from "../../../plan/device/managed-scope.ts";
+import { managedRoots } from "../../../plan/device/scope/managed-scope.ts";
 import type { Notification, TypedValue } from "../../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
 import { type ConfigRead, UNKNOWN_EXPLICITNESS, configFromJson, withoutState } from "../../read.ts";

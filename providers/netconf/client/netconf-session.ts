@@ -6,10 +6,10 @@
 import type { Duplex } from "node:stream";
 import type { XmlHandler } from "../../../codec/xml/read-xml.ts";
 import { attributeValue, type XmlElement, xmlElement } from "../../../codec/xml/xml-element.ts";
-import { type WriteRules, replyTimeouts } from "../../../plan/device/write-rules.ts";
+import { type WriteRules, replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
 import type { SshFacts } from "../../capability.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode } from "../../error.ts";
-import type { ErrorRule } from "../../../plan/device/error-rules.ts";
+import type { ErrorRule } from "../../../plan/device/profile/error-rules.ts";
 import { classifyReplyFailure } from "../../transport/classify-error.ts";
 import { connectSsh, type SshConnectOptions } from "../../transport/ssh-connection.ts";
 import { DEFAULT_CONNECT_TIMEOUT_MS } from "../../transport/ssh/handshake.ts";

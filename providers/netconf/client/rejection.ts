@@ -1,4 +1,4 @@
-import type { ErrorRule } from "../../../plan/device/error-rules.ts";
+import type { ErrorRule } from "../../../plan/device/profile/error-rules.ts";
 import { type DeviceReport, type ProviderError, ProviderErrorCode } from "../../error.ts";
 import { RpcEffect, classifyErrorTags } from "../../transport/classify-error.ts";
 import { deviceError } from "../../transport/device-error.ts";

@@ -1,7 +1,7 @@
 /** RESTCONF requests on one channel: time-outs, redirects and error replies. Knows no schema. */
 import { STATUS_CODES } from "node:http";
-import type { ErrorRule } from "../../../plan/device/error-rules.ts";
-import type { ReplyTimeouts } from "../../../plan/device/write-rules.ts";
+import type { ErrorRule } from "../../../plan/device/profile/error-rules.ts";
+import type { ReplyTimeouts } from "../../../plan/device/profile/write-rules.ts";
 import { type DeviceReport, type ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
 import { describeReports } from "../../netconf/client/rpc-error.ts";
 import { RpcEffect, classifyHttpStatus } from "../../transport/classify-error.ts";

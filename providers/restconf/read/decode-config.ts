@@ -6,7 +6,7 @@ import { repairXml } from "../../../codec/xml/repair-xml.ts";
 import type { XmlName } from "../../../codec/xml/xml-element.ts";
 import { describeXmlError } from "../../../codec/xml/xml-result.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
-import { deviceReadOptions } from "../../../plan/device/managed-scope.ts";
+import { deviceReadOptions } from "../../../plan/device/scope/managed-scope.ts";
 import { type ConfigRead, type ReadContext, configFromJson, configRead, withoutState } from "../../read.ts";
 import { errorReports } from "../client/error-reports.ts";
 import { bodyKind, replyDocument } from "../client/reply-document.ts";

@@ -1,8 +1,8 @@
 /** Reads the configuration: the datastore resource, or each top-level node if that is refused. */
 import { decodeLossy } from "../../../codec/decode-text.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
-import { managedRoots, unreadModules } from "../../../plan/device/managed-scope.ts";
-import { replyTimeouts } from "../../../plan/device/write-rules.ts";
+import { managedRoots, unreadModules } from "../../../plan/device/scope/managed-scope.ts";
+import { replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
 import { type ConfigRead, UNKNOWN_EXPLICITNESS } from "../../read.ts";
 import { MAX_REPLY_BYTES, configTooLarge } from "../../transport/limits.ts";

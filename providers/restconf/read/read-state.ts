@@ -14,7 +14,7 @@ import { type Result, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { type PathPattern, type PatternStep, isWildcard, patternSteps } from "../../../model/paths/path-pattern.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import { emptyTree } from "../../../model/tree.ts";
-import { replyTimeouts } from "../../../plan/device/write-rules.ts";
+import { replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
 import { stateFromJson, stateRead, stateReadOptions } from "../../read-state.ts";
 import { bodyKind } from "../client/reply-document.ts";

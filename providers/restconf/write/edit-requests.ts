@@ -8,7 +8,7 @@ import type { XmlElement } from "../../../codec/xml/xml-element.ts";
 import { type Result, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { type DataNode, findNode, walkNode } from "../../../model/tree.ts";
 import { UnmanagedIndex } from "../../../model/unmanaged.ts";
-import { secretReturnOf } from "../../../plan/device/secret-rule.ts";
+import { secretReturnOf } from "../../../plan/device/secrets/secret-rule.ts";
 import { type Operation, operationPath } from "../../../plan/operation.ts";
 import { explicitDeletes, withExplicitDeletes } from "../../../plan/render/explicit-deletes.ts";
 import { withImplicitAppends } from "../../../plan/render/implicit-appends.ts";

@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
-import type { PlanDetail } from "../../../contract/api.ts";
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { generateTlsIdentity } from "../../../simulator/protocols/certificates.ts";
 import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";

@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { PlanDetail } from "../../../contract/api.ts";
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { DEFAULT_MAX_DEVICES, workflowId } from "../../../contract/workflows.ts";
 import type { CheckDriftResult, ImportDevicesResult } from "../../../contract/workflows/observation.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";

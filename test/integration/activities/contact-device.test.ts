@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { attributeValue, childElements, textOf } from "../../../codec/xml/xml-element.ts";
-import { standardProfile } from "../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { openContactLab, startDevice } from "../../support/contact-lab.ts";
 import { startScriptServer } from "../../support/netconf-script-server.ts";

@@ -2,12 +2,12 @@
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
-import { readMemory, recordLesson } from "../../../graph/device-memory.ts";
-import { realFiles } from "../../../graph/files.ts";
+import { readMemory, recordLesson } from "../../../server/devices/behaviour/stored-behaviour.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
 import type { Lesson } from "../../../plan/device/device-memory.ts";
-import { readApiAccess } from "../../../runtime/api-access.ts";
-import { ownerClient } from "../../../runtime/owner-client.ts";
+import { readApiAccess } from "../../../runtime/api/api-access.ts";
+import { ownerClient } from "../../../runtime/api/server-client.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { ageDocuments, dayStart, fillAged, openAged, testClock } from "../../support/graph-aged-store.ts";
 import { deviceRecord, testFolder } from "../../support/graph-bodies.ts";

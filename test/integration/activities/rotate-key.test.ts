@@ -3,12 +3,12 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { refuseRetiredKeys } from "../../../activities/control/rekey/retired-keys.ts";
-import { rotateKey } from "../../../activities/control/rekey/rotate-key.ts";
+import { refuseRetiredKeys } from "../../../server/secrets/retired-keys.ts";
+import { rotateKey } from "../../../server/secrets/rotate-key.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { sectionFormat } from "../../../plan/documents/plan-document.ts";
-import { readKeyRing } from "../../../runtime/secret-keys.ts";
-import { type Sealed, type SecretBox, openSecretBox } from "../../../runtime/secrets.ts";
+import { readKeyRing } from "../../../runtime/secrets/secret-keys.ts";
+import { type Sealed, type SecretBox, openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { importDevice } from "../../support/api-lab.ts";
 
 const SECRET = { device: "d-1", path: "/m:password", type: "string", text: "clear" } as const;

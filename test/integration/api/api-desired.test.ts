@@ -1,14 +1,9 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type {
-  BlameLine,
-  CheckView,
-  DiffView,
-  HistoryLine,
-  RevisionLine,
-  ServiceDetail,
-} from "../../../contract/api.ts";
+import type { BlameLine, DiffView, HistoryLine, RevisionLine } from "../../../contract/api/history/views.ts";
+import type { CheckView } from "../../../contract/api/history/maintenance.ts";
+import type { ServiceDetail } from "../../../contract/api/services/views.ts";
 import { parseGoal, renderGoal } from "../../../goal/device-goal.ts";
 import { BEFORE, MTU_PATH, importDevice, labSchema, labTree, putMtuService } from "../../support/api-lab.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";

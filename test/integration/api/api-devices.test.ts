@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import type { StatusView } from "../../../contract/api.ts";
-import type { DeviceDetail, DeviceView, StartedDevice } from "../../../contract/api/devices.ts";
+import type { StatusView } from "../../../contract/api/system/views.ts";
+import type { DeviceDetail, DeviceView, StartedDevice } from "../../../contract/api/devices/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { importDevice, putMtuService, putPlan } from "../../support/api-lab.ts";

@@ -1,8 +1,10 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { BackupView, PruneView, RunView, StartedRun } from "../../../contract/api.ts";
-import { realFiles } from "../../../graph/files.ts";
+import type { BackupView, PruneView } from "../../../contract/api/history/maintenance.ts";
+import type { RunView } from "../../../contract/api/system/runs.ts";
+import type { StartedRun } from "../../../contract/api/common.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { verifyBackup } from "../../../graph/backup/verify-backup.ts";
 import { MTU_PATH, importDevice } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";

@@ -1,8 +1,8 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { OwnerError, ownerClient } from "../../../runtime/owner-client.ts";
-import { readApiAccess } from "../../../runtime/api-access.ts";
+import { OwnerError, ownerClient } from "../../../runtime/api/server-client.ts";
+import { readApiAccess } from "../../../runtime/api/api-access.ts";
 import { sha256 } from "../../support/api-lab.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
 

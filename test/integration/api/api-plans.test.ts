@@ -1,16 +1,11 @@
 import { describe, expect, test } from "vitest";
-import type {
-  DecisionAnswer,
-  DeviceRequests,
-  PlanDetail,
-  RunView,
-  StartedRun,
-  StartedSubmission,
-  SubmissionView,
-  StatusView,
-} from "../../../contract/api.ts";
+import type { DecisionAnswer, DeviceRequests, PlanDetail } from "../../../contract/api/plans/views.ts";
+import type { RunView } from "../../../contract/api/system/runs.ts";
+import type { StartedRun, StartedSubmission } from "../../../contract/api/common.ts";
+import type { SubmissionView } from "../../../contract/api/changes/views.ts";
+import type { StatusView } from "../../../contract/api/system/views.ts";
 import { type PlanState, PlanState as States } from "../../../contract/plan-state.ts";
-import { TemporalUnavailableError, type UpdateRequest } from "../../../runtime/temporal-port.ts";
+import { TemporalUnavailableError, type UpdateRequest } from "../../../runtime/temporal/temporal-port.ts";
 import type { ApprovalRequirement } from "../../../plan/documents/plan-document.ts";
 import { importDevice, putPlan, sha256 } from "../../support/api-lab.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";

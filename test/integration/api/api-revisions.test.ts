@@ -1,14 +1,9 @@
 /** Desired state through time, as API and command line tell it: what was, what went, what is not known of now. */
 import { describe, expect, test } from "vitest";
-import type {
-  BlameLine,
-  DefinitionView,
-  DiffView,
-  HistoryLine,
-  ServiceDetail,
-  StatusView,
-} from "../../../contract/api.ts";
-import type { DeviceDetail } from "../../../contract/api/devices.ts";
+import type { BlameLine, DiffView, HistoryLine } from "../../../contract/api/history/views.ts";
+import type { DefinitionView, ServiceDetail } from "../../../contract/api/services/views.ts";
+import type { StatusView } from "../../../contract/api/system/views.ts";
+import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
 import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../graph/store.ts";

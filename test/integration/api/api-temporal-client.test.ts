@@ -7,13 +7,17 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ApprovalVerdict } from "../../../contract/activities/plan.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { Message } from "../../../contract/messages.ts";
-import { SEARCH_ATTRIBUTES, TaskQueue } from "../../../contract/task-queue.ts";
+import { SEARCH_ATTRIBUTES, TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import type { PlanAndApplyInput } from "../../../contract/workflows.ts";
 import { DEFAULT_TIMING } from "../../../contract/workflows/transaction.ts";
-import { connectTemporal } from "../../../runtime/temporal-client.ts";
-import { type StartRequest, type TemporalPort, TemporalUnavailableError } from "../../../runtime/temporal-port.ts";
+import { connectTemporal } from "../../../runtime/temporal/temporal-client.ts";
+import {
+  type StartRequest,
+  type TemporalPort,
+  TemporalUnavailableError,
+} from "../../../runtime/temporal/temporal-port.ts";
 import { workflowBundlePath } from "../../../worker/build-workflow-bundle.ts";
-import { dataConverterPaths } from "../../../worker/data-converter.ts";
+import { dataConverterPaths } from "../../../worker/temporal/data-converter.ts";
 import { createLocalTemporal } from "../../support/temporal.ts";
 import { admitAll } from "../../support/identity/admit-all.ts";
 

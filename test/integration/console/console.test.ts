@@ -1,7 +1,7 @@
 /** The console in Chromium, against a real server and simulated devices. */
 import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { createApiClient } from "../../../client/api-client.ts";
+import { rawApi } from "../../support/raw-api.ts";
 import { axeViolations, launchChromium, missingChromium, openPage } from "../../support/console/browser.ts";
 import { describePeer } from "../../support/peer-suite.ts";
 import { interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
@@ -37,7 +37,7 @@ async function apply({ plan, digest }) {
 describePeer("console", missingChromium, () => {
   beforeAll(async () => {
     site = await startSite({ actor: "operator1", config: { approval: { author: "may-not-approve" } } });
-    approver = createApiClient({ dataFolder: site.folder, actor: "approver1" });
+    approver = rawApi({ dataFolder: site.folder, actor: "approver1" });
     browser = await launchChromium();
     page = await signIn(approver);
   });

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
-import { realFiles } from "../../../graph/files.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { msToTs } from "@temporalio/common";
 import type { TestWorkflowEnvironment } from "@temporalio/testing";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { TaskQueue } from "../../../contract/task-queue.ts";
+import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { createLogger } from "../../../runtime/logging.ts";
 import { checkNamespace, unusableAttributes } from "../../../runtime/temporal/namespace.ts";
 import { unservedSteps } from "../../../runtime/temporal/pollers.ts";

@@ -1,9 +1,9 @@
 /** The shortcuts that keep the cost per device constant, and that they change no result. */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { compilePut } from "../../../activities/control/compile-submission.ts";
-import { GraphContext } from "../../../activities/control/graph-context.ts";
-import { createObservationActivities } from "../../../activities/control/observation-activities.ts";
+import { compilePut } from "../../../server/changes/compile-submission.ts";
+import { ServerContext } from "../../../server/server-context.ts";
+import { createObservationActivities } from "../../../server/devices/import/observations.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 import type { ConditionEntry } from "../../../graph/journal/record.ts";
@@ -19,13 +19,13 @@ const DEVICES = ["r1", "r2", "r3"];
 
 let files: ReturnType<typeof faultyFiles>;
 let store: GraphStore;
-let context: GraphContext;
+let context: ServerContext;
 let moduleSet = "";
 
 beforeEach(async () => {
   files = faultyFiles();
   store = await openStore({ dataFolder: testFolder(), reserveBytes: 0, files, checkBasis });
-  context = new GraphContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   for (const id of DEVICES) moduleSet = await importDevice(store, { id, name: id });
   files.steps.length = 0;
 });

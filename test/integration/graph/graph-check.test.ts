@@ -9,11 +9,11 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { NODE_COLUMNS, type NodeName } from "../../../graph/apply/change.ts";
 import { itemId, versionId } from "../../../graph/apply/forms.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
-import { type CheckCode, type CheckFinding, MAX_FINDINGS, checkStore } from "../../../graph/check.ts";
+import { type CheckCode, type CheckFinding, MAX_FINDINGS, checkStore } from "../../../graph/check/check.ts";
 import { type DocumentStore, openDocumentStore } from "../../../graph/documents/document-store.ts";
-import { realFiles } from "../../../graph/files.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { type Journal, openJournal } from "../../../graph/journal/journal.ts";
-import type { Parameters } from "../../../graph/ladybug.ts";
+import type { Parameters } from "../../../graph/database/ladybug.ts";
 import { type GraphDatabase, openGraphDatabase } from "../../../graph/start/graph-database.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import {

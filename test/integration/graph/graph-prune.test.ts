@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { realFiles } from "../../../graph/files.ts";
-import { type Run, openLadybug } from "../../../graph/ladybug.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
+import { type Run, openLadybug } from "../../../graph/database/ladybug.ts";
 import { createReads } from "../../../graph/reads.ts";
 import { MIGRATIONS } from "../../../graph/schema/migrations.ts";
 import { CURRENT_REVISION, META } from "../../../graph/statements/reads.ts";

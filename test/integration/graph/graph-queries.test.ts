@@ -15,8 +15,8 @@ import {
   type UpdatableNode,
 } from "../../../graph/apply/change.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
-import { realFiles } from "../../../graph/files.ts";
-import { type Ladybug, type Parameters, openLadybug } from "../../../graph/ladybug.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
+import { type Ladybug, type Parameters, openLadybug } from "../../../graph/database/ladybug.ts";
 import { MIGRATIONS, OPEN_END } from "../../../graph/schema/migrations.ts";
 import { openStore } from "../../../graph/store.ts";
 import { type BatchStatement, batchesOf } from "../../../graph/statements/batch-statement.ts";

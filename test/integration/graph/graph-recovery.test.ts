@@ -1,9 +1,9 @@
 import { copyFileSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { checkStore } from "../../../graph/check.ts";
+import { checkStore } from "../../../graph/check/check.ts";
 import { openDocumentStore } from "../../../graph/documents/document-store.ts";
-import { realFiles } from "../../../graph/files.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { openJournal } from "../../../graph/journal/journal.ts";
 import { createReads } from "../../../graph/reads.ts";
 import { type GraphEvent, isRepair, openGraphDatabase } from "../../../graph/start/graph-database.ts";

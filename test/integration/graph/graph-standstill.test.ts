@@ -1,7 +1,7 @@
 /** A database that no longer answers ends its owner, and the next one goes on where the journal ends. */
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { watched } from "../../../graph/standstill.ts";
+import { watched } from "../../../graph/database/hang-watch.ts";
 import { openStore } from "../../../graph/store.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { startGraphChild } from "../../support/graph-child.ts";

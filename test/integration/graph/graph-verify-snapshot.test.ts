@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { openDocumentStore } from "../../../graph/documents/document-store.ts";
-import { realFiles } from "../../../graph/files.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import type { SnapshotManifest, SnapshotServices } from "../../../graph/history/snapshot-documents.ts";
 import { openJournal } from "../../../graph/journal/journal.ts";
 import { dataPaths } from "../../../runtime/paths.ts";

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from "vitest";
-import { GraphContext } from "../../../activities/control/graph-context.ts";
-import { adoptLegacyTransaction, beginTransaction } from "../../../activities/control/open-transaction.ts";
+import { ServerContext } from "../../../server/server-context.ts";
+import { adoptLegacyTransaction, beginTransaction } from "../../../server/transactions/open-transaction.ts";
 import { type DeviceProgress, WRITE_KINDS, type WriteKind } from "../../../contract/transaction-record.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
-import { askFence } from "../../../graph/transactions/fence.ts";
+import { askFence } from "../../../server/transactions/fence.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";
@@ -21,7 +21,7 @@ async function approvedTransaction(progress: Partial<DeviceProgress> = {}) {
   const contents = await store.documents.put(
     JSON.stringify({ format: "tenure-plan-contents/1", sections: [target], options: { unrelated: "refuse" } }),
   );
-  const context = new GraphContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   await store.putPlan({ plan: planRecord("p1", { contents }), state: "waiting" });
   await store.recordApproval({
     plan: "p1",

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { AuditSegments, SEGMENT_ENTRIES } from "../../../graph/audit/audit-segments.ts";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
 import { verifyBackup } from "../../../graph/backup/verify-backup.ts";
-import { realFiles } from "../../../graph/files.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
 import { importDevice } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";

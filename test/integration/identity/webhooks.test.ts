@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { startWebhooks } from "../../../api/webhooks/start-webhooks.ts";
+import { startWebhooks } from "../../../server/webhooks/start-webhooks.ts";
 import { createLogger } from "../../../runtime/logging.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { eventually } from "../../support/eventually.ts";

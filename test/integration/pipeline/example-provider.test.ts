@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { createServer } from "node:tls";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { SEARCH_ATTRIBUTES } from "../../../contract/task-queue.ts";
+import { SEARCH_ATTRIBUTES } from "../../../contract/temporal/task-queue.ts";
 import { startDevServer } from "../../../runtime/temporal/dev-server.ts";
 import { resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
 import { createRegistry } from "../../../worker/providers.ts";

@@ -3,8 +3,8 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { createApiClient } from "../../../client/api-client.ts";
-import type { DecisionAnswer, PlanSummary } from "../../../contract/api.ts";
+import { rawApi } from "../../support/raw-api.ts";
+import type { DecisionAnswer, PlanSummary } from "../../../contract/api/plans/views.ts";
 import { type Site, mtuOn, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
 
 const POLICY = `kind: approval-policy
@@ -33,7 +33,7 @@ afterAll(async () => {
 });
 
 const approveAs = (actor: string, { plan, digest }: PlanSummary): Promise<DecisionAnswer> =>
-  createApiClient({ dataFolder: site.folder, actor }).post(`/plans/${plan}/approve`, { digest });
+  rawApi({ dataFolder: site.folder, actor }).post(`/plans/${plan}/approve`, { digest });
 
 test("who changes the interface that Tenure comes in through needs two people, also when the worker dies between them", async () => {
   const [r1] = await site.imported(["r1"], { initialConfigXml: PORTS });

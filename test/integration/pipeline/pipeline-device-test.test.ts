@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { PlanDetail } from "../../../contract/api.ts";
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { readSimulatorConfig } from "../../../simulator/simulator-config.ts";
 import { type Simulator, startSimulator } from "../../../simulator/simulator.ts";
 import { eventually } from "../../support/eventually.ts";

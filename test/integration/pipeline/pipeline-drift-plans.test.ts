@@ -2,7 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { ApiErrorBody, PlanSummary } from "../../../contract/api.ts";
+import type { ApiErrorBody } from "../../../contract/api/common.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
 import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";

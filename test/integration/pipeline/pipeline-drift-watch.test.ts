@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { DriftWatchStatus } from "../../../contract/api/drift-watch.ts";
+import type { DriftWatchStatus } from "../../../contract/api/devices/watches.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { runIsolated } from "../../support/deployment/processes.ts";
 import { eventually } from "../../support/eventually.ts";

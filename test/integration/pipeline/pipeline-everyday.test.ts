@@ -2,7 +2,7 @@
 import { mkdir, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { PlanSummary } from "../../../contract/api.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import { type Site, mtuOn, startSite } from "../../support/pipeline-site.ts";
 import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
 

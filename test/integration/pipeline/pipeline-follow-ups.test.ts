@@ -1,6 +1,8 @@
 /** Retry, refresh, revert and waiting, from the command line against simulated devices. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { PlanDetail, PlanProgressView, PlanSummary, RunView, StartedRun } from "../../../contract/api.ts";
+import type { PlanDetail, PlanProgressView, PlanSummary } from "../../../contract/api/plans/views.ts";
+import type { RunView } from "../../../contract/api/system/runs.ts";
+import type { StartedRun } from "../../../contract/api/common.ts";
 import type { Fault } from "../../../simulator/faults/faults.ts";
 import { eventually } from "../../support/eventually.ts";
 import {

@@ -2,8 +2,9 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { PlanDetail, PlanSummary, StartedSubmission } from "../../../contract/api.ts";
-import type { StateReport } from "../../../contract/api/state.ts";
+import type { PlanDetail, PlanSummary } from "../../../contract/api/plans/views.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import type { StateReport } from "../../../contract/api/devices/state.ts";
 import type { CheckSpec } from "../../../services/health/check-spec.ts";
 import { SimulatedNetwork } from "../../../simulator/operational/network.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";

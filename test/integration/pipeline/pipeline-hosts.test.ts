@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { PlanSummary } from "../../../contract/api.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import { compileSite } from "../../../goal/site/compile-site.ts";
 import { type Site, startSite } from "../../support/pipeline-site.ts";
 import { valueOf } from "../../support/results.ts";

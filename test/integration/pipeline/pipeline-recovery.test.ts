@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { TaskQueue } from "../../../contract/task-queue.ts";
+import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { DEFAULT_TIMING } from "../../../contract/workflows/transaction.ts";
 import type { Fault } from "../../../simulator/faults/faults.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
-import type { PlanSummary } from "../../../contract/api.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { eventually } from "../../support/eventually.ts";
 import { MainJob } from "../../support/families/main-job.ts";

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { PlanDetail, PlanProgressView } from "../../../contract/api.ts";
+import type { PlanDetail, PlanProgressView } from "../../../contract/api/plans/views.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { rejects, fault } from "../../faults/cell.ts";
 import { eventually } from "../../support/eventually.ts";

@@ -1,7 +1,7 @@
 /** The main job as its users see it: added, imported, put, planned, approved, applied, drifted, removed. */
 import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { BlameLine } from "../../../contract/api.ts";
+import type { BlameLine } from "../../../contract/api/history/views.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import {
   type Site,

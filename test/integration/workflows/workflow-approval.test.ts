@@ -2,7 +2,7 @@ import { WorkflowUpdateFailedError } from "@temporalio/client";
 import { defineSearchAttributeKey } from "@temporalio/common";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type DecisionArgs, Message, type MessageAnswer, type PlanProgress } from "../../../contract/messages.ts";
-import { TaskQueue } from "../../../contract/task-queue.ts";
+import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import {
   type PlanHandle,
   WorkflowEnvironment,

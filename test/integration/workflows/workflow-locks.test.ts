@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Message } from "../../../contract/messages.ts";
-import { TaskQueue } from "../../../contract/task-queue.ts";
+import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import type { ApplyTransactionResult } from "../../../contract/workflows/transaction.ts";
 import {
   type PlanHandle,

@@ -7,10 +7,10 @@ import { ApplicationFailure } from "@temporalio/common";
 import { Worker } from "@temporalio/worker";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FailureType } from "../../../contract/failure.ts";
-import { MAX_PAYLOAD_BYTES } from "../../../contract/payload-converter.ts";
+import { MAX_PAYLOAD_BYTES } from "../../../contract/temporal/payload-converter.ts";
 import { WorkflowName } from "../../../contract/workflows.ts";
 import { buildWorkflowBundle } from "../../../worker/build-workflow-bundle.ts";
-import { dataConverterPaths } from "../../../worker/data-converter.ts";
+import { dataConverterPaths } from "../../../worker/temporal/data-converter.ts";
 import { WorkflowEnvironment, until } from "../../support/workflow-environment.ts";
 import type { ProbeActivities } from "../../support/workflow-payload-probes.ts";
 

@@ -2,9 +2,9 @@
 import { defineSearchAttributeKey } from "@temporalio/common";
 import { Worker } from "@temporalio/worker";
 import { expect, onTestFinished, test } from "vitest";
-import { TaskQueue } from "../../../contract/task-queue.ts";
+import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { workflowBundlePath } from "../../../worker/build-workflow-bundle.ts";
-import { dataConverterPaths } from "../../../worker/data-converter.ts";
+import { dataConverterPaths } from "../../../worker/temporal/data-converter.ts";
 import { eventually } from "../../support/eventually.ts";
 import { WorkflowEnvironment, planInput, transactionInput } from "../../support/workflow-environment.ts";
 import { admitAll } from "../../support/identity/admit-all.ts";

@@ -1,7 +1,7 @@
 import { ApplicationFailure } from "@temporalio/common";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type DecisionArgs, Message } from "../../../contract/messages.ts";
-import { TaskQueue } from "../../../contract/task-queue.ts";
+import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { type PlanResult, WorkflowName } from "../../../contract/workflows.ts";
 import {
   type PlanHandle,

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { YangStatement } from "../../../model/yang/compile-yang.ts";
 import { parseYangModule } from "../../../model/yang/compile-yang.ts";
-import { locateInArgument } from "../../../model/yang/locate-argument.ts";
+import { locateInArgument } from "../../../model/yang/syntax/locate-argument.ts";
 import { valueOf } from "../../support/results.ts";
 
 const characters = fc.constantFrom(

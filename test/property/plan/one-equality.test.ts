@@ -19,7 +19,7 @@ import { plainDevice } from "../../../plan/device/device-words.ts";
 import { importedTree } from "../../../plan/device/imported-tree.ts";
 import { operationPath } from "../../../plan/operation.ts";
 import type { DesiredState, RevisionBody, ServiceLink } from "../../../services/desired-state.ts";
-import { itemValue } from "../../../services/ownership/assert-yields.ts";
+import { itemValue } from "../../../services/ownership/draft/assert-yields.ts";
 import { observeChange } from "../../../services/ownership/observe-change.ts";
 import { Random } from "../../fuzz/random.ts";
 import { DEVICE_MODES, type DeviceMode, held, shown } from "../../support/compare/device-model.ts";

@@ -2,8 +2,9 @@
 import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { ChangeOptions, PlanSummary } from "../../../contract/api.ts";
-import type { DeviceDetail } from "../../../contract/api/devices.ts";
+import type { ChangeOptions } from "../../../contract/api/changes/requests.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
+import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { CREDENTIALS, type World } from "../pipeline-world.ts";
 import { runInProcess } from "../run-cli.ts";

@@ -1,7 +1,8 @@
 /** The test API with one user for each role, named `viewer1`, `operator1` and so on. */
 import { type Dispatcher, request } from "undici";
-import { type IssuedToken, ROLES } from "../../../contract/api/identity.ts";
-import { authSchema } from "../../../runtime/auth-settings.ts";
+import type { IssuedToken } from "../../../contract/api/identity/views.ts";
+import { ROLES } from "../../../contract/api/protocol.ts";
+import { authSchema } from "../../../runtime/api/auth-settings.ts";
 import { openTestApi } from "../api-server.ts";
 import { runInProcess } from "../run-cli.ts";
 

@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { WEBHOOK_EVENTS, type WebhookEvent } from "../../../contract/api/webhooks.ts";
+import { WEBHOOK_EVENTS, type WebhookEvent } from "../../../contract/api/system/webhooks.ts";
 import { eventually } from "../eventually.ts";
 
 export type Receiver = Awaited<ReturnType<typeof startReceiver>>;

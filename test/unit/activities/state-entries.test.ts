@@ -4,7 +4,7 @@ import { dataFromJsonText } from "../../../codec/json/data-from-json.ts";
 import { withoutStateEntries } from "../../../model/key-targets.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { compareSeen } from "../../../plan/device/compare-device.ts";
-import { standardProfile } from "../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { PlanningLab, type ReadDevice } from "../../support/planning-lab.ts";
 import { PORTS_MODULE } from "../../support/ports-module.ts";
 import { valueOf } from "../../support/results.ts";

@@ -5,7 +5,7 @@ import { itemsOf } from "../../../codec/items.ts";
 import { dataFromJsonText } from "../../../codec/json/data-from-json.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { noQuirks } from "../../../plan/device/device-quirks.ts";
-import { readProfileFile } from "../../../plan/device/profile-file.ts";
+import { readProfileFile } from "../../../plan/device/profile/profile-file.ts";
 import { withLearnedEntries } from "../../../simulator/datastore/learned-entries.ts";
 import { withoutVolatile } from "../../../plan/device/without-nodes.ts";
 import { DEVICE, PlanningLab, type ReadDevice } from "../../support/planning-lab.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { followChange } from "../../../client/cli/change.ts";
+import { followChange } from "../../../client/cli/changes/change.ts";
 import type { Session } from "../../../client/cli/session.ts";
 
 const finding = { name: "r1", path: "/m:arp[ip='a']", severity: "warning", message: "not loaded" };

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { CliError } from "../../../client/cli-error.ts";
-import { createProgress } from "../../../client/cli/progress.ts";
+import { createProgress } from "../../../client/cli/output/progress.ts";
 import { reportError } from "../../../client/cli/session.ts";
-import { table } from "../../../client/cli/table.ts";
-import type { Terminal } from "../../../client/cli/terminal.ts";
-import type { ApiErrorBody } from "../../../contract/api.ts";
+import { table } from "../../../client/cli/output/table.ts";
+import type { Terminal } from "../../../client/cli/output/terminal.ts";
+import type { ApiErrorBody } from "../../../contract/api/common.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
 
 function recorded(errIsTerminal: Terminal["errIsTerminal"]): {

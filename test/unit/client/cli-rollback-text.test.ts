@@ -1,6 +1,6 @@
 /** What a person reads of a way back before approving it. */
 import { expect, test } from "vitest";
-import { followText, proposalText } from "../../../client/cli/proposal-text.ts";
+import { followText, proposalText } from "../../../client/cli/changes/proposal-text.ts";
 import type { ProposalDocument } from "../../../contract/documents.ts";
 import { plainValue } from "../../../model/value.ts";
 

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { readServiceFiles } from "../../../client/cli/changes/service-files.ts";
+import { readServiceFiles } from "../../../client/cli/services/service-files.ts";
 import { prunedInstances, withOrigins } from "../../../services/documents/origins.ts";
 import type { PutInstance } from "../../../services/ownership/propose.ts";
 import { at } from "../../support/ownership-network.ts";

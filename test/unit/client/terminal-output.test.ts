@@ -2,14 +2,14 @@ import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { errorAnswer, failureBody } from "../../../api/api-error.ts";
-import { readInput } from "../../../api/request.ts";
+import { errorAnswer, failureBody } from "../../../server/request-error.ts";
+import { readInput } from "../../../server/read-input.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { CliError } from "../../../client/cli-error.ts";
-import { outcomeLines } from "../../../client/cli/plan-text.ts";
+import { outcomeLines } from "../../../client/cli/plans/plan-text.ts";
 import { reportError } from "../../../client/cli/session.ts";
-import { table } from "../../../client/cli/table.ts";
-import { valueText } from "../../../client/cli/words.ts";
+import { table } from "../../../client/cli/output/table.ts";
+import { valueText } from "../../../client/cli/output/value-text.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 
 test("case 162: one long value does not widen a table", () => {

@@ -6,7 +6,7 @@ import {
   isUndecodable,
   payloadConverter,
   requireFits,
-} from "../../../contract/payload-converter.ts";
+} from "../../../contract/temporal/payload-converter.ts";
 
 const context = { type: "workflow", namespace: "default", workflowId: "plan/p1" } as const;
 

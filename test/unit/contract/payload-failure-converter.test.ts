@@ -1,7 +1,7 @@
 import { ActivityFailure, ApplicationFailure, CancelledFailure, RetryState, TimeoutFailure } from "@temporalio/common";
 import { describe, expect, test } from "vitest";
-import { MAX_FAILURE_CAUSES, failureConverter } from "../../../contract/failure-converter.ts";
-import { MAX_PAYLOAD_BYTES, payloadConverter } from "../../../contract/payload-converter.ts";
+import { MAX_FAILURE_CAUSES, failureConverter } from "../../../contract/temporal/failure-converter.ts";
+import { MAX_PAYLOAD_BYTES, payloadConverter } from "../../../contract/temporal/payload-converter.ts";
 
 const big = "x".repeat(MAX_PAYLOAD_BYTES * 2);
 const toFailure = (error: unknown) => failureConverter.errorToFailure(error, payloadConverter);

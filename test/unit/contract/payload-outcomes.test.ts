@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { payloadConverter } from "../../../contract/payload-converter.ts";
+import { payloadConverter } from "../../../contract/temporal/payload-converter.ts";
 import type { DeviceOutcome } from "../../../contract/plan-state.ts";
-import { cutOutcomes } from "../../../contract/cut-outcomes.ts";
+import { cutOutcomes } from "../../../contract/temporal/cut-outcomes.ts";
 import { inWindows } from "../../../workflows/in-windows.ts";
 
 const outcome = (device: number, size: number): DeviceOutcome => ({

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { retryAfter } from "../../../activities/device/watch/device-subscription.ts";
-import { Debouncer } from "../../../api/drift-watch/debouncer.ts";
-import { LEASE_MS, MAX_NEW_PER_REPORT, SubscriptionLeases } from "../../../api/drift-watch/subscription-leases.ts";
+import { Debouncer } from "../../../server/devices/watch/debouncer.ts";
+import { LEASE_MS, MAX_NEW_PER_REPORT, SubscriptionLeases } from "../../../server/devices/watch/subscription-leases.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
 import { ProviderError } from "../../../providers/error.ts";
 import { configChange } from "../../../providers/netconf/watch-config.ts";

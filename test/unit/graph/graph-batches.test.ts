@@ -5,7 +5,7 @@ import { createDeviceCache } from "../../../graph/reads/device-cache.ts";
 import type { DeviceState } from "../../../graph/reads/device-cache.ts";
 import { createImageItems } from "../../../graph/start/image-items.ts";
 import { batchesOf } from "../../../graph/statements/batch-statement.ts";
-import { type Overflow, storedText } from "../../../graph/stored-text.ts";
+import { type Overflow, storedText } from "../../../graph/database/stored-text.ts";
 
 describe("rows of a batch", () => {
   const columns = ["id", "current"];

@@ -25,7 +25,7 @@ const FOLDERS = [
 /** Where statements may stand. */
 const ALLOWED = /^graph\/(statements\/|schema\/migrations\.ts$)/;
 
-/** Words that only a query is made of. How a transaction begins and ends is no query: `graph/ladybug.ts` says that. */
+/** Words that only a query is made of. How a transaction begins and ends is no query: `graph/database/ladybug.ts` says that. */
 const CYPHER =
   /\b(?:OPTIONAL )?MATCH \(|\bUNWIND\b|\bMERGE \(|\bCREATE (?:\(|NODE TABLE|REL TABLE)|\b(?:ALTER|DROP) TABLE\b|\bCOPY \w+ FROM\b|\bDETACH DELETE\b|\bRETURN \w+\.|-\[:?\w*\]->/;
 

@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import { openDocumentStore } from "../../../graph/documents/document-store.ts";
 import { openSealedDocuments } from "../../../graph/documents/sealed-documents.ts";
-import { realFiles } from "../../../graph/files.ts";
-import { openSecretBox } from "../../../runtime/secrets.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
+import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { faultyFiles, systemError } from "../../support/graph-faulty-files.ts";
 

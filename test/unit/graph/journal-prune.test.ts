@@ -2,7 +2,7 @@ import { copyFileSync, readFileSync, readdirSync, rmSync, writeFileSync } from "
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
-import { realFiles } from "../../../graph/files.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { type Journal, openJournal } from "../../../graph/journal/journal.ts";
 import type { JournalEntry, JournalRecord, PruneEntry } from "../../../graph/journal/record.ts";
 import { testFolder } from "../../support/graph-bodies.ts";

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
-import { realFiles } from "../../../graph/files.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { openJournal } from "../../../graph/journal/journal.ts";
 import {
   JOURNAL_KINDS,

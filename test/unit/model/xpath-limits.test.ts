@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { compileXPath } from "../../../model/xpath/compile-xpath.ts";
 import type { XPathNode } from "../../../model/xpath/data-document.ts";
-import { evaluationDepth } from "../../../model/xpath/evaluation-depth.ts";
+import { evaluationDepth } from "../../../model/xpath/evaluate/evaluation-depth.ts";
 import { parseXPath } from "../../../model/xpath/parse-xpath.ts";
 import { valueOf } from "../../support/results.ts";
 import { compiled as compile, documentOf, evaluate, expressionOf } from "./xpath-fixture.ts";

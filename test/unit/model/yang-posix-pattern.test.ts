@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { parseValue } from "../../../model/values/canonical-value.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { withoutAnchors } from "../../../model/yang/posix-pattern.ts";
+import { withoutAnchors } from "../../../model/yang/types/posix-pattern.ts";
 
 test.each([
   ["^a$", "a"],

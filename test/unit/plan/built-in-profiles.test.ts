@@ -6,9 +6,9 @@ import { applyValidationPolicy, withExemptions } from "../../../model/validation
 import { matchesWildcard } from "../../../model/wildcard.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
-import { profileCatalog } from "../../../plan/device/profile-catalog.ts";
-import { readProfileFile } from "../../../plan/device/profile-file.ts";
-import { resolveProfiles } from "../../../plan/device/profile-resolution.ts";
+import { profileCatalog } from "../../../plan/device/profile/profile-catalog.ts";
+import { readProfileFile } from "../../../plan/device/profile/profile-file.ts";
+import { resolveProfiles } from "../../../plan/device/profile/profile-resolution.ts";
 import { chooseProfile } from "../../../providers/capability.ts";
 import { netconfProfiles } from "../../../providers/netconf/profiles.ts";
 import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { beforeAll, describe, expect, test } from "vitest";
 import { CliError } from "../../../client/cli-error.ts";
-import { type SavedPlan, planFileText, readPlanFile } from "../../../client/cli/plan-file.ts";
+import { type SavedPlan, planFileText, readPlanFile } from "../../../client/cli/plans/plan-file.ts";
 import { headerDocument, planHeader, planSection, sectionDocument } from "../../../plan/documents/plan-document.ts";
 import { orderOperations } from "../../../plan/order/order.ts";
 import { operationsFor, schema } from "./plan-model.ts";

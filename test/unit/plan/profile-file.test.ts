@@ -5,7 +5,11 @@ import { describe, expect, test } from "vitest";
 import { jsonData, readYaml } from "../../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, formatPlace } from "../../../model/diagnostic.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { checkProfilePaths, deviceProfileJsonSchema, readProfileFile } from "../../../plan/device/profile-file.ts";
+import {
+  checkProfilePaths,
+  deviceProfileJsonSchema,
+  readProfileFile,
+} from "../../../plan/device/profile/profile-file.ts";
 import { valueOf } from "../../support/results.ts";
 import { boxSchema } from "./device-model.ts";
 

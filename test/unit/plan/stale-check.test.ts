@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { fewReasons } from "../../../activities/stale-reasons.ts";
+import { fewReasons } from "../../../server/plans/staleness/device-changes.ts";
 import { MAX_LINE_BYTES } from "../../../graph/journal/record-line.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { type StaleInput, type Staleness, checkStale } from "../../../plan/stale.ts";

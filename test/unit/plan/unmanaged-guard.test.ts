@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compare } from "../../../plan/compare/compare.ts";
-import { endangeredNodes, unmanagedStaleness } from "../../../plan/device/unmanaged-guard.ts";
+import { endangeredNodes, unmanagedStaleness } from "../../../plan/device/scope/unmanaged-guard.ts";
 import { reply, sys } from "../../support/scope-model.ts";
 
 function edit(running: string, desired: string) {

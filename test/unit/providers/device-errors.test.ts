@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
-import { standardProfile } from "../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { messageWithAdvice } from "../../../providers/error.ts";
 import { rejectionError } from "../../../providers/netconf/client/rejection.ts";
 import { checkSaveResult } from "../../../providers/save-result.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { WhenRules } from "../../../plan/compare/when-rules.ts";
-import { standardProfile } from "../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";
 import { netconfWriter } from "../../../providers/netconf/netconf-writer.ts";
 import type { Change } from "../../../providers/write.ts";

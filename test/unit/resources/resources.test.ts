@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { prepareStored } from "../../../activities/control/resources/retry-waiting.ts";
+import { prepareStored } from "../../../server/changes/resources/retry-waiting.ts";
 import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
 import { formatPlace } from "../../../model/diagnostic.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { toApplicationFailure } from "../../../activities/to-application-failure.ts";
-import { resolveCredentials, resolveTlsCredentials } from "../../../runtime/credentials.ts";
+import { resolveCredentials, resolveTlsCredentials } from "../../../runtime/secrets/credentials.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 
 const ENVIRONMENT = { R_USERNAME: "noc", R_PASSWORD: "pw", R_KEY: "pem" };

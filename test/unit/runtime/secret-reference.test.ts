@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { resolveSecret } from "../../../runtime/secret-reference.ts";
+import { resolveSecret } from "../../../runtime/secrets/secret-reference.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 
 test.each([

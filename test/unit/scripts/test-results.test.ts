@@ -8,7 +8,7 @@ import {
   withRepeated,
 } from "../../support/test-results.ts";
 import { hangMessage, watchDatabase } from "../../support/foreign-hang.ts";
-import { watched } from "../../../graph/standstill.ts";
+import { watched } from "../../../graph/database/hang-watch.ts";
 
 const file = (name: string, more: Partial<FileResult> = {}): FileResult => ({
   ...{ file: name, hang: undefined, passed: 2, failures: [], skipped: [], earlier: [] },

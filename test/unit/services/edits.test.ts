@@ -3,7 +3,7 @@ import { parseShortPath } from "../../../codec/path/short-path.ts";
 import type { Result } from "../../../model/diagnostic.ts";
 import { formatInstancePath } from "../../../model/path.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { standardProfile } from "../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { compileEdit } from "../../../services/edits/compile-edit.ts";
 import type { Edit } from "../../../services/edits/edit.ts";
 import { proposeEdit } from "../../../services/edits/propose-edit.ts";

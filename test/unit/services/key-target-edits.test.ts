@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { standardProfile } from "../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { type CompiledEdit, compileEdit } from "../../../services/edits/compile-edit.ts";
 import type { Edit } from "../../../services/edits/edit.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { type Diagnostic, type Result, formatPlace } from "../../../model/diagnostic.ts";
 import { plainValue } from "../../../model/value.ts";
-import { dependencyCycles } from "../../../services/ownership/dependency-cycles.ts";
+import { dependencyCycles } from "../../../services/ownership/checks/dependency-cycles.ts";
 import type { ServiceLink } from "../../../services/desired-state.ts";
 import { at } from "../../support/ownership-network.ts";
 import { e1, mtu, mtuIs, needs, withInterface } from "../../support/ownership-rules.ts";

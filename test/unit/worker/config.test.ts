@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type TenureConfig, readConfig, readConfiguredApproval } from "../../../worker/config.ts";
+import { type TenureConfig, readConfig, readConfiguredApproval } from "../../../worker/settings/config.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 
 function configWith(create: (file: string) => void): Promise<TenureConfig> {

@@ -6,8 +6,8 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { chooseProfile } from "../../../providers/capability.ts";
 import { netconfProvider } from "../../../providers/netconf/netconf-provider.ts";
 import { ProviderRegistry } from "../../../providers/registry.ts";
-import { readConfig } from "../../../worker/config.ts";
-import { readGivenProfiles } from "../../../worker/device-profiles.ts";
+import { readConfig } from "../../../worker/settings/config.ts";
+import { readGivenProfiles } from "../../../worker/settings/device-profiles.ts";
 
 const registry = new ProviderRegistry();
 registry.register(netconfProvider);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { dataPaths } from "../../../runtime/paths.ts";
-import { readConfig, readConfiguredPolicy } from "../../../worker/config.ts";
+import { readConfig, readConfiguredPolicy } from "../../../worker/settings/config.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "tenure-policy-setting-"));
 afterAll(() => {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { DeviceProfile } from "../../../../plan/device/device-profile.ts";
-import { standardProfile } from "../../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../../plan/device/profile/standard-profile.ts";
 import type { Notification, TypedValue, Update } from "../../../../proto/gnmi.ts";
 import { ConfigCollector } from "../../../../providers/gnmi/decode/config-collector.ts";
 import type { ConfigRead } from "../../../../providers/read.ts";

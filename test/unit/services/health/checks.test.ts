@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { checkOptions } from "../../../../client/cli/health/check-flags.ts";
+import { checkOptions } from "../../../../client/cli/plans/check-flags.ts";
 import { type Result, formatDiagnostic } from "../../../../model/diagnostic.ts";
 import { compileYang } from "../../../../model/yang/compile-yang.ts";
-import { standardProfile } from "../../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../../plan/device/profile/standard-profile.ts";
 import type { CheckSubject } from "../../../../plan/documents/health-check.ts";
 import { peerStatus } from "../../../../resources/families/iosxe/status.ts";
 import { stateFromJson } from "../../../../providers/read-state.ts";

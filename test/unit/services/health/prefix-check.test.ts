@@ -1,8 +1,8 @@
 /** The modules are ours: they have only the names and paths of each family. */
 import { describe, expect, it } from "vitest";
-import { checkOptions } from "../../../../client/cli/health/check-flags.ts";
+import { checkOptions } from "../../../../client/cli/plans/check-flags.ts";
 import { compileYang } from "../../../../model/yang/compile-yang.ts";
-import { standardProfile } from "../../../../plan/device/standard-profile.ts";
+import { standardProfile } from "../../../../plan/device/profile/standard-profile.ts";
 import { checkText } from "../../../../plan/text/check-text.ts";
 import { stateFromJson } from "../../../../providers/read-state.ts";
 import { DeviceState } from "../../../../services/health/device-state.ts";

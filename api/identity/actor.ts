@@ -1,0 +1,23 @@
+import type { FastifyRequest } from "fastify";
+import { ACTOR_HEADER } from "../../contract/api/protocol.ts";
+import { badRequest } from "../../server/request-error.ts";
+import { callerOf } from "./caller.ts";
+
+const CONTROL = /\p{Cc}/u;
+
+/** The authenticated name or, while there are no users, the one that the request states. Error 400 if that is unusable. */
+export function actorOf(request: FastifyRequest): string {
+  const { name } = callerOf(request);
+  if (name !== undefined) return name;
+  const header = request.headers[ACTOR_HEADER];
+  let actor: string;
+  try {
+    actor = decodeURIComponent(typeof header === "string" ? header : "").trim();
+  } catch {
+    throw badRequest(`${ACTOR_HEADER} is not percent-encoded UTF-8`);
+  }
+  if (actor === "" || actor.length > 128 || CONTROL.test(actor)) {
+    throw badRequest(`${ACTOR_HEADER} must be a user name of 1 to 128 characters without control characters`);
+  }
+  return actor;
+}

@@ -1,0 +1,82 @@
+/** What the verbs that change desired state share: their options, and how they follow what they started. */
+import type { Option } from "commander";
+import type { ChangeOptions } from "../../../contract/api/changes/requests.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import type { ProposalDocument } from "../../../contract/documents.ts";
+import { ExitCode } from "../exit-code.ts";
+import { followText, proposalText, skippedLines } from "./proposal-text.ts";
+import type { Session } from "../session.ts";
+import { choice, noWait, option } from "../command.ts";
+import { waitForSubmission } from "../wait.ts";
+import { type PermissionFlags, permissionFlags, permissions } from "../plans/plan-options.ts";
+import { presentPlan, printStarted } from "../plans/new-plan.ts";
+
+export interface ChangeFlags extends PermissionFlags {
+  readonly preview?: true;
+  readonly record?: true;
+  readonly policy?: "all-or-nothing" | "per-device";
+  readonly includeDrift?: true;
+  readonly wait: boolean;
+}
+
+export const changeFlags = (defaultPolicy = "all-or-nothing"): readonly Option[] => [
+  option("--preview", "show the change to desired state without creating a plan").conflicts("record"),
+  option("--record", "change desired state now; a later plan updates the devices"),
+  choice("--policy <policy>", `transaction policy (default: ${defaultPolicy})`, ["all-or-nothing", "per-device"]),
+  option("--include-drift", "also correct drift on these devices"),
+  ...permissionFlags(),
+  noWait(),
+];
+
+export function changeOptions(flags: ChangeFlags): ChangeOptions {
+  return {
+    mode: flags.preview === true ? "preview" : flags.record === true ? "record" : "plan",
+    ...(flags.policy === undefined ? {} : { policy: flags.policy }),
+    includeDrift: flags.includeDrift === true ? "include" : "leave",
+    ...permissions(flags),
+  };
+}
+
+/** Prints the plan that a submission became, or what it was compiled to. */
+export async function followChange(
+  session: Session,
+  started: StartedSubmission,
+  flags: ChangeFlags,
+  { isLoad = false }: { readonly isLoad?: boolean } = {},
+): Promise<ExitCode> {
+  if (!flags.wait) return printStarted(session, started);
+  const view = await waitForSubmission(session, started.submission);
+  if (view.kind === "planned") {
+    if (isLoad && view.plan.proposal !== undefined)
+      remarkSkipped(session, await fetchProposal(session, view.plan.proposal));
+    return presentPlan(session, { submission: view.submission, ...view.plan }, flags);
+  }
+  const proposal = await fetchProposal(session, view.proposal);
+  const isDone = flags.preview !== true && view.revision === undefined;
+  if (isDone) remarkSkipped(session, proposal);
+  session.result(
+    { submission: view.submission, proposal: view.proposal, revision: view.revision, content: proposal },
+    () => {
+      if (isDone) return `${nothingToDo(proposal)}\n`;
+      const head = view.revision === undefined ? "nothing was recorded" : `recorded as revision ${view.revision}`;
+      return `${proposalText(proposal)}${head}\n${view.revision === undefined ? "" : followText(proposal)}`;
+    },
+  );
+  return ExitCode.ok;
+}
+
+/** What was compiled says nothing that desired state does not say. */
+async function fetchProposal(session: Session, digest: string): Promise<ProposalDocument> {
+  return JSON.parse(await session.api.getText(`/documents/${digest}`)) as ProposalDocument;
+}
+
+function remarkSkipped(session: Session, proposal: ProposalDocument): void {
+  for (const line of skippedLines(proposal)) session.remark(line);
+}
+
+function nothingToDo({ kind, to }: ProposalDocument): string {
+  if (kind === "rollback" && to === undefined) return "nothing of that plan is left to revert";
+  return to === undefined
+    ? "No changes. Desired state already matches; nothing was recorded."
+    : `No changes. Desired state already matches revision ${String(to)}.`;
+}

@@ -1,0 +1,99 @@
+/** `tenure device test`. */
+import { writeFile } from "node:fs/promises";
+import { type Command, InvalidArgumentError } from "commander";
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import type { DeviceRecording, DeviceTestRequest } from "../../../contract/api/devices/device-test.ts";
+import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
+import { CliError, usageError } from "../../cli-error.ts";
+import type { ExitCode } from "../exit-code.ts";
+import { followPlan } from "../plans/follow-plan.ts";
+import { fetchPlan } from "../plans/plan-file.ts";
+import { presentPlan } from "../plans/new-plan.ts";
+import type { Session } from "../session.ts";
+import { type CliRun, type CommandCall, addCommand, argument, option } from "../command.ts";
+import { waitForPlan } from "../wait.ts";
+
+interface TestFlags extends Omit<DeviceTestRequest, "timerSeconds"> {
+  readonly timer?: number;
+  readonly apply?: true;
+  readonly plan?: string;
+  readonly record?: string;
+}
+
+export function addDeviceTest(device: Command, cli: CliRun): void {
+  addCommand<TestFlags>(device, cli, {
+    usage: "test <name>",
+    summary: "Plan a test of commit, rollback, confirm and save on a lab device. It changes one leaf and restores it.",
+    examples: [
+      "tenure device test r1 --apply",
+      "tenure device test r1 --path '/interfaces/interface[name=eth1]/description' --timer 20",
+      "tenure device test r1 --plan p-abcdefgh --record r1-recording.json",
+    ],
+    options: [
+      option("--path <path>", "the leaf to change (default: a contact, location or interface description)"),
+      option("--value <value>", "its value during the test (default: tenure-test)"),
+      option("--timer <seconds>", `the rollback timer (default: ${TIMER_SECONDS.usual})`).argParser(timerSeconds),
+      option("--comment <text>", "reason for the test, shown in the plan"),
+      option("--apply", "show the plan, then ask for approval").conflicts("json"),
+      option("--plan <plan>", "wait for this test plan and print its result").conflicts([
+        "path",
+        "value",
+        "timer",
+        "comment",
+        "apply",
+      ]),
+      option("--record <file>", "with --apply or --plan: write a redacted recording for the simulator"),
+    ],
+    run: testDevice,
+  });
+}
+
+function timerSeconds(text: string): number {
+  const { least, most } = TIMER_SECONDS;
+  if (/^\d+$/u.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
+  throw new InvalidArgumentError(`Expected seconds from ${least} to ${most}.`);
+}
+
+async function testDevice({ session, args, options }: CommandCall<TestFlags>): Promise<ExitCode> {
+  const name = argument(args, 0);
+  const { path, value, timer, comment, apply, record } = options;
+  if (options.plan !== undefined) {
+    await requireTestOf(session, options.plan, name);
+    return recorded(session, { plan: options.plan, file: record }, await followPlan(session, options.plan));
+  }
+  if (record !== undefined && apply !== true)
+    throw usageError(`--record needs --apply, or after the test: tenure device test ${name} --plan PLAN --record FILE`);
+  const request: DeviceTestRequest = { path, value, timerSeconds: timer, comment };
+  const { submission } = await session.api.post<StartedSubmission>(
+    `/devices/${encodeURIComponent(name)}/test`,
+    request,
+  );
+  const plan = await waitForPlan(session, submission);
+  const code = await presentPlan(session, { submission, ...plan }, options);
+  return recorded(session, { plan: plan.plan, file: record }, code);
+}
+
+async function requireTestOf(session: Session, plan: string, name: string): Promise<void> {
+  const { digest } = await session.api.get<PlanDetail>(`/plans/${encodeURIComponent(plan)}`);
+  const { header, sections } = await fetchPlan(session, plan, digest);
+  if (header.test === undefined || !sections.some((each) => each.name === name || each.device === name))
+    throw usageError(`plan ${plan} is not a test of ${name}. Run: tenure plan list --device ${name}`);
+}
+
+async function recorded(
+  session: Session,
+  { plan, file }: { readonly plan: string; readonly file: string | undefined },
+  code: ExitCode,
+): Promise<ExitCode> {
+  if (file === undefined) return code;
+  const recording = await session.api.get<DeviceRecording>(`/plans/${encodeURIComponent(plan)}/recording`);
+  await writeFile(file, `${JSON.stringify(recording, undefined, 2)}\n`, { mode: 0o600 }).catch((error: unknown) => {
+    const cause = error instanceof Error ? error.message : String(error);
+    throw new CliError({ code: "unwritable", message: `cannot write the recording to ${file}: ${cause}` });
+  });
+  session.remark(
+    `Wrote ${file}. Known secrets are removed, but addresses and descriptions are not; read it before you share it.`,
+  );
+  return code;
+}

@@ -1,0 +1,211 @@
+import type { Command } from "commander";
+import type { ImportRequest } from "../../../contract/api/devices/requests.ts";
+import type { StartedRun } from "../../../contract/api/common.ts";
+import type { DeviceView } from "../../../contract/api/devices/views.ts";
+import type {
+  CheckDriftResult,
+  DriftOutcome,
+  ImportDevicesResult,
+  ImportOutcome,
+  ScopeSummary,
+} from "../../../contract/workflows/observation.ts";
+import { causeText } from "../../../plan/attribute.ts";
+import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
+import { shellWord } from "../../../plan/device/scope/scope-text.ts";
+import { findingPaths, isUndecided } from "../../../plan/finding.ts";
+import type { PlanSection } from "../../../plan/documents/plan-document.ts";
+import type { ImportReport } from "../../../services/ownership/import-report.ts";
+import { ExitCode } from "../exit-code.ts";
+import { importReportLines } from "./import-text.ts";
+import { scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";
+import type { Session } from "../session.ts";
+import { table } from "../output/table.ts";
+import { type CliRun, addCommand, deviceSelection, noWait, option } from "../command.ts";
+import { waitForRun } from "../wait.ts";
+import { nestedDiff } from "../../../plan/review/nested-diff.ts";
+import { findingNote } from "../../../plan/review/notes.ts";
+import { type TextLine, diffText, paragraphs } from "../../../plan/review/review-text.ts";
+import { counted } from "../../../plan/text/value-text.ts";
+
+interface SelectionOptions {
+  readonly all?: true;
+  readonly wait: boolean;
+}
+interface ImportOptions extends SelectionOptions {
+  readonly preview?: true;
+  readonly allowEmpty?: true;
+}
+
+export function addObserve(program: Command, cli: CliRun): void {
+  addCommand<ImportOptions>(program, cli, {
+    usage: "import [names...]",
+    summary: "Store the running configuration of devices as desired state, and list any unmanaged nodes.",
+    examples: ["tenure import r1 r2", "tenure import site=ams", "tenure import --all", "tenure import r1 --preview"],
+    options: [
+      option("--all", "all devices"),
+      option("--preview", "show the changes without recording them"),
+      option("--allow-empty", "accept an empty configuration"),
+      noWait(),
+    ],
+    run: async ({ session, args, options }) => {
+      const request: ImportRequest = {
+        ...deviceSelection(args, options.all),
+        mode: options.preview === true ? "preview" : "record",
+        empty: options.allowEmpty === true ? "allow" : "refuse",
+      };
+      const { run } = await session.api.post<StartedRun>("/imports", request);
+      if (!options.wait) return started(session, run);
+      const { outcomes } = await waitForRun<ImportDevicesResult>(session, run, "importing");
+      const named = await withNames(session, outcomes);
+      const details = await Promise.all(named.map((each) => importDetails(session, each, request.mode)));
+      session.result({ run, outcomes: named }, () =>
+        paragraphs([
+          outcomeTable(named.map((each) => importRow(each, request.mode))),
+          details.flat(),
+          scopeDetails(named, "import"),
+        ]),
+      );
+      return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
+    },
+  });
+
+  addCommand<SelectionOptions>(program, cli, {
+    usage: "drift [names...]",
+    summary: "Read devices and compare them with desired state. Exit code 3 when one differs.",
+    examples: ["tenure drift r1", "tenure drift role=leaf,site=ams", "tenure drift --all --json"],
+    options: [option("--all", "all devices"), noWait()],
+    run: async ({ session, args, options }) => {
+      const { run } = await session.api.post<StartedRun>("/drift-checks", deviceSelection(args, options.all));
+      if (!options.wait) return started(session, run);
+      const { outcomes } = await waitForRun<CheckDriftResult>(session, run, "reading and comparing");
+      const named = await withNames(session, outcomes);
+      const details = await Promise.all(named.map((each) => driftDetails(session, each)));
+      session.result({ run, outcomes: named }, () =>
+        paragraphs([outcomeTable(named.map(driftRow)), scopeDetails(named, "drift"), ...details]),
+      );
+      if (outcomes.some((outcome) => outcome.kind === "drift")) return ExitCode.drift;
+      return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
+    },
+  });
+}
+
+function outcomeTable(rows: readonly (readonly string[])[]): readonly string[] {
+  return table(["device", "outcome", "detail"], rows, "no devices").trimEnd().split("\n");
+}
+
+const SHOWN_OPERATIONS = 20;
+
+/** What would bring the device back, and how to go on; for people, under the table. */
+async function driftDetails(
+  session: Session,
+  outcome: DriftOutcome & { readonly name: string },
+): Promise<readonly TextLine[]> {
+  if (outcome.kind !== "drift") return [];
+  const section = await session.api.getText(`/documents/${outcome.section}`).then(
+    (text) => JSON.parse(text) as Pick<PlanSection, "operations" | "findings">,
+    // The details are a courtesy: an owner that restarted meanwhile does not take the finding away.
+    () => undefined,
+  );
+  const operations = section?.operations ?? [];
+  const lines = diffText(nestedDiff(operations.slice(0, SHOWN_OPERATIONS)));
+  const more = operations.length - SHOWN_OPERATIONS;
+  return [
+    ...(lines.length === 0 ? [] : [`${outcome.name}: changes that would restore the desired configuration`, ...lines]),
+    ...(more > 0 ? [`  and ${more} more`] : []),
+    ...recordedLines(operations),
+    ...(section?.findings ?? []).filter(isUndecided).map((finding) => `  ${findingNote(finding).text}`),
+    ...nextSteps(outcome.name, operations.length, section?.findings ?? []),
+  ];
+}
+
+/** Accepting would take back what somebody recorded. */
+function recordedLines(operations: PlanSection["operations"]): readonly string[] {
+  const found = operations.flatMap(({ causes }) => causes.filter(({ kind }) => kind === "recorded").slice(0, 1));
+  const [cause] = found;
+  if (cause === undefined) return [];
+  const which = found.length === operations.length ? "all" : `${String(found.length)} of ${String(operations.length)}`;
+  return [`  ${which} caused by ${causeText(cause)} that were never sent; accepting the drift would undo them`];
+}
+
+/** A difference that nothing mends by itself is decided by a plan for just its path. */
+function nextSteps(device: string, operations: number, findings: PlanSection["findings"]): readonly string[] {
+  const create = `next: tenure plan create --device ${device} --direction`;
+  const undecided = findings.filter(isUndecided);
+  if (operations > 0 || undecided.length === 0) return [`${create} enforce (or accept)`];
+  return undecided.flatMap((finding) => {
+    const step =
+      finding.kind === "unmanaged"
+        ? `next: activate it on the device, or run: tenure plan create --device ${device} --direction accept`
+        : `${create} enforce (or accept)`;
+    return findingPaths(finding).map((path) => `${step} --path ${shellWord(path)}`);
+  });
+}
+
+function started(session: Session, run: string): ExitCode {
+  session.result({ run }, () => `started ${run}`);
+  return ExitCode.ok;
+}
+
+async function withNames<T extends ScopeSummary & { readonly device: string }>(
+  session: Session,
+  outcomes: readonly T[],
+): Promise<readonly (T & { readonly name: string; readonly scope?: ScopeReport })[]> {
+  const devices = await session.api.get<readonly DeviceView[]>("/devices");
+  const names = new Map(devices.map((device) => [device.id, device.name]));
+  return Promise.all(
+    outcomes.map((outcome) => withScope(session, { ...outcome, name: names.get(outcome.device) ?? outcome.device })),
+  );
+}
+
+function importRow(outcome: ImportOutcome & { readonly name: string }, mode: ImportRequest["mode"]): readonly string[] {
+  switch (outcome.kind) {
+    case "imported": {
+      const services = outcome.affectedServices.length === 0 ? "" : `; affects ${outcome.affectedServices.join(", ")}`;
+      const retyped = outcome.retyped === 0 ? "" : `, ${outcome.retyped} with a new type`;
+      const counts = `${outcome.items} nodes, ${outcome.changed} changed, ${outcome.removed} removed${retyped}`;
+      const recorded = mode === "preview" ? "not recorded" : `revision ${outcome.revision}`;
+      return [outcome.name, recorded, `${counts}${services}${unmanagedSuffix(outcome)}`];
+    }
+    case "unchanged":
+      return [outcome.name, "unchanged", `${outcome.items} nodes${unmanagedSuffix(outcome)}`];
+    case "failed":
+      return [outcome.name, "failed", `${outcome.message} [${outcome.code}]`];
+  }
+}
+
+/**
+ * What services require and the device lacks or contradicts, and what no longer fits; under `--preview` every change.
+ * For people, under the table.
+ */
+async function importDetails(
+  session: Session,
+  outcome: ImportOutcome & { readonly name: string },
+  mode: ImportRequest["mode"],
+): Promise<readonly string[]> {
+  if (outcome.kind !== "imported") return [];
+  const isPreview = mode === "preview";
+  if (!isPreview && outcome.evidence === 0 && outcome.unfit === 0) return [];
+  const report = await session.api.getText(`/documents/${outcome.report}`).then(
+    (text) => JSON.parse(text) as ImportReport,
+    // The details are a courtesy: an owner that restarted meanwhile does not take the outcome away.
+    () => undefined,
+  );
+  return report === undefined ? [] : importReportLines(outcome.name, report, isPreview ? "every-change" : "unfit");
+}
+
+function driftRow(outcome: DriftOutcome & { readonly name: string }): readonly string[] {
+  switch (outcome.kind) {
+    case "in-sync":
+      return [outcome.name, "in sync", `with revision ${outcome.revision}${unmanagedSuffix(outcome)}`];
+    case "drift": {
+      const open = outcome.undecided === undefined ? "" : `, ${outcome.undecided} for you to decide`;
+      return [
+        outcome.name,
+        "drift",
+        `${counted(outcome.operations, "difference")} from revision ${outcome.revision}${open}${unmanagedSuffix(outcome)}`,
+      ];
+    }
+    case "failed":
+      return [outcome.name, "failed", `${outcome.message} [${outcome.code}]`];
+  }
+}

@@ -1,0 +1,118 @@
+/** `tenure inventory load`. */
+import type { Command } from "commander";
+import type {
+  InventoryAnswer,
+  InventoryDevice,
+  InventoryRequest,
+  InventoryRow,
+} from "../../../../contract/api/devices/inventory.ts";
+import { selectDevices } from "../../../../model/device-selector.ts";
+import { matchesWildcard } from "../../../../model/wildcard.ts";
+import { CliError, usageError } from "../../../cli-error.ts";
+import { COLUMN_FORMS, columnOf, headerKey } from "../../../inventory/csv-columns.ts";
+import { DEVICE_NAME, deviceOf } from "../../../inventory/device-request.ts";
+import type { Host } from "../../../inventory/host.ts";
+import { FORMATS, type Format, readInventory } from "../../../inventory/read-inventory.ts";
+import { type MetadataOptions, metadataOf, metadataOptions } from "../metadata.ts";
+import { type SettingOptions, pair, settingOptions, settingsOf } from "../settings.ts";
+import { ExitCode } from "../../exit-code.ts";
+import { type CliRun, type CommandCall, addCommand, argument, choice, option, repeated } from "../../command.ts";
+import { type Entry, applyInventory, failedRow } from "./apply-inventory.ts";
+import { type InventoryReport, inventoryText } from "./inventory-text.ts";
+
+interface LoadOptions extends SettingOptions, MetadataOptions {
+  readonly preview?: true;
+  readonly format?: Format;
+  readonly column?: readonly string[];
+  readonly select?: string;
+  readonly skipVar?: readonly string[];
+  readonly notSecret?: readonly string[];
+  readonly replace?: true;
+}
+
+type HostEntry = { readonly host: Host } & (Entry | { readonly row: InventoryRow });
+
+export function addInventory(program: Command, cli: CliRun): void {
+  const inventory = program.command("inventory").description("Add and update devices from CSV, Ansible or Nornir");
+  addCommand<LoadOptions>(inventory, cli, {
+    usage: "load <path>",
+    summary:
+      "Add and update the devices of a CSV, Ansible or Nornir inventory. Its values override the options; its passwords are not used.",
+    examples: [
+      "tenure inventory load devices.csv --credentials env:NET --preview",
+      "tenure inventory load inventory/ --select group/switches=true --credentials env:NET --accept-new-host-key",
+    ],
+    options: [
+      option("--preview", "show the changes and errors; contact no device"),
+      choice("--format <format>", "default: detected", FORMATS),
+      repeated("--column <header=meaning>", `meaning of a CSV column: ${COLUMN_FORMS}`),
+      option("--select <selector>", "only devices whose name or labels in the inventory match"),
+      repeated("--skip-var <name>", "do not import this variable; * is a wildcard"),
+      repeated("--not-secret <name>", "import this variable or label although it looks like a secret"),
+      option("--replace", "remove labels and variables that the inventory does not give"),
+      ...settingOptions("optional").filter(({ long }) => long !== "--address" && long !== "--host-key"),
+      ...metadataOptions(),
+    ],
+    run: load,
+  });
+}
+
+async function load({ session, args, options }: CommandCall<LoadOptions>): Promise<ExitCode> {
+  const columns = new Map(options.column?.map(mappedColumn));
+  const { hosts, format, skipped } = await readInventory(argument(args, 0), {
+    format: options.format,
+    columns,
+    notSecret: options.notSecret,
+  });
+  const { modules, ...settings } = await settingsOf(options);
+  const all = entriesOf(chosen(hosts, options), { ...settings, ...(await metadataOf(options)) });
+  const entries = all.filter((each) => "device" in each);
+  const replace = options.replace === true ? "all" : format === "csv" ? undefined : "groups";
+  const request: InventoryRequest = { preview: true, replace, modules, devices: entries.map(({ device }) => device) };
+  const { rows, moduleFolder } = await session.api.post<InventoryAnswer>("/inventory", request);
+  for (const [index, entry] of entries.entries()) entry.row = rows[index] ?? entry.row;
+  if (options.preview !== true) await applyInventory(session, entries, { replace, moduleFolder });
+  const devices = all.map(({ host: { source, name, warning }, row: { action, changes, error } }) => ({
+    source,
+    name: DEVICE_NAME.test(name) ? name : "",
+    action,
+    changes,
+    error,
+    warning,
+  }));
+  const report: InventoryReport = { format, preview: options.preview === true, devices, skipped };
+  session.result(report, () => inventoryText(report));
+  return devices.some(({ action }) => action === "failed") ? ExitCode.failed : ExitCode.ok;
+}
+
+function mappedColumn(text: string): readonly [string, string] {
+  const [header, meaning] = pair(text, "=", "--column HEADER=MEANING");
+  if (columnOf(meaning).kind === "unknown") throw usageError(`--column ${text}: expected ${COLUMN_FORMS}`);
+  return [headerKey(header), meaning];
+}
+
+function chosen(hosts: readonly Host[], { select = "*", skipVar = [] }: LoadOptions): readonly Host[] {
+  const selected = selectDevices(select, hosts);
+  if (selected.kind === "error")
+    throw new CliError({ code: "usage", message: "invalid --select", diagnostics: selected.diagnostics });
+  return selected.value.map((host) => {
+    const variables = Object.entries(host.variables).filter(
+      ([name]) => !skipVar.some((pattern) => matchesWildcard(pattern, name)),
+    );
+    return { ...host, variables: Object.fromEntries(variables) };
+  });
+}
+
+/** Of two rows with one name, neither is used. */
+function entriesOf(hosts: readonly Host[], defaults: Omit<InventoryDevice, "name">): readonly HostEntry[] {
+  const last = new Map(hosts.map((host) => [host.name, host]));
+  const first = new Map([...hosts].reverse().map((host) => [host.name, host]));
+  return hosts.map((host) => {
+    const device = deviceOf(host, defaults);
+    if ("problem" in device) return { host, row: failedRow("invalid-row", device.problem) };
+    const other = [first.get(host.name), last.get(host.name)].find((each) => each !== host);
+    return other === undefined
+      ? { host, device, row: { action: "unchanged", changes: [] } }
+      : { host, row: failedRow("name-taken", `also listed at ${other.source}`) };
+  });
+}

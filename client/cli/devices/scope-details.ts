@@ -1,0 +1,42 @@
+/** The scope reports of import and drift outcomes. */
+import type { ScopeDocument } from "../../../contract/documents.ts";
+import type { ScopeSummary } from "../../../contract/workflows/observation.ts";
+import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
+import { scopeLines } from "../../../plan/device/scope/scope-text.ts";
+import type { Session } from "../session.ts";
+import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { groupBy } from "../../../plan/review/group-by.ts";
+
+/** If the report cannot be fetched, the outcome still has the count and the digest. */
+export async function withScope<T extends ScopeSummary>(
+  session: Session,
+  outcome: T,
+): Promise<T & { readonly scope?: ScopeReport }> {
+  if (outcome.scopeReport === undefined) return outcome;
+  return session.api.getText(`/documents/${outcome.scopeReport}`).then(
+    (text) => ({ ...outcome, scope: (JSON.parse(text) as ScopeDocument).report }),
+    () => outcome,
+  );
+}
+
+/** Devices with the same report share a block. */
+export function scopeDetails(
+  outcomes: readonly { readonly name: string; readonly scope?: ScopeReport }[],
+  command: "import" | "drift",
+): readonly string[] {
+  const reports = outcomes.flatMap(({ name, scope }) =>
+    scope === undefined
+      ? []
+      : { name, lines: scopeLines(command === "import" ? scope : { ...scope, possibleSecrets: [] }) },
+  );
+  return groupBy(reports, ({ lines }) => lines.join("\n"))
+    .filter(([{ lines }]) => lines.length > 0)
+    .flatMap((group) => [
+      `${deviceRanges(group.map(({ name }) => name))}:`,
+      ...group[0].lines.map((line) => `  ${line}`),
+    ]);
+}
+
+export function unmanagedSuffix({ unmanaged = 0 }: ScopeSummary): string {
+  return unmanaged === 0 ? "" : `; ${unmanaged} unmanaged`;
+}

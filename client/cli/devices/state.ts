@@ -1,0 +1,84 @@
+/** `tenure resource status` and `tenure state`: operational state, read from the devices now. */
+import type { Command } from "commander";
+import type { StartedRun } from "../../../contract/api/common.ts";
+import type { StateReport } from "../../../contract/api/devices/state.ts";
+import type { StateQuery } from "../../../contract/workflows/state.ts";
+import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
+import { visibleText } from "../../../model/visible-text.ts";
+import { ExitCode } from "../exit-code.ts";
+import type { Session } from "../session.ts";
+import { table } from "../output/table.ts";
+import { type CliRun, addCommand, argument, choice, deviceSelection, option } from "../command.ts";
+import { waitForRun } from "../wait.ts";
+
+export function addState(program: Command, cli: CliRun): void {
+  const resource = program.command("resource").description("Show the status of interfaces and BGP sessions");
+  addCommand<StateQuery & { readonly all?: true }>(resource, cli, {
+    usage: "status [devices...]",
+    summary:
+      "Read the status of interfaces and BGP sessions. Exits with 3 if an enabled resource of a service is not up.",
+    examples: [
+      "tenure resource status leaf1",
+      "tenure resource status role=spine --kind BGPPeer",
+      "tenure resource status --service fabric",
+    ],
+    options: [
+      option("--all", "all devices"),
+      option("--service <name>", "only the resources of this service"),
+      choice("--kind <kind>", "only this kind", MONITORED_KINDS),
+    ],
+    run: async ({ session, args, options: { all, service, kind } }) => {
+      const selection = service !== undefined && args.length === 0 ? {} : deviceSelection(args, all);
+      return show(session, { ...selection, service, kind }, statusText);
+    },
+  });
+
+  addCommand(program, cli, {
+    usage: "state <device> <path>",
+    summary: "Read operational data as a health check sees it. A list without keys means all its entries.",
+    examples: ["tenure state leaf1 /interfaces/interface/state/oper-status"],
+    run: ({ session, args }) => show(session, { devices: [argument(args, 0)], path: argument(args, 1) }, valuesText),
+  });
+}
+
+async function show(
+  session: Session,
+  request: StateQuery & { readonly devices?: readonly string[] },
+  text: (report: StateReport) => string,
+): Promise<ExitCode> {
+  const { run } = await session.api.post<StartedRun>("/state-reads", request);
+  const report = await waitForRun<StateReport>(session, run, "reading operational state");
+  const failed = report.devices.filter(({ error }) => error !== undefined).length;
+  session.result(report, () => (failed > 0 && failed === report.devices.length ? "" : text(report)));
+  for (const { name, error, unsupported, unreadable } of report.devices) {
+    const warnings = [...unsupported.map((kind) => `no supported state model for ${kind}`), ...unreadable];
+    for (const warning of warnings) session.remark(visibleText(`warning: ${name}: ${warning}`));
+    if (error !== undefined) session.remark(visibleText(`error: ${name}: ${error.message}`));
+  }
+  if (failed > 0) return ExitCode.failed;
+  const isDown = report.devices.some(({ resources }) => resources.some(({ expected, up }) => expected === "up" && !up));
+  return isDown ? ExitCode.drift : ExitCode.ok;
+}
+
+function statusText({ devices }: StateReport): string {
+  const rows = devices.flatMap((device) =>
+    device.resources.map(({ kind, name, vrf = "", state, expected = "", services }) =>
+      [device.name, kind, name, vrf, state, expected, services.join(", ")].map(visibleText),
+    ),
+  );
+  return table(
+    ["device", "kind", "name", "vrf", "state", "expected", "service"],
+    rows,
+    "No interfaces or BGP sessions.",
+  );
+}
+
+function valuesText({ devices }: StateReport): string {
+  const lines = devices.flatMap(({ name, values }) =>
+    values.flatMap(({ path, value }) => {
+      const [first = "", ...rest] = JSON.stringify(value, undefined, 2).split("\n");
+      return [`${name} ${path} ${first}`, ...rest];
+    }),
+  );
+  return lines.length === 0 ? "No data at this path." : lines.map(visibleText).join("\n");
+}

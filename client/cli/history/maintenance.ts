@@ -1,0 +1,119 @@
+/** What is done to the whole store while it runs: dropping old history, and copying everything into a backup. */
+import { randomUUID } from "node:crypto";
+import { resolve } from "node:path";
+import type { Command } from "commander";
+import type { BackupView, PruneView } from "../../../contract/api/history/maintenance.ts";
+import type { StartedRun } from "../../../contract/api/common.ts";
+import { CliError } from "../../cli-error.ts";
+import { refuseRemote, remoteOrigin } from "../../remote/server-access.ts";
+import { ExitCode } from "../exit-code.ts";
+import { jsonFlag, runOnJournal, runProgram } from "../system/programs.ts";
+import { type CliRun, addCommand, argument, option, time } from "../command.ts";
+import { waitForRun } from "../wait.ts";
+import { timeText } from "../output/value-text.ts";
+
+interface PruneOptions {
+  readonly before: string;
+  readonly preview?: true;
+  readonly key?: string;
+}
+
+/** Adds `prune` below `history`, which is a verb of its own. Needs: `history` was added. */
+export function addHistoryPrune(program: Command, cli: CliRun): void {
+  const history = program.commands.find((command) => command.name() === "history");
+  if (history === undefined) throw new Error("`history` is added before `history prune`");
+  // Both take --json: what stands behind `prune` is for `prune`.
+  program.enablePositionalOptions();
+  history.enablePositionalOptions();
+  addCommand<PruneOptions>(history, cli, {
+    usage: "prune",
+    summary:
+      "Delete history older than a time, in whole days. Current state and open plans are kept. Pruned revisions cannot be shown or restored.",
+    examples: [
+      "tenure history prune --before 2030-01-31T00:00:00Z --preview",
+      "tenure history prune --before 2030-01-31T00:00:00Z",
+    ],
+    options: [
+      option("--before <time>", "delete history before this time, e.g. 2030-01-31T12:00:00Z")
+        .argParser(time)
+        .makeOptionMandatory(),
+      option("--preview", "show the effect without deleting anything"),
+      option("--key <key>", "idempotency key: a repeat with the same key deletes nothing more"),
+    ],
+    run: async ({ session, options }) => {
+      const mode = options.preview === true ? "preview" : "prune";
+      const { run } = await session.api.post<StartedRun>("/history/prune", {
+        before: options.before,
+        mode,
+        key: options.key ?? randomUUID(),
+      });
+      const report = await waitForRun<PruneView>(
+        session,
+        run,
+        mode === "preview" ? "scanning history" : "pruning history",
+      );
+      session.result(report, () => pruneText(report, mode));
+      return ExitCode.ok;
+    },
+  });
+}
+
+function pruneText({ alreadyThere, dropped, prunedAt, oldestKept, documents }: PruneView, mode: "prune" | "preview") {
+  const lines: string[] = [];
+  const verb = mode === "preview" ? "would be deleted" : "deleted";
+  if (alreadyThere) lines.push("already pruned with this key");
+  if (dropped === undefined) {
+    lines.push("no part of the journal is old enough");
+  } else {
+    const { first, last, revisions, bytes } = dropped;
+    lines.push(`records ${first} to ${last} ${verb}: ${revisions} revisions, ${bytes} bytes`);
+  }
+  if (oldestKept !== undefined) lines.push(`the oldest remaining segment ends ${timeText(oldestKept)}`);
+  lines.push(`${documents.count} unreferenced documents, ${documents.bytes} bytes, ${verb}`);
+  if (prunedAt !== undefined)
+    lines.push(`history begins with revision ${prunedAt.revision} (${timeText(prunedAt.time)})`);
+  return lines.join("\n");
+}
+
+export function addBackup(program: Command, cli: CliRun): void {
+  addCommand<{ readonly json?: true }>(program, cli, {
+    usage: "backup <dir>",
+    summary:
+      "Copy the journal, documents, settings and encrypted secrets into an empty directory while the server runs. Secret keys and Temporal's history are not included.",
+    examples: ["tenure backup /backups/2030-01-31"],
+    run: async ({ session, args, options }) => {
+      const isRemote = remoteOrigin(session.terminal.environment) !== undefined;
+      const folder = isRemote ? argument(args, 0) : resolve(argument(args, 0));
+      let run: string;
+      try {
+        ({ run } = await session.api.post<StartedRun>("/backups", { folder }));
+      } catch (error) {
+        // Nobody owns the folder, so a program may for as long as the copy takes.
+        if (isRemote || !(error instanceof CliError) || error.body.code !== "not-running") throw error;
+        return runOnJournal(session, "write-backup", [folder, ...jsonFlag(options)]);
+      }
+      const view = await waitForRun<BackupView>(session, run, "copying");
+      session.result(view, () => backupText(view));
+      return ExitCode.ok;
+    },
+  });
+
+  addCommand<{ readonly json?: true }>(program, cli, {
+    usage: "restore <dir>",
+    summary: "Verify a backup and restore it into a new data directory. The server must be stopped.",
+    examples: ["TENURE_HOME=/srv/tenure tenure restore /backups/2030-01-31"],
+    run: ({ session, args, options }) => {
+      refuseRemote(session.terminal.environment);
+      return runProgram("restore-backup", [resolve(argument(args, 0)), ...jsonFlag(options)]);
+    },
+  });
+}
+
+function backupText({ folder, records, revision, documents, secretKeys }: BackupView): string {
+  const lines = [
+    `${folder} holds records ${records.first} to ${records.last}, up to revision ${revision}, and ${documents.count} documents`,
+  ];
+  if (secretKeys.length > 0)
+    lines.push(`its secrets need the key ${secretKeys.join(", ")}, which is not in the backup; store it separately`);
+  return lines.join("\n");
+}

@@ -1,0 +1,175 @@
+import type { Command } from "commander";
+import type { BlameLine, DiffView, HistoryLine, RevisionLine } from "../../../contract/api/history/views.ts";
+import type { CheckView } from "../../../contract/api/history/maintenance.ts";
+import { CliError, usageError } from "../../cli-error.ts";
+import { ExitCode } from "../exit-code.ts";
+import { addHistoryPrune } from "./maintenance.ts";
+import { table } from "../output/table.ts";
+import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, choice } from "../command.ts";
+import { diffText } from "./diff-text.ts";
+import { causeText, instantText, itemText, setByText } from "../output/value-text.ts";
+import { printDocument } from "../output/terminal-text.ts";
+import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+
+interface ShowOptions extends AtRevisionOptions {
+  readonly as: "goal" | "xml" | "json";
+}
+
+/** A redacted secret, as `displayValue` writes it. */
+const FINGERPRINT = /[">]secret [^\s:]+:[0-9a-f]{12}["<]/;
+
+export function addRead(program: Command, cli: CliRun): void {
+  addCommand<ShowOptions>(program, cli, {
+    usage: "show <device> [path]",
+    summary: "Show a device's desired configuration, or the subtree at a path.",
+    examples: ["tenure show r1", "tenure show r1 /ietf-interfaces:interfaces --as xml", "tenure show r1 --revision 7"],
+    options: [
+      ...atRevision(),
+      choice("--as <form>", "canonical goal file, XML or JSON", ["goal", "xml", "json"]).default("goal"),
+    ],
+    run: async ({ session, args, options }) => {
+      const device = argument(args, 0);
+      const query = { path: args[1], as: options.as, revision: options.revision, at: options.at };
+      const text = await session.api.getText(`/devices/${encodeURIComponent(device)}/config`, query);
+      if (options.as !== "goal" && FINGERPRINT.test(text)) {
+        session.remark("Secrets are redacted and shown as fingerprints. Do not load this output onto a device.");
+      }
+      if (session.form === "json") {
+        session.result(
+          { device, form: options.as, content: options.as === "xml" ? text : (JSON.parse(text) as unknown) },
+          () => text,
+        );
+      } else {
+        // A pipe gets the goal file's exact bytes, which its digest covers.
+        const isIndented = options.as === "goal" && session.terminal.outIsTerminal;
+        printDocument(session.terminal, isIndented ? JSON.stringify(JSON.parse(text), undefined, 2) : text);
+      }
+      return ExitCode.ok;
+    },
+  });
+
+  addCommand(program, cli, {
+    usage: "history [device] [path]",
+    summary: "List the versions of a data node, newest first. Without arguments, list recent revisions.",
+    examples: ["tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"", "tenure history"],
+    run: async ({ session, args }) => {
+      const [device, path] = args;
+      if (device === undefined) {
+        const revisions = await session.api.get<readonly RevisionLine[]>("/revisions");
+        const rows = revisions.map((each) => [
+          String(each.revision),
+          instantText(each.time),
+          each.actor,
+          causeText(each.cause, each.why),
+          deviceRanges(each.devices),
+        ]);
+        session.result(revisions, () => table(["revision", "time", "actor", "cause", "devices"], rows, "no revisions"));
+        return ExitCode.ok;
+      }
+      if (path === undefined)
+        throw usageError(
+          `the history of a node needs DEVICE and PATH; for the last change of each node, run: tenure blame ${device}`,
+        );
+      const lines = await session.api.get<readonly HistoryLine[]>(`/devices/${encodeURIComponent(device)}/history`, {
+        path,
+      });
+      const rows = lines.map(historyRow);
+      session.result(lines, () =>
+        table(["revision", "time", "actor", "value", "set by", "why"], rows, "no history at this path"),
+      );
+      return ExitCode.ok;
+    },
+  });
+
+  addHistoryPrune(program, cli);
+
+  addCommand<AtRevisionOptions>(program, cli, {
+    usage: "blame <device> [path]",
+    summary: "Show the author, owners and dependants of each data node.",
+    examples: ["tenure blame r1", "tenure blame r1 /ietf-interfaces:interfaces --revision 7"],
+    options: atRevision(),
+    run: async ({ session, args, options }) => {
+      const query = { path: args[1], revision: options.revision, at: options.at };
+      const lines = await session.api.get<readonly BlameLine[]>(
+        `/devices/${encodeURIComponent(argument(args, 0))}/blame`,
+        query,
+      );
+      const rows = lines.map((each) => [
+        each.path,
+        `${itemText(each.item)}${each.absent === true ? " (must be absent)" : ""}`,
+        `${setByText(each.setBy)}${each.retained ? ", retained" : ""}`,
+        each.since === undefined ? "" : String(each.since),
+        each.owners.join(" "),
+        each.dependants.map((one) => one.service).join(" "),
+      ]);
+      session.result(lines, () =>
+        table(["path", "value", "set by", "since", "owners", "dependants"], rows, "no configuration at this path"),
+      );
+      return ExitCode.ok;
+    },
+  });
+
+  addCommand(program, cli, {
+    usage: "diff <from> <to>",
+    summary: "Compare desired state between two revisions: configuration, ownership, services and definitions.",
+    examples: ["tenure diff 3 7", "tenure diff 7 3"],
+    run: async ({ session, args }) => {
+      const diff = await session.api.get<DiffView>("/diff", { from: revision(args, 0), to: revision(args, 1) });
+      session.result(diff, () => diffText(diff));
+      return ExitCode.ok;
+    },
+  });
+
+  addCommand(program, cli, {
+    usage: "check",
+    summary: "Check the graph's invariants and compare it with the journal.",
+    examples: ["tenure check"],
+    run: async ({ session }) => {
+      const { findings } = await session.api.get<CheckView>("/check");
+      session.result({ findings }, () =>
+        table(
+          ["finding", "place"],
+          findings.map((each) => [each.code, each.place]),
+          "all invariants hold",
+        ),
+      );
+      if (findings.length === 0) return ExitCode.ok;
+      throw new CliError({
+        code: "check-failed",
+        message: `integrity checks failed: ${findings.length}`,
+        remedy: findings.some(({ code }) => code.startsWith("document-"))
+          ? "copy the named documents from a backup's documents directory first; the graph cannot be rebuilt without them"
+          : "stop Tenure and run: tenure graph rebuild",
+      });
+    },
+  });
+}
+
+function revision(args: readonly string[], index: number): string {
+  const text = argument(args, index);
+  if (!/^[0-9]+$/.test(text)) throw usageError(`${text} is not a revision number`);
+  return text;
+}
+
+function historyRow(line: HistoryLine): readonly string[] {
+  if (line.kind === "pruned") return [`up to ${line.until}`, "", "", "pruned", "", ""];
+  const { from, time, actor = "", item, setBy, cause, evidence } = line;
+  return [
+    String(from),
+    time === undefined ? "" : instantText(time),
+    actor,
+    item === undefined ? "deleted" : itemText(item),
+    setByText(setBy),
+    [
+      ...(cause === undefined ? [] : [causeText(cause, line.why)]),
+      ...(evidence === undefined ? [] : [evidenceText(evidence)]),
+    ].join("; "),
+  ];
+}
+
+function evidenceText({
+  kind,
+  services,
+}: NonNullable<Extract<HistoryLine, { readonly evidence: unknown }>["evidence"]>) {
+  return services.length === 0 ? kind : `${kind}, affects ${services.join(", ")}`;
+}

@@ -1,0 +1,79 @@
+/** The health check options of every command that makes a plan. */
+import { InvalidArgumentError, type Option } from "commander";
+import type { CheckOptions } from "../../../services/health/assign-checks.ts";
+import { readCheckFile } from "../../../services/health/check-file.ts";
+import { type CheckSpec, checkSpecSchema, durationSeconds } from "../../../services/health/check-spec.ts";
+import { CliError, usageError } from "../../cli-error.ts";
+import { readTextFileSync } from "../../text-file.ts";
+import { option, repeated } from "../command.ts";
+
+export interface CheckFlags {
+  readonly check?: readonly string[];
+  readonly checks?: readonly string[];
+  readonly checkDelay?: string;
+  readonly settle?: string;
+  readonly checkHold?: string;
+  readonly skipServiceChecks?: true;
+}
+
+const FORMS =
+  "interfaces, bgp, resources, interface=NAME, bgp-peer=ADDRESS[@VRF] or bgp-prefixes=PERCENT[@ADDRESS[@VRF]]";
+
+export const checkFlags = (): readonly Option[] => [
+  repeated("--check <check>", `roll back unless this is up afterwards: ${FORMS}; may be repeated`),
+  repeated("--checks <file>", "health checks from a YAML file; may be repeated"),
+  option("--check-delay <duration>", "wait before checking (default 10s for interfaces and bgp, else 0s)").argParser(
+    duration,
+  ),
+  option("--settle <duration>", "time that these checks have to pass (default 60s)").argParser(duration),
+  option(
+    "--check-hold <duration>",
+    "time that a check which passed before the change must keep passing (default 10s)",
+  ).argParser(duration),
+  option("--skip-service-checks", "leave out the health checks that services state"),
+];
+
+export function checkOptions(flags: CheckFlags): CheckOptions {
+  const { check = [], checks: files = [], checkDelay: delay, settle, checkHold: hold } = flags;
+  const timing = {
+    ...(delay === undefined ? {} : { delay }),
+    ...(settle === undefined ? {} : { settle }),
+    ...(hold === undefined ? {} : { hold }),
+  };
+  const checks = [...check.flatMap((each) => each.split(",")).map(namedCheck), ...files.flatMap(fileChecks)];
+  if (checks.length === 0 && (delay ?? settle) !== undefined)
+    throw usageError("--settle and --check-delay need --check or --checks");
+  if (checks.length === 0 && hold !== undefined) throw usageError("--check-hold needs --check or --checks");
+  return {
+    ...(checks.length === 0 ? {} : { checks: checks.map((each) => ({ ...timing, ...each })) }),
+    ...(flags.skipServiceChecks === true ? { serviceChecks: "skip" } : {}),
+  };
+}
+
+function namedCheck(text: string): CheckSpec {
+  const [, check, name] = /^([^=]*)(?:=(.*))?$/su.exec(text.trim()) ?? [];
+  const fields = Object.entries({ check, ...argumentFields(check, name) });
+  const parsed = checkSpecSchema.safeParse(Object.fromEntries(fields.filter(([, value]) => value !== undefined)));
+  if (parsed.success) return parsed.data;
+  throw usageError(`invalid --check ${JSON.stringify(text)}; expected ${FORMS}`);
+}
+
+function argumentFields(check: string | undefined, text: string | undefined): Readonly<Record<string, unknown>> {
+  if (check !== "bgp-peer" && check !== "bgp-prefixes") return { name: text };
+  const [, first = "", rest] = /^([^@]*)(?:@(.*))?$/su.exec(text ?? "") ?? [];
+  if (check === "bgp-peer") return { address: first, vrf: rest };
+  const percent = /^\d+%?$/u.test(first) ? Number.parseInt(first, 10) : first;
+  return { percent, ...(rest === undefined ? {} : argumentFields("bgp-peer", rest)) };
+}
+
+function fileChecks(path: string): readonly CheckSpec[] {
+  const { name, text } = readTextFileSync(path);
+  const read = readCheckFile(name, text);
+  if (read.kind === "ok") return read.value;
+  throw new CliError({ code: "invalid-checks", message: `invalid check file ${name}`, diagnostics: read.diagnostics });
+}
+
+function duration(text: string): string {
+  if (durationSeconds(text) === undefined) throw new InvalidArgumentError("Expected a duration such as 0s, 30s or 2m.");
+  return text;
+}

@@ -1,0 +1,56 @@
+import type { PlanDetail, PlanProgressView } from "../../../contract/api/plans/views.ts";
+import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
+import { decisionText, exitCodeOfState, nextLines, outcomeLines, resultLines } from "./plan-text.ts";
+import { ExitCode } from "../exit-code.ts";
+import type { Session } from "../session.ts";
+import { patiently, tellRetries } from "../wait.ts";
+import { MAX_INLINE } from "../../../contract/list.ts";
+import { countsText } from "../../../plan/rollout/rollout-text.ts";
+import { distinctWait } from "../../../plan/review/redundant-status.ts";
+
+const WAIT_SECONDS = 20;
+/** While it is applied the phases of its devices are shown, so it is looked at more often. */
+const APPLYING_WAIT_SECONDS = 1;
+
+/** Watches a plan until nothing can change it any more, prints how each device came out, and says it by the exit code. */
+export async function followPlan(session: Session, plan: string): Promise<ExitCode> {
+  const path = `/plans/${encodeURIComponent(plan)}`;
+  // The plan itself lists every device, so it is fetched only at the end.
+  let ended: PlanDetail;
+  do {
+    await followProgress(session, `${path}/progress`);
+    ended = await patiently(session, () => session.api.get<PlanDetail>(path));
+  } while (!FINAL_PLAN_STATES.has(ended.state));
+  session.result(ended, () => [
+    decisionText(ended),
+    ...resultLines(ended),
+    ...(ended.state === PlanState.stale ? ended.remarks : []),
+    ...outcomeLines(ended.outcomes),
+    ...nextLines(ended),
+  ]);
+  return ended.state === PlanState.applied ? ExitCode.ok : exitCodeOfState(ended.state);
+}
+
+async function followProgress(session: Session, path: string): Promise<void> {
+  let progress = await patiently(session, () => session.api.get<PlanProgressView>(path));
+  while (!FINAL_PLAN_STATES.has(progress.state)) {
+    const { plan, state, retrying } = progress;
+    tellRetries(session, retrying);
+    session.progress.show(`plan ${plan} is ${state}${progressText(progress)}`);
+    const wait = state === PlanState.applying && session.form === "text" ? APPLYING_WAIT_SECONDS : WAIT_SECONDS;
+    progress = await patiently(session, () => session.api.get<PlanProgressView>(path, { after: state, wait }));
+  }
+}
+
+function progressText({ devices, counts, waitingFor }: PlanProgressView): string {
+  const wait = distinctWait(waitingFor);
+  const waiting = wait === undefined ? "" : `, waiting for ${wait}`;
+  if (counts !== undefined) return `: ${countsText(counts)}${waiting}`;
+  const isIdle =
+    waiting === "" ? devices.length === 0 : devices.every(({ phase }) => phase === "waiting" || phase === "done");
+  if (isIdle) return waiting;
+  if (devices.length <= MAX_INLINE)
+    return `: ${devices.map(({ name, outcome, phase }) => `${name} ${outcome ?? phase}`).join(", ")}`;
+  const phases = devices.map(({ outcome, phase }) => outcome ?? phase);
+  return `: ${[...new Set(phases)].map((phase) => `${String(phases.filter((each) => each === phase).length)} ${phase}`).join(", ")}`;
+}

@@ -1,0 +1,54 @@
+/** What every command does with the plan that it created: show it and, with `--apply`, ask for approval. */
+import type { ApprovePlanRequest } from "../../../contract/api/plans/requests.ts";
+import type { DecisionAnswer, PlanDetail } from "../../../contract/api/plans/views.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { ExitCode } from "../exit-code.ts";
+import { followPlan } from "./follow-plan.ts";
+import { fetchPlan } from "./plan-file.ts";
+import { canApprove, decisionText, exitCodeOfState } from "./plan-text.ts";
+import type { Session } from "../session.ts";
+import { type DisplayForm, displayLines, planDisplay } from "./plan-display.ts";
+
+export interface NewPlanFlags {
+  readonly apply?: true;
+  readonly as?: DisplayForm;
+}
+
+export function printStarted(session: Session, started: StartedSubmission): ExitCode {
+  session.result(started, () => [`Creating plan ${started.plan}. To follow it: tenure plan watch ${started.plan}`]);
+  return ExitCode.ok;
+}
+
+export async function presentPlan(
+  session: Session,
+  plan: PlanDetail & { readonly submission: string },
+  { apply, as = "text" }: NewPlanFlags,
+): Promise<ExitCode> {
+  const documents = session.form === "text" ? await fetchPlan(session, plan.plan, plan.digest) : undefined;
+  session.result(plan, () => (documents === undefined ? [] : displayLines(planDisplay(plan, documents), as)));
+  if (apply !== true || plan.state !== PlanState.waiting) return exitCodeOfState(plan.state);
+  if (!canApprove(plan)) return ExitCode.stale;
+  const reply = await session.terminal.ask?.("\nApprove and apply this plan? [y/N] ");
+  if (!/^y(es)?$/iu.test(reply?.trim() ?? "")) {
+    session.remark(`Not approved. The plan stays open; to discard it: tenure plan withdraw ${plan.plan}`);
+    return ExitCode.failed;
+  }
+  return approvePlan(session, plan.plan, { request: { digest: plan.digest }, wait: true });
+}
+
+/** Waits only if this approval starts the plan: other approvers may take days. */
+export async function approvePlan(
+  session: Session,
+  plan: string,
+  { request, wait }: { readonly request: ApprovePlanRequest; readonly wait: boolean },
+): Promise<ExitCode> {
+  const answer = await session.api.post<DecisionAnswer>(`/plans/${encodeURIComponent(plan)}/approve`, request);
+  if (answer.notice !== undefined) session.remark(answer.notice);
+  return wait && answer.state === PlanState.applying ? followPlan(session, plan) : printDecision(session, answer);
+}
+
+export function printDecision(session: Session, answer: DecisionAnswer): ExitCode {
+  session.result(answer, () => [decisionText(answer)]);
+  return ExitCode.ok;
+}

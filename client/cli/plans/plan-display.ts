@@ -1,0 +1,59 @@
+/** A whole plan for its reader: state, changes, warnings, totals, outcomes and the next command. */
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { markdownCode } from "../../../plan/review/markdown.ts";
+import { defaultTitle } from "../../../plan/review/plan-title.ts";
+import { bullets, reviewMarkdown } from "../../../plan/review/review-markdown.ts";
+import { reviewPlan } from "../../../plan/review/review-plan.ts";
+import { type TextLine, paragraphs, reviewText } from "../../../plan/review/review-text.ts";
+import type { PlanReview } from "../../../plan/review/review.ts";
+import { needsApproval } from "../../../plan/documents/plan-document.ts";
+import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
+import { approveLines, canApprove, createdText, nextLines, outcomeLines, stateLines } from "./plan-text.ts";
+
+export type DisplayForm = "text" | "markdown";
+
+interface PlanDisplay {
+  readonly title: string;
+  readonly review: PlanReview;
+  readonly outcomes: readonly string[];
+  readonly next: readonly string[];
+}
+
+export function planDisplay(plan: PlanDetail, { header, sections }: PlanDocuments): PlanDisplay {
+  const review = reviewPlan(header, sections);
+  const title = `Plan ${plan.plan}: ${plan.title}`;
+  if (plan.state === PlanState.applied && !needsApproval(header, sections))
+    return { title, review: { ...review, terms: [] }, outcomes: [], next: [] };
+  const terms = [...stateLines(plan), ...review.terms, ...(canApprove(plan) ? [] : [`Digest: ${plan.digest}`])];
+  const warnings = [...review.warnings, ...(plan.cautions ?? []), ...staleWarnings(plan)];
+  return {
+    title,
+    review: { ...review, terms, warnings },
+    outcomes: outcomeLines(plan.outcomes),
+    next: nextLines(plan),
+  };
+}
+
+function staleWarnings(plan: PlanDetail): readonly string[] {
+  if (plan.state === PlanState.stale) return plan.remarks;
+  const where = plan.policy === "per-device" ? " for the affected devices" : "";
+  return plan.staleBecause?.map((reason) => `the plan is stale and will be refused${where}: ${reason}`) ?? [];
+}
+
+/** A file does not know what became of its plan. */
+export function savedPlanDisplay(saved: SavedPlan): PlanDisplay {
+  const review = reviewPlan(saved.header, saved.sections);
+  return {
+    title: `Plan ${saved.plan}: ${defaultTitle(saved.header)}`,
+    review: { ...review, terms: [`${createdText(saved)} Saved copy.`, ...review.terms] },
+    outcomes: [],
+    next: approveLines(saved),
+  };
+}
+
+export function displayLines({ title, review, outcomes, next }: PlanDisplay, form: DisplayForm): readonly TextLine[] {
+  if (form === "markdown")
+    return paragraphs([reviewMarkdown(title, review), bullets(outcomes), markdownCode("text", next)]);
+  return [{ text: title, style: "heading" }, ...paragraphs([reviewText(review), outcomes, next])];
+}

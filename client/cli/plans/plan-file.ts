@@ -1,0 +1,128 @@
+/** A plan's documents: fetched by digest and proven, or kept in a file that can be read and checked elsewhere. */
+import { createHash } from "node:crypto";
+import type { ApiErrorBody } from "../../../contract/api/common.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
+import type { Result } from "../../../model/diagnostic.ts";
+import {
+  type PlanHeader,
+  type PlanSection,
+  parseHeaderDocument,
+  parseSectionDocument,
+} from "../../../plan/documents/plan-document.ts";
+import { type PlanFile, parsePlanFile, planFileFormat, provenPart } from "../../../plan/documents/plan-file.ts";
+import { CliError } from "../../cli-error.ts";
+import { readTextFile, writeTextFile } from "../../text-file.ts";
+import type { Session } from "../session.ts";
+
+export interface PlanDocuments {
+  readonly plan: string;
+  /** Of the header: what an approval binds. */
+  readonly digest: string;
+  readonly header: PlanHeader;
+  readonly sections: readonly PlanSection[];
+}
+
+const PARALLEL_READS = 16;
+
+type ReadText = (digest: string) => Promise<string>;
+
+/**
+ * What the digest stands for, proven here: what is shown is what an approval of this digest approves, whatever the
+ * other side or the file says. Error `document-digest` and the other codes of plan documents.
+ */
+async function readDocuments(plan: string, digest: string, read: ReadText): Promise<PlanDocuments> {
+  const header = proven(parseHeaderDocument, digest, await read(digest));
+  const sections: PlanSection[] = [];
+  for (const unread = Object.values(header.sections); unread.length > 0; ) {
+    const batch = unread.splice(0, PARALLEL_READS);
+    sections.push(
+      ...(await Promise.all(batch.map(async (each) => proven(parseSectionDocument, each, await read(each))))),
+    );
+  }
+  return { plan, digest, header, sections };
+}
+
+function proven<T>(
+  parse: (text: string, check: { readonly expected: string; readonly actual: string }) => Result<T>,
+  digest: string,
+  text: string,
+): T {
+  const parsed = parse(text, { expected: digest, actual: sha256(text) });
+  if (parsed.kind === "ok") return parsed.value;
+  const [first] = parsed.diagnostics;
+  throw new CliError({
+    code: first?.code ?? "document",
+    message: first?.message ?? "the document cannot be read",
+    diagnostics: parsed.diagnostics,
+  });
+}
+
+export async function fetchPlan(session: Session, plan: string, digest: string): Promise<PlanDocuments> {
+  return readDocuments(plan, digest, (each) => session.api.getText(`/documents/${each}`));
+}
+
+/** Writes the plan with all its documents, never over an existing file. */
+export async function savePlan(session: Session, plan: PlanSummary, file: string): Promise<void> {
+  const { header } = await fetchPlan(session, plan.plan, plan.digest);
+  const documents: Record<string, string> = {};
+  for (const digest of [plan.digest, ...Object.values(header.sections)])
+    documents[digest] = await session.api.getText(`/documents/${digest}`);
+  await writeTextFile(file, planFileText(plan, documents), "new");
+  session.remark(`saved to ${file}`);
+}
+
+/** The text of a plan file; `documents` are those that the plan's digest stands for, by their own. */
+export function planFileText(
+  { plan, digest, author, opened }: Pick<PlanSummary, "plan" | "digest" | "author" | "opened">,
+  documents: PlanFile["documents"],
+): string {
+  const proven = { format: planFileFormat, plan, digest, author, opened, documents } as const;
+  return `${JSON.stringify({ ...proven, sha256: sha256(provenPart(proven)) } satisfies PlanFile, undefined, 2)}\n`;
+}
+
+export interface SavedPlan extends PlanDocuments {
+  readonly author: string;
+  readonly opened: string;
+}
+
+export async function loadPlan(file: string): Promise<SavedPlan> {
+  return readPlanFile((await readTextFile(file)).text, file);
+}
+
+/**
+ * The plan that a file's text holds. Refused is every text that differs from what was written in more than white space
+ * between its members: `document-digest` names what has other bytes than its digest says, the other codes of plan
+ * documents what cannot be read at all.
+ */
+export async function readPlanFile(content: string, name: string): Promise<SavedPlan> {
+  const refused = (error: ApiErrorBody): CliError =>
+    new CliError({
+      ...error,
+      message: `${name}: ${error.message}`,
+      remedy: "save the plan again: tenure plan show PLAN --out FILE",
+    });
+  const parsed = parsePlanFile(content);
+  if (parsed.kind === "error") {
+    const code = parsed.diagnostics[0]?.code ?? "document-form";
+    // Of another kind of file it would be a list of everything that it is not.
+    if (!content.includes('"tenure-plan-file/')) throw refused({ code, message: "not a plan file" });
+    const message = "invalid plan file, or one from a newer version";
+    throw refused({ code, message, diagnostics: parsed.diagnostics });
+  }
+  const { plan, digest, author, opened, documents, sha256: own } = parsed.value;
+  if (sha256(provenPart(parsed.value)) !== own)
+    throw refused({ code: "document-digest", message: "the file was changed since it was saved" });
+  const read: ReadText = (each) => {
+    const text = documents[each];
+    if (text !== undefined) return Promise.resolve(text);
+    return Promise.reject(new CliError({ code: "document-missing", message: `it lacks document ${each}` }));
+  };
+  const proved = await readDocuments(plan, digest, read).catch((error: unknown) => {
+    throw error instanceof CliError ? refused(error.body) : error;
+  });
+  return { ...proved, author, opened };
+}
+
+function sha256(text: string): string {
+  return createHash("sha256").update(text, "utf8").digest("hex");
+}

@@ -1,0 +1,150 @@
+import type {
+  DecisionAnswer,
+  PlanApproval,
+  PlanDetail,
+  PlanOutcome,
+  PlanSummary,
+} from "../../../contract/api/plans/views.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { ExitCode } from "../exit-code.ts";
+import { table } from "../output/table.ts";
+import { timeText } from "../output/value-text.ts";
+import { counted, namesText } from "../../../plan/text/value-text.ts";
+import { compareNames, deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { groupBy } from "../../../plan/review/group-by.ts";
+import { distinctReason } from "../../../plan/review/redundant-status.ts";
+import { reportLines } from "../../../plan/device-test/report.ts";
+
+export function planTable(plans: readonly PlanSummary[], empty: string): string {
+  const rows = plans.map((plan) => [
+    plan.plan,
+    plan.staleBecause === undefined ? plan.state : `${plan.state} (stale)`,
+    plan.title,
+    plan.deviceCount > plan.devices.length ? counted(plan.deviceCount, "device") : deviceRanges(plan.devices),
+    plan.services.length === 0 ? "" : namesText(plan.services),
+    plan.author,
+    timeText(plan.since),
+    plan.waitsFor ?? "",
+  ]);
+  return table(["plan", "state", "title", "devices", "services", "author", "since", "waiting for"], rows, empty);
+}
+
+/** A stale per-device plan can still apply to its other devices. */
+export function canApprove({ state, staleBecause, policy, deviceCount }: PlanSummary): boolean {
+  return state === PlanState.waiting && (staleBecause === undefined || (policy === "per-device" && deviceCount > 1));
+}
+
+export function approveLines({ plan, digest }: Pick<PlanSummary, "plan" | "digest">): readonly string[] {
+  return ["To approve:", `  tenure plan approve ${plan} --digest ${digest}`];
+}
+
+export function nextLines(plan: PlanDetail): readonly string[] {
+  const next = (plan.next ?? []).map(({ purpose, command }) => `To ${purpose}: ${command}`);
+  return [...next, ...(canApprove(plan) ? approveLines(plan) : [])];
+}
+
+export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string {
+  if (waitsFor === undefined) return `Plan ${plan} is ${state}.`;
+  return `Plan ${plan} is ${state === PlanState.waiting ? "waiting:" : `${state}, waiting for`} ${waitsFor}.`;
+}
+
+export function createdText({ author, opened }: Pick<PlanSummary, "author" | "opened">): string {
+  return `Created by ${author}, ${timeText(opened)}.`;
+}
+
+/** The facts outside the digest. Comments are quoted, so that none reads as a fact. */
+export function stateLines(plan: PlanDetail): readonly string[] {
+  const until = plan.state === PlanState.held ? undefined : plan.window?.until;
+  return [
+    `${createdText(plan)} ${stateText(plan)}`,
+    ...(plan.comment === undefined ? [] : [`Comment: ${JSON.stringify(plan.comment)}`]),
+    ...(plan.follows === undefined
+      ? []
+      : [`${plan.followsAs === "revert" ? "Reverts" : "Replaces"} plan ${plan.follows}.`]),
+    ...plan.approvals.map(approvalText),
+    ...(until === undefined ? [] : [`The approval expires at ${timeText(until)}.`]),
+    ...resultLines(plan),
+  ];
+}
+
+function stateText({ state, waitsFor, since, approvals }: PlanDetail): string {
+  if (waitsFor === undefined) return `State: ${state} since ${timeText(since)}.`;
+  if (state !== PlanState.waiting) return `State: ${state}, waiting for ${waitsFor}.`;
+  return approvals.some(({ kind }) => kind === "approval")
+    ? `Waiting for approval: ${waitsFor}.`
+    : "Waiting for approval.";
+}
+
+function approvalText({ kind, what, actor, time, message }: PlanApproval): string {
+  const by = `by ${actor}, ${timeText(time)}`;
+  if (kind === "refusal") return `Refused: ${what} ${by}: ${message ?? ""}`;
+  return message === undefined ? `Approved ${by}.` : `Approved ${by}: ${JSON.stringify(message)}`;
+}
+
+export function resultLines(plan: PlanDetail): readonly string[] {
+  const [reason, revision] = [distinctReason(plan), plan.revision];
+  return [
+    ...(reason === undefined ? [] : [`Reason: ${reason}`]),
+    ...(revision === undefined ? [] : [`Recorded as revision ${revision}.`]),
+  ];
+}
+
+const DEVICE_STATES: Readonly<Record<Exclude<PlanOutcome["kind"], "applied">, string>> = {
+  "not-applied": "not changed by this plan",
+  "rolled-back": "rolled back to its previous configuration",
+  compensated: "Tenure restored its previous configuration",
+  "compensation-refused": "may still hold part of the change",
+  unknown: "may or may not hold the change",
+};
+
+/** "Previous configuration" is said only of a device whose whole read equals the read before the write. */
+function deviceStateText(kind: keyof typeof DEVICE_STATES, differs: boolean): string {
+  if (!differs || kind === "unknown" || kind === "not-applied") return DEVICE_STATES[kind];
+  return kind === "compensation-refused"
+    ? `not restored; ${DEVICE_STATES[kind]}`
+    : "the change is undone, but the device differs from its configuration before the plan";
+}
+
+/** Beyond this many, devices with the same outcome share their lines. */
+const MOST_REPEATS = 5;
+
+export function outcomeLines(outcomes: readonly PlanOutcome[]): readonly string[] {
+  const sorted = [...outcomes].sort((a, b) => compareNames(a.name, b.name));
+  return groupBy(sorted, (each) => deviceLines("", each).join("\n")).flatMap((group) =>
+    group.length > MOST_REPEATS
+      ? deviceLines(`devices ${deviceRanges(group.map(({ name }) => name))}`, group[0])
+      : group.flatMap((each) => deviceLines(`device ${each.name}`, each)),
+  );
+}
+
+function deviceLines(
+  label: string,
+  { name, kind, message, warnings = [], differences, test }: PlanOutcome,
+): readonly string[] {
+  const detail = message?.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;
+  return [
+    `${label}: ${kind}${detail === undefined ? "" : `, ${detail}`}`,
+    ...(kind === "applied" ? [] : [`  state: ${deviceStateText(kind, differences.length > 0)}`]),
+    ...warnings.map((warning) => `  warning: ${warning}`),
+    ...differences.map(
+      ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,
+    ),
+    ...(test === undefined ? [] : ["", ...reportLines(name, test)]),
+  ];
+}
+
+const BAD: ReadonlySet<PlanState> = new Set([
+  PlanState.failed,
+  PlanState.aborted,
+  PlanState.partial,
+  PlanState.rejected,
+  PlanState.withdrawn,
+  PlanState.expired,
+  PlanState.cancelled,
+]);
+
+/** For whoever wanted the plan made: open or applied is well. */
+export function exitCodeOfState(state: PlanState): ExitCode {
+  if (state === PlanState.stale) return ExitCode.stale;
+  return BAD.has(state) ? ExitCode.failed : ExitCode.ok;
+}

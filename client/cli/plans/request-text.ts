@@ -1,0 +1,38 @@
+/** Requests of a protocol as people read them. */
+import type { DeviceRequests } from "../../../contract/api/plans/views.ts";
+import type { ProtocolForm, ProtocolText } from "../../../plan/render/protocol-form.ts";
+import { ExitCode } from "../exit-code.ts";
+import { findingLine } from "../offline/findings.ts";
+import type { Session } from "../session.ts";
+
+export const PROTOCOL_NAMES: Readonly<Record<ProtocolForm, string>> = {
+  netconf: "NETCONF",
+  restconf: "RESTCONF",
+  gnmi: "gNMI",
+};
+
+/**
+ * The requests of every device on standard output, each naming its device in a way that leaves it a document of its format; remarks on standard
+ * error. Exit code 1 where the protocol cannot say the plan for one of them.
+ */
+export function printRequests(session: Session, form: ProtocolForm, devices: readonly DeviceRequests[]): ExitCode {
+  const protocol = PROTOCOL_NAMES[form];
+  session.remark(
+    `The plan as ${protocol} requests, for reading only: secrets are redacted, and devices may use another protocol.`,
+  );
+  session.result(devices, () =>
+    devices.map(({ name, requests }) => (form === "netconf" ? `<!-- ${name} -->\n` : "") + requests.join("")).join(""),
+  );
+  for (const { name, requests, wholeLists, problems } of devices) {
+    for (const problem of problems)
+      session.remark(`${name}: ${protocol} cannot express this change: ${findingLine(problem)}`);
+    for (const line of wholeListLines({ wholeLists })) session.remark(`${name}: ${line}`);
+    if (problems.length === 0 && requests.length === 0) session.remark(`${name}: nothing would be sent`);
+  }
+  return devices.some(({ problems }) => problems.length > 0) ? ExitCode.failed : ExitCode.ok;
+}
+
+/** What a reader has to know of a list that is sent whole. */
+export function wholeListLines({ wholeLists }: Pick<ProtocolText, "wholeLists">): readonly string[] {
+  return wholeLists.map((path) => `${path} is set as a whole: gNMI cannot address a part of it`);
+}

@@ -1,0 +1,160 @@
+import type { Command } from "commander";
+import type { PutServicesRequest } from "../../../contract/api/services/requests.ts";
+import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import { type Inconsistency, MANUAL_EDIT } from "../../../services/desired-state.ts";
+import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
+import { ExitCode } from "../exit-code.ts";
+import { addServiceCompile } from "../offline/service-compile.ts";
+import { table } from "../output/table.ts";
+import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, option } from "../command.ts";
+import { CONDITION_HEADS, conditionRow, valueText } from "../output/value-text.ts";
+import { type DirectoryOptions, readServiceFiles } from "./service-files.ts";
+import { reportWarnings } from "../offline/findings.ts";
+import { requirementText } from "../../../services/ownership/draft/list-order.ts";
+import { linesText } from "../output/terminal-text.ts";
+
+export function addService(program: Command, cli: CliRun): void {
+  const service = program.command("service").description("Put, remove, pause, compile and show network services");
+
+  addCommand<ChangeFlags & DirectoryOptions>(service, cli, {
+    usage: "put <files...>",
+    summary: "Create or update services and show the plan. Nothing is applied until it is approved.",
+    examples: [
+      "tenure service put mtu.yaml",
+      "tenure service put network/ --prune",
+      "tenure service put definition.yaml instance.yaml --preview",
+      "tenure service put mtu.yaml --policy per-device --json",
+    ],
+    options: [
+      option("--prune", "also remove instances that came from these directories and are gone"),
+      option("--origin <name>", "identify the directory by this name instead of its absolute path"),
+      ...changeFlags(),
+    ],
+    run: async ({ session, args, options }) => {
+      const request: PutServicesRequest = {
+        ...changeOptions(options),
+        ...(await readServiceFiles(args, options)),
+      };
+      const started = await session.api.post<StartedSubmission>("/services", request);
+      reportWarnings(session, started.warnings ?? []);
+      return followChange(session, started, options);
+    },
+  });
+
+  addCommand<ChangeFlags>(service, cli, {
+    usage: "remove <name>",
+    summary: "Plan the removal of a service. Configuration that other services use is kept.",
+    examples: ["tenure service remove mtu-core", "tenure service remove mtu-core --preview"],
+    options: changeFlags(),
+    run: async ({ session, args, options }) => {
+      const path = `/services/${encodeURIComponent(argument(args, 0))}/removal`;
+      return followChange(session, await session.api.post<StartedSubmission>(path, changeOptions(options)), options);
+    },
+  });
+
+  for (const [verb, summary] of [
+    ["pause", "Pause writes for a service. Imports, drift checks and planning continue."],
+    ["resume", "Resume writes for a service."],
+  ] as const) {
+    addCommand(service, cli, {
+      usage: `${verb} <name>`,
+      summary,
+      examples: [`tenure service ${verb} mtu-core`],
+      run: async ({ session, args }) => {
+        const view = await session.api.post<ServiceView>(`/services/${encodeURIComponent(argument(args, 0))}/${verb}`);
+        session.result(view, () => `service ${view.name} is ${view.paused === "paused" ? "paused" : "active"}`);
+        return ExitCode.ok;
+      },
+    });
+  }
+
+  addServiceCompile(service, cli);
+
+  addCommand<AtRevisionOptions>(service, cli, {
+    usage: "list",
+    summary: "List service instances.",
+    examples: ["tenure service list", "tenure service list --revision 12"],
+    options: atRevision(),
+    run: async ({ session, options }) => {
+      const services = await session.api.get<readonly ServiceView[]>("/services", {
+        revision: options.revision,
+        at: options.at,
+      });
+      session.result(services, () =>
+        table(
+          ["name", "definition", "targets", "status", "revision"],
+          services.map((each) => [
+            each.name,
+            definitionText(each),
+            each.targets.join(" "),
+            statusText(each),
+            String(each.revision),
+          ]),
+          "no services",
+        ),
+      );
+      return ExitCode.ok;
+    },
+  });
+
+  addCommand<AtRevisionOptions>(service, cli, {
+    usage: "show <name>",
+    summary: "Show a service's parameters, status and the nodes that it owns or depends on.",
+    examples: ["tenure service show mtu-core", "tenure service show mtu-core --at 2030-01-31T12:00:00Z"],
+    options: atRevision(),
+    run: async ({ session, args, options }) => {
+      const query = { revision: options.revision, at: options.at };
+      const detail = await session.api.get<ServiceDetail>(`/services/${encodeURIComponent(argument(args, 0))}`, query);
+      session.result(detail, () => serviceText(detail));
+      return ExitCode.ok;
+    },
+  });
+}
+
+function definitionText({ definition }: ServiceView): string {
+  return `${definition.name} ${definition.version}`;
+}
+
+function statusText({ status, paused, waiting = [] }: ServiceView): string {
+  const states = [
+    ...(status.kind === "inconsistent" || waiting.length === 0 ? [status.kind] : []),
+    ...(waiting.length > 0 ? ["waiting"] : []),
+  ];
+  return [...states, ...(paused === "paused" ? ["paused"] : [])].join(", ");
+}
+
+function serviceText(detail: ServiceDetail): string {
+  const head = [
+    `service ${detail.name}, definition ${definitionText(detail)}, put in revision ${detail.revision}`,
+    `targets ${detail.targets.join(", ")}`,
+    ...(detail.origin === undefined ? [] : [`origin ${detail.origin}`]),
+    `parameters ${JSON.stringify(detail.parameters)}`,
+    `status ${statusText(detail)}`,
+    ...(detail.status.kind === "inconsistent"
+      ? detail.status.because.map((each) => `  ${inconsistencyText(each)}`)
+      : []),
+  ];
+  const conditions =
+    detail.conditions.length === 0 ? "" : `\n${table(CONDITION_HEADS, detail.conditions.map(conditionRow), "")}`;
+  const rows = detail.links.map((link) => [
+    link.device,
+    link.relation,
+    link.path,
+    requirementText(link) ?? valueText(link.value),
+    link.scope,
+  ]);
+  return `${linesText(head)}\n${table(["device", "relation", "path", "required", "scope"], rows, "no items")}${conditions}`;
+}
+
+function inconsistencyText(inconsistency: Inconsistency): string {
+  const { reason, device, path, required, found, by, when, revision } = inconsistency;
+  if (when !== undefined)
+    return `${reason} in revision ${revision}: ${device} ${path} is not sent because its when condition is false: ${when}`;
+  const who = by === undefined ? "" : ` by ${by === MANUAL_EDIT ? "a" : "service"} ${by}`;
+  const requirement = requirementText(inconsistency);
+  if (requirement !== undefined)
+    return `${reason}${who} in revision ${String(revision)}: ${device} ${path} must be ${requirement}`;
+  const now = found === undefined ? "nothing" : valueText(found);
+  return `${reason}${who} in revision ${revision}: ${device} ${path} requires ${valueText(required)}, is ${now}`;
+}

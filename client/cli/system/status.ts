@@ -1,0 +1,53 @@
+import type { Command } from "commander";
+import type { LockLine, StatusView } from "../../../contract/api/system/views.ts";
+import { ExitCode } from "../exit-code.ts";
+import { planTable } from "../plans/plan-text.ts";
+import { table } from "../output/table.ts";
+import { type CliRun, addCommand } from "../command.ts";
+import { syncText, timeText } from "../output/value-text.ts";
+import { visibleText } from "../../../model/visible-text.ts";
+
+export function addStatus(program: Command, cli: CliRun): void {
+  addCommand(program, cli, {
+    usage: "status [selector]",
+    summary: "Show open plans, locks and device sync status.",
+    examples: ["tenure status", "tenure status site=ams", "tenure status --json"],
+    run: async ({ session, args }) => {
+      const status = await session.api.get<StatusView>("/status", { selector: args[0] });
+      session.result(status, () => statusText(status));
+      return ExitCode.ok;
+    },
+  });
+}
+
+function statusText(status: StatusView): string {
+  const { health } = status;
+  const ui = health.temporal.ui === undefined ? "" : `, web UI ${health.temporal.ui}`;
+  const parts = [
+    `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\ndata directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n`,
+    table(
+      ["device", "state", "sync"],
+      status.devices.map((each) => [each.name, each.state, syncText(each.sync)]),
+      "no devices",
+    ),
+    planTable(status.openPlans, "no open plans"),
+  ];
+  if (status.inconsistentServices.length > 0)
+    parts.push(
+      `inconsistent services: ${status.inconsistentServices.join(", ")} (for details: tenure service show NAME)\n`,
+    );
+  if (status.pausedServices.length > 0) parts.push(`paused services: ${status.pausedServices.join(", ")}\n`);
+  for (const { device, type, message } of status.attention ?? [])
+    parts.push(`${device}: ${type}: ${visibleText(message)}\n`);
+  const names = new Map(status.devices.map(({ id, name }) => [`device/${id}`, `device/${name}`]));
+  const locks = [
+    ...status.holders.map((each) => lockRow("holds", each, names)),
+    ...status.waiters.map((each) => lockRow("waits for", each, names)),
+  ];
+  if (locks.length > 0) parts.push(table(["who", "", "keys", "since"], locks, ""));
+  return parts.join("\n");
+}
+
+function lockRow(verb: string, { request, since }: LockLine, names: ReadonlyMap<string, string>): readonly string[] {
+  return [request.workflowId, verb, request.keys.map((key) => names.get(key) ?? key).join(" "), timeText(since)];
+}

@@ -1,0 +1,36 @@
+import type { ReactNode } from "react";
+import { Navigate, useParams } from "react-router";
+import type { SubmissionView } from "../../../contract/api/changes/views.ts";
+import { useGet } from "../../api/queries.ts";
+import { ApiError, url } from "../../api/request.ts";
+import { Failure, Loaded, Notice } from "../../components/feedback.tsx";
+import { PageHeader } from "../../components/page-header.tsx";
+
+/** Waits for a requested plan, then opens it. */
+export function SubmissionPage(): ReactNode {
+  const { name = "" } = useParams();
+  const query = useGet<SubmissionView>(url`/submissions/${name}?wait=2`, {
+    refetchInterval: ({ state }) => state.data?.kind === "running" && 250,
+  });
+  return (
+    <>
+      <PageHeader title="Creating a plan" about="Nothing changes until the plan is approved." />
+      <Loaded query={query}>{(view) => <Result view={view} />}</Loaded>
+    </>
+  );
+}
+
+function Result({ view }: { readonly view: SubmissionView }): ReactNode {
+  switch (view.kind) {
+    case "planned":
+      return <Navigate replace to={url`/plans/${view.plan.plan}`} />;
+    case "compiled":
+      return <Navigate replace to="/revisions" />;
+    case "failed":
+      return <Failure error={new ApiError(view.error)} />;
+    case "running": {
+      const retries = view.retrying.map(({ step, message }) => `${step}: ${message}`);
+      return <Notice tone="busy" title="Planning" lines={[view.waitsFor ?? "Reading the devices…", ...retries]} />;
+    }
+  }
+}

@@ -1,0 +1,89 @@
+/** Desired configuration with blame. Each level loads when it is opened. */
+import { type ReactNode, useState } from "react";
+import type { BlameLine } from "../../../contract/api/history/views.ts";
+import type { ConfigurationNode } from "../../../contract/api/history/views.ts";
+import type { Page } from "../../../contract/api/common.ts";
+import { isAtOrBelow } from "../../../model/path.ts";
+import { setterText } from "../../../services/ownership/setter-text.ts";
+import { useGet } from "../../api/queries.ts";
+import { url } from "../../api/request.ts";
+import { Loaded } from "../../components/feedback.tsx";
+import { Links } from "../../components/links.tsx";
+import { Pager } from "../../components/table.tsx";
+import { Text, itemLabel } from "../../components/text.tsx";
+
+interface TreeProps {
+  readonly device: string;
+  readonly selected: string | undefined;
+  readonly onSelect: (path: string) => void;
+}
+
+const LEVEL_PAGE = 100;
+
+export function ConfigurationTree({ path = "/", ...tree }: TreeProps & { readonly path?: string }): ReactNode {
+  const [offset, setOffset] = useState(0);
+  const route = url`/devices/${tree.device}/tree?path=${path}&offset=${offset}&limit=${LEVEL_PAGE}`;
+  return (
+    <Loaded query={useGet<Page<ConfigurationNode>>(route)}>
+      {(page) => (
+        <>
+          <ul className="tree">
+            {page.rows.map((node) => (
+              <TreeNode key={node.path} node={node} isOnly={page.total === 1} tree={tree} />
+            ))}
+          </ul>
+          {page.total === 0 && <p className="empty">The configuration is empty.</p>}
+          <Pager {...page} size={LEVEL_PAGE} onMove={setOffset} />
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+interface NodeProps {
+  readonly node: ConfigurationNode;
+  readonly isOnly: boolean;
+  readonly tree: TreeProps;
+}
+
+function TreeNode({ node: { path, label, hasChildren, blame }, isOnly, tree }: NodeProps): ReactNode {
+  const [isOpen, setOpen] = useState(isOnly || isAtOrBelow(tree.selected ?? "", path));
+  const activate = (): void => {
+    setOpen(!isOpen);
+    if (blame !== undefined) tree.onSelect(path);
+  };
+  return (
+    <li>
+      <div className="node" aria-current={path === tree.selected}>
+        <button type="button" aria-expanded={hasChildren ? isOpen : undefined} onClick={activate}>
+          <Text>{label}</Text>{" "}
+          <span className="value">
+            <Text>{itemLabel(blame?.item)}</Text>
+          </span>
+        </button>
+        {blame !== undefined && <Blame blame={blame} />}
+      </div>
+      {hasChildren && isOpen && <ConfigurationTree {...tree} path={path} />}
+    </li>
+  );
+}
+
+function Blame({ blame: { owners, dependants, setBy, since } }: { readonly blame: BlameLine }): ReactNode {
+  const isOwnersValue = setBy?.kind === "service" && owners.length === 1 && owners[0] === setBy.service;
+  return (
+    <span className="blame">
+      {owners.length > 0 && (
+        <span>
+          owned by <Links to="services" names={owners} />
+        </span>
+      )}
+      {dependants.length > 0 && (
+        <span>
+          required by <Links to="services" names={dependants.map(({ service }) => service)} />
+        </span>
+      )}
+      {!isOwnersValue && <Text>{setBy === undefined ? "absent" : setterText(setBy)}</Text>}
+      {since !== undefined && <span>revision {since}</span>}
+    </span>
+  );
+}

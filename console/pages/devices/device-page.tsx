@@ -1,0 +1,81 @@
+import type { ReactNode } from "react";
+import { useParams, useSearchParams } from "react-router";
+import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
+import type { PlanSection } from "../../../plan/documents/plan-document.ts";
+import { reviewDevice } from "../../../plan/review/device-review.ts";
+import { POLL, useGet } from "../../api/queries.ts";
+import { url } from "../../api/request.ts";
+import { PagedDiff } from "../../components/diff.tsx";
+import { Conditions, Facts } from "../../components/facts.tsx";
+import { Loaded, Notice } from "../../components/feedback.tsx";
+import { Links } from "../../components/links.tsx";
+import { Card, PageHeader } from "../../components/page-header.tsx";
+import { ConfigurationTree } from "./configuration-tree.tsx";
+import { DeviceStatus, labelsText } from "./device-status.tsx";
+import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
+import { NodeHistory } from "./node-history.tsx";
+
+export function DevicePage(): ReactNode {
+  const { name = "" } = useParams();
+  const query = useGet<DeviceDetail>(url`/devices/${name}`, POLL);
+  return <Loaded query={query}>{(device) => <Device device={device} />}</Loaded>;
+}
+
+function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
+  const { name, sync } = device;
+  const [search, setSearch] = useSearchParams();
+  const selected = search.get("path") ?? undefined;
+  const check = useDriftCheck();
+  const checked = check.data?.outcomes[0];
+  return (
+    <>
+      <PageHeader title={name} status={<DeviceStatus device={device} />}>
+        <DriftPlanButtons device={device} />
+        <CheckButton check={check} devices={[device]} />
+      </PageHeader>
+      <CheckFailures check={check} />
+      {sync.kind === "drift" && checked?.kind !== "drift" && (
+        <Notice tone="warn" title="Drift" lines={[sync.message, "Check for drift to list the differences."]} />
+      )}
+      <div className="columns">
+        <div className="stack">
+          {sync.kind === "drift" && checked?.kind === "drift" && <Differences section={checked.section} />}
+          <Card title="Desired configuration">
+            <ConfigurationTree
+              device={name}
+              selected={selected}
+              onSelect={(path) => setSearch({ path }, { replace: true })}
+            />
+          </Card>
+          <Conditions conditions={device.conditions} />
+        </div>
+        <div className="stack sticky">
+          <NodeHistory device={name} path={selected} />
+          <Card title="Details">
+            <Facts
+              facts={{
+                Address: device.address,
+                Protocol: device.provider,
+                Profile: device.profile.name,
+                "Commit class": device.commitClass,
+                Labels: labelsText(device) || undefined,
+                Services: <Links to="services" names={device.services} />,
+                "Open plans": <Links to="plans" names={device.openPlans} />,
+              }}
+            />
+          </Card>
+        </div>
+      </div>
+    </>
+  );
+}
+
+function Differences({ section }: { readonly section: string }): ReactNode {
+  return (
+    <Card title="Changes that would restore the desired configuration">
+      <Loaded query={useGet<PlanSection>(url`/documents/${section}`, { staleTime: "static" })}>
+        {(document) => <PagedDiff rows={reviewDevice(document, "enforce").lines} />}
+      </Loaded>
+    </Card>
+  );
+}

@@ -1,0 +1,68 @@
+/** Checking for drift, and the two plans that end it. */
+import type { UseMutationResult } from "@tanstack/react-query";
+import type { ReactNode } from "react";
+import type { DeviceView } from "../../../contract/api/devices/views.ts";
+import type { CheckDriftResult } from "../../../contract/workflows/observation.ts";
+import { useAction, useNewPlan } from "../../api/queries.ts";
+import { runToEnd } from "../../api/request.ts";
+import { Failure, Notice } from "../../components/feedback.tsx";
+import { useRole } from "../identity/session.ts";
+
+type DriftCheck = UseMutationResult<CheckDriftResult, Error, readonly DeviceView[]>;
+
+export function useDriftCheck(): DriftCheck {
+  return useAction((devices) => runToEnd("/drift-checks", { devices: devices.map(({ id }) => id) }));
+}
+
+interface CheckProps {
+  readonly check: DriftCheck;
+  readonly devices: readonly DeviceView[];
+}
+
+export function CheckButton({ check, devices }: CheckProps): ReactNode {
+  if (!useRole("operator")) return null;
+  const imported = devices.filter(({ sync }) => sync.kind !== "not-imported");
+  return (
+    <button type="button" disabled={check.isPending || imported.length === 0} onClick={() => check.mutate(imported)}>
+      {check.isPending ? "Checking…" : "Check for drift"}
+    </button>
+  );
+}
+
+export function CheckFailures({ check }: Pick<CheckProps, "check">): ReactNode {
+  const names = new Map(check.variables?.map(({ id, name }) => [id, name]));
+  const lines = (check.data?.outcomes ?? []).flatMap((outcome) =>
+    outcome.kind === "failed" ? `${names.get(outcome.device) ?? outcome.device}: ${outcome.message}` : [],
+  );
+  return (
+    <>
+      <Failure error={check.error} />
+      <Notice tone="bad" title="Not checked" lines={lines} />
+    </>
+  );
+}
+
+const DIRECTIONS = [
+  { direction: "enforce", label: "Enforce…", hint: "Create a plan that restores the desired configuration" },
+  { direction: "accept", label: "Accept…", hint: "Create a plan that updates desired state from the device" },
+];
+
+export function DriftPlanButtons({ device }: { readonly device: DeviceView }): ReactNode {
+  const newPlan = useNewPlan();
+  if (!useRole("operator") || device.sync.kind !== "drift") return null;
+  return (
+    <fieldset className="row" aria-label={`Drift on ${device.name}`} disabled={newPlan.isPending}>
+      {DIRECTIONS.map(({ direction, label, hint }) => (
+        <button
+          key={direction}
+          type="button"
+          title={hint}
+          onClick={() => newPlan.mutate({ path: "/plans", body: { direction, devices: [device.id] } })}
+        >
+          {label}
+        </button>
+      ))}
+      <Failure error={newPlan.error} />
+    </fieldset>
+  );
+}

@@ -1,0 +1,43 @@
+import type { ReactNode } from "react";
+import { Link, useSearchParams } from "react-router";
+import type { RevisionLine } from "../../../contract/api/history/views.ts";
+import { POLL, useGet } from "../../api/queries.ts";
+import { url } from "../../api/request.ts";
+import { Loaded } from "../../components/feedback.tsx";
+import { Links, RevisionLink } from "../../components/links.tsx";
+import { PageHeader } from "../../components/page-header.tsx";
+import { Table } from "../../components/table.tsx";
+import { Text, Time } from "../../components/text.tsx";
+
+const LIMIT = 50;
+
+export function RevisionsPage(): ReactNode {
+  const to = useSearchParams()[0].get("to");
+  const route = url`/revisions?limit=${LIMIT}` + (to === null ? "" : url`&to=${to}`);
+  return (
+    <>
+      <PageHeader title="Revisions" about="Every change of desired state, newest first." />
+      <Loaded query={useGet<readonly RevisionLine[]>(route, POLL)}>
+        {(revisions) => (
+          <>
+            <Table
+              rows={revisions.toSorted((a, b) => b.revision - a.revision)}
+              empty="No revisions. The first import creates one."
+              columns={{
+                Revision: ({ revision }) => <RevisionLink revision={revision} />,
+                Cause: ({ cause, why }) => <Text>{why ?? cause.kind}</Text>,
+                Plan: ({ cause }) => "plan" in cause && <Links to="plans" names={[cause.plan]} />,
+                Devices: ({ devices }) => <Links to="devices" names={devices} />,
+                By: ({ actor }) => <Text>{actor}</Text>,
+                Time: ({ time }) => <Time at={time} />,
+              }}
+            />
+            {revisions.length === LIMIT && (
+              <Link to={url`?to=${Math.min(...revisions.map(({ revision }) => revision)) - 1}`}>Older revisions</Link>
+            )}
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}

@@ -1,0 +1,20 @@
+import type { ReactNode } from "react";
+import { Failure } from "../../components/feedback.tsx";
+import { Text } from "../../components/text.tsx";
+import { useSession, useSessionChange } from "./session.ts";
+
+export function Account(): ReactNode {
+  const user = useSession().data?.user;
+  const change = useSessionChange();
+  return (
+    <>
+      <strong title={user?.roles.join(", ")}>
+        <Text>{user?.name}</Text>
+      </strong>
+      <button type="button" onClick={() => change.mutate("sign-out")}>
+        Sign out
+      </button>
+      <Failure error={change.error} />
+    </>
+  );
+}

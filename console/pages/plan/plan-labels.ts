@@ -1,7 +1,0 @@
-import type { PlanSummary } from "../../../contract/api.ts";
-import type { PlanState } from "../../../contract/plan-state.ts";
-
-/** The server can know that a waiting plan is stale before anybody tries to apply it. */
-export function shownState({ state, staleBecause }: PlanSummary): PlanState {
-  return staleBecause === undefined ? state : "stale";
-}

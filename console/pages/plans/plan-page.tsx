@@ -1,0 +1,83 @@
+import { keepPreviousData } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import { useParams } from "react-router";
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
+import type { PlanReviewPage } from "../../../contract/api/plans/views.ts";
+import { distinctReason } from "../../../plan/review/redundant-status.ts";
+import { useGet } from "../../api/queries.ts";
+import { url } from "../../api/request.ts";
+import { DIFF_PAGE, Diff } from "../../components/diff.tsx";
+import { Badge, Loaded, Notice } from "../../components/feedback.tsx";
+import { Card, PageHeader } from "../../components/page-header.tsx";
+import { Search } from "../../components/search.tsx";
+import { Pager } from "../../components/table.tsx";
+import { Text, Time } from "../../components/text.tsx";
+import { Activity } from "./activity.tsx";
+import { Decision } from "./decision.tsx";
+import { PlanActions } from "./plan-actions.tsx";
+import { shownState } from "./plan-labels.ts";
+import { Progress } from "./progress.tsx";
+
+export function PlanPage(): ReactNode {
+  const { name = "" } = useParams();
+  const [{ offset, find }, setPosition] = useState({ offset: 0, find: "" });
+  const detail = useGet<PlanDetail>(url`/plans/${name}`, {
+    refetchInterval: ({ state }) => (state.data?.state === "applying" ? 1000 : 3000),
+  });
+  const review = useGet<PlanReviewPage>(url`/plans/${name}/review?offset=${offset}&limit=${DIFF_PAGE}&find=${find}`, {
+    placeholderData: keepPreviousData,
+    staleTime: "static",
+  });
+  const search = <Search label="Find a device or text" onChange={(text) => setPosition({ offset: 0, find: text })} />;
+  return (
+    <Loaded query={detail}>
+      {(plan) => (
+        <>
+          <Header plan={plan} />
+          <div className="columns">
+            <div className="stack">
+              {(plan.state === "applying" || plan.outcomes.length > 0) && <Progress plan={plan} />}
+              <Card title="Changes" tools={search}>
+                <Loaded query={review}>
+                  {(page) => (
+                    <>
+                      <Diff {...page} />
+                      {page.total === 0 && <p className="empty">{find === "" ? "No changes." : "No match."}</p>}
+                      <Pager {...page} size={DIFF_PAGE} onMove={(to) => setPosition({ offset: to, find })} />
+                    </>
+                  )}
+                </Loaded>
+              </Card>
+            </div>
+            <div className="stack">
+              {review.data !== undefined && <Decision plan={plan} review={review.data} />}
+              <Activity plan={plan} />
+            </div>
+          </div>
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function Header({ plan }: { readonly plan: PlanDetail }): ReactNode {
+  const state = shownState(plan);
+  const reason = state === "stale" ? plan.reason : distinctReason(plan);
+  const about = (
+    <>
+      Plan {plan.plan}, created by <Text>{plan.author}</Text> on <Time at={plan.opened} />
+    </>
+  );
+  return (
+    <>
+      <PageHeader title={plan.title} status={<Badge state={state} />} about={about}>
+        <PlanActions plan={plan} />
+      </PageHeader>
+      <Notice
+        tone={state === "applied" ? "good" : "warn"}
+        title={state === "stale" ? "This plan is stale" : "Reason"}
+        lines={plan.staleBecause ?? (reason === undefined ? [] : [reason])}
+      />
+    </>
+  );
+}

@@ -1,0 +1,73 @@
+import type { ReactNode } from "react";
+import { useParams } from "react-router";
+import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
+import { pathWords } from "../../../plan/review/path-words.ts";
+import type { Inconsistency } from "../../../services/desired-state.ts";
+import { useGet } from "../../api/queries.ts";
+import { url } from "../../api/request.ts";
+import { Conditions, Facts } from "../../components/facts.tsx";
+import { Badge, Lines, Loaded, Notice } from "../../components/feedback.tsx";
+import { Links, RevisionLink } from "../../components/links.tsx";
+import { Card, PageHeader } from "../../components/page-header.tsx";
+import { valueLabel } from "../../components/text.tsx";
+import { ServiceGraph } from "./service-graph.tsx";
+
+export function ServicePage(): ReactNode {
+  const { name = "" } = useParams();
+  const query = useGet<ServiceDetail>(url`/services/${name}`);
+  return <Loaded query={query}>{(service) => <Service service={service} />}</Loaded>;
+}
+
+export function ServiceStatus({ service }: { readonly service: ServiceView }): ReactNode {
+  return (
+    <>
+      <Badge state={service.status.kind} /> {service.paused === "paused" && <Badge state="paused" />}
+    </>
+  );
+}
+
+function Service({ service }: { readonly service: ServiceDetail }): ReactNode {
+  const { name, status, definition } = service;
+  const parameters = Object.entries(service.parameters ?? {}).map(
+    ([key, value]) => [key, parameterValue(value)] as const,
+  );
+  return (
+    <>
+      <PageHeader title={name} status={<ServiceStatus service={service} />} />
+      {status.kind === "inconsistent" && (
+        <Notice tone="warn" title="Unmet requirements" lines={status.because.slice(0, 20).map(requirementText)} />
+      )}
+      <ServiceGraph service={name} />
+      <div className="columns">
+        <Card title="Parameters">
+          {parameters.length === 0 ? <p className="empty">None.</p> : <Facts facts={Object.fromEntries(parameters)} />}
+        </Card>
+        <Card title="Details">
+          <Facts
+            facts={{
+              Definition: `${definition.name} ${definition.version}`,
+              Devices: <Links to="devices" names={service.targets} />,
+              Changed: <RevisionLink revision={service.revision} />,
+            }}
+          />
+        </Card>
+      </div>
+      <Conditions conditions={service.conditions} />
+    </>
+  );
+}
+
+/** A list of maps gets a line for each entry. */
+function parameterValue(value: unknown): ReactNode {
+  const isTable = Array.isArray(value) && value.some((each) => typeof each === "object");
+  return isTable ? <Lines lines={value.map((each) => JSON.stringify(each))} /> : JSON.stringify(value);
+}
+
+function requirementText({ device, path, reason, required, found, when }: Inconsistency): string {
+  const values = [
+    ...(required === undefined ? [] : [`required ${valueLabel(required)}`]),
+    ...(found === undefined ? [] : [`found ${valueLabel(found)}`]),
+    ...(when === undefined ? [] : [`its when condition is false: ${when}`]),
+  ];
+  return `${device}: ${pathWords(path)}: ${[reason, ...values].join(", ")}`;
+}

@@ -1,0 +1,10 @@
+/** The API's constants. Clients may load this file: it imports no schema. */
+
+/** Names the caller, percent-encoded, while the server has no users. */
+export const ACTOR_HEADER = "x-tenure-actor";
+
+/** The longest that one request waits. To wait longer, repeat the request. */
+export const MAX_WAIT_SECONDS = 25;
+
+export const ROLES = ["viewer", "operator", "approver", "admin"] as const;
+export type Role = (typeof ROLES)[number];

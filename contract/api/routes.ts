@@ -1,0 +1,45 @@
+/** Every route of the server. */
+import type { Output } from "./schema.ts";
+import { changeRoutes } from "./changes/routes.ts";
+import { deviceRoutes } from "./devices/routes.ts";
+import { historyRoutes } from "./history/routes.ts";
+import { hostRoutes } from "./hosts/routes.ts";
+import { identityRoutes } from "./identity/routes.ts";
+import { planRoutes } from "./plans/routes.ts";
+import { serviceRoutes } from "./services/routes.ts";
+import { systemRoutes } from "./system/routes.ts";
+import { workerRoutes } from "./workers/routes.ts";
+
+type RouteTables = typeof systemRoutes &
+  typeof deviceRoutes &
+  typeof changeRoutes &
+  typeof serviceRoutes &
+  typeof planRoutes &
+  typeof historyRoutes &
+  typeof hostRoutes &
+  typeof identityRoutes &
+  typeof workerRoutes;
+
+export const routes: RouteTables = {
+  ...systemRoutes,
+  ...deviceRoutes,
+  ...changeRoutes,
+  ...serviceRoutes,
+  ...planRoutes,
+  ...historyRoutes,
+  ...hostRoutes,
+  ...identityRoutes,
+  ...workerRoutes,
+};
+
+export type Endpoint = keyof RouteTables;
+export type Declaration<E extends Endpoint> = RouteTables[E];
+
+/** The body of a successful reply. */
+export type Reply<E extends Endpoint> = E extends unknown
+  ? Declaration<E> extends { readonly reply: infer Schema }
+    ? Output<Schema>
+    : Declaration<E> extends { readonly media: unknown }
+      ? string
+      : unknown
+  : never;

@@ -1,0 +1,27 @@
+import { z } from "zod";
+import type { Output } from "../schema.ts";
+
+export const WEBHOOK_EVENTS = ["plan.waiting", "plan.applied", "plan.failed", "device.drift"] as const;
+export type WebhookEventType = (typeof WEBHOOK_EVENTS)[number];
+
+/** The body of a webhook request. */
+export interface WebhookEvent {
+  readonly type: WebhookEventType | "test";
+  readonly timestamp: string;
+  /** One line for chat tools. */
+  readonly text: string;
+  readonly data: Readonly<
+    Partial<Record<"plan" | "state" | "digest" | "author" | "device" | "url", string | undefined>>
+  >;
+}
+
+export const webhookView = z
+  .object({
+    name: z.string(),
+    origin: z.string().describe("The receiver's URL without its path, which often holds a secret."),
+    events: z.array(z.enum(WEBHOOK_EVENTS)),
+    pending: z.int(),
+    error: z.string().optional().describe("Why the latest attempt failed."),
+  })
+  .meta({ id: "Webhook" });
+export type WebhookView = Output<typeof webhookView>;

@@ -1,0 +1,292 @@
+/**
+ * The file form of a device profile (YAML or JSON), described by `docs/schemas/device-profile.schema.json`: what a person says about a kind of
+ * device without writing code. It stands on another profile, which says all that the file does not.
+ */
+import { z } from "zod";
+import { fieldProblems } from "../../../codec/yaml/document-fields.ts";
+import { jsonData, positionAt, readYaml } from "../../../codec/yaml/read-yaml.ts";
+import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../../model/diagnostic.ts";
+import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../../model/schema.ts";
+import { exemptionSchema } from "../../../model/validation/policy-document.ts";
+import type { DeviceQuirks } from "../device-quirks.ts";
+import { type NodePattern, parseNodePattern } from "./node-patterns.ts";
+import { discoveryRules } from "./discovery-rules.ts";
+import { errorRules } from "./error-rules.ts";
+import { readRules } from "./read-rules.ts";
+import { writeRules } from "./write-rules.ts";
+import { SECRET_RETURNS, type SecretRule } from "../secrets/secret-rule.ts";
+import { PLAIN_MESSAGES } from "../../../model/field-messages.ts";
+
+const NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
+const KEY = `\\[${NAME}=('([^']|'')*'|"([^"]|"")*")\\]`;
+const name = z
+  .string()
+  .regex(/^[a-z][a-z0-9-]{0,62}$/, "up to 63 lower-case letters, digits and hyphens, starting with a letter");
+const schemaPath = z
+  .string()
+  .regex(new RegExp(`^/${NAME}:${NAME}(/(${NAME}:)?${NAME})*$`), "/module:name/name, a module only where it changes")
+  .transform((text) => patternOf(text).schemaPath);
+const nodePattern = z
+  .string()
+  .regex(
+    new RegExp(`^/${NAME}:${NAME}(${KEY})*(/(${NAME}:)?${NAME}(${KEY})*)*$`),
+    "/module:name/name, entries by [key='value'] or all of them",
+  )
+  .transform(fullPattern);
+const patterns = (description: string) => z.array(nodePattern).exactOptional().describe(description);
+const identifier = z.string().regex(new RegExp(`^${NAME}:${NAME}$`), "module:name");
+const word = z.union([z.string(), z.int().transform(String)]);
+
+const secretRule = z
+  .strictObject({
+    path: schemaPath.exactOptional(),
+    extension: identifier
+      .exactOptional()
+      .describe("In place of a path: all leafs that carry this extension statement."),
+    typedef: z
+      .string()
+      .regex(/^[\w.*-]+:[\w.*-]+$/, "module:name; * matches any text")
+      .exactOptional()
+      .describe("In place of a path: all leafs whose type derives from this typedef."),
+    leaf: z
+      .string()
+      .regex(/^([\w.*-]+:)?[\w.*-]+(\/([\w.*-]+:)?[\w.*-]+)*$/, "name or parent/name; * matches any text")
+      .exactOptional()
+      .describe("In place of a path: all string and binary leafs whose schema path ends in these steps."),
+    returned: z.enum(SECRET_RETURNS).describe("How the device returns a stored secret; clear: not a secret."),
+  })
+  .transform(({ returned, ...selector }, context): SecretRule => {
+    if (Object.keys(selector).length === 1) return { ...selector, returned } as SecretRule;
+    context.addIssue("exactly one of path, extension, typedef and leaf");
+    return z.NEVER;
+  });
+
+const quirks = z.object({
+  secrets: z
+    .array(secretRule)
+    .exactOptional()
+    .describe("Leafs that are configuration secrets. The first rule that names a leaf decides."),
+  sameValues: z
+    .array(
+      z.strictObject({
+        path: schemaPath,
+        names: z.record(z.string(), word).exactOptional().describe("Symbolic names and their values."),
+        letterCase: z.enum(["ignore"]).exactOptional(),
+        whitespace: z
+          .enum(["final-newline", "ends", "runs"])
+          .exactOptional()
+          .describe("White space to ignore: trailing newlines, outer spaces, or repeated spaces."),
+      }),
+    )
+    .exactOptional()
+    .describe("Leafs whose values the device normalises."),
+  deviceMade: patterns("Nodes that the device creates automatically."),
+  undeletable: patterns("Nodes that the device cannot delete."),
+  reserved: patterns("Nodes reserved by the device: never imported or sent."),
+  volatile: z
+    .array(
+      z.strictObject({
+        path: schemaPath.describe("A list."),
+        without: z
+          .string()
+          .regex(new RegExp(`^${NAME}(/${NAME})*$`), "name/name, relative to the entry and without modules")
+          .exactOptional()
+          .describe("Only entries that lack this descendant."),
+        keys: z
+          .record(z.string(), word)
+          .exactOptional()
+          .describe("Only entries whose keys match these patterns; * matches any text."),
+      }),
+    )
+    .exactOptional()
+    .describe("List entries that are operational state: never imported, compared or written."),
+  prunedWhenEmpty: patterns("Lists and containers that the device deletes with their last child."),
+  softReferences: z
+    .array(z.strictObject({ from: schemaPath, to: schemaPath }))
+    .exactOptional()
+    .describe("Leafs that refer to other nodes without a leafref."),
+  sessionReset: z.array(schemaPath).exactOptional().describe("Nodes whose change resets sessions."),
+  exemptions: z
+    .array(exemptionSchema)
+    .exactOptional()
+    .describe("YANG constraints that working configurations violate."),
+  wholeDevice: z.array(schemaPath).exactOptional().describe("Nodes whose change affects the whole device."),
+});
+
+const settings = z.object({
+  ...discoveryRules.shape,
+  ...readRules.shape,
+  ...writeRules.shape,
+  ...errorRules.shape,
+  options: z.record(z.string(), z.unknown()).exactOptional().describe("Provider-specific settings."),
+  managementPaths: z
+    .array(z.string().regex(/^\//, "an instance path"))
+    .exactOptional()
+    .describe("Instance paths that management access depends on."),
+  userLeafs: z
+    .array(schemaPath)
+    .exactOptional()
+    .describe("Leafs that hold local user names. An empty list means that users are in a directory."),
+});
+
+const fileSchema = z
+  .strictObject({
+    kind: z.literal("device-profile"),
+    name,
+    description: z.string().exactOptional().describe("Free text."),
+    provider: name.default("netconf"),
+    extends: name.exactOptional().describe("The base profile. Default: the provider's generic profile."),
+    announces: z
+      .array(z.string().min(1))
+      .default([])
+      .describe(
+        "Capabilities or module=NAME strings that select this profile when a device advertises them. The longest match wins.",
+      ),
+    modulePrefixes: z
+      .array(z.string().regex(new RegExp(`^${NAME}$`), "the start of a module name"))
+      .default([])
+      .describe("Equivalent module name prefixes. Paths written with the first prefix apply to all of them."),
+    ...settings.shape,
+    ...quirks.shape,
+  })
+  .describe("The behaviour of one device family. Lists extend those of the base profile.");
+
+export interface ProfileFile {
+  readonly name: string;
+  readonly provider: string;
+  /** Undefined: the general profile of the provider. */
+  readonly extends: string | undefined;
+  readonly announces: readonly string[];
+  readonly modulePrefixes: readonly string[];
+  readonly settings: z.output<typeof settings>;
+  readonly quirks: Partial<DeviceQuirks>;
+  /** Where a field stands in the text. */
+  readonly placeOf: (field: readonly (string | number)[]) => SourcePosition;
+}
+
+export type ProfileDiagnosticCode = "profile-field" | "profile-path";
+
+/**
+ * Reads a profile file. Guarantees: all paths are fully qualified. Errors: those of `readYaml`, and `profile-field` with the place of every
+ * field that is not as the JSON Schema says.
+ */
+export function readProfileFile(source: string, text: string): Result<ProfileFile> {
+  const documents = readYaml(source, text);
+  if (documents.kind === "error") return documents;
+  const [document, second] = documents.value;
+  if (document === undefined || second !== undefined)
+    return failure([profileProblem("a profile file must contain exactly one document", second?.position)]);
+  const read = fileSchema.safeParse(jsonData(document), PLAIN_MESSAGES);
+  if (!read.success)
+    return failure(
+      fieldProblems(document, read.error).map(({ message, position }) => profileProblem(message, position)),
+    );
+  const { name: own, provider, extends: base, announces, modulePrefixes } = read.data;
+  return ok({
+    name: own,
+    provider,
+    extends: base,
+    announces,
+    modulePrefixes,
+    settings: settings.parse(read.data),
+    quirks: quirks.parse(read.data),
+    placeOf: (field) => positionAt(document, field),
+  });
+}
+
+/** An error of a profile file, with its place. */
+export function profileProblem(message: string, position?: SourcePosition): Diagnostic<ProfileDiagnosticCode> {
+  const places = position === undefined ? [] : [{ kind: "source", position } as const];
+  return { code: "profile-field", severity: "error", message, places };
+}
+
+/**
+ * What a profile names and a device's modules do not have: `profile-path`, a warning each with its place. Modules that are not there at all say
+ * nothing: a profile serves several releases and options of one kind of device.
+ */
+export function checkProfilePaths(
+  { quirks: own, placeOf }: ProfileFile,
+  schema: Schema,
+): readonly Diagnostic<ProfileDiagnosticCode>[] {
+  const named: readonly (readonly [field: readonly (string | number)[], pattern: string, kinds: Kinds])[] = [
+    ...(own.secrets ?? []).flatMap((rule, at) =>
+      "path" in rule
+        ? [
+            [
+              ["secrets", at, "path"],
+              rule.path,
+              rule.returned === "stable" || rule.returned === "clear" ? VALUES : LEAF,
+            ] as const,
+          ]
+        : [],
+    ),
+    ...(own.sameValues ?? []).map(({ path }, at) => [["sameValues", at, "path"], path, LEAF] as const),
+    ...(own.softReferences ?? []).flatMap(({ from, to }, at) => [
+      [["softReferences", at, "from"], from, VALUES] as const,
+      [["softReferences", at, "to"], to, VALUES] as const,
+    ]),
+    ...(["deviceMade", "undeletable", "reserved", "sessionReset", "wholeDevice"] as const).flatMap((list) =>
+      (own[list] ?? []).map((path, at) => [[list, at], path, ANY] as const),
+    ),
+    ...(own.volatile ?? []).map(({ path }, at) => [["volatile", at, "path"], path, LIST] as const),
+    ...(own.prunedWhenEmpty ?? []).map((path, at) => [["prunedWhenEmpty", at], path, PARENT] as const),
+  ];
+  return named.flatMap(([field, text, kinds]) => {
+    const message = problemOf(patternOf(text), schema, kinds);
+    if (message === undefined) return [];
+    const places = [{ kind: "source", position: placeOf(field) } as const];
+    return [{ code: "profile-path", severity: "warning", message, places }];
+  });
+}
+
+/** JSON Schema (2020-12) of the file. */
+export function deviceProfileJsonSchema(): unknown {
+  return z.toJSONSchema(fileSchema, { io: "input" });
+}
+
+interface Kinds {
+  readonly words: string;
+  readonly has: (node: DataSchemaNode) => boolean;
+}
+const ANY: Kinds = { words: "a node", has: () => true };
+const LEAF: Kinds = { words: "a non-key leaf", has: (node) => node.kind === "leaf" && !node.isKey };
+const VALUES: Kinds = { words: "a leaf or leaf-list", has: ({ kind }) => kind === "leaf" || kind === "leaf-list" };
+const LIST: Kinds = { words: "a list", has: ({ kind }) => kind === "list" };
+const PARENT: Kinds = { words: "a list or container", has: isParentSchema };
+
+/** What is wrong with a pattern on such a device; undefined where it can mean something. */
+function problemOf({ schemaPath: path, keys }: NodePattern, schema: Schema, kinds: Kinds): string | undefined {
+  let node: DataSchemaNode | undefined;
+  for (const [step, id] of path.split("/").slice(1).entries()) {
+    const module = id.slice(0, id.indexOf(":"));
+    if (!schema.modules.has(module)) return undefined;
+    const parent: DataSchemaNode | undefined = node;
+    node = parent === undefined || isParentSchema(parent) ? childSchemas(schema, parent).get(id) : undefined;
+    if (node === undefined)
+      return `the modules have no ${id} ${parent === undefined ? "at the top" : `in ${parent.name}`}`;
+    const known = node.kind === "list" ? node.keys.map((key) => key.name) : [];
+    const wrong = keys.find((key) => key.step === step && !known.includes(key.name));
+    if (wrong !== undefined) return `${node.name} has no key ${wrong.name}`;
+  }
+  return node === undefined || kinds.has(node) ? undefined : `${node.name} is a ${node.kind}, not ${kinds.words}`;
+}
+
+/** Needs a text that the expressions above take. */
+function patternOf(text: string): NodePattern {
+  const parsed = parseNodePattern(text);
+  if (parsed.kind === "ok") return parsed.value;
+  throw new RangeError(`invalid node pattern ${text}`);
+}
+
+/** With the module at every step. */
+function fullPattern(text: string): string {
+  const { schemaPath: path, keys } = patternOf(text);
+  return path
+    .split("/")
+    .slice(1)
+    .map((id, step) => {
+      const own = keys.filter((key) => key.step === step);
+      return `/${id}${own.map((key) => `[${key.name}='${key.value.replaceAll("'", "''")}']`).join("")}`;
+    })
+    .join("");
+}

@@ -1,0 +1,97 @@
+/** Turns profile files into complete profiles by following `extends`. */
+import { type Diagnostic, type Result, failure, ok } from "../../../model/diagnostic.ts";
+import type { DeviceProfile } from "../device-profile.ts";
+import type { DeviceQuirks } from "../device-quirks.ts";
+import { type ProfileFile, profileProblem } from "./profile-file.ts";
+import { readRules } from "./read-rules.ts";
+import { standardProfile } from "./standard-profile.ts";
+
+export interface ProviderProfile {
+  readonly provider: string;
+  readonly profile: DeviceProfile;
+}
+
+/**
+ * Resolves files against each other and against `bases`, and returns the profiles in the order of the files. A file
+ * hides a base of the same name, so a new built-in profile never breaks an installation that already uses its name.
+ */
+export function resolveProfiles(
+  files: readonly ProfileFile[],
+  bases: readonly ProviderProfile[],
+): Result<readonly ProviderProfile[]> {
+  const resolved: ProviderProfile[] = [];
+  const problems: Diagnostic[] = [];
+  for (const file of files) {
+    const found = resolve(file, { files, bases }, []);
+    if (typeof found === "string") problems.push(profileProblem(found, file.placeOf(["extends"])));
+    else resolved.push(found);
+  }
+  return problems.length === 0 ? ok(resolved) : failure(problems);
+}
+
+interface Known {
+  readonly files: readonly ProfileFile[];
+  readonly bases: readonly ProviderProfile[];
+}
+
+/** A string is the reason why the file cannot be resolved. */
+function resolve(file: ProfileFile, known: Known, chain: readonly ProfileFile[]): ProviderProfile | string {
+  if (chain.includes(file)) return `${file.name} extends itself`;
+  const { provider } = file;
+  const generic = known.bases.find((each) => each.provider === provider)?.profile ?? standardProfile(provider);
+  const base = file.extends === undefined ? { provider, profile: generic } : baseOf(file, known, chain);
+  if (typeof base === "string") return base;
+  const inherited = base.provider === provider ? base.profile : overProvider(generic, base.profile);
+  return { provider, profile: extended(inherited, file) };
+}
+
+/** Prefers a profile of the same provider, then a file. */
+function baseOf(file: ProfileFile, known: Known, chain: readonly ProfileFile[]): ProviderProfile | string {
+  const nameOf = (each: ProfileFile | ProviderProfile): string => ("profile" in each ? each.profile : each).name;
+  const others = [...known.files.filter((each) => each !== file), ...known.bases];
+  const named = others.filter((each) => nameOf(each) === file.extends);
+  const base = named.find(({ provider }) => provider === file.provider) ?? named[0];
+  if (base === undefined) return `no profile ${file.extends ?? ""}; known: ${others.map(nameOf).join(", ")}`;
+  return "profile" in base ? base : resolve(base, known, [...chain, file]);
+}
+
+const MODEL_FIELDS = new Set(["managementPaths", "userLeafs", "quirks", ...Object.keys(readRules.shape)]);
+
+/** Takes from another provider's profile what holds over any protocol: the device's data and its error messages. */
+function overProvider(generic: DeviceProfile, other: DeviceProfile): DeviceProfile {
+  return {
+    ...generic,
+    ...Object.fromEntries(Object.entries(other).filter(([field]) => MODEL_FIELDS.has(field))),
+    ...(other.errors && { errors: [...other.errors, ...(generic.errors ?? [])] }),
+  };
+}
+
+/** The file's rules come first, so they win where both have one. */
+function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): DeviceProfile {
+  const { name, announces, settings } = file;
+  const [first, ...others] = file.modulePrefixes;
+  const variants = (path: string): readonly string[] =>
+    first !== undefined && path.includes(`/${first}`)
+      ? [path, ...others.map((prefix) => path.replaceAll(`/${first}`, `/${prefix}`))]
+      : [path];
+  const lists = Object.entries(file.quirks).map(([list, rules]): [string, readonly unknown[]] => [
+    list,
+    [
+      ...rules.flatMap((rule): unknown => (typeof rule === "string" ? variants(rule) : rule)),
+      ...(base.quirks[list as keyof DeviceQuirks] ?? []),
+    ],
+  ]);
+  return {
+    ...base,
+    ...settings,
+    ...(settings.timeouts && { timeouts: { ...base.timeouts, ...settings.timeouts } }),
+    ...(settings.options && { options: { ...base.options, ...settings.options } }),
+    ...(settings.errors && { errors: [...settings.errors, ...(base.errors ?? [])] }),
+    name,
+    announces,
+    managementPaths: [...(settings.managementPaths ?? []).flatMap(variants), ...base.managementPaths],
+    userLeafs:
+      settings.userLeafs?.length === 0 ? [] : [...(settings.userLeafs ?? []).flatMap(variants), ...base.userLeafs],
+    quirks: { ...base.quirks, ...Object.fromEntries(lists) },
+  };
+}

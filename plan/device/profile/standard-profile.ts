@@ -1,0 +1,75 @@
+/** The base of every profile: a device that follows the RFCs and uses IETF or OpenConfig models. */
+import type { DeviceProfile } from "../device-profile.ts";
+import { noQuirks } from "../device-quirks.ts";
+import type { ErrorRule } from "./error-rules.ts";
+import { MARKED_SECRETS, type SecretRule } from "../secrets/secret-rule.ts";
+
+/** Devices hash or encrypt these values once, when they are written (RFC 7317, section 5). */
+const PASSWORD_TYPES = [
+  "*:crypt-hash",
+  "openconfig-types:routing-password",
+  "openconfig-aaa-types:crypt-password-type",
+];
+
+/** Secrets that the standard models declare as plain strings. */
+const PASSWORD_LEAFS = [
+  "openconfig-*:*password",
+  "openconfig-*:secret-key",
+  "openconfig-*:key-value",
+  "openconfig-*:auth-key",
+  "openconfig-*:authentication-key",
+  "openconfig-*:key-clear-text",
+  "openconfig-*:*-psk",
+  "ietf-*:cleartext-*",
+  "ietf-*:keystring",
+  "ietf-*:hexadecimal-string",
+  "ietf-*:shared-secret",
+];
+
+const STANDARD_SECRETS: readonly SecretRule[] = [
+  MARKED_SECRETS,
+  ...PASSWORD_TYPES.map((typedef): SecretRule => ({ typedef, returned: "encoded-once" })),
+  { extension: "ietf-netconf-acm:default-deny-all", returned: "stable" },
+  ...PASSWORD_LEAFS.map((leaf): SecretRule => ({ leaf, returned: "encoded-once" })),
+];
+
+function schemaPath(module: string, names: string): string {
+  return names.replaceAll("/", `/${module}:`);
+}
+
+const SSH_USERS = "ssh/ssh-server-parameters/client-authentication/users/user/name";
+
+/** Seen on IOS-XR, whose OpenConfig models may be managed under any profile. */
+const JSON_KEYS: ErrorRule = {
+  contains: "lexical error: invalid char in json text",
+  advice: "set --provider-option keyQuotes=surrounding and plan again",
+};
+
+/** The default profile of a provider, named `PROVIDER-generic`. */
+export function standardProfile(provider: string): DeviceProfile {
+  return {
+    name: `${provider}-generic`,
+    announces: [],
+    validation: "validate",
+    startup: "none",
+    managementPaths: [
+      "/ietf-netconf-server:netconf-server/listen",
+      "/ietf-restconf-server:restconf-server/listen",
+      "/openconfig-system:system/ssh-server",
+      "/openconfig-system:system/grpc-server",
+      "/openconfig-system:system/openconfig-system-grpc:grpc-servers",
+    ],
+    userLeafs: [
+      schemaPath("ietf-system", "/system/authentication/user/name"),
+      schemaPath("ietf-netconf-acm", "/nacm/groups/group/user-name"),
+      schemaPath("ietf-netconf-server", `/netconf-server/listen/endpoints/endpoint/${SSH_USERS}`),
+      schemaPath("ietf-netconf-server", `/netconf-server/listen/endpoint/${SSH_USERS}`),
+      schemaPath("openconfig-system", "/system/aaa/authentication/users/user/username"),
+    ],
+    unknownNodes: "warn",
+    invalidValues: "warn",
+    lineFeedAfterHello: "refuse",
+    ...(provider === "gnmi" ? { errors: [JSON_KEYS] } : {}),
+    quirks: { ...noQuirks, secrets: STANDARD_SECRETS },
+  };
+}

@@ -1,0 +1,49 @@
+/** Redacts values that were stored in clear text before a secret rule covered them. */
+import { type PathSegment, formatInstancePath } from "../../../model/path.ts";
+import { parseInstancePath } from "../../../model/paths/parse-path.ts";
+import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
+import { schemaAlong } from "../../schema-along.ts";
+
+const REDACTED = "(redacted)";
+
+/** A record about one node, such as an explanation or evidence, without secrets in its path or its values. */
+export function redactRecord<T extends { readonly path: string }>(
+  record: T,
+  schema: Schema,
+  isSecret: (node: DataSchemaNode) => boolean,
+): T {
+  const parsed = parseInstancePath(schema, record.path);
+  if (parsed.kind === "error") return record;
+  const schemas = schemaAlong(schema, parsed.value.path);
+  const path = formatInstancePath(
+    parsed.value.path.map((segment, depth): PathSegment => {
+      const node = schemas[depth];
+      if (node === undefined || segment.kind === "node") return segment;
+      if (segment.kind === "leaf-list-entry")
+        return isSecret(node) && !FINGERPRINT.test(segment.value) ? { ...segment, value: REDACTED } : segment;
+      if (node.kind !== "list" || !node.keys.some(isSecret)) return segment;
+      return { ...segment, keys: segment.keys.map(({ name }) => ({ name, value: REDACTED })) };
+    }),
+  );
+  const last = schemas.at(-1);
+  const hasSecret = last !== undefined && (isSecret(last) || (last.kind === "list" && last.keys.some(isSecret)));
+  if (!hasSecret && path === record.path) return record;
+  const redact = (name: string, value: unknown): unknown => {
+    if (name === "order" && hasSecret) return [];
+    if (name === "text" && hasSecret) return REDACTED;
+    // The path itself, or an ancestor that may contain the same key.
+    if (
+      path !== record.path &&
+      typeof value === "string" &&
+      value.endsWith("]") &&
+      value !== record.path &&
+      record.path.startsWith(value)
+    ) {
+      return redactRecord({ path: value }, schema, isSecret).path;
+    }
+    return value === record.path ? path : value;
+  };
+  return JSON.parse(JSON.stringify(record, redact)) as T;
+}
+
+const FINGERPRINT = /:[0-9a-f]{64}$/;

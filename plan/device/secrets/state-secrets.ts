@@ -1,0 +1,20 @@
+import type { DataSchemaNode } from "../../../model/schema.ts";
+import { type DeviceProfile, isSecretLeaf } from "../device-profile.ts";
+import { hasSecretName } from "./possible-secrets.ts";
+import { hasSecretRule, isStringOrBinary } from "./secret-rule.ts";
+
+/**
+ * Whether a read of operational state must hide the node. Secret rules are written for managed configuration, and no
+ * import warns about other nodes, so the copy of a secret and a leaf that is named like one count too.
+ */
+export function isStateSecret(profile: DeviceProfile, node: DataSchemaNode): boolean {
+  if (node.kind !== "leaf" && node.kind !== "leaf-list") return false;
+  const ruled = [node, configCounterpart(node)].find((each) => each && hasSecretRule(profile.quirks.secrets, each));
+  return ruled === undefined ? isStringOrBinary(node) && hasSecretName(node) : isSecretLeaf(profile, ruled);
+}
+
+/** OpenConfig repeats each leaf of a `config` container in the `state` container beside it. */
+function configCounterpart({ id, parent }: DataSchemaNode): DataSchemaNode | undefined {
+  const config = parent?.name === "state" ? parent.parent?.children.get(`${parent.module}:config`) : undefined;
+  return config?.kind === "container" ? config.children.get(id) : undefined;
+}

@@ -1,0 +1,72 @@
+/** Compiles a stored `set`, `delete` or `load` request for each of its devices. */
+import { setImmediate } from "node:timers/promises";
+import { EDIT_PLACE, type EditDocument, type ProposalFinding } from "../../contract/documents.ts";
+import { type Result, mapOk } from "../../model/diagnostic.ts";
+import { byDevice } from "../../services/compile/device-results.ts";
+import { type SecretKeeper, sealYields } from "../../services/compile/secret-values.ts";
+import { type CompiledEdit, compileEdit } from "../../services/edits/compile-edit.ts";
+import type { Edit } from "../../services/edits/edit.ts";
+import type { EditTarget } from "../../services/edits/file-yields.ts";
+import { proposeEdit } from "../../services/edits/propose-edit.ts";
+import { readFormat } from "../../graph/documents/typed-documents.ts";
+import { type CompiledSubmission, must, schemasFor, stateFor } from "./compile-submission.ts";
+import { desiredNow } from "../devices/current-desired.ts";
+import type { ServerContext } from "../server-context.ts";
+import { secretKeepers } from "../services/service-secrets.ts";
+
+export async function compileStoredEdit(
+  context: ServerContext,
+  digest: string,
+  actor: string,
+): Promise<CompiledSubmission> {
+  const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
+  const edit = await decrypted(context, document);
+  const state = await stateFor(await desiredNow(context.store), document.devices, []);
+  const keeperOf = secretKeepers(context);
+  const results = [];
+  for (const id of document.devices) {
+    await setImmediate();
+    const record = await context.device(id);
+    const desired = state.devices.get(id) ?? (await context.imported(record));
+    const target: EditTarget = {
+      device: record.name,
+      desired,
+      schema: await context.schemaOf(desired.moduleSet),
+      profile: context.profileOf(record),
+      isSecret: (node) => context.isSecret(record, node),
+      acceptsLiteral: () => true,
+    };
+    results.push({ id, device: record.name, result: await compileSealed(edit, target, keeperOf(id)) });
+  }
+  const edits = must(byDevice(results));
+  return {
+    state,
+    proposal: must(proposeEdit(state, await schemasFor(context, state), edits, actor)),
+    warnings: results.flatMap(({ id, device }) => skippedWarnings(id, device, edits.get(id)?.skipped ?? [])),
+  };
+}
+
+function skippedWarnings(device: string, name: string, paths: readonly string[]): readonly ProposalFinding[] {
+  return paths.map((path) => ({
+    device,
+    name,
+    path,
+    code: "volatile-entry",
+    severity: "warning",
+    message: "not loaded, because the device's profile treats such an entry as state (volatile)",
+  }));
+}
+
+async function decrypted({ store, openSecrets }: ServerContext, { edit }: EditDocument): Promise<Edit> {
+  if (openSecrets === undefined) throw new RangeError("the server has no secret key");
+  return JSON.parse((await openSecrets()).unseal(edit, EDIT_PLACE, await store.sealedDocuments.get(edit))) as Edit;
+}
+
+async function compileSealed(edit: Edit, target: EditTarget, secrets: SecretKeeper): Promise<Result<CompiledEdit>> {
+  const compiled = compileEdit(edit, target);
+  if (compiled.kind === "error") return compiled;
+  return mapOk(await sealYields(compiled.value.yields, { ...target, secrets }), (yields) => ({
+    ...compiled.value,
+    yields,
+  }));
+}

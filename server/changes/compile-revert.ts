@@ -1,0 +1,105 @@
+/** Compiles the inverse of a plan as a rollback to "today, without that plan". */
+import { itemsOf } from "../../codec/items.ts";
+import { appliedDevices, committedRevision, planContents } from "../plans/stored-plan.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import { isWithin } from "../../model/path.ts";
+import { type PlanSection, sectionFormat } from "../../plan/documents/plan-document.ts";
+import type { DesiredDevice, DesiredItem, DesiredState, RevisionBody } from "../../services/desired-state.ts";
+import { type Versions, sameValue, withoutChange } from "../../services/ownership/revert.ts";
+import { rollback } from "../../services/ownership/rollback.ts";
+import { readFormat, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
+import { withCurrentKey } from "../secrets/with-current-key.ts";
+import { RefusedError } from "../refused-error.ts";
+import { type CompiledSubmission, schemasFor, stateFor } from "./compile-submission.ts";
+import { desiredNow } from "../devices/current-desired.ts";
+import type { ServerContext } from "../server-context.ts";
+import type { Item } from "../../model/item.ts";
+
+/** Refused where a path or service of the plan has changed since. Error of the store: `pruned`. */
+export async function compileRevert(context: ServerContext, plan: string): Promise<CompiledSubmission> {
+  const view = await context.store.plan(plan);
+  if (view === undefined) throw new RefusedError(`there is no plan ${plan}`, []);
+  const now = await currentState(context, view);
+  const revision = await committedRevision(context.store, view);
+  const states =
+    revision === undefined ? await aroundWrites(context, view, now) : await aroundRevision(context, revision, now);
+  const [before, after] = [await withCurrentKey(context, states.before), await withCurrentKey(context, states.after)];
+  const then = withoutChange({ before, after, now }, plan);
+  if (then.kind === "error")
+    throw new RefusedError(
+      `cannot revert plan ${plan} without overwriting newer changes; revert those first, or use tenure rollback`,
+      then.diagnostics,
+    );
+  const made = rollback({ now, then: then.value, schemas: await schemasFor(context, now), devices: "all" });
+  if (made.kind === "error") throw new RefusedError(`cannot revert plan ${plan}`, made.diagnostics);
+  return { state: now, proposal: made.value };
+}
+
+/** Every service, and the managed devices that the plan or one of their services touches. */
+async function currentState({ store, read }: ServerContext, { plan }: PlanView): Promise<DesiredState> {
+  const { sections, unreachable } = await planContents(store, plan);
+  const body =
+    plan.body === undefined ? undefined : await readFormat<RevisionBody>(read, plan.body, "tenure-revision/1");
+  const managed = new Set((await store.devices()).map(({ id }) => id));
+  const devices = [...sections, ...unreachable].map(({ device }) => device).filter((id) => managed.has(id));
+  const state = await stateFor(await desiredNow(store), devices, body?.services.map(({ name }) => name) ?? []);
+  const { services, definitions } = await store.desiredState(
+    { devices: [], services: "all" },
+    { revision: state.revision },
+  );
+  return { ...state, services, definitions };
+}
+
+async function aroundRevision(
+  { store }: ServerContext,
+  revision: number,
+  now: DesiredState,
+): Promise<Versions<DesiredState>> {
+  const part = { devices: [...now.devices.keys()], services: "all" } as const;
+  return {
+    before: await store.desiredState(part, { revision: revision - 1 }),
+    after: await store.desiredState(part, { revision }),
+    now,
+  };
+}
+
+/** A plan that only wrote to devices is undone by making the values that it overwrote the desired ones. */
+async function aroundWrites(
+  context: ServerContext,
+  view: PlanView,
+  now: DesiredState,
+): Promise<Versions<DesiredState>> {
+  const { store, read } = context;
+  const applied = await appliedDevices(store, view.plan.plan);
+  const [before, after] = [new Map<string, DesiredDevice>(), new Map<string, DesiredDevice>()];
+  const revision = await store.revisionAt(new Date(view.opened));
+  for (const { device, section, operations } of (await planContents(store, view.plan)).sections) {
+    const desired = operations > 0 && applied.has(device) ? await store.desiredDevice(device, { revision }) : undefined;
+    if (desired === undefined) continue;
+    const items = await overwrittenItems(context, await readFormat<PlanSection>(read, section, sectionFormat), desired);
+    before.set(device, { ...desired, items });
+    after.set(device, desired);
+  }
+  return { before: { ...now, revision, devices: before }, after: { ...now, devices: after }, now };
+}
+
+/** The desired items, with the running values in place of those that the section's operations wrote. */
+async function overwrittenItems(
+  { read, schemaOf }: ServerContext,
+  section: PlanSection,
+  desired: DesiredDevice,
+): Promise<ReadonlyMap<string, DesiredItem>> {
+  const schema = await schemaOf(section.moduleSet);
+  const itemsAt = async (content: string): Promise<ReadonlyMap<string, Item>> =>
+    new Map(itemsOf(treeOfContent(schema, await read(content))).map((item) => [item.path, item]));
+  const running = await itemsAt((await readObservation(read, section.observation)).content);
+  const written = await itemsAt(section.expectedState);
+  const created = new Set([...written.keys()].filter((path) => !running.has(path)));
+  const items = new Map([...desired.items].filter(([path]) => !isWithin(path, created)));
+  for (const [path, item] of running) {
+    const sent = written.get(path);
+    if (sent === undefined || !sameValue(item, sent))
+      items.set(path, { item, setBy: { kind: "import" }, since: 0, retained: false });
+  }
+  return items;
+}

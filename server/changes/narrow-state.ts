@@ -1,0 +1,34 @@
+/** Reads only the devices that a change concerns, even if one of their services covers the whole fleet. */
+import type { DesiredState, DeviceId } from "../../services/desired-state.ts";
+import type { Proposal } from "../../services/ownership/propose.ts";
+import type { DesiredNow } from "../devices/current-desired.ts";
+
+/** The named devices, the present targets of the instances, and the services that target any of them. */
+export async function narrowState(
+  store: DesiredNow,
+  devices: readonly DeviceId[],
+  instances: readonly string[],
+): Promise<DesiredState> {
+  const services = await store.services();
+  const names = new Set(instances);
+  const near = new Set([...devices, ...services.flatMap(({ name, targets }) => (names.has(name) ? targets : []))]);
+  for (const { name, targets } of services) if (targets.some((target) => near.has(target))) names.add(name);
+  return store.desiredState({ devices: [...near].sort(), services: [...names].sort() });
+}
+
+/**
+ * A status covers all devices of its service, so a proposal that changes one must become stale when any of them changes.
+ * Only then are they read, and the proposal is made again.
+ */
+export async function proposeNarrowly(
+  store: DesiredNow,
+  narrow: DesiredState,
+  propose: (state: DesiredState) => Promise<Proposal>,
+): Promise<{ readonly state: DesiredState; readonly proposal: Proposal }> {
+  const proposal = await propose(narrow);
+  const targets = proposal.body.statuses.flatMap(({ service }) => narrow.services.get(service)?.targets ?? []);
+  if (targets.every((target) => narrow.devices.has(target))) return { state: narrow, proposal };
+  const instances = proposal.body.services.map(({ name }) => name);
+  const state = await narrowState(store, [...narrow.devices.keys(), ...targets], instances);
+  return { state, proposal: await propose(state) };
+}

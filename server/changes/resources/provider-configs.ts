@@ -1,0 +1,20 @@
+/** The vendor documents that a submission can refer to: its own, and the stored ones. */
+import type { DefinitionDocument } from "../../../services/documents/documents.ts";
+import {
+  CONFIG_PREFIX,
+  type ProviderConfig,
+  providerConfigsOf,
+} from "../../../services/resources/resource-documents.ts";
+import type { DesiredNow } from "../../devices/current-desired.ts";
+import { storedDefinition } from "../../services/stored-definition.ts";
+
+export async function providerConfigs(
+  store: DesiredNow,
+  given: readonly DefinitionDocument[],
+): Promise<ReadonlyMap<string, ProviderConfig>> {
+  const stored = (await store.definitions()).filter(({ name }) => name.startsWith(CONFIG_PREFIX));
+  const read = await Promise.all(
+    stored.map(async ({ name, document }) => storedDefinition(await store.documents.getText(document), name)),
+  );
+  return providerConfigsOf([...read, ...given]);
+}

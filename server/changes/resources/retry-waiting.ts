@@ -1,0 +1,96 @@
+/** Compiles stored instances again on the devices where they wait for a precondition. */
+import type { ProposalFinding } from "../../../contract/documents.ts";
+import type { Result } from "../../../model/diagnostic.ts";
+import { KINDS } from "../../../resources/families.ts";
+import {
+  type CompileOptions,
+  type PreparedInstance,
+  compileInstances,
+  prepareInstances,
+} from "../../../services/compile/compile-targets.ts";
+import type { DesiredState, DeviceId, ServiceState } from "../../../services/desired-state.ts";
+import { readSubmission } from "../../../services/documents/documents.ts";
+import { withSpellings } from "../../../services/documents/parameter-spellings.ts";
+import type { Change, PutInstance } from "../../../services/ownership/propose.ts";
+import { waitingConditions, waitingDevices } from "../../../services/resources/conditions.ts";
+import type { DesiredNow } from "../../devices/current-desired.ts";
+import { storedDefinition } from "../../services/stored-definition.ts";
+
+interface RetryOptions extends CompileOptions {
+  readonly store: DesiredNow;
+  readonly state: DesiredState;
+  readonly devices: ReadonlySet<DeviceId>;
+  readonly only: readonly string[];
+  readonly alongside: readonly Change[];
+}
+
+/** A put for each instance that can now proceed on at least one of the devices. One may unblock the next. */
+export async function retryWaiting(options: RetryOptions): Promise<readonly PutInstance[]> {
+  const submitted = new Set(options.alongside.map(({ name }) => name));
+  const retried: PutInstance[] = [];
+  for (const service of options.state.services.values()) {
+    const devices = waitingDevices(service).filter((id) => options.devices.has(id));
+    if (devices.length === 0 || service.paused || submitted.has(service.name) || !options.only.includes(service.name))
+      continue;
+    const put = await retry(service, devices, { ...options, alongside: [...options.alongside, ...retried] });
+    if (put !== undefined) retried.push(put);
+  }
+  if (retried.length === 0) return [];
+  return [...retried, ...(await retryWaiting({ ...options, alongside: [...options.alongside, ...retried] }))];
+}
+
+/** An instance that no longer compiles keeps waiting: its errors must not refuse another person's change. */
+async function retry(
+  service: ServiceState,
+  devices: readonly DeviceId[],
+  options: RetryOptions,
+): Promise<PutInstance | undefined> {
+  const names = devices.flatMap((id) => options.state.devices.get(id)?.name ?? []);
+  const prepared = prepareStored(await options.store.documents.getText(service.definition.document), service, names);
+  const compiled = prepared.kind === "ok" ? await compileInstances(prepared.value, options) : prepared;
+  const [put] = compiled.kind === "ok" ? compiled.value : [];
+  const ready = new Set(devices.filter((id) => put?.yields.has(id) === true && put.waitingOn?.has(id) !== true));
+  if (put === undefined || ready.size === 0) return undefined;
+  const records = new Map(put.details?.resources?.map((each) => [each.device, each]));
+  const resources = (service.details?.resources ?? []).flatMap((each) =>
+    ready.has(each.device) ? (records.get(each.device) ?? []) : each,
+  );
+  return {
+    ...put,
+    parameters: service.parameters,
+    yields: new Map(service.targets.map((id) => [id, put.yields.get(id) ?? []])),
+    waitingOn: new Set(service.targets.filter((id) => !ready.has(id))),
+    details: { ...service.details, resources },
+  };
+}
+
+export function prepareStored(
+  definitionText: string,
+  service: Pick<ServiceState, "name" | "definition" | "parameters" | "details">,
+  targets: readonly string[],
+): Result<readonly PreparedInstance[]> {
+  const { name, document } = service.definition;
+  const definition = storedDefinition(definitionText, name);
+  const parameters: unknown = KINDS.has(name) ? {} : JSON.parse(service.parameters);
+  const text = JSON.stringify({ kind: "service", name: service.name, definition: "stored", parameters, targets });
+  const read = readSubmission([{ name: `service ${service.name}`, text }]);
+  if (read.kind === "error") return read;
+  const instances = read.value.instances.map((each) => ({
+    ...each,
+    parametersSource: each.parametersSource && withSpellings(each.parametersSource, service.details?.spellings ?? {}),
+  }));
+  return prepareInstances(instances.map((instance) => [instance, { definition, document }]));
+}
+
+export function waitingWarnings(state: DesiredState, changes: readonly PutInstance[]): readonly ProposalFinding[] {
+  return changes.flatMap((change) =>
+    waitingConditions(change).map(({ device, path, reason, message, source }) => ({
+      device,
+      name: state.devices.get(device)?.name ?? device,
+      path,
+      code: reason,
+      severity: "warning",
+      message: `${source}: ${message}. Service ${change.name} changes nothing on this device until it is`,
+    })),
+  );
+}

@@ -1,0 +1,48 @@
+/** Applies the rules for nodes that a device does not get to a compiled submission. */
+import { setImmediate } from "node:timers/promises";
+import type { Submission } from "../../contract/workflows.ts";
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import type { Schema } from "../../model/schema.ts";
+import { withExemptions } from "../../model/validation/policy.ts";
+import type { DesiredState, DeviceWrites } from "../../services/desired-state.ts";
+import { DesiredChange, type UnsentLinks, withUnsentStatuses } from "../../services/ownership/unsent-nodes.ts";
+import { type CompiledSubmission, must, schemasFor } from "./compile-submission.ts";
+import type { ServerContext } from "../server-context.ts";
+
+/** Throws Refused for a put or an edit that writes such a node. */
+export async function withUnsentNodes(
+  context: ServerContext,
+  { kind }: Submission,
+  compiled: CompiledSubmission,
+): Promise<CompiledSubmission> {
+  const { state, proposal } = compiled;
+  const schemas = await schemasFor(context, state);
+  const requested = new Map(
+    kind === "put" || kind === "edit" ? proposal.wishes.map(({ device, put }) => [device, put]) : [],
+  );
+  const diagnostics: Diagnostic[] = [];
+  const unsent: UnsentLinks = new Map();
+  for (const writes of proposal.body.devices) {
+    await setImmediate();
+    const change = await deviceChange(context, { state, schemas }, writes);
+    diagnostics.push(...change.refusals(requested.get(writes.device) ?? []));
+    unsent.set(writes.device, change.unsentLinks());
+  }
+  if (diagnostics.length > 0) must({ kind: "error", diagnostics });
+  return {
+    ...compiled,
+    proposal: { ...proposal, body: withUnsentStatuses(state, proposal.body, unsent, "begin-and-end") },
+  };
+}
+
+export async function deviceChange(
+  context: ServerContext,
+  { state, schemas }: { readonly state: DesiredState; readonly schemas: ReadonlyMap<string, Schema> },
+  writes: DeviceWrites,
+): Promise<DesiredChange> {
+  const [before, schema] = [state.devices.get(writes.device), schemas.get(writes.device)];
+  if (before === undefined || schema === undefined) throw new RangeError(`no state of device ${writes.device}`);
+  const quirks = context.quirksOf(await context.device(writes.device));
+  const policy = withExemptions(context.validationPolicy, quirks.exemptions);
+  return new DesiredChange({ before, writes, schema, policy, quirks });
+}

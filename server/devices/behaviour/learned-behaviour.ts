@@ -1,0 +1,111 @@
+/**
+ * What devices teach: how they show the secrets that they were given, which decides whether a later text is a change, and what they refuse to
+ * delete. Each lesson is read off where it shows; the owner of the graph keeps it (`server/devices/behaviour/stored-behaviour.ts`).
+ */
+import { isAtOrBelow, type InstancePath, formatInstancePath } from "../../../model/path.ts";
+import { parseInstanceIdentifier, parseInstancePath } from "../../../model/paths/parse-path.ts";
+import type { Schema } from "../../../model/schema.ts";
+import { type DataTree, findNode } from "../../../model/tree.ts";
+import type { SealedValue } from "../../../model/value.ts";
+import type { Lesson, RefusedDelete, SecretReading } from "../../../plan/device/device-memory.ts";
+import type { DeviceQuirks } from "../../../plan/device/device-quirks.ts";
+import { operationPath } from "../../../plan/operation.ts";
+import { secretReturnOf } from "../../../plan/device/secrets/secret-rule.ts";
+import { writtenSecrets } from "../../../plan/device/secrets/written-secrets.ts";
+import type { DeviceReport } from "../../../providers/error.ts";
+import type { DeviceWrites, Setter } from "../../../services/desired-state.ts";
+import type { SectionBase } from "../../../activities/device/device-documents.ts";
+
+/** A confirmed plan: the device has these secrets, and `tree` is how it shows them. */
+export function lessonOfWrite(base: SectionBase, tree: DataTree): Lesson {
+  const { quirks, memory } = base.device;
+  const secrets = [...writtenSecrets(base.operations)].flatMap(({ sealed, schema, at, path }): SecretReading[] => {
+    const returned = secretReturnOf(quirks.secrets, schema);
+    const shown = returned === undefined || returned === "stable" ? undefined : findNode(tree, at);
+    return shown?.kind === "leaf" && shown.value.kind === "sealed"
+      ? [{ path, desired: fingerprintOf(sealed), shown: fingerprintOf(shown.value) }]
+      : [];
+  });
+  const deleted = base.operations.filter(({ op }) => op === "delete").map(operationPath);
+  const known = [...memory.secrets, ...memory.refusedDeletes].map(({ path }) => path);
+  return { secrets, gone: deleted.filter((above) => known.some((path) => isAtOrBelow(path, above))) };
+}
+
+/** Secrets that desired state took from the device: that is how it shows them. */
+export function lessonOfTaking(writes: DeviceWrites, schema: Schema, { secrets: rules }: DeviceQuirks): Lesson {
+  const secrets = takenSecrets(writes).flatMap(({ path, value }): SecretReading[] => {
+    const place = parseInstancePath(schema, path);
+    const leaf = place.kind === "ok" ? place.value.schema : undefined;
+    const returned = leaf === undefined ? undefined : secretReturnOf(rules, leaf);
+    const shown = fingerprintOf(value);
+    return returned === undefined || returned === "stable" ? [] : [{ path, desired: shown, shown }];
+  });
+  return { secrets };
+}
+
+export interface TakenSecret {
+  readonly path: string;
+  readonly value: SealedValue;
+}
+
+export function takenSecrets({ put }: DeviceWrites): readonly TakenSecret[] {
+  return put.flatMap(({ item, setBy }) =>
+    FROM_DEVICES.has(setBy.kind) && item.kind === "leaf" && item.value.kind === "sealed"
+      ? [{ path: item.path, value: item.value }]
+      : [],
+  );
+}
+
+const FROM_DEVICES: ReadonlySet<Setter["kind"]> = new Set(["import", "accept", "adopted"]);
+
+function fingerprintOf({ keyId, hmac }: SecretReading["shown"]): SecretReading["shown"] {
+  return { keyId, hmac };
+}
+
+/** How much of a device's words is kept. Cut after secrets are concealed in them: half a secret would not be found. */
+export const MESSAGE_CHARACTERS = 300;
+/** Who may delete, and whether it can be done now, says nothing of the node. */
+const OF_THE_MOMENT: ReadonlySet<string> = new Set(["access-denied", "in-use", "lock-denied", "resource-denied"]);
+
+/**
+ * The deletes of the plan that the device's errors are about: each names a node that exactly one of them takes away. Errors that name none, or
+ * nodes that the plan makes or changes, are about something else.
+ */
+export function refusedDeletes(
+  { schema, operations }: Pick<SectionBase, "schema" | "operations">,
+  reports: readonly DeviceReport[],
+): readonly RefusedDelete[] {
+  const deletes = operations.filter(({ op }) => op === "delete").map(operationPath);
+  return reports.flatMap((report): RefusedDelete[] => {
+    if (report.severity !== "error" || OF_THE_MOMENT.has(report.tag)) return [];
+    const blamed = blamedPaths(schema, report);
+    const [only, ...more] = deletes.filter((path) => blamed.some((each) => isAtOrBelow(each, path)));
+    if (only === undefined || more.length > 0) return [];
+    return [{ path: only, message: report.message ?? report.tag }];
+  });
+}
+
+/** Servers that take RFC 6241 by the letter begin with the request itself. */
+const REQUEST = /^\/(?:[\w.-]+:)?rpc\/(?:[\w.-]+:)?edit-config\/(?:[\w.-]+:)?config(?=\/)/u;
+
+/** The node of the error's path, and the child of it that `bad-element` names (RFC 6241, appendix A). */
+function blamedPaths(schema: Schema, { path, pathPrefixes = {}, info }: DeviceReport): readonly string[] {
+  if (path === undefined) return [];
+  const text = path.replace(REQUEST, "");
+  const moduleOf = (prefix: string): string | undefined => schema.namespaces.get(pathPrefixes[prefix] ?? "");
+  const byPrefixes = parseInstanceIdentifier(schema, text, { kind: "prefixes", moduleOf }, { whole: "take" });
+  const parsed =
+    byPrefixes.kind === "ok"
+      ? byPrefixes
+      : parseInstanceIdentifier(schema, text, { kind: "modules" }, { whole: "take" });
+  if (parsed.kind === "error") return [];
+  const blamed: InstancePath = parsed.value.path;
+  const element = info.find(({ name }) => name === "bad-element")?.text.replace(/^.*:/u, "");
+  const module = blamed.at(-1)?.module;
+  return [
+    formatInstancePath(blamed),
+    ...(element === undefined || module === undefined
+      ? []
+      : [formatInstancePath([...blamed, { kind: "node", module, name: element }])]),
+  ];
+}

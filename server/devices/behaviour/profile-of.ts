@@ -1,0 +1,20 @@
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import type { Provider } from "../../../providers/capability.ts";
+import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
+
+/** The profile of that name, given ones first; without a name the provider's general one. Throws InvalidArgument naming the known ones. */
+export function profileOf(
+  provider: Provider,
+  given: readonly DeviceProfile[],
+  name: string | undefined,
+): DeviceProfile {
+  if (name === undefined) return provider.profiles[0];
+  const all = [...given, ...provider.profiles];
+  const profile = all.find((each) => each.name === name);
+  if (profile !== undefined) return profile;
+  throw new ProviderError({
+    code: ProviderErrorCode.InvalidArgument,
+    message: `provider ${provider.name} has no profile ${name}`,
+    details: [{ fieldPath: "profile", description: `known: ${all.map((each) => each.name).join(", ")}` }],
+  });
+}

@@ -1,0 +1,54 @@
+/**
+ * What devices taught, as a condition each: journalled when it changes, kept by snapshots and backups, of no revision. The condition names the
+ * document with all of it, and says in words what a person has to know.
+ */
+import { type DeviceMemory, type Lesson, emptyMemory, remember } from "../../../plan/device/device-memory.ts";
+import { canonicalJson } from "../../../graph/canonical-json.ts";
+import type { ConditionEntry } from "../../../graph/journal/record.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+
+type Store = Pick<GraphStore, "condition" | "recordCondition" | "documents">;
+
+/** Type of the condition. */
+const TAUGHT = "Taught";
+
+interface MemoryDocument extends DeviceMemory {
+  readonly format: "tenure-device-memory/1";
+}
+
+export async function readMemory(store: Store, device: string): Promise<DeviceMemory> {
+  const digest = (await store.condition({ kind: "device", id: device }, TAUGHT))?.observation;
+  if (digest === undefined) return emptyMemory;
+  const { secrets, refusedDeletes } = JSON.parse(await store.documents.getText(digest)) as MemoryDocument;
+  return { secrets, refusedDeletes };
+}
+
+/** Durable when it returns; the same lesson twice is one. Whoever teaches holds the device's lock, so lessons do not cross. */
+export async function recordLesson(store: Store, device: string, lesson: Lesson): Promise<void> {
+  const memory = remember(await readMemory(store, device), lesson);
+  const document: MemoryDocument = { format: "tenure-device-memory/1", ...memory };
+  await store.recordCondition({
+    subject: { kind: "device", id: device },
+    type: TAUGHT,
+    ...wordsOf(memory),
+    path: undefined,
+    revision: undefined,
+    observation: await store.documents.put(canonicalJson(document)),
+  });
+}
+
+const SHOWN_PATHS = 3;
+
+function wordsOf({ secrets, refusedDeletes }: DeviceMemory): Pick<ConditionEntry, "status" | "reason" | "message"> {
+  const paths = refusedDeletes.slice(0, SHOWN_PATHS).map(({ path }) => path);
+  const more = refusedDeletes.length - paths.length;
+  const parts = [
+    ...(paths.length > 0 ? [`refuses to delete ${paths.join(", ")}${more > 0 ? ` and ${more} more` : ""}`] : []),
+    ...(secrets.length > 0 ? [`secrets that it returns encoded: ${secrets.length}`] : []),
+  ];
+  return {
+    status: parts.length > 0 ? "true" : "false",
+    reason: paths.length > 0 ? "DeleteRefused" : "SecretsRead",
+    message: parts.join("; ") || "no learned behaviour",
+  };
+}

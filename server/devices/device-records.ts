@@ -1,0 +1,61 @@
+/** Activities that keep the record of a device. */
+import type { InventoryControl } from "../../contract/activities/inventory.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import { type MetadataChange, changedMetadata } from "../../model/device-metadata.ts";
+import type { ServerContext } from "../server-context.ts";
+
+export function createInventoryActivities(context: ServerContext): InventoryControl {
+  const { store } = context;
+  return {
+    async recordDevice(request) {
+      const { submission: key, actor, device } = request;
+      const change =
+        request.metadataChange === undefined
+          ? undefined
+          : (JSON.parse(await context.read(request.metadataChange)) as MetadataChange);
+      const present = await store.device(device.id);
+      const set = { ...recordedFields(request), ...(change && changedMetadata(present ?? {}, change)) };
+      if (present === undefined)
+        await store.putDevice({
+          device: { ...set, ...request.metadata, providerConfig: undefined, state: "managed" },
+          actor,
+          key,
+        });
+      else await store.updateDevice({ id: device.id, set, actor, key });
+    },
+
+    deviceReference: async ({ device }) => context.referenceOf(await context.device(device)),
+  };
+}
+
+/** Field by field: a payload drops undefined values, which must clear a setting, and may carry more than is stored. */
+function recordedFields({
+  device,
+  ...contact
+}: Parameters<InventoryControl["recordDevice"]>[0]): Omit<DeviceRecord, "providerConfig" | "state"> {
+  return {
+    id: device.id,
+    name: device.name,
+    provider: device.provider,
+    host: device.host,
+    port: device.port,
+    credentials: device.credentials,
+    hostKey: device.hostKey,
+    ssh: device.ssh,
+    tls: device.tls,
+    providerOptions: device.providerOptions,
+    timeouts: device.timeouts,
+    site: device.site,
+    save: device.save,
+    commitClass: device.commitClass,
+    moduleSet: device.moduleSet,
+    announcement: device.announcement,
+    profile: contact.named,
+    chosenProfile: contact.profile,
+    profileFor: contact.profileFor,
+    givenModules: contact.modules,
+    moduleSelection: contact.selection,
+    discovery: contact.discovery,
+    downloads: contact.downloads,
+  };
+}

@@ -1,0 +1,69 @@
+import type { DeviceView, SyncState } from "../../contract/api/devices/views.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import type { ConditionView } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+
+export const IN_SYNC = "InSync";
+
+/** Devices with how they stand against desired state, in the order given. */
+export async function deviceViews(store: GraphStore, devices: readonly DeviceRecord[]): Promise<readonly DeviceView[]> {
+  const newest = await store.newestRevisions();
+  const all = await store.conditions();
+  const conditions = new Map(
+    all
+      .filter((condition) => condition.type === IN_SYNC && condition.subject.kind === "device")
+      .map((condition) => [condition.subject.kind === "device" ? condition.subject.id : "", condition]),
+  );
+  // A pending commit can look like the desired configuration and still roll back.
+  for (const { type, status, subject } of all)
+    if (type === "Quarantined" && status === "true" && subject.kind === "device") conditions.delete(subject.id);
+  for (const { id } of devices) if (store.transactions.unresolved(id) !== undefined) conditions.delete(id);
+  return devices.map((device) => deviceView(device, syncState(newest.get(device.id), conditions.get(device.id))));
+}
+
+function deviceView(device: DeviceRecord, sync: SyncState): DeviceView {
+  const host = device.host.includes(":") ? `[${device.host}]` : device.host;
+  return {
+    id: device.id,
+    name: device.name,
+    labels: device.labels,
+    variables: device.variables,
+    providerConfigRef: device.providerConfigRef,
+    provider: device.provider,
+    address: `${host}:${device.port}`,
+    credentials: device.credentials,
+    hostKey: device.hostKey,
+    profile: {
+      name: device.profile ?? device.chosenProfile,
+      chosen: device.profile === undefined ? "announced" : "named",
+      for: device.profileFor,
+    },
+    moduleSet: device.moduleSet,
+    state: device.state,
+    sync,
+  };
+}
+
+/** A condition of an older revision of the device is never read as the present one; it is told as what was. */
+function syncState(newest: number | undefined, condition: ConditionView | undefined): SyncState {
+  if (newest === undefined) return { kind: "not-imported" };
+  if (condition === undefined || condition.status === "unknown")
+    return { kind: "unchecked", desired: newest, last: undefined };
+  const { time: since, message, status, describes } = condition;
+  if (describes !== "current") {
+    const last = { kind: status === "true" ? "in-sync" : "drift", revision: describes.revision, since } as const;
+    return { kind: "unchecked", desired: newest, last };
+  }
+  const revision = condition.revision ?? newest;
+  return status === "true" ? { kind: "in-sync", revision, since } : { kind: "drift", revision, since, message };
+}
+
+/** Names by id. A removed device has its name still, unless another one has taken it. */
+export async function deviceNames(store: GraphStore): Promise<ReadonlyMap<string, string>> {
+  const all = await store.everyDevice();
+  const taken = new Map<string, number>();
+  for (const { name } of all) taken.set(name, (taken.get(name) ?? 0) + 1);
+  return new Map(
+    all.filter(({ name, state }) => state !== "removed" || taken.get(name) === 1).map(({ id, name }) => [id, name]),
+  );
+}

@@ -1,0 +1,349 @@
+/** What observations become: imports, accepted drift, the sync state of a device. */
+import { itemsOf } from "../../../codec/items.ts";
+import type { GraphActivities } from "../../../contract/activities.ts";
+import type { AcceptedSection } from "../../../contract/activities/observation.ts";
+import type { WishDocument } from "../../../contract/documents.ts";
+import { FailureType } from "../../../contract/failure.ts";
+import type { ImportOutcome, ScopeSummary } from "../../../contract/workflows/observation.ts";
+import { readScopeReport, recordScope } from "./device-scope.ts";
+import { redactRecord } from "../../../plan/device/secrets/redact-stored.ts";
+import { isStoreError } from "../../../graph/store-error.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import type { DataTree } from "../../../model/tree.ts";
+import type { PlanSection } from "../../../plan/documents/plan-document.ts";
+import type { DesiredDevice, DesiredState, RevisionBody, Setter } from "../../../services/desired-state.ts";
+import { affectedServices, importReport } from "../../../services/ownership/import-report.ts";
+import { type ObservedDevice, observeChange } from "../../../services/ownership/observe-change.ts";
+import { schemasFor, stateFor } from "../../changes/compile-submission.ts";
+import { canonicalText, readFormat, readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
+import { desiredNow } from "../current-desired.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { type TakenConfiguration, configurationToImport, learnFromRevision, redacted } from "./imported-changes.ts";
+import { IMPORTED, recordCondition, recordSeen, seenRevision } from "../record-condition.ts";
+import { RefusedError } from "../../refused-error.ts";
+import { loadList } from "../../../graph/documents/stored-list.ts";
+import { createMutex } from "../../../graph/mutex.ts";
+import { type UnsentLinks, withUnsentStatuses } from "../../../services/ownership/unsent-nodes.ts";
+import { deviceChange } from "../../changes/unsent-nodes.ts";
+import { narrowState } from "../../changes/narrow-state.ts";
+
+export function createObservationActivities(
+  context: ServerContext,
+): Pick<
+  GraphActivities,
+  "importObservation" | "compileAccept" | "recordFailedImport" | "recordReach" | "recordSyncState"
+> {
+  return {
+    async importObservation({ submission, device, observation, actor, mode, empty }): Promise<ImportOutcome> {
+      const { scope, ...observed } = await observedDevice(context, device, observation);
+      if (observed.items.length === 0 && empty === "refuse") {
+        return {
+          kind: "failed",
+          device,
+          code: "EmptyConfiguration",
+          message: `the device has no configuration${scope.scopeReport === undefined ? "" : " in the managed scope"}; to import it anyway, use --allow-empty`,
+          ...scope,
+        };
+      }
+      const key = `import/${submission}/${device}`;
+      const { before, body, recorded } =
+        mode === "preview"
+          ? await changeOfImport(context, key, observed)
+          : await recordedChange(context, observed, { key, actor, cause: { kind: "import", submission, observation } });
+      const unchanged = changesNothing(body);
+      const revision = recorded ?? (await context.store.currentRevision());
+      if (mode === "record") await learnFromRevision(context, body);
+      if (mode === "record") await recordImport(context.store, { device, observation, revision, unchanged });
+      if (mode === "record") await recordScope(context.store, device, scope.scopeReport);
+      if (unchanged) return { kind: "unchanged", device, items: observed.items.length, ...scope };
+      const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
+      const report = importReport(before, schema, body);
+      const changes = report.changes.map((each) =>
+        redactRecord(each, schema, (node) => context.isSecret(record, node)),
+      );
+      return {
+        kind: "imported",
+        device,
+        revision,
+        items: observed.items.length,
+        changed: report.totals.added + report.totals.changed,
+        removed: report.totals.removed + report.totals.unfit,
+        retyped: report.totals.retyped,
+        unfit: report.totals.unfit,
+        affectedServices: affectedServices(report),
+        evidence: report.evidence.length,
+        report: await context.store.documents.put(canonicalText({ ...report, changes })),
+        ...scope,
+      };
+    },
+
+    async compileAccept({ plan, devices: listed }) {
+      const devices = await loadList(context.store, listed);
+      const now = await desiredNow(context.store);
+      const state = await stateFor(
+        now,
+        devices.map((each) => each.device),
+        [],
+      );
+      const observed = await Promise.all(devices.map((each) => acceptedDevice(context, state, each)));
+      const body = await bodyOfObservation(context, state, observed, { kind: "accept", plan });
+      const digest = await context.store.documents.put(canonicalText(body));
+      return {
+        proposal: digest,
+        body: digest,
+        devices: body.devices.map((each) => each.device),
+        services: [],
+        definitions: [],
+        empty: changesNothing(body),
+      };
+    },
+
+    async recordFailedImport({ device, message }) {
+      await recordCondition(context.store, {
+        id: device,
+        type: IMPORTED,
+        status: "false",
+        reason: "ImportFailed",
+        message,
+        revision: undefined,
+        observation: undefined,
+        mode: "record",
+      });
+    },
+
+    async recordReach({ device, failure }) {
+      await recordCondition(context.store, {
+        id: device,
+        type: "Reachable",
+        status: failure === undefined ? "true" : "false",
+        reason: failure?.code ?? "Answered",
+        message: failure?.message ?? "the last read succeeded",
+        revision: undefined,
+        observation: undefined,
+        mode: "record",
+      });
+    },
+
+    async recordSyncState({ device, inSync, revision, observation, scopeReport }) {
+      await recordScope(context.store, device, scopeReport);
+      await recordCondition(context.store, {
+        id: device,
+        type: "InSync",
+        status: inSync === "yes" ? "true" : "false",
+        reason: inSync === "yes" ? "NoDrift" : "Drift",
+        message:
+          inSync === "yes"
+            ? "the device matches its desired configuration"
+            : "the device differs from its desired configuration",
+        revision,
+        observation,
+        mode: "record",
+      });
+      if (inSync === "yes") await recordSeen(context.store, device, revision);
+    },
+  };
+}
+
+interface RecordedImport {
+  readonly device: string;
+  readonly observation: string;
+  readonly revision: number;
+  readonly unchanged: boolean;
+}
+
+/** An import that finds what is known leaves the conditions that say so as they are. */
+async function recordImport(store: GraphStore, { device, observation, revision, unchanged }: RecordedImport) {
+  const condition = await store.condition({ kind: "device", id: device }, "InSync");
+  if (!unchanged || condition?.status !== "true" || condition.describes !== "current") {
+    await recordCondition(store, {
+      id: device,
+      type: "InSync",
+      status: "true",
+      reason: "Imported",
+      message: "as observed",
+      revision,
+      observation,
+      mode: "record",
+    });
+  }
+  await recordCondition(store, {
+    id: device,
+    type: IMPORTED,
+    status: "true",
+    reason: "Imported",
+    message: "the last import succeeded",
+    revision: undefined,
+    observation: undefined,
+    mode: "record",
+  });
+  // To have all of the revision that wrote a device last is to have all of the later ones.
+  const seen = unchanged ? await store.newestRevision({ kind: "device", id: device }) : revision;
+  await recordSeen(store, device, seen);
+}
+
+interface ImportChange {
+  readonly before: DesiredDevice;
+  readonly body: RevisionBody;
+  /** The revision that it is; undefined where it is none (yet). */
+  readonly recorded: number | undefined;
+  /** The revision that it was computed from. */
+  readonly base?: number;
+}
+
+function changesNothing({ devices, statuses }: RevisionBody): boolean {
+  return devices.length === 0 && statuses.length === 0;
+}
+
+const ATTEMPTS = 50;
+
+/** Retries take turns: imports that change the status of one service would otherwise keep making each other stale. */
+const staleImports = createMutex();
+
+/** What an import changes, recorded unless that is nothing. It is computed again if a status that it changes has moved. */
+async function recordedChange(
+  context: ServerContext,
+  observed: TypedObservation,
+  commit: Omit<Parameters<GraphStore["commitRevision"]>[0], "body">,
+): Promise<ImportChange> {
+  const record = async (): Promise<ImportChange> => {
+    const change = await changeOfImport(context, commit.key, observed);
+    if (changesNothing(change.body)) return change;
+    const { revision } = await context.store.commitRevision({ ...commit, body: change.body, statusesAt: change.base });
+    return { ...change, recorded: revision };
+  };
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await (attempt === 1 ? record() : staleImports.run(record));
+    } catch (error) {
+      if (attempt === ATTEMPTS || !isStoreError(error, "stale-basis")) throw error;
+    }
+  }
+}
+
+/**
+ * What an import makes of the device as it stands; or what it made of it, where it was recorded and the answer lost:
+ * compared with that, the device would seem unchanged.
+ */
+async function changeOfImport(context: ServerContext, key: string, observed: TypedObservation): Promise<ImportChange> {
+  const { store, read } = context;
+  const { device } = observed;
+  const answered = Number((await store.answerTo("revision", key)) ?? 0);
+  const recorded = answered === 0 ? undefined : await store.revision(answered);
+  if (recorded !== undefined) {
+    const before = answered === 1 ? undefined : await store.desiredDevice(device, { revision: answered - 1 });
+    return {
+      before: before ?? (await emptyDevice(context, device)),
+      body: JSON.parse(await read(recorded.body)) as RevisionBody,
+      recorded: answered,
+    };
+  }
+  const state = await stateWith(context, [observed]);
+  return {
+    before: state.devices.get(device) ?? (await emptyDevice(context, device)),
+    body: await bodyOfObservation(context, state, [observed], { kind: "import" }),
+    recorded: undefined,
+    base: state.revision,
+  };
+}
+
+/** An observation and what it is typed against. */
+type TypedObservation = ObservedDevice &
+  Pick<TakenConfiguration, "isExcluded"> & {
+    readonly moduleSet: string;
+    /** The running configuration, for an import. */
+    readonly shown?: DataTree;
+  };
+
+async function observedDevice(
+  context: ServerContext,
+  device: string,
+  observation: string,
+): Promise<TypedObservation & { readonly scope: ScopeSummary }> {
+  const document = await readObservation(context.read, observation);
+  const schema = await context.schemaOf(document.moduleSet);
+  const seen = await seenRevision(context.store, device);
+  const shown = treeOfContent(schema, await context.read(document.content));
+  const { scopeReport } = document;
+  const { unmanaged = [] } = (await readScopeReport(context.store, scopeReport)) ?? {};
+  const { tree, ...taken } = await configurationToImport(context, document, shown, unmanaged);
+  return {
+    ...taken,
+    scope: scopeReport === undefined ? {} : { scopeReport, unmanaged: unmanaged.length },
+    device,
+    items: itemsOf(tree),
+    shown,
+    observation,
+    moduleSet: document.moduleSet,
+    ...(seen === undefined ? {} : { seen }),
+  };
+}
+
+/**
+ * Desired state as it becomes by an accepting plan, as if all of it had been observed. Refused where the device is wanted
+ * otherwise by now than its section says: nobody would have read what is then taken over.
+ */
+async function acceptedDevice(
+  context: ServerContext,
+  state: DesiredState,
+  { device, section, observation, accepted }: AcceptedSection,
+): Promise<TypedObservation> {
+  const desired = state.devices.get(device);
+  if (desired === undefined) throw new RangeError(`no state of device ${device}`);
+  const items = new Map([...desired.items].map(([path, each]) => [path, each.item]));
+  const { goalBefore } = JSON.parse(await context.read(section)) as Pick<PlanSection, "goalBefore">;
+  if ((await context.goalOf(desired.moduleSet, items.values())) !== goalBefore) {
+    throw new RefusedError(
+      `the desired configuration of ${desired.name} changed during planning; create the plan again`,
+      [],
+      FailureType.stale,
+    );
+  }
+  const { put, remove } = await readFormat<WishDocument>(context.read, accepted, "tenure-wish/1");
+  for (const path of remove) items.delete(path);
+  for (const item of put) items.set(item.path, item);
+  const seen = await seenRevision(context.store, device);
+  const { moduleSet } = desired;
+  return { device, items: [...items.values()], observation, moduleSet, ...(seen === undefined ? {} : { seen }) };
+}
+
+/** The state that an observation changes; a device without an import yet starts empty and without a module set. */
+async function stateWith(context: ServerContext, observed: readonly TypedObservation[]): Promise<DesiredState> {
+  const state = await narrowState(
+    await desiredNow(context.store),
+    observed.map((each) => each.device),
+    [],
+  );
+  const devices = new Map(state.devices);
+  for (const { device } of observed) if (!devices.has(device)) devices.set(device, await emptyDevice(context, device));
+  return { ...state, devices };
+}
+
+async function emptyDevice(context: ServerContext, device: string): Promise<DesiredDevice> {
+  const { name } = await context.device(device);
+  return { device, name, moduleSet: "", items: new Map(), links: [] };
+}
+
+async function bodyOfObservation(
+  context: ServerContext,
+  state: DesiredState,
+  observed: readonly TypedObservation[],
+  setBy: Setter,
+): Promise<RevisionBody> {
+  const others = new Map([...state.devices].filter(([id]) => !observed.some(({ device }) => device === id)));
+  const schemas = new Map(await schemasFor(context, { ...state, devices: others }));
+  for (const { device, moduleSet } of observed) schemas.set(device, await context.schemaOf(moduleSet));
+  const body = observeChange(state, schemas, observed, { setBy });
+  const exclusions = new Map(observed.map(({ device, isExcluded }) => [device, isExcluded]));
+  const evidence = body.evidence.filter(({ device, path }) => exclusions.get(device)?.(path) !== true);
+  const unsent: UnsentLinks = new Map();
+  for (const { device, shown } of observed) {
+    if (state.devices.get(device)?.links.length === 0) continue;
+    const none = { device, moduleSet: undefined, put: [], remove: [], putLinks: [], removeLinks: [] };
+    const writes = body.devices.find((each) => each.device === device) ?? none;
+    unsent.set(device, (await deviceChange(context, { state, schemas }, writes)).unsentLinks(shown));
+  }
+  return {
+    ...withUnsentStatuses(state, body, unsent, setBy.kind === "import" ? "begin-and-end" : "end-only"),
+    evidence: await redacted(context, schemas, evidence),
+  };
+}

@@ -1,0 +1,89 @@
+/** Compares one device of an inventory with its record. Contacts nothing. */
+import type { ContactRequest } from "../../../contract/activities/inventory.ts";
+import type { InventoryRequest, InventoryRow } from "../../../contract/api/devices/inventory.ts";
+import type { SetDeviceRequest } from "../../../contract/api/devices/views.ts";
+import { formatAddress } from "../../../contract/device-reference.ts";
+import { addressIdentity } from "../../../graph/catalog/device-at.ts";
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
+import { type MetadataChange, changedMetadata } from "../../../model/device-metadata.ts";
+import { badRequest, conflict } from "../../request-error.ts";
+import { type ContactContext, changedDeviceRequest, newDeviceRequest } from "../contact/contact-request.ts";
+import { nameSchema, refuseIdAsName, refuseTakenAddress } from "../../../api/devices/contact-routes.ts";
+import { metadataShape } from "../../../api/devices/metadata-routes.ts";
+import { settingsSchema } from "../contact/settings-schema.ts";
+import { readInput } from "../../read-input.ts";
+import {
+  differs,
+  forTransport,
+  keepingRecorded,
+  metadataChanges,
+  settingChanges,
+  withRemovals,
+} from "./device-changes.ts";
+
+const deviceSchema = settingsSchema
+  .omit({ modules: true })
+  .partial()
+  .extend({ name: nameSchema, ...metadataShape });
+
+export interface RowContext extends ContactContext, Pick<InventoryRequest, "replace" | "moduleFolder"> {
+  /** The names and addresses of earlier rows, each with its device. */
+  readonly taken: Map<string, string>;
+}
+
+interface Connection {
+  readonly changes: readonly string[];
+  readonly contact: ContactRequest;
+}
+
+export interface PlannedRow {
+  readonly row: InventoryRow;
+  readonly record: DeviceRecord | undefined;
+  readonly metadata: MetadataChange;
+  /** Undefined if no connection setting changes. */
+  readonly contact: ContactRequest | undefined;
+}
+
+/** Throws RequestError. */
+export async function planRow(context: RowContext, given: unknown): Promise<PlannedRow> {
+  const { name, labels, variables, providerConfigRef, ...all } = readInput(deviceSchema, given, "body");
+  refuseIdAsName(name);
+  const found = await context.store.device(name);
+  const record = found?.state === "removed" ? undefined : found;
+  const settings = forTransport(all, record);
+  const connection = await (record === undefined ? added(context, name, settings) : updated(context, record, settings));
+  await claim(context, connection.contact);
+  const metadata = withRemovals({ labels, variables, providerConfigRef }, record ?? {}, context.replace);
+  const changes = [...connection.changes, ...metadataChanges(record ?? {}, changedMetadata(record ?? {}, metadata))];
+  const contact = connection.changes.length === 0 ? undefined : connection.contact;
+  const action = record === undefined ? "add" : changes.length === 0 ? "unchanged" : "update";
+  return { row: { action, changes, contact: contact?.device.id }, record, metadata, contact };
+}
+
+async function added(context: RowContext, name: string, settings: SetDeviceRequest): Promise<Connection> {
+  const { address, credentials } = settings;
+  if (address === undefined) throw badRequest("a new device needs an address");
+  if (credentials === undefined)
+    throw badRequest("a new device needs a credentials reference, such as --credentials env:NET");
+  const contact = { ...(await newDeviceRequest(context, name, settings)), modules: context.moduleFolder };
+  return { contact, changes: [`address ${address}`, `credentials ${credentials}`] };
+}
+
+async function updated(context: RowContext, record: DeviceRecord, settings: SetDeviceRequest): Promise<Connection> {
+  const contact = await changedDeviceRequest(context, record, keepingRecorded(settings, record));
+  const changes = settingChanges(record, contact.device);
+  const { moduleFolder: modules = record.givenModules } = context;
+  const isSelected = settings.moduleSelection !== undefined && differs(contact.selection, record.moduleSelection);
+  if (modules === record.givenModules && !isSelected) return { contact, changes };
+  const previous = contact.previous && ({ ...contact.previous, change: isSelected ? "selection" : "folder" } as const);
+  return { contact: { ...contact, modules, previous }, changes: [...changes, "YANG modules"] };
+}
+
+async function claim({ store, taken }: RowContext, contact: ContactRequest): Promise<void> {
+  const { device } = contact;
+  if (taken.has(device.name)) throw conflict("name-taken", `${device.name} is listed twice`);
+  await refuseTakenAddress(store, contact);
+  const other = taken.get(addressIdentity(device));
+  if (other !== undefined) throw conflict("address-taken", `${other} has the same address, ${formatAddress(device)}`);
+  taken.set(device.name, device.name).set(addressIdentity(device), device.name);
+}

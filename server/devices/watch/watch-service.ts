@@ -1,0 +1,134 @@
+/** The server's part of drift watches: connects schedules, workers' subscriptions and early checks. */
+import { setTimeout as pause } from "node:timers/promises";
+import type { Logger } from "pino";
+import type { Assignment, WorkerReport } from "../../../contract/api/devices/watches.ts";
+import type { DeviceReference } from "../../../contract/device-reference.ts";
+import type { WatchActivities } from "../../../contract/workflows/drift-watch.ts";
+import { digestOf } from "../../../graph/canonical-json.ts";
+import { storeList } from "../../../graph/documents/stored-list.ts";
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
+import type { WatchSchedules } from "../../../runtime/temporal/watch-schedules.ts";
+import type { RequestContext } from "../../request-context.ts";
+import { EarlyChecks } from "./early-checks.ts";
+import { SubscriptionLeases } from "./subscription-leases.ts";
+import { WatchRegistry } from "./watch-registry.ts";
+import { type WatchedDevice, devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
+
+interface WatchOptions extends Pick<RequestContext, "store" | "temporal"> {
+  readonly schedules: WatchSchedules;
+  readonly referenceOf: (record: DeviceRecord) => Promise<DeviceReference>;
+  readonly logger: Logger;
+}
+
+const TICK_MS = 1000;
+const RETRY_MS = 10_000;
+
+export class WatchService {
+  readonly registry: WatchRegistry;
+  readonly leases = new SubscriptionLeases();
+  readonly referenceOf: WatchOptions["referenceOf"];
+  readonly #options: WatchOptions;
+  readonly #early: EarlyChecks;
+
+  constructor(options: WatchOptions) {
+    this.registry = new WatchRegistry(options.store.paths.driftWatches, options.schedules);
+    this.referenceOf = options.referenceOf;
+    this.#options = options;
+    this.#early = new EarlyChecks(options);
+  }
+
+  readonly activities: WatchActivities = {
+    watchedDevices: async ({ watch: name }) => {
+      const { store } = this.#options;
+      const watch = await this.registry.scheduled(name);
+      if (watch === undefined) return [];
+      return storeList(store, await this.#deferApplying([...(await watchedDevices(store, [watch])).keys()]));
+    },
+    deferIfApplying: async ({ device }) => (await this.#deferApplying([device])).length === 0,
+  };
+
+  /** Returns the function that stops it. */
+  async start(): Promise<() => Promise<void>> {
+    await this.registry.load();
+    const stop = new AbortController();
+    const ended = this.#run(stop.signal);
+    return () => {
+      stop.abort();
+      return ended;
+    };
+  }
+
+  /** The devices that should have a subscription. */
+  subscribable(): Promise<ReadonlyMap<string, WatchedDevice>> {
+    return watchedDevices(
+      this.#options.store,
+      this.registry.watches.filter(({ notifications }) => notifications),
+    );
+  }
+
+  async receive(report: WorkerReport): Promise<Assignment> {
+    const wanted = await this.subscribable();
+    const now = performance.now();
+    const known = this.leases.reports(now);
+    for (const { device, lastEvent } of report.subscriptions) {
+      const isNew = lastEvent !== undefined && lastEvent !== known.get(device)?.lastEvent;
+      if (isNew) this.#early.request(device, wanted.get(device)?.watch.debounceMs);
+    }
+    const sites = new Map([...wanted].map(([id, { record }]) => [id, record.site ?? ""]));
+    const assigned = this.leases.renew(report, sites, now).flatMap((id) => wanted.get(id) ?? []);
+    return Object.fromEntries(assigned.map((each) => [each.record.id, versionOf(each)]));
+  }
+
+  /** Returns the devices that can be checked now. */
+  async #deferApplying(devices: readonly string[]): Promise<readonly string[]> {
+    const changing = await devicesBeingChanged(this.#options.store);
+    for (const device of devices) if (changing.has(device)) this.#early.request(device);
+    return devices.filter((device) => !changing.has(device));
+  }
+
+  async #run(signal: AbortSignal): Promise<void> {
+    let hasSchedules = false;
+    for (let delay = 0; await pause(delay, true, { signal }).catch(() => false); ) {
+      try {
+        if (!hasSchedules) await this.registry.restoreSchedules();
+        hasSchedules = true;
+        await this.#early.startDue(this.registry.watches);
+        delay = TICK_MS;
+      } catch (error) {
+        this.#options.logger.warn({ err: error }, "the drift watch cannot start its checks; retrying");
+        delay = RETRY_MS;
+      }
+    }
+  }
+}
+
+/** Starting a watch again also changes the version, which retries failed subscriptions at once. */
+function versionOf({ record, watch }: WatchedDevice): string {
+  const {
+    provider,
+    host,
+    port,
+    credentials,
+    hostKey,
+    ssh,
+    tls,
+    providerOptions,
+    chosenProfile,
+    moduleSet,
+    announcement,
+  } = record;
+  const settings = [
+    provider,
+    host,
+    port,
+    credentials,
+    hostKey,
+    ssh,
+    tls,
+    providerOptions,
+    chosenProfile,
+    moduleSet,
+    announcement,
+  ];
+  return digestOf(JSON.stringify([watch.since, settings])).slice(0, 12);
+}

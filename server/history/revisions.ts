@@ -1,0 +1,97 @@
+/** Revisions: a body becomes desired state, with what devices made themselves. */
+import type { GraphActivities } from "../../contract/activities.ts";
+import type { CommitRequest, CommitResult } from "../../contract/activities/transaction.ts";
+import type { AdoptedDocument } from "../../contract/documents.ts";
+import { isStoreError } from "../../graph/store-error.ts";
+import type { Item } from "../../model/item.ts";
+import { isAtOrBelow, isWithin } from "../../model/path.ts";
+import type { RevisionBody, Setter } from "../../services/desired-state.ts";
+import { adoptableItems } from "../devices/import/adoptable-items.ts";
+import { readFormat } from "../../graph/documents/typed-documents.ts";
+import type { ServerContext } from "../server-context.ts";
+import { fewReasons } from "../plans/staleness/device-changes.ts";
+import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
+import { learnFromRevision } from "../devices/import/imported-changes.ts";
+
+export function createRevisionActivities(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
+  return {
+    commitRevision: (request) => commitBody(context, request),
+  };
+}
+
+export async function commitBody(context: ServerContext, request: CommitRequest): Promise<CommitResult> {
+  const body = request.body === undefined ? emptyBody : (JSON.parse(await context.read(request.body)) as RevisionBody);
+  if (request.cause.kind === "record")
+    await refuseRetiredKeys(context, { body: request.body, sections: [] }, body.devices[0]?.device);
+  const adopted = await Promise.all(
+    (request.adopted ?? []).map((digest) => readFormat<AdoptedDocument>(context.read, digest, "tenure-adopted/1")),
+  );
+  const plan = "plan" in request.cause ? request.cause.plan : "";
+  const fitting = await Promise.all(adopted.map((each) => fittingPart(context, body, each)));
+  const whole = withAdopted(body, fitting, { kind: "adopted", plan });
+  try {
+    const { revision } = await context.store.commitRevision({
+      body: whole,
+      key: request.key,
+      actor: request.actor,
+      cause: request.cause,
+    });
+    await learnFromRevision(context, whole);
+    return { kind: "committed", revision };
+  } catch (error) {
+    if (isStoreError(error, "stale-basis")) return { kind: "stale", reasons: fewReasons([error.message]) };
+    throw error;
+  }
+}
+
+/** Adopting must never leave a device without a goal. */
+async function fittingPart(
+  context: ServerContext,
+  body: RevisionBody,
+  adopted: AdoptedDocument,
+): Promise<AdoptedDocument> {
+  const desired = await context.store.desiredDevice(adopted.device);
+  if (desired === undefined) return { ...adopted, items: [] };
+  const writes = body.devices.find(({ device }) => device === adopted.device);
+  const removed = new Set(writes?.remove);
+  const paths = new Set([...desired.items.keys()].filter((path) => !isWithin(path, removed)));
+  for (const { item } of writes?.put ?? []) paths.add(item.path);
+  const schema = await context.schemaOf(writes?.moduleSet ?? desired.moduleSet);
+  return { ...adopted, items: adoptableItems(schema, paths, adopted.items) };
+}
+
+export const emptyBody: RevisionBody = {
+  format: "tenure-revision/1",
+  devices: [],
+  services: [],
+  definitions: [],
+  statuses: [],
+  evidence: [],
+  basis: { devices: [], services: [], definitions: [] },
+};
+
+/** The body with the nodes that devices made themselves, unowned; what the body puts or removes itself stands. */
+function withAdopted(body: RevisionBody, adopted: readonly AdoptedDocument[], setBy: Setter): RevisionBody {
+  if (adopted.length === 0) return body;
+  const devices = new Map(body.devices.map((writes) => [writes.device, writes]));
+  for (const { device, items } of adopted) {
+    const writes = devices.get(device) ?? {
+      device,
+      moduleSet: undefined,
+      put: [],
+      remove: [],
+      putLinks: [],
+      removeLinks: [],
+    };
+    const own = new Set(writes.put.map((put) => put.item.path));
+    // What the body removes and the device made again is drift, and so is all below it.
+    const isOpen = ({ path }: Item): boolean =>
+      !own.has(path) && !writes.remove.some((removed) => isAtOrBelow(path, removed));
+    const put = items.filter(isOpen).map((item) => ({ item, setBy, retained: false }));
+    devices.set(device, {
+      ...writes,
+      put: [...writes.put, ...put].sort((a, b) => (a.item.path < b.item.path ? -1 : 1)),
+    });
+  }
+  return { ...body, devices: [...devices.values()].sort((a, b) => (a.device < b.device ? -1 : 1)) };
+}

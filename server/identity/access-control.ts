@@ -1,0 +1,23 @@
+import type { RequestSigner } from "../../graph/access/request-signer.ts";
+
+/** The rules that apply on the server while users are configured. */
+export interface AccessControl {
+  readonly hasUsers: () => boolean;
+  readonly signer: RequestSigner;
+  /** Patterns of the secret references that submissions may use. */
+  readonly secretRefs: readonly string[];
+  /** The settings do not say whether authors may approve. */
+  readonly usesDefaultApproval: boolean;
+}
+
+/** The actor of a refused request whose name nobody authenticated. */
+export const UNVERIFIED = "(unverified)";
+
+export function unsignedRefusal(what: string): {
+  readonly kind: "refused";
+  readonly code: string;
+  readonly message: string;
+} {
+  const message = `${what} was sent directly to Temporal without a valid signature; users are configured, so use the Tenure CLI, console or API`;
+  return { kind: "refused", code: "unsigned", message };
+}

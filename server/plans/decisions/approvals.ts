@@ -1,0 +1,113 @@
+/** Verifies approvals and journals them, or their refusal. */
+import { Context } from "@temporalio/activity";
+import type { GraphActivities } from "../../../contract/activities.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { givenApprovals } from "../../../graph/reads/plan-reads.ts";
+import { type StoreErrorCode, isStoreError } from "../../../graph/store-error.ts";
+import { groupsOf } from "../../../plan/approval/approval-policy.ts";
+import { describeProgress } from "../../../plan/approval/approvals.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { planWindow } from "../stored-plan.ts";
+import { type TimedApproval, timedApproval, windowRefusal } from "../../../plan/approval/approval-window.ts";
+import { type ApproveArgs, Message } from "../../../contract/messages.ts";
+import { workflowId } from "../../../contract/workflows.ts";
+import { UNVERIFIED, unsignedRefusal } from "../../identity/access-control.ts";
+import { firstAuthor } from "../stored-plan.ts";
+
+export function createApprovalActivities(
+  context: ServerContext,
+): Pick<GraphActivities, "journalApproval" | "journalRefusal"> {
+  return {
+    async journalApproval({ plan, approve }) {
+      const isTrusted = isAuthentic(context, plan, approve);
+      const refuse = async (code: string, message: string) => {
+        await context.store.recordRefusal({
+          plan,
+          what: "approve",
+          actor: isTrusted ? approve.approver : UNVERIFIED,
+          code,
+          message,
+          key: refusalKey(plan),
+        });
+        return { kind: "refused" as const, code, message };
+      };
+      const view = await context.store.plan(plan);
+      if (view === undefined) return { kind: "refused", code: "unknown-plan", message: `there is no plan ${plan}` };
+      if (!isTrusted) {
+        const { code, message } = unsignedRefusal("the approval");
+        return refuse(code, message);
+      }
+      const { author, approval: needs = { approvals: 1, author: context.approvalPolicy.author } } = view.plan;
+      const { approver } = approve;
+      const requester = context.access?.hasUsers() ? await firstAuthor(context.store, view.plan) : author;
+      if (needs.author === "may-not-approve" && [author, requester].includes(approver))
+        return refuse("author", `${approver} is the author of plan ${plan}; another person must approve it`);
+      // A repeat finds its record whatever key it was written under: those of earlier versions named no approver.
+      const earlier = (await context.store.approvals(plan)).filter((entry) => entry.kind === "approval");
+      const own = earlier.find((each) => each.approver === approver);
+      const isRepeat = own !== undefined;
+      const times = { now: Date.now(), earlier, expiresAfterMs: context.approvalPolicy.expiresAfterMs };
+      const badWindow = isRepeat ? undefined : windowRefusal(approve, times);
+      if (badWindow !== undefined) return refuse("bad-window", badWindow);
+      if (isRepeat && isNarrower(timedApproval(approve, times), own))
+        return refuse(
+          "bad-window",
+          `${approver} has already approved plan ${plan} for another time; to change that, run: tenure plan refresh ${plan}`,
+        );
+      try {
+        if (!isRepeat)
+          await context.store.recordApproval({
+            plan,
+            digest: approve.digest,
+            approver,
+            comment: approve.comment,
+            ...timedApproval(approve, times),
+            groups: groupsOf(context.approvalPolicy, approver),
+            key: `approve/${plan}/${approver}`,
+          });
+      } catch (error) {
+        if (isStoreError(error) && REFUSED_APPROVALS.has(error.code)) return refuse(error.code, error.message);
+        throw error;
+      }
+      const state = (await context.store.plan(plan))?.state;
+      const window = await planWindow(context.store, plan);
+      if (state === PlanState.held || state === PlanState.applying) return { kind: "approved", state, window };
+      if (state !== PlanState.waiting) return refuse("wrong-state", `plan ${plan} is ${state ?? "gone"}, not waiting`);
+      const given = givenApprovals(await context.store.approvals(plan));
+      return { kind: "counted", progress: describeProgress(needs, given), window };
+    },
+
+    async journalRefusal({ plan, actor, what, code, message }) {
+      await context.store.recordRefusal({
+        plan,
+        what,
+        actor: context.access?.hasUsers() ? UNVERIFIED : actor,
+        code,
+        message,
+        key: refusalKey(plan),
+      });
+    },
+  };
+}
+
+/** The signature covers the plan, the digest, the approver and the window. */
+function isAuthentic({ access }: ServerContext, plan: string, args: ApproveArgs): boolean {
+  if (!access?.hasUsers()) return true;
+  return access.signer.verify({ id: workflowId.planAndApply(plan), name: Message.approve, args }) !== undefined;
+}
+
+const REFUSED_APPROVALS: ReadonlySet<string> = new Set<StoreErrorCode>([
+  "wrong-digest",
+  "wrong-state",
+  "wrong-approver",
+]);
+
+/** One record a refusal, however often the activity that records it is delivered: its id is the workflow's own. */
+function refusalKey(plan: string): string {
+  return `refuse/${plan}/${Context.current().info.activityId}`;
+}
+
+/** A second approval by one person is not recorded, so a window that it adds would be lost silently. */
+function isNarrower(again: TimedApproval, first: TimedApproval): boolean {
+  return (again.at ?? 0) > (first.at ?? 0) || (again.expires ?? Infinity) < (first.expires ?? Infinity);
+}

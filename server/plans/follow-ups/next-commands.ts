@@ -1,0 +1,50 @@
+/** The commands that continue a plan which failed or is stale. */
+import type { NextCommand, PlanDetail } from "../../../contract/api/plans/views.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { retryScope } from "./retry-scope.ts";
+import type { PlanView } from "../../../graph/reads.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+
+interface PlanFacts extends Pick<PlanDetail, "outcomes" | "staleBecause" | "revision"> {
+  readonly allowUnrelated: boolean;
+  readonly isTest: boolean;
+}
+
+export async function nextCommands(
+  store: GraphStore,
+  view: PlanView,
+  facts: PlanFacts,
+): Promise<readonly NextCommand[] | undefined> {
+  const { plan, direction } = view.plan;
+  const refresh = { purpose: "plan again", command: `tenure plan refresh ${plan}` };
+  if (view.state === PlanState.stale || facts.staleBecause !== undefined) {
+    if (facts.allowUnrelated || facts.isTest || direction === "accept" || direction === "export") return [refresh];
+    return [
+      refresh,
+      { purpose: "plan again and tolerate other changes", command: `${refresh.command} --allow-unrelated` },
+    ];
+  }
+  if (view.state === PlanState.expired || view.state === PlanState.failed) return [refresh];
+  if (view.state !== PlanState.aborted && view.state !== PlanState.partial) return undefined;
+  const scope = await retryScope(store, view, []);
+  if (scope.kind === "refused" && scope.code === "quarantined")
+    return [{ purpose: "end the quarantine", command: scope.remedy }];
+  const hasChanged = facts.revision !== undefined || facts.outcomes.some(({ kind }) => kind === "applied");
+  return [
+    ...(scope.kind === "devices" && (await mayRetryHelp(store, view, scope.devices))
+      ? [{ purpose: "retry under the same approval", command: `tenure plan retry ${plan}` }]
+      : []),
+    refresh,
+    ...(view.state === PlanState.partial && hasChanged
+      ? [{ purpose: "undo it", command: `tenure plan revert ${plan}` }]
+      : []),
+  ];
+}
+
+/** A retry sends the same operations. One rejection aborts an all-or-nothing plan again. */
+async function mayRetryHelp(store: GraphStore, { plan }: PlanView, devices: readonly string[]): Promise<boolean> {
+  const outcomes = await store.outcomes(plan.plan);
+  const rejecting = new Set(outcomes.filter(({ outcome }) => outcome.rejected === true).map(({ device }) => device));
+  const isOpen = (device: string): boolean => !rejecting.has(device);
+  return plan.policy === "per-device" ? devices.some(isOpen) : devices.every(isOpen);
+}

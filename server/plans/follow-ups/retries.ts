@@ -1,0 +1,87 @@
+/** Activities for another attempt at a plan, and for waiting until its devices can be written. */
+import { ApplicationFailure } from "@temporalio/activity";
+import type { PlanControl } from "../../../contract/activities/plan.ts";
+import { FailureType } from "../../../contract/failure.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { pausedReasons } from "../../transactions/paused-writes.ts";
+import { retryScope } from "./retry-scope.ts";
+import { committedRevision, planContents, planWindow } from "../stored-plan.ts";
+import type { PlanView } from "../../../graph/reads.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import type { RevisionBody } from "../../../services/desired-state.ts";
+import { readFormat } from "../../../graph/documents/typed-documents.ts";
+import { RefusedError } from "../../refused-error.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { storedPlan } from "../plan-header.ts";
+import { loadList, storeList } from "../../../graph/documents/stored-list.ts";
+import { attemptDevices } from "../../transactions/rollout/rollouts.ts";
+
+type ReopenRequest = Omit<Parameters<PlanControl["reopenPlan"]>[0], "devices"> & {
+  readonly devices: readonly string[];
+};
+
+export function createRetryActivities(context: ServerContext): Pick<PlanControl, "reopenPlan" | "requireUnpaused"> {
+  const { store } = context;
+  return {
+    async reopenPlan(request) {
+      const { plan } = request;
+      const devices = await loadList(store, request.devices);
+      const view = await store.plan(plan);
+      if (view === undefined) throw new RefusedError(`there is no plan ${plan}`, []);
+      const revision = await committedRevision(store, view);
+      const isRepeat = view.state === PlanState.applying && view.latest.comment === request.retry;
+      if (!isRepeat) await reopen(store, view, { ...request, devices });
+      const { sections, unreachable } = await planContents(store, view.plan);
+      const retried = new Set(devices);
+      const others = (await store.outcomes(plan)).filter(({ device }) => !retried.has(device));
+      const count = (...kinds: readonly string[]): number =>
+        others.filter(({ outcome }) => kinds.includes(outcome.kind)).length;
+      const body = revision === undefined ? view.plan.body : undefined;
+      return {
+        stored: storedPlan(view.plan, { unreachable: unreachable.length }),
+        sections: await storeList(store, await attemptDevices(store, { plan, retry: { id: request.retry, devices } })),
+        body,
+        keys: body === undefined ? [] : await lockKeysOf(context, body),
+        revision,
+        window: await planWindow(store, plan),
+        others: {
+          changed: count("applied", "unknown", "compensation-refused"),
+          failed: sections.length + unreachable.length - retried.size - count("applied"),
+        },
+      };
+    },
+
+    async requireUnpaused(planned) {
+      const [reason] = await pausedReasons(store, [planned]);
+      if (reason !== undefined) throw ApplicationFailure.retryable(reason, FailureType.failedPrecondition);
+    },
+  };
+}
+
+/** Checks again what the API checked: a workflow can also be started directly in Temporal. */
+async function reopen(
+  store: GraphStore,
+  view: PlanView,
+  { plan, retry, actor, devices }: ReopenRequest,
+): Promise<void> {
+  const scope = await retryScope(store, view, devices);
+  if (scope.kind === "refused") throw new RefusedError(scope.message, []);
+  if (scope.devices.length > new Set(devices).size)
+    throw new RefusedError(`plan ${plan} can only be retried on all its devices`, []);
+  await store.recordPlanState({
+    plan,
+    state: PlanState.applying,
+    actor,
+    comment: retry,
+    reason: `retried by ${actor}`,
+    revision: view.latest.revision,
+  });
+}
+
+async function lockKeysOf({ read }: ServerContext, body: string): Promise<readonly string[]> {
+  const { basis } = await readFormat<RevisionBody>(read, body, "tenure-revision/1");
+  return [
+    ...basis.services.map(({ name }) => `instance/${name}`),
+    ...basis.definitions.map(({ name }) => `definition/${name}`),
+  ];
+}

@@ -1,0 +1,96 @@
+/** Which devices a retry of a plan covers, or why there can be none. */
+import { PlanState } from "../../../contract/plan-state.ts";
+import { hasExpired } from "../../../plan/approval/approval-window.ts";
+import type { PlanView } from "../../../graph/reads.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { appliedDevices, committedRevision, planContents, planWindow } from "../stored-plan.ts";
+import { storedRollout } from "../../transactions/rollout/stored-rollout.ts";
+import type { Rollout } from "../../../plan/rollout/rollout.ts";
+
+export interface RetryRefusal {
+  readonly kind: "refused";
+  readonly code: string;
+  readonly message: string;
+  readonly remedy: string;
+}
+
+export type RetryScope = { readonly kind: "devices"; readonly devices: readonly string[] } | RetryRefusal;
+
+/** `named` holds device ids; none means every device that failed. */
+export async function retryScope(store: GraphStore, view: PlanView, named: readonly string[]): Promise<RetryScope> {
+  const { plan } = view.plan;
+  const refresh = `tenure plan refresh ${plan}`;
+  if (view.state !== PlanState.aborted && view.state !== PlanState.partial) {
+    const isOutdated = view.state === PlanState.stale || view.state === PlanState.expired;
+    return refusal(
+      view.state === PlanState.stale ? "stale" : "wrong-state",
+      `plan ${plan} is ${view.state}; only an aborted or partial plan can be retried`,
+      isOutdated ? refresh : `tenure plan show ${plan}`,
+    );
+  }
+  if (hasExpired(await planWindow(store, plan), Date.now()))
+    return refusal("expired", `the approval of plan ${plan} has expired`, refresh);
+
+  const { sections } = await planContents(store, view.plan);
+  const applied = await appliedDevices(store, plan);
+  const isWhole = await isRetriedWhole(store, view);
+  const planned =
+    view.plan.operations === 0 && view.plan.body === undefined ? [] : sections.map(({ device }) => device);
+  const failed = planned.filter((device) => isWhole || !applied.has(device));
+  const open = new Set(failed);
+  const other = named.find((device) => !open.has(device));
+  if (other !== undefined) {
+    const what = applied.has(other) ? "is already applied to" : "has no changes planned for";
+    return refusal("wrong-device", `plan ${plan} ${what} ${await nameOf(store, other)}`, `tenure plan show ${plan}`);
+  }
+  if (failed.length === 0) return refusal("wrong-state", `plan ${plan} has no planned changes left to retry`, refresh);
+  const devices = isWhole || named.length === 0 ? failed : [...new Set(named)];
+  const rollout = await storedRollout(store, view.plan);
+  const canary = rollout?.canary === true ? skippedCanary(rollout, applied, devices) : undefined;
+  if (canary !== undefined)
+    return refusal(
+      "wrong-device",
+      `canary ${await nameOf(store, canary)} must be applied before other devices`,
+      `retry it first, or choose another: ${refresh} --canary DEVICE`,
+    );
+  return (await blockedDevice(store, devices, refresh)) ?? { kind: "devices", devices };
+}
+
+function skippedCanary(
+  { batches: [canaries = []] }: Rollout,
+  applied: ReadonlySet<string>,
+  retried: readonly string[],
+): string | undefined {
+  if (retried.every((device) => canaries.includes(device))) return undefined;
+  return canaries.find((device) => !applied.has(device) && !retried.includes(device));
+}
+
+/** An all-or-nothing plan stays all-or-nothing until one of its attempts is decided confirm. */
+async function isRetriedWhole(store: GraphStore, view: PlanView): Promise<boolean> {
+  if (view.plan.policy === "per-device") return false;
+  if (view.plan.body !== undefined) return (await committedRevision(store, view)) === undefined;
+  return view.state === PlanState.aborted || (await appliedDevices(store, view.plan.plan)).size === 0;
+}
+
+async function blockedDevice(
+  store: GraphStore,
+  devices: readonly string[],
+  refresh: string,
+): Promise<RetryRefusal | undefined> {
+  for (const id of devices) {
+    const { name = id, state = "removed" } = (await store.device(id)) ?? {};
+    if (state === "removed") return refusal("wrong-device", `${name} was removed after the plan was made`, refresh);
+    const quarantine = await store.condition({ kind: "device", id }, "Quarantined");
+    if (quarantine?.status === "true")
+      return refusal("quarantined", `${name} is quarantined: ${quarantine.message}`, `tenure device resolve ${name}`);
+  }
+  return undefined;
+}
+
+async function nameOf(store: GraphStore, id: string): Promise<string> {
+  return (await store.device(id))?.name ?? id;
+}
+
+function refusal(code: string, message: string, remedy: string): RetryRefusal {
+  return { kind: "refused", code, message, remedy };
+}

@@ -1,0 +1,98 @@
+/** What a plan makes of service instances, as its reviewer reads it. */
+import { grouped } from "../../model/grouped.ts";
+import { namesOf } from "../../services/compile/device-results.ts";
+import { waitingConditions } from "../../services/resources/conditions.ts";
+import { parseShortPath } from "../../codec/path/short-path.ts";
+import { redactParameters } from "../../services/compile/secret-parameters.ts";
+import type { ServerContext } from "../server-context.ts";
+import { storedDefinition } from "../services/stored-definition.ts";
+import type { Rule } from "../../services/documents/documents.ts";
+import { compareText } from "../../model/compare-text.ts";
+import type { PlainJson } from "../../plan/documents/plain-json.ts";
+import type { InstanceText, PlannedInstance } from "../../plan/documents/plan-document.ts";
+import type { RevisionBody, ServiceState } from "../../services/desired-state.ts";
+import { type InstanceContent, instanceDifferences } from "../../services/ownership/instance-differences.ts";
+
+/** `present` are the instances as they stand, `names` the names of devices by id. One that is put as it stands is not among the changes. */
+export function instanceChanges(
+  { services }: Pick<RevisionBody, "services">,
+  present: ReadonlyMap<string, ServiceState>,
+  names: ReadonlyMap<string, string>,
+): readonly PlannedInstance[] {
+  const textOf = ({ definition, parameters, targets }: InstanceContent): InstanceText => ({
+    definition: `${definition.name} ${definition.version}`,
+    parameters: JSON.parse(parameters) as PlainJson,
+    targets: targets.map((id) => names.get(id) ?? id).sort(compareText),
+  });
+  return services
+    .flatMap((write): readonly PlannedInstance[] => {
+      const before = present.get(write.name);
+      const was = before === undefined ? {} : { before: textOf(before) };
+      if (write.kind === "remove") return [{ service: write.name, ...was }];
+      if (before !== undefined && instanceDifferences(before, write).length === 0) return [];
+      return [{ service: write.name, ...was, after: textOf(write), ...waitingOf(write, names) }];
+    })
+    .sort((a, b) => compareText(a.service, b.service));
+}
+
+function waitingOf(instance: InstanceContent, names: ReadonlyMap<string, string>): Pick<PlannedInstance, "waiting"> {
+  const causes = grouped(
+    waitingConditions(instance),
+    ({ message, source, path, reason }) => `${message} (${reason} at ${source}, ${path})`,
+  );
+  const waiting = [...causes].map(
+    ([cause, conditions]) =>
+      `${namesOf(conditions.map(({ device }) => names.get(device) ?? device).sort(compareText))}: ${cause}`,
+  );
+  return waiting.length === 0 ? {} : { waiting };
+}
+
+/** `instanceChanges` without the parameters that hold secrets. */
+export async function redactedInstanceChanges(
+  context: ServerContext,
+  body: Pick<RevisionBody, "services">,
+  present: ReadonlyMap<string, ServiceState>,
+  names: ReadonlyMap<string, string>,
+): Promise<readonly PlannedInstance[]> {
+  const rulesOf = secretRules(context);
+  const put = new Map(body.services.flatMap((write) => (write.kind === "put" ? [[write.name, write] as const] : [])));
+  const changes: PlannedInstance[] = [];
+  for (const { service, before, after, ...rest } of instanceChanges(body, present, names)) {
+    const rules = [...(await rulesOf(present.get(service))), ...(await rulesOf(put.get(service)))];
+    const redact = (text: InstanceText): InstanceText => ({
+      ...text,
+      parameters: redactParameters(text.parameters, rules),
+    });
+    changes.push({
+      service,
+      ...rest,
+      ...(before && { before: redact(before) }),
+      ...(after && { after: redact(after) }),
+    });
+  }
+  return changes;
+}
+
+/** Finds the rules of an instance that set a secret on any of its targets. */
+function secretRules(context: ServerContext): (instance: InstanceContent | undefined) => Promise<ReadonlySet<Rule>> {
+  const known = new Map<string, readonly Rule[]>();
+  const onDevice = async ({ document, name }: InstanceContent["definition"], id: string): Promise<readonly Rule[]> => {
+    const device = await context.store.device(id);
+    if (device?.moduleSet === undefined) return [];
+    const key = JSON.stringify([document, device.moduleSet, device.chosenProfile ?? device.profile]);
+    const schema = await context.schemaOf(device.moduleSet);
+    const setsSecret = ({ path }: Rule): boolean => {
+      const parsed = parseShortPath(schema, path, { keys: "as-written" });
+      return parsed.kind === "ok" && parsed.value.schema !== undefined && context.isSecret(device, parsed.value.schema);
+    };
+    const rules = known.get(key) ?? storedDefinition(await context.read(document), name).rules.filter(setsSecret);
+    known.set(key, rules);
+    return rules;
+  };
+  return async (instance) => {
+    const rules = new Set<Rule>();
+    if (instance === undefined) return rules;
+    for (const id of instance.targets) for (const rule of await onDevice(instance.definition, id)) rules.add(rule);
+    return rules;
+  };
+}

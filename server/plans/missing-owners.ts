@@ -1,0 +1,34 @@
+/** Which services want what a device lacks: said in plans against drift, where no proposal names them. */
+import type { OwnersDocument } from "../../contract/documents.ts";
+import { type Operation, operationPath } from "../../plan/operation.ts";
+import type { DesiredDevice } from "../../services/desired-state.ts";
+import { SortedPaths } from "../../services/ownership/sorted-paths.ts";
+
+/** The owners of a device's items; undefined where nobody owns any. */
+export function ownersOf({ links }: DesiredDevice): OwnersDocument | undefined {
+  const owners = new Map<string, string[]>();
+  for (const { relation, path, service } of links) {
+    if (relation !== "owns") continue;
+    const known = owners.get(path);
+    if (known === undefined) owners.set(path, [service]);
+    else known.push(service);
+  }
+  if (owners.size === 0) return undefined;
+  const sorted = [...owners].map(([path, services]) => [path, services.sort()] as const);
+  return { format: "tenure-owners/1", owners: Object.fromEntries(sorted) };
+}
+
+/** The operations with the owners of what each brings back beside the cause that it is drift, or was recorded. */
+export function tellOwners(operations: readonly Operation[], document: OwnersDocument): readonly Operation[] {
+  const owners = new Map(Object.entries(document.owners));
+  const paths = SortedPaths.of(owners);
+  return operations.map((operation) => {
+    const path = operationPath(operation);
+    const services = [...new Set([path, ...paths.below(path)].flatMap((each) => owners.get(each) ?? []))].sort();
+    if (services.length === 0) return operation;
+    const causes = operation.causes.map((cause) =>
+      cause.kind === "drift" || cause.kind === "recorded" ? { ...cause, services } : cause,
+    );
+    return { ...operation, causes };
+  });
+}

@@ -1,0 +1,113 @@
+import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import { scoped } from "../../contract/temporal/temporal-scope.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import { type PlannedWrites, pausedReasons } from "../transactions/paused-writes.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { type SectionCounts, planRemarks } from "../../plan/text/plan-remarks.ts";
+import { isLarge, reviewOf } from "./review-cache.ts";
+import { readHeader, sectionFacts } from "./plan-document.ts";
+import { planApproval, planOutcomes, planSummary } from "./plan-views.ts";
+import { planContents, planWindow } from "./stored-plan.ts";
+import type { RequestContext } from "../request-context.ts";
+import { nextCommands } from "./follow-ups/next-commands.ts";
+import { knownStaleness } from "./staleness/plan-staleness.ts";
+import { namesText } from "../../plan/text/value-text.ts";
+import { isStoreError } from "../../graph/store-error.ts";
+
+/** States in which somebody can still do something about it. */
+const UNDECIDED: ReadonlySet<PlanState> = new Set([PlanState.waiting, PlanState.held]);
+
+/** A plan as lists show it. */
+export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
+  const summary = await planSummary(context.store, view);
+  const staleBecause = UNDECIDED.has(view.state) ? await knownStaleness(context, view).catch(damageReason) : [];
+  return staleBecause.length === 0 ? summary : { ...summary, staleBecause };
+}
+
+/** One plan with a damaged document must not break the list of all plans. */
+function damageReason(error: unknown): readonly string[] {
+  if (isStoreError(error) && error.code.startsWith("document-")) return [error.message];
+  throw error;
+}
+
+export async function planDetail(context: RequestContext, view: PlanView): Promise<PlanDetail> {
+  const { store } = context;
+  const { plan, digest } = view.plan;
+  const { sections, allowUnrelated, test } = await readHeader(store, digest);
+  const line = await planLine(context, view);
+  const outcomes = await planOutcomes(store, await store.outcomes(plan));
+  const window = await planWindow(store, plan);
+  const [at, until] = [window.at, window.until].map((time) =>
+    time === undefined ? undefined : new Date(time).toISOString(),
+  );
+  const isUndecided = UNDECIDED.has(view.state);
+  const { risks, cautions } = isUndecided
+    ? await remarksOn(store, view, Object.values(sections))
+    : { risks: [], cautions: [] };
+  if (isUndecided && isLarge(view.plan)) await reviewOf(store, digest);
+  return {
+    ...line,
+    remarks: [
+      ...staleRemarks(line),
+      ...(view.state === PlanState.stale ? await knownStaleness(context, view) : []),
+      ...risks,
+      ...cautions,
+    ],
+    cautions,
+    workflowUrl: workflowUrl(context, plan),
+    sections,
+    approvals: (await store.approvals(plan)).map(planApproval),
+    outcomes,
+    window: (at ?? until) === undefined ? undefined : { at, until },
+    next: await nextCommands(store, view, { ...line, outcomes, allowUnrelated, isTest: test !== undefined }),
+  };
+}
+
+function workflowUrl({ temporal: { ui, namespace }, scope }: RequestContext, plan: string): string | undefined {
+  const path = ["namespaces", namespace, "workflows", scoped(scope, workflowId.planAndApply(plan))];
+  return ui === undefined ? undefined : [ui.replace(/\/$/u, ""), ...path.map(encodeURIComponent)].join("/");
+}
+
+function staleRemarks({ staleBecause, policy }: PlanSummary): readonly string[] {
+  if (staleBecause === undefined) return [];
+  const where = policy === "per-device" ? " for the affected devices" : "";
+  return [`it is stale and will be refused${where}: ${staleBecause.join("; ")}`];
+}
+
+async function remarksOn(
+  store: GraphStore,
+  { plan }: PlanView,
+  digests: readonly string[],
+): Promise<Record<"risks" | "cautions", readonly string[]>> {
+  const sections: SectionCounts[] = [];
+  // One after another: together they may be larger than what there is room for.
+  for (const digest of digests) sections.push(await sectionFacts(store, digest));
+  const written = sections.flatMap(({ device, operations }, index) =>
+    operations === 0 ? [] : [{ device, section: digests[index] ?? "" }],
+  );
+  const skipsChecks = written.length > 0 && (await planContents(store, plan)).options.serviceChecks === "skip";
+  return {
+    risks: planRemarks(sections),
+    cautions: [
+      ...(skipsChecks ? ["the health checks of services are skipped"] : []),
+      ...(await transportRemarks(store, written)),
+      ...(await pausedReasons(store, written)),
+    ],
+  };
+}
+
+const WEAK_TRANSPORTS = [
+  ["insecure", "the TLS certificate is not verified"],
+  ["plaintext", "credentials and configuration are sent unencrypted"],
+] as const;
+
+async function transportRemarks(store: GraphStore, written: readonly PlannedWrites[]): Promise<readonly string[]> {
+  const ids = new Set(written.map(({ device }) => device));
+  const devices = (await store.devices()).filter(({ id }) => ids.has(id));
+  return WEAK_TRANSPORTS.flatMap(([mode, text]) => {
+    const names = devices.filter(({ tls }) => tls?.mode === mode).map(({ name }) => name);
+    return names.length === 0 ? [] : [`${namesText(names)}: ${text}`];
+  });
+}

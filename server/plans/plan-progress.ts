@@ -1,0 +1,70 @@
+/** Live progress of a plan, from its workflows and the lock table. */
+import type { PlanProgressView } from "../../contract/api/plans/views.ts";
+import type { RetriedStep } from "../../contract/api/common.ts";
+import { Message, type PlanProgress, type TransactionProgress } from "../../contract/messages.ts";
+import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { RequestContext } from "../request-context.ts";
+import { planLockWait } from "./lock-waits.ts";
+import { namesText } from "../../plan/text/value-text.ts";
+import type { RolloutProgress } from "../../contract/workflows/fleet.ts";
+import { countsText } from "../../plan/rollout/rollout-text.ts";
+
+/** Phases come from the running transactions; a workflow that does not answer is left out. */
+export async function progressOf({ store, temporal }: RequestContext, view: PlanView): Promise<PlanProgressView> {
+  const { plan } = view.plan;
+  if (FINAL_PLAN_STATES.has(view.state))
+    return { plan, state: view.state, waitingFor: undefined, devices: [], retrying: [] };
+  const progress = (await temporal.query({ id: workflowId.planAndApply(plan), name: Message.progress })) as
+    | PlanProgress
+    | undefined;
+  const rollout =
+    progress?.rollout === undefined
+      ? undefined
+      : ((await temporal.query({ id: progress.rollout, name: Message.progress })) as RolloutProgress | undefined);
+  const transactions = view.state === PlanState.applying ? (progress?.transactions ?? []) : [];
+  const answers = await Promise.all(
+    transactions.map((transaction) =>
+      temporal.query({ id: workflowId.applyTransaction(transaction), name: Message.progress }),
+    ),
+  );
+  const running = answers.flatMap((answer) => (answer as TransactionProgress | undefined)?.devices ?? []);
+  const done =
+    view.state === PlanState.applying ? (progress?.devices ?? []).filter(({ phase }) => phase === "done") : [];
+  const devices = rollout?.devices ?? [...running, ...done];
+  const named = await Promise.all(
+    devices.map(async (each) => ({ ...each, name: (await store.device(each.device))?.name ?? each.device })),
+  );
+  const asked = named.flatMap(({ name, phase, trouble }): readonly RetriedStep[] =>
+    trouble === undefined ? [] : [{ step: `${phase} ${name}`, message: trouble }],
+  );
+  const steps = await temporal.retrying(workflowId.planAndApply(plan));
+  return {
+    plan,
+    state: view.state,
+    waitingFor: (await planLockWait(store, plan)) ?? (rollout ?? progress ?? storedWait(view))?.waitingFor,
+    counts: rollout?.counts,
+    devices: named.map(({ device, name, phase, outcome }) => ({
+      ...{ device, name, phase },
+      ...(outcome === undefined ? {} : { outcome: outcome.kind }),
+    })),
+    retrying: [...asked, ...steps],
+  };
+}
+
+/** For a workflow that does not answer in time, as after a restart. */
+function storedWait({ state, plan }: PlanView): Pick<PlanProgress, "waitingFor"> | undefined {
+  return state === PlanState.waiting ? { waitingFor: `approval of digest ${plan.digest}` } : undefined;
+}
+
+/** What a plan that is being applied waits for, in one line. */
+export function progressText({ devices, retrying, waitingFor, counts }: PlanProgressView): string | undefined {
+  if (counts !== undefined)
+    return waitingFor === undefined ? countsText(counts) : `${waitingFor} (${countsText(counts)})`;
+  const active = devices.filter(({ phase }) => phase !== "done" && phase !== "waiting");
+  if (active.length === 0) return waitingFor;
+  const [trouble] = retrying;
+  if (trouble !== undefined) return `${trouble.step}: ${trouble.message}`;
+  return namesText(active.map(({ name, phase }) => `${name} ${phase}`));
+}

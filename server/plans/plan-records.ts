@@ -1,0 +1,201 @@
+/** Plans in the journal: stored with their digest, approved once, followed to their end. */
+import type { GraphActivities } from "../../contract/activities.ts";
+import type { StorePlanRequest, StoredPlan } from "../../contract/activities/plan.ts";
+import type { ProposalDocument } from "../../contract/documents.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import type { PlanRecord } from "../../graph/journal/plan-record.ts";
+import { requirementOf } from "../../plan/approval/approval-policy.ts";
+import { IMPACT_CLASSES } from "../../plan/operation.ts";
+import {
+  type PlanHeader,
+  type PlanSection,
+  headerDocument,
+  planHeader,
+  sectionFormat,
+} from "../../plan/documents/plan-document.ts";
+import type { RevisionBody } from "../../services/desired-state.ts";
+import { statusChanges } from "./status-changes.ts";
+import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
+import type { ServerContext } from "../server-context.ts";
+import { redactedInstanceChanges } from "./instance-changes.ts";
+import { refuseUnusedChecks } from "./target-checks.ts";
+import { recordOutcomes } from "../transactions/record-outcomes.ts";
+import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
+import { storedPlan } from "./plan-header.ts";
+import { createTransactionActivities } from "../../activities/control/transaction-activities.ts";
+import { type SectionRisk, unguardedManagementRefusal } from "../../plan/text/write-text.ts";
+import { RefusedError } from "../refused-error.ts";
+import { createApprovalActivities } from "./decisions/approvals.ts";
+import { createRetryActivities } from "./follow-ups/retries.ts";
+import { recordDriftAtPlanning } from "./drift-at-planning.ts";
+import { loadList } from "../../graph/documents/stored-list.ts";
+import { rolloutTerms } from "../transactions/rollout/rollout-terms.ts";
+import { testRefusal } from "../../plan/device-test/terms.ts";
+
+export function createPlanActivities(
+  context: ServerContext,
+): Pick<
+  GraphActivities,
+  "storePlan" | "journalApproval" | "journalRefusal" | "recordPlanState" | "reopenPlan" | "requireUnpaused"
+> &
+  ReturnType<typeof createTransactionActivities> {
+  return {
+    ...createTransactionActivities(context),
+    ...createApprovalActivities(context),
+    ...createRetryActivities(context),
+
+    async storePlan(listed): Promise<StoredPlan> {
+      const sections = await loadList(context.store, listed.sections);
+      const request = { ...listed, sections, unreachable: await loadList(context.store, listed.unreachable) };
+      // A repeat is told what stands: the approval policy may be another one by now.
+      const present = await context.store.plan(request.plan);
+      if (present !== undefined) return storedPlan(present.plan, { unreachable: request.unreachable.length });
+      const named = await Promise.all(
+        request.sections.map(async (each) => {
+          const { name, labels } = await context.device(each.device);
+          return { ...each, name, labels };
+        }),
+      );
+      const unread = await Promise.all(
+        request.unreachable.map(async ({ device }) => (await context.device(device)).name),
+      );
+      await refuseRetiredKeys(context, request, (sections[0] ?? request.unreachable[0])?.device);
+      await refuseUnusedChecks(context, request);
+      const { test } = request.options;
+      if (test !== undefined) await refuseUnsafeTest(context, named);
+      const risks = await reviewSections(context, request.direction, named);
+      const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
+      if (refusal !== undefined) throw new RefusedError(refusal, []);
+      const effects = await effectsOf(context, request);
+      const approval = requirementOf(context.approvalPolicy, {
+        direction: request.direction,
+        devices: risks.map(({ name, impact }, index) => ({
+          name,
+          labels: named[index]?.labels,
+          impact: IMPACT_CLASSES.filter((each) => each in impact),
+        })),
+      });
+      const header = planHeader({
+        direction: request.direction,
+        policy: request.options.policy,
+        scope:
+          request.direction === "change"
+            ? { kind: "proposal" }
+            : { kind: "devices", devices: [...named.map((each) => each.name), ...unread], paths: request.paths },
+        allowUnrelated: request.options.unrelated === "allow",
+        includeDrift: request.options.includeDrift === "include",
+        ...(request.proposal === undefined ? {} : { proposal: request.proposal }),
+        ...(request.body === undefined ? {} : { revisionBody: request.body }),
+        approval,
+        ...(test === undefined ? {} : { test }),
+        ...effects,
+        ...(await rolloutTerms(context.store, request)),
+        ...(await proposalTerms(context, request)),
+        ...(unread.length === 0 ? {} : { unread }),
+        sections: Object.fromEntries(named.map((each) => [each.name, each.section])),
+      });
+      const digest = await context.store.documents.put(headerDocument(header));
+      const contents = await context.store.documents.put(
+        canonicalText({
+          format: "tenure-plan-contents/1",
+          sections: request.sections,
+          unreachable: request.unreachable,
+          paths: request.paths,
+          options: request.options,
+          submission: request.submission,
+        }),
+      );
+      const plan: PlanRecord = {
+        plan: request.plan,
+        digest,
+        direction: request.direction,
+        policy: request.options.policy,
+        author: request.actor,
+        proposal: request.proposal,
+        body: request.body,
+        contents,
+        operations: request.sections.reduce((sum, each) => sum + each.operations, 0),
+        approval,
+        follows: request.follows?.plan,
+        followsAs: request.follows?.kind,
+      };
+      const stored = storedPlan(plan, { unreachable: request.unreachable.length });
+      // It can be approved from here on: a decision that comes before the workflow got this far waits there.
+      const ended = stored.unreachable === 0 ? PlanState.applied : PlanState.partial;
+      await context.store.putPlan({ plan, state: stored.nothingToDo ? ended : PlanState.waiting });
+      return stored;
+    },
+
+    async recordPlanState({ plan, state, decision, revision, outcomes, reason, retry }) {
+      // A plan that failed before it stood has no record; its workflow tells the client.
+      const view = await context.store.plan(plan);
+      if (view === undefined) return;
+      // A transaction journals its own outcomes, and recovery may have newer ones.
+      const own = outcomes.filter(({ transaction }) => transaction === undefined);
+      await recordOutcomes(context, { plan: view.plan, state }, { outcomes: own, revision, retry });
+      await context.store.recordPlanState({
+        plan,
+        state,
+        actor: decision?.actor,
+        comment: decision?.comment,
+        reason,
+        revision,
+      });
+    },
+  };
+}
+
+async function refuseUnsafeTest(
+  { read }: ServerContext,
+  sections: readonly { readonly name: string; readonly section: string }[],
+): Promise<void> {
+  for (const { name, section } of sections) {
+    const refusal = testRefusal(name, (await readFormat<PlanSection>(read, section, sectionFormat)).operations);
+    if (refusal !== undefined) throw new RefusedError(refusal, []);
+  }
+}
+
+/** Records the drift that each section shows and returns its risks. One pass, because sections can be large. */
+async function reviewSections(
+  context: ServerContext,
+  direction: PlanHeader["direction"],
+  sections: readonly { readonly name: string; readonly section: string }[],
+): Promise<readonly SectionRisk[]> {
+  const risks: SectionRisk[] = [];
+  for (const { name, section } of sections) {
+    const document = await readFormat<PlanSection>(context.read, section, sectionFormat);
+    await recordDriftAtPlanning(context, direction, document);
+    risks.push({ name, impact: document.impact, write: document.write });
+  }
+  return risks;
+}
+
+/** What the plan makes of service instances and of the status of services; nothing where desired state does not change. */
+async function effectsOf(
+  context: ServerContext,
+  { body: digest }: StorePlanRequest,
+): Promise<Pick<PlanHeader, "affected" | "instances">> {
+  if (digest === undefined) return {};
+  const { read, store } = context;
+  const body = JSON.parse(await read(digest)) as RevisionBody;
+  const names = new Map((await store.devices()).map(({ id, name }) => [id, name]));
+  const { services } = await store.desiredState({ devices: [], services: body.services.map(({ name }) => name) });
+  const affected = statusChanges(body, names);
+  const instances = await redactedInstanceChanges(context, body, services, names);
+  return { ...(affected.length === 0 ? {} : { affected }), ...(instances.length === 0 ? {} : { instances }) };
+}
+
+async function proposalTerms(
+  context: ServerContext,
+  { proposal }: StorePlanRequest,
+): Promise<Pick<PlanHeader, "definitions" | "importedLater">> {
+  if (proposal === undefined) return {};
+  const { definitions, explanations } = await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
+  const later = explanations.flatMap((each) =>
+    each.kind === "left-alone" && each.importedAt !== undefined ? [[each.name, each.importedAt] as const] : [],
+  );
+  return {
+    ...(definitions.length === 0 ? {} : { definitions }),
+    ...(later.length === 0 ? {} : { importedLater: Object.fromEntries(later) }),
+  };
+}

@@ -1,0 +1,71 @@
+/** What a plan is about. It is derived from the plan's documents, so plans of every release have it. */
+import { LRUCache } from "lru-cache";
+import type { RevisionCause } from "../../contract/activities/transaction.ts";
+import type { Submission } from "../../contract/workflows.ts";
+import { isStoreError } from "../../graph/store-error.ts";
+import type { PlanRecord } from "../../graph/journal/plan-record.ts";
+import { planContents } from "./stored-plan.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import type { PlanHeader } from "../../plan/documents/plan-document.ts";
+import { compareNames } from "../../plan/review/device-ranges.ts";
+import { pathWords } from "../../plan/review/path-words.ts";
+import { defaultTitle } from "../../plan/review/plan-title.ts";
+import { readHeader, readSection } from "./plan-document.ts";
+
+export interface PlanSubject {
+  readonly title: string;
+  readonly comment?: string | undefined;
+  readonly devices: readonly string[];
+  readonly services: readonly string[];
+}
+
+const subjects = new LRUCache<string, PlanSubject>({
+  maxSize: 1_000_000,
+  sizeCalculation: ({ devices, services }) => 20 + devices.length + services.length,
+});
+
+/** A plan whose documents are pruned or damaged is still listed. */
+export async function planSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSubject> {
+  const key = plan.digest + plan.contents;
+  try {
+    const subject = subjects.get(key) ?? (await readSubject(store, plan));
+    subjects.set(key, subject);
+    return subject;
+  } catch (error) {
+    if (isStoreError(error) && error.code.startsWith("document-"))
+      return { title: plan.direction, devices: [], services: [] };
+    throw error;
+  }
+}
+
+async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSubject> {
+  const header = await readHeader(store, plan.digest);
+  const { options, submission } = plan.direction === "export" ? {} : await planContents(store, plan);
+  return {
+    title: options?.title ?? (await submissionTitle(store, header, submission)) ?? defaultTitle(header),
+    comment: options?.comment,
+    devices: [...Object.keys(header.sections), ...(header.unread ?? [])].sort(compareNames),
+    services: [...new Set([...(header.instances ?? []), ...(header.affected ?? [])].map(({ service }) => service))],
+  };
+}
+
+async function submissionTitle(
+  store: GraphStore,
+  { sections }: PlanHeader,
+  submission: Submission | undefined,
+): Promise<string | undefined> {
+  if (submission?.kind === "rollback") return `roll back to revision ${submission.to}`;
+  if (submission?.kind === "revert") return `revert plan ${submission.plan}`;
+  const [section] = Object.values(sections);
+  if (submission?.kind !== "edit" || section === undefined) return undefined;
+  const [first, second] = (await readSection(store, section)).operations;
+  if (first === undefined || second !== undefined) return undefined;
+  return `${first.op === "delete" ? "delete" : "set"} ${pathWords(first.path)}`;
+}
+
+/** The title and comment behind a revision. */
+export async function revisionReason(store: GraphStore, cause: RevisionCause | undefined): Promise<string | undefined> {
+  const view = cause !== undefined && "plan" in cause ? await store.plan(cause.plan) : undefined;
+  const given = cause?.kind === "record" ? cause : view && (await planSubject(store, view.plan));
+  return [given?.title, given?.comment].filter((text) => text !== undefined).join(": ") || undefined;
+}

@@ -1,0 +1,81 @@
+import type { PlanApproval, PlanOutcome, PlanSummary } from "../../contract/api/plans/views.ts";
+import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
+import type { ApprovalView, OutcomeView, PlanView } from "../../graph/reads.ts";
+import { givenApprovals } from "../../graph/reads/plan-reads.ts";
+import { describeProgress } from "../../plan/approval/approvals.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { planWindow } from "./stored-plan.ts";
+import { heldText } from "../../plan/approval/approval-window.ts";
+import { planSubject } from "./plan-subject.ts";
+
+export async function planSummary(store: GraphStore, view: PlanView): Promise<PlanSummary> {
+  const { plan, state, opened, latest } = view;
+  const { devices, ...subject } = await planSubject(store, plan);
+  return {
+    plan: plan.plan,
+    ...subject,
+    devices: devices.slice(0, 20),
+    deviceCount: devices.length,
+    digest: plan.digest,
+    direction: plan.direction,
+    policy: plan.policy,
+    author: plan.author,
+    state,
+    opened,
+    since: latest.time,
+    operations: plan.operations,
+    proposal: plan.proposal,
+    follows: plan.follows,
+    followsAs: plan.followsAs,
+    reason: latest.reason,
+    revision: latest.revision,
+    waitsFor: await waitsFor(store, view),
+  };
+}
+
+/** What somebody has to do so that the plan goes on, in words; undefined where nobody has to. */
+export async function waitsFor(store: GraphStore, { plan, state }: PlanView): Promise<string | undefined> {
+  if (state === PlanState.held) return heldText(await planWindow(store, plan.plan));
+  if (state !== PlanState.waiting) return undefined;
+  const needs = plan.approval ?? { approvals: 1 };
+  const given = needs.approvals === 1 ? [] : givenApprovals(await store.approvals(plan.plan));
+  return describeProgress(needs, given);
+}
+
+export function isOpen(view: PlanView): boolean {
+  return !FINAL_PLAN_STATES.has(view.state);
+}
+
+export function planApproval(view: ApprovalView): PlanApproval {
+  return view.kind === "approval"
+    ? {
+        kind: "approval",
+        actor: view.approver,
+        what: view.at !== undefined ? "approve, scheduled" : view.hold === "hold" ? "approve, hold" : "approve",
+        message: view.comment,
+        time: view.time,
+      }
+    : { kind: "refusal", actor: view.actor, what: view.what, message: view.message, time: view.time };
+}
+
+export async function planOutcomes(
+  store: GraphStore,
+  outcomes: readonly OutcomeView[],
+): Promise<readonly PlanOutcome[]> {
+  return Promise.all(
+    outcomes.map(async ({ device, outcome }) => {
+      const { kind, message, observation, differences, warnings = [], test, rejected } = outcome;
+      return {
+        device,
+        name: (await store.device(device))?.name ?? device,
+        kind,
+        message,
+        observation,
+        differences,
+        ...(warnings.length === 0 ? {} : { warnings }),
+        ...(rejected === true ? { rejected } : {}),
+        ...(test === undefined ? {} : { test }),
+      };
+    }),
+  );
+}

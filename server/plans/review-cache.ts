@@ -1,0 +1,46 @@
+/** Reviews by plan digest, so that a page of a large plan costs no more than a small plan. */
+import { LRUCache } from "lru-cache";
+import type { PlanRecord } from "../../graph/journal/plan-record.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import type { PlanSection } from "../../plan/documents/plan-document.ts";
+import { reviewPlan } from "../../plan/review/review-plan.ts";
+import { type ReviewRow, reviewRows } from "../../plan/review/review-rows.ts";
+import type { PlanReview } from "../../plan/review/review.ts";
+import { readHeader, readSection } from "./plan-document.ts";
+
+interface PreparedReview extends PlanReview {
+  readonly rows: readonly ReviewRow[];
+  readonly moreWarnings: number;
+}
+
+const MOST_WARNINGS = 20;
+const MOST_ROWS = 1_000_000;
+
+const reviews = new LRUCache<string, PreparedReview, GraphStore>({
+  max: 200,
+  maxSize: MOST_ROWS,
+  sizeCalculation: ({ rows }) => Math.min(rows.length + 1, MOST_ROWS),
+  ignoreFetchAbort: true,
+  fetchMethod: (digest, _stale, { context }) => prepare(context, digest),
+});
+
+export function reviewOf(store: GraphStore, digest: string): Promise<PreparedReview> {
+  return reviews.forceFetch(digest, { context: store });
+}
+
+/** The review of such a plan is prepared before anybody opens it. */
+export function isLarge({ operations }: PlanRecord): boolean {
+  return operations >= 5000;
+}
+
+async function prepare(store: GraphStore, digest: string): Promise<PreparedReview> {
+  const header = await readHeader(store, digest);
+  const sections: PlanSection[] = [];
+  for (const section of Object.values(header.sections)) sections.push(await readSection(store, section));
+  const review = reviewPlan(header, sections);
+  const [warnings, notes] = [review.warnings.slice(-MOST_WARNINGS), review.warnings.slice(0, -MOST_WARNINGS)];
+  const blocks = review.blocks.concat(
+    notes.length === 0 ? [] : { title: "More warnings", devices: [], lines: [], notes },
+  );
+  return { ...review, blocks, warnings, moreWarnings: notes.length, rows: reviewRows(blocks) };
+}

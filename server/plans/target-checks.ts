@@ -1,0 +1,82 @@
+/** The server's part in planning health checks. */
+import type { PlanTarget } from "../../contract/activities/observation.ts";
+import type { StorePlanRequest } from "../../contract/activities/plan.ts";
+import type { ChecksDocument, ProposalDocument } from "../../contract/documents.ts";
+import type { PlanOptions } from "../../contract/workflows.ts";
+import { sharedDocument } from "../../graph/documents/shared-documents.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import { isSelector, selectDevices } from "../../model/device-selector.ts";
+import type { DesiredDevice, RevisionBody, ServiceState } from "../../services/desired-state.ts";
+import { type CheckOptions, assignChecks, monitoredResources, selects } from "../../services/health/assign-checks.ts";
+import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
+import { RefusedError } from "../refused-error.ts";
+import { must } from "../changes/compile-submission.ts";
+import type { ServerContext } from "../server-context.ts";
+
+interface CheckedServices extends Pick<ChecksDocument, "ifWritten"> {
+  readonly services: readonly Pick<ServiceState, "name" | "details">[];
+}
+
+export async function targetChecks(
+  { store }: ServerContext,
+  device: DeviceRecord,
+  { services, ifWritten }: CheckedServices,
+  options: CheckOptions = {},
+): Promise<Pick<PlanTarget, "checks">> {
+  const checks = assignChecks(device, services, options);
+  const document: ChecksDocument = { format: "tenure-checks/1", checks, ifWritten };
+  return checks.length === 0 ? {} : { checks: await store.documents.put(canonicalText(document)) };
+}
+
+/** A service no longer owns what it deletes, so ownership alone would drop the checks of the change being completed. */
+export async function servicesOfDriftPlan(
+  { store, read }: ServerContext,
+  { links }: DesiredDevice,
+  { completes }: PlanOptions,
+): Promise<CheckedServices> {
+  const proposal = completes === undefined ? undefined : await sharedDocument<ProposalDocument>(read, completes);
+  const changed = new Set(proposal?.services.map(({ name }) => name));
+  const linked = new Set(links.map(({ service }) => service));
+  return {
+    services: (await store.services()).filter(({ name }) => changed.has(name) || linked.has(name)),
+    ifWritten: [...linked].filter((name) => !changed.has(name)),
+  };
+}
+
+/** A requested check must not silently check nothing. */
+export async function refuseUnusedChecks(context: ServerContext, request: StorePlanRequest): Promise<void> {
+  await refuseUnknownDevices(context, request);
+  const {
+    options: { checks = [] },
+    proposal,
+  } = request;
+  if (proposal === undefined || !checks.some(({ check }) => check === "resources")) return;
+  const { body } = await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
+  const { services } = await readFormat<RevisionBody>(context.read, body, "tenure-revision/1");
+  if (
+    services.some((each) => each.kind === "put" && each.targets.some((id) => monitoredResources(each, id).length > 0))
+  )
+    return;
+  throw new RefusedError(
+    "health check resources: this change puts no Interface or BGPPeer resource. No plan was made.",
+    [],
+  );
+}
+
+async function refuseUnknownDevices(
+  { store }: ServerContext,
+  { options, sections, unreachable }: StorePlanRequest,
+): Promise<void> {
+  const named = options.checks?.flatMap(({ devices = [] }) => devices) ?? [];
+  if (named.length === 0) return;
+  const ids = new Set([...sections, ...unreachable].map(({ device }) => device));
+  const all = await store.devices();
+  const planned = all.filter(({ id }) => ids.has(id));
+  const unused = named.find((each) => !planned.some((device) => selects(each, device)));
+  if (unused !== undefined)
+    throw new RefusedError(
+      `health check for ${unused}: no device of this plan matches. Checks run only on the plan's devices. No plan was made.`,
+      [],
+    );
+  for (const selector of named.filter(isSelector)) must(selectDevices(selector, all));
+}

@@ -1,0 +1,131 @@
+import type { ApiErrorBody } from "../contract/api/common.ts";
+import { type FailureDetails, FailureType } from "../contract/failure.ts";
+import { type StoreErrorCode, isStoreError } from "../graph/store-error.ts";
+import type { Diagnostic } from "../model/diagnostic.ts";
+import { TemporalUnavailableError } from "../runtime/temporal/temporal-port.ts";
+import { terminalConditions } from "../services/resources/conditions.ts";
+
+/** An answer with an error status: what the caller did or asked for cannot be. */
+export class RequestError extends Error {
+  readonly status: number;
+  readonly body: ApiErrorBody;
+
+  constructor(status: number, body: ApiErrorBody) {
+    super(body.message);
+    this.name = "RequestError";
+    this.status = status;
+    this.body = body;
+  }
+}
+
+export function badRequest(message: string, diagnostics: readonly Diagnostic[] = []): RequestError {
+  return new RequestError(400, { code: "bad-request", message, ...(diagnostics.length === 0 ? {} : { diagnostics }) });
+}
+
+export function notFound(code: string, message: string, remedy?: string): RequestError {
+  return new RequestError(404, { code, message, ...(remedy === undefined ? {} : { remedy }) });
+}
+
+export function conflict(code: string, message: string, remedy?: string): RequestError {
+  return new RequestError(409, { code, message, ...(remedy === undefined ? {} : { remedy }) });
+}
+
+/** 404: what was named does not exist. 409: it stands otherwise than the caller thought. The rest is ours: 500. */
+const STORE_STATUS: Readonly<Partial<Record<StoreErrorCode, number>>> = {
+  "unknown-device": 404,
+  "unknown-plan": 404,
+  "unknown-revision": 404,
+  pruned: 410,
+  "unknown-document": 404,
+  "document-missing": 404,
+  "name-taken": 409,
+  "address-taken": 409,
+  "not-empty": 409,
+  "key-conflict": 409,
+  "stale-basis": 409,
+  "wrong-digest": 409,
+  "wrong-state": 409,
+  "wrong-approver": 409,
+  "lock-lost": 409,
+  "bad-body": 409,
+  "not-canonical": 400,
+  "record-too-large": 413,
+  "no-space": 507,
+};
+
+/** Status and body for whatever a handler threw; undefined: nobody foresaw it, log it. */
+export function errorAnswer(error: unknown): { readonly status: number; readonly body: ApiErrorBody } | undefined {
+  if (error instanceof RequestError) return error;
+  if (isStoreError(error)) {
+    return { status: STORE_STATUS[error.code] ?? 500, body: { code: error.code, message: error.message } };
+  }
+  if (error instanceof TemporalUnavailableError) {
+    return {
+      status: 503,
+      body: {
+        code: "temporal-unavailable",
+        message: error.message,
+        remedy: "start the Temporal server; interrupted work resumes automatically",
+      },
+    };
+  }
+  const status = statusOfFastify(error);
+  return status === undefined
+    ? undefined
+    : { status, body: { code: "bad-request", message: (error as Error).message } };
+}
+
+/** Fastify's own refusals (malformed JSON, too large, ..) carry a status. */
+function statusOfFastify(error: unknown): number | undefined {
+  if (!(error instanceof Error) || !("statusCode" in error)) return undefined;
+  const { statusCode } = error;
+  return typeof statusCode === "number" && statusCode >= 400 && statusCode < 500 ? statusCode : undefined;
+}
+
+/** The command that a message ends with is more specific than the advice for its code. */
+const COMMAND = /\. Run: (tenure (?:import|device set) [\w. -]+)$/u;
+
+const ADVICE = / \(([^()]+)\)$/u;
+
+const REMEDIES: Readonly<Record<string, string>> = {
+  [FailureType.notImported]: "import it first: tenure import NAME",
+  [FailureType.stale]: "create a new plan, or run: tenure plan refresh PLAN",
+  [FailureType.authenticationFailed]: "correct the credentials, or use others with --credentials REF",
+  [FailureType.unreachable]: "check the address and the network between worker and device",
+};
+
+/** A failed workflow in the API's words. */
+export function failureBody(failure: {
+  readonly code: string;
+  readonly message: string;
+  readonly details: FailureDetails;
+}): ApiErrorBody {
+  const { code, message, details } = failure;
+  const remedy =
+    code === FailureType.hostKey
+      ? hostKeyRemedy(details)
+      : (COMMAND.exec(message)?.[1] ?? ownAdvice(code, message) ?? REMEDIES[code]);
+  return {
+    code,
+    message,
+    ...(details.diagnostics.length === 0 ? {} : { diagnostics: details.diagnostics }),
+    ...terminalConditions(details.diagnostics),
+    ...(details.omitted === 0 ? {} : { omitted: details.omitted }),
+    ...(remedy === undefined ? {} : { remedy }),
+  };
+}
+
+/** A provider's error ends with its advice in parentheses, which fits the cause better than the advice for its code. */
+function ownAdvice(code: string, message: string): string | undefined {
+  return code === FailureType.unreachable ? ADVICE.exec(message)?.[1] : undefined;
+}
+
+/** The option that accepts the key which the device presented, for a person who knows that it is right. */
+function hostKeyRemedy({ diagnostics }: FailureDetails): string | undefined {
+  const presented = diagnostics.find(({ places }) =>
+    places.some((place) => place.kind === "field" && place.path === "hostKey.presented"),
+  );
+  return presented === undefined
+    ? undefined
+    : `verify the fingerprint on the device, then accept it with: --host-key ${presented.message}`;
+}

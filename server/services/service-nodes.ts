@@ -1,0 +1,31 @@
+/** What a service owns, depends on and shares, merged over its devices. */
+import type { ServiceNode, ServiceUse } from "../../contract/api/services/views.ts";
+import { compareText } from "../../model/compare-text.ts";
+import type { ServiceLink } from "../../services/desired-state.ts";
+
+/** `links` are those of the service and of all others on its devices. Shared nodes come first. */
+export function serviceNodes(
+  service: string,
+  links: readonly ServiceLink[],
+  deviceNames: ReadonlyMap<string, string>,
+): readonly ServiceNode[] {
+  const own = links.filter((link) => link.service === service);
+  const others = new Map<string, ServiceUse[]>(own.map(({ device, path }) => [device + path, []]));
+  for (const link of links) {
+    if (link.service !== service)
+      others
+        .get(link.device + link.path)
+        ?.push({ service: link.service, relation: link.relation, absent: link.absent });
+  }
+  const nodes = new Map<string, ServiceNode & { readonly devices: string[] }>();
+  for (const { device, path, relation, absent } of own) {
+    const sharedWith = others.get(device + path) ?? [];
+    const key = JSON.stringify([path, relation, absent, sharedWith]);
+    const node = nodes.get(key) ?? { path, relation, absent, sharedWith, devices: [] as string[] };
+    node.devices.push(deviceNames.get(device) ?? device);
+    nodes.set(key, node);
+  }
+  return [...nodes.values()].sort(
+    (a, b) => Math.sign(b.sharedWith.length) - Math.sign(a.sharedWith.length) || compareText(a.path, b.path),
+  );
+}

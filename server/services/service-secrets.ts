@@ -1,0 +1,51 @@
+/** The server's side of secrets in services: resolving, encrypting and storing them. */
+import type { ProposalFinding } from "../../contract/documents.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { type ResolvedSecret, resolveSecret } from "../../runtime/secrets/secret-reference.ts";
+import type { SecretBox } from "../../runtime/secrets/secrets.ts";
+import type { DesiredState } from "../../services/desired-state.ts";
+import type { PutInstance } from "../../services/ownership/propose.ts";
+import type { SecretKeeper } from "../../services/compile/secret-values.ts";
+import { isAllowedReference } from "../../runtime/secrets/allowed-reference.ts";
+import type { AccessControl } from "../identity/access-control.ts";
+
+interface SecretSources {
+  readonly store: GraphStore;
+  readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
+  readonly access?: AccessControl | undefined;
+}
+
+/** Keepers by device id for one submission, in which each reference is read once. */
+export function secretKeepers({ store, openSecrets, access }: SecretSources): (device: string) => SecretKeeper {
+  const resolved = new Map<string, ResolvedSecret>();
+  let box: SecretBox | undefined;
+  return (device) => ({
+    async resolve(reference) {
+      if (access?.hasUsers() && !isAllowedReference(access.secretRefs, reference))
+        return { problem: "not allowed by auth.secretRefs in the server's config.yaml" };
+      const secret = resolved.get(reference) ?? (await resolveSecret(reference));
+      resolved.set(reference, secret);
+      return secret;
+    },
+    async seal({ type, text }, path) {
+      if (openSecrets === undefined) throw new RangeError("the server has no secret key");
+      box ??= await openSecrets();
+      const { sealed, ciphertext } = box.seal({ device, path, type, text });
+      await store.sealedDocuments.put(sealed, ciphertext);
+      return sealed;
+    },
+  });
+}
+
+/** One warning for each service and device on which a secret is given as a literal. */
+export function literalWarnings(state: DesiredState, changes: readonly PutInstance[]): readonly ProposalFinding[] {
+  return changes.flatMap(({ name: service, yields }) =>
+    [...yields].flatMap(([device, items]): readonly ProposalFinding[] => {
+      const literal = items.find(({ value, secretRef }) => value?.kind === "sealed" && secretRef === undefined);
+      if (literal === undefined) return [];
+      const message = `the stored document of service ${service} keeps this secret in clear text; use { secretRef: env:NAME }`;
+      const name = state.devices.get(device)?.name ?? device;
+      return [{ device, name, path: literal.text, code: "rule-secret-literal", severity: "warning", message }];
+    }),
+  );
+}

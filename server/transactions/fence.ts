@@ -1,0 +1,113 @@
+/**
+ * The fence that a worker asks before each write. Passing it journals the write, in one step with the check of the
+ * decision: once a transaction is aborted, a device whose state is `intended` will never get a commit from it.
+ */
+import { PlanState } from "../../contract/plan-state.ts";
+import type {
+  Claim,
+  DeviceFacts,
+  DeviceProgress,
+  FenceQuestion,
+  FenceRefusal,
+  JobAnswer,
+  TransactionHeader,
+  WriteKind,
+} from "../../contract/transaction-record.ts";
+import { stillNeeded } from "../../plan/approval/approvals.ts";
+import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
+import { pausedReasons } from "./paused-writes.ts";
+import { givenApprovals } from "../../graph/reads/plan-reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { rollbackDeadline } from "../../graph/transactions/device-progress.ts";
+import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
+
+export async function askFence(store: GraphStore, question: FenceQuestion): Promise<JobAnswer> {
+  const { transaction, device, token, write } = question;
+  const record = store.transactions.find(transaction);
+  const progress = record?.devices[device];
+  if (record !== undefined && progress !== undefined && precedesDecision({ record, progress }, write)) {
+    const refusal = (await approvalRefusal(store, record)) ?? (await pauseRefusal(store, progress));
+    if (refusal !== undefined) return { refusal };
+  }
+  return store.transactions.advance(question, (open, now) => {
+    const refusal = decisionRefusal(open, write);
+    if (refusal !== undefined) return refusal;
+    if (precedesDecision(open, write) && !store.locks.holds(token, `device/${device}`))
+      return { code: "lock-lost", message: `transaction ${transaction} no longer holds the lock of the device` };
+    return journalled(open, write, now);
+  });
+}
+
+/** Records what a worker learned. */
+export function reportFacts(
+  { transactions }: Pick<GraphStore, "transactions">,
+  claim: Claim,
+  facts: Partial<DeviceFacts>,
+): Promise<JobAnswer> {
+  return transactions.advance(claim, ({ record, progress }, now) => {
+    const startedTimer =
+      facts.commit === "effective" && progress.commit !== "effective" && progress.commitClass !== "direct";
+    return startedTimer ? { ...facts, rollbackBy: rollbackDeadline(record.timing, now) } : facts;
+  });
+}
+
+/** Undefined: the plan is being applied under complete, unexpired approvals of this digest. */
+export async function approvalRefusal(
+  store: GraphStore,
+  { plan, digest }: Pick<TransactionHeader, "plan" | "digest">,
+): Promise<FenceRefusal | undefined> {
+  const unapproved = (why: string): FenceRefusal => ({ code: "unapproved", message: `plan ${plan} ${why}` });
+  const view = await store.plan(plan);
+  if (view === undefined) return unapproved("does not exist");
+  if (view.plan.digest !== digest) return unapproved("does not match the approved digest");
+  if (view.state !== PlanState.applying) return unapproved(`is ${view.state}, not applying`);
+  const approvals = await store.approvals(plan);
+  if (stillNeeded(view.plan.approval ?? { approvals: 1 }, givenApprovals(approvals)).approvals > 0)
+    return unapproved("lacks approvals");
+  const expires = Math.min(...approvals.flatMap((each) => (each.kind === "approval" ? (each.expires ?? []) : [])));
+  if (expires > store.transactions.now()) return undefined;
+  const message = `the approval of plan ${plan} expired at ${new Date(expires).toISOString()}. Run: tenure plan refresh ${plan}`;
+  return { code: "expired", message };
+}
+
+async function pauseRefusal(store: GraphStore, progress: DeviceProgress): Promise<FenceRefusal | undefined> {
+  const reasons = await pausedReasons(store, [progress]);
+  return reasons.length === 0 ? undefined : { code: "paused", message: reasons.join("; ") };
+}
+
+/** The other writes carry out the decision: a pause or expiry does not stop them, and they do not read the graph. */
+function precedesDecision({ record, progress }: OpenDevice, write: WriteKind): boolean {
+  return write === "confirm" ? progress.commitClass !== "two-phase" || record.test === "confirm" : write !== "undo";
+}
+
+function decisionRefusal({ record, progress }: OpenDevice, write: WriteKind): FenceRefusal | undefined {
+  const { transaction, decision } = record;
+  if (progress.outcome !== undefined)
+    return { code: "decided", message: `transaction ${transaction} is finished with the device` };
+  const needed = precedesDecision({ record, progress }, write) ? undefined : "confirm";
+  if (write === "undo" ? decision !== "confirm" : decision === needed) return undefined;
+  return {
+    code: "decided",
+    message: `transaction ${transaction} is ${decision === undefined ? "undecided" : `decided ${decision}`}`,
+  };
+}
+
+function journalled({ record, progress }: OpenDevice, write: WriteKind, now: number): Partial<DeviceProgress> {
+  switch (write) {
+    case "edit":
+      return { edited: true };
+    case "commit": {
+      const commits = progress.commits + 1;
+      const commitId = `${record.transaction}/${progress.device}/${commits}`;
+      const sent = { state: "sent", commit: "unanswered", cancelled: false, commits, commitId, sentAt: now } as const;
+      if (progress.commitClass === "direct") return sent;
+      // The device may start its timer as late as it answers.
+      const delay = Math.min(replyTimeouts(progress.reference).commitMs, record.timing.confirmWindowMs);
+      return { ...sent, rollbackBy: rollbackDeadline(record.timing, now + delay) };
+    }
+    case "confirm":
+      return { confirm: "unanswered" };
+    case "undo":
+      return {};
+  }
+}

@@ -1,0 +1,105 @@
+/** Locks and decisions. For an open transaction, none of them waits for the graph database. */
+import { Context } from "@temporalio/activity";
+import type {
+  DecideRequest,
+  DecisionValue,
+  LockActivities,
+  LockGrant,
+  LockRequest,
+} from "../../contract/activities/transaction.ts";
+import { FailureType } from "../../contract/failure.ts";
+import type { LockEntry } from "../../graph/locks/lock-table.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import {
+  isConfirmable,
+  isRecoverable,
+  isTouched,
+  quarantineMessage,
+} from "../../graph/transactions/device-progress.ts";
+import { RefusedError } from "../refused-error.ts";
+import { translated } from "../../activities/to-application-failure.ts";
+import { participantOf } from "./open-transaction.ts";
+import { type ListStore, loadList } from "../../graph/documents/stored-list.ts";
+
+type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide"> & ListStore;
+
+export interface LockActivityOptions {
+  readonly store: LockStore;
+  /** Is the workflow closed (or unknown)? Only then may its lock be taken away. */
+  readonly isClosed: (workflowId: string) => Promise<boolean>;
+  /** How often a waiter looks whether those before it still live; 60 s unless a test says otherwise. */
+  readonly reapEveryMs?: number;
+}
+
+const POLL_MS = 200;
+const REAP_EVERY_MS = 60_000;
+
+export function createLockActivities(options: LockActivityOptions): LockActivities {
+  const { store, reapEveryMs = REAP_EVERY_MS } = options;
+  return translated<LockActivities>({
+    async tryLocks(request) {
+      const answer = await store.locks.request(request);
+      if (answer.kind !== "granted") return undefined;
+      refuseUnstable(store, request);
+      return { token: answer.token };
+    },
+
+    async acquireLocks({ devices = [], ...listed }): Promise<LockGrant> {
+      const keys = [...(await loadList(store, devices)).map((device) => `device/${device}`), ...listed.keys];
+      const request = { ...listed, keys };
+      const context = Context.current();
+      let nextReap = performance.now() + reapEveryMs;
+      for (;;) {
+        const answer = await store.locks.request(request);
+        if (answer.kind === "granted") {
+          refuseUnstable(store, request);
+          return { token: answer.token };
+        }
+        if (performance.now() >= nextReap) {
+          nextReap = performance.now() + reapEveryMs;
+          await reapClosed(options, answer.behind);
+        }
+        context.heartbeat({ waitingBehind: answer.behind.map((each) => each.request.request).slice(0, 5) });
+        await context.sleep(POLL_MS);
+      }
+    },
+
+    releaseLocks: ({ request, token }) => store.locks.release({ request, token: token === 0 ? undefined : token }),
+
+    decide: (request) => decide(store, request),
+
+    async decideTransaction(request) {
+      const decision = await decide(store, request);
+      const touched = Object.values(store.transactions.get(request.transaction).devices)
+        .filter((each) => isTouched(each) && isRecoverable(each))
+        .sort((a, b) => (a.sentAt ?? 0) - (b.sentAt ?? 0));
+      return { decision, touched: touched.map(participantOf) };
+    },
+  });
+}
+
+async function decide(store: LockStore, asked: DecideRequest): Promise<DecisionValue> {
+  const devices = Object.values(store.transactions.find(asked.transaction)?.devices ?? {});
+  const request: DecideRequest = devices.every(isConfirmable) ? asked : { ...asked, value: "abort" };
+  const open = await store.transactions.decide(request);
+  if (open !== undefined) return open;
+  // A cancel may come before the transaction begins, or while it does.
+  const value = await store.decide(request);
+  return (await store.transactions.decide({ ...request, value })) ?? value;
+}
+
+/** The locks of an open transaction are left to its recovery. */
+async function reapClosed({ store, isClosed }: LockActivityOptions, entries: readonly LockEntry[]): Promise<void> {
+  for (const { request } of entries) {
+    const record = request.transaction === undefined ? undefined : store.transactions.find(request.transaction);
+    if (record !== undefined && record.concluded !== true) continue;
+    if (await isClosed(request.workflowId)) await store.locks.reap(request.request);
+  }
+}
+
+/** A device that may still roll back or be compensated would show a configuration that does not last. */
+function refuseUnstable({ transactions }: LockStore, { reads }: LockRequest): void {
+  const open = reads === undefined ? undefined : transactions.unresolved(reads);
+  if (open === undefined || open.progress.blocked === "conflict") return;
+  throw new RefusedError(quarantineMessage(open.record, open.progress), [], FailureType.failedPrecondition);
+}

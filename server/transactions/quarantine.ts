@@ -1,0 +1,73 @@
+/** The conditions that a transaction leaves on a device, and a person's release of a quarantined one. */
+import type { SaveResult } from "../../contract/transaction-record.ts";
+import type { ConditionEntry } from "../../graph/journal/record.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { isUnresolved, outcomeOf, quarantineMessage } from "../../graph/transactions/device-progress.ts";
+import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
+
+const QUARANTINED = "Quarantined";
+const NOT_SAVED = "NotSaved";
+
+type Flag = Pick<ConditionEntry, "type" | "status" | "reason" | "message">;
+
+function record(store: GraphStore, id: string, flag: Flag): Promise<unknown> {
+  const subject = { kind: "device", id } as const;
+  return store.recordCondition({ subject, ...flag, path: undefined, revision: undefined, observation: undefined });
+}
+
+/** Records nothing on a device that never had the condition. */
+async function clear(store: GraphStore, id: string, flag: Omit<Flag, "status">): Promise<void> {
+  const present = await store.condition({ kind: "device", id }, flag.type);
+  if (present?.status === "true") await record(store, id, { ...flag, status: "false" });
+}
+
+/** Why nothing may be written to the device. The condition also covers a restored backup, which has no open transactions. */
+export async function quarantineOf(store: GraphStore, id: string): Promise<string | undefined> {
+  const open = store.transactions.unresolved(id);
+  if (open !== undefined) return quarantineMessage(open.record, open.progress);
+  const condition = await store.condition({ kind: "device", id }, QUARANTINED);
+  return condition?.status === "true" ? condition.message : undefined;
+}
+
+export async function recordQuarantine(store: GraphStore, { record: header, progress }: OpenDevice): Promise<void> {
+  const { device, state } = progress;
+  if (isUnresolved(progress)) {
+    const message = quarantineMessage(header, progress);
+    await record(store, device, { type: QUARANTINED, status: "true", reason: "Unresolved", message });
+  } else if (state !== "intended") {
+    const message = `plan ${header.plan}: ${outcomeOf(header, progress).kind}`;
+    await clear(store, device, { type: QUARANTINED, reason: "Recovered", message });
+  }
+}
+
+/** Ends the quarantine on a person's word. Nothing is sent to the device, now or later, for that transaction. */
+export async function releaseDevice(store: GraphStore, device: string, note: string): Promise<void> {
+  await record(store, device, { type: QUARANTINED, status: "false", reason: "Released", message: note });
+  const open = store.transactions.unresolved(device);
+  if (open === undefined) return;
+  const { transaction, plan } = open.record;
+  const outcome = { ...outcomeOf(open.record, open.progress), message: note };
+  const { device: _device, transaction: _transaction, ...entry } = outcome;
+  await store.recordOutcome({ plan, transaction, device, outcome: entry, key: `${transaction}/${device}/released` });
+  // Ends the turn of a worker that is busy with the device.
+  await store.transactions.claim(transaction, device);
+  await store.transactions.update(transaction, { devices: { [device]: { outcome, blocked: "no", recorded: true } } });
+}
+
+const SAVE_REASONS = { failed: "SaveFailed", disabled: "SavingDisabled", unsupported: "SavingUnsupported" } as const;
+
+export async function recordSaving(store: GraphStore, device: string, result: SaveResult): Promise<void> {
+  if (result.kind === "saved")
+    await clear(store, device, { type: NOT_SAVED, reason: "Saved", message: "the running configuration was saved" });
+  else
+    await record(store, device, {
+      type: NOT_SAVED,
+      status: "true",
+      reason: SAVE_REASONS[result.kind],
+      message: result.message,
+    });
+}
+
+export async function hasFailedSave(store: GraphStore, id: string): Promise<boolean> {
+  return (await store.condition({ kind: "device", id }, NOT_SAVED))?.reason === SAVE_REASONS.failed;
+}

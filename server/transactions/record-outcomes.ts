@@ -1,0 +1,56 @@
+import type { StorePlanRequest } from "../../contract/activities/plan.ts";
+import type { DeviceOutcome } from "../../contract/plan-state.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { ServerContext } from "../server-context.ts";
+import { recordCondition, recordSeen } from "../devices/record-condition.ts";
+import { syncAfterPlan } from "./sync-after-plan.ts";
+import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
+import { inGroups } from "../in-groups.ts";
+
+/** What became of the devices of a plan, and the revision that desired state took with it. */
+export interface PlanEnd {
+  readonly outcomes: readonly DeviceOutcome[];
+  readonly revision: number | undefined;
+  readonly retry?: string | undefined;
+}
+
+/** Journals the outcome of each device, and whether it is in sync. */
+export async function recordOutcomes(
+  context: ServerContext,
+  { plan: { plan, contents }, state }: Pick<PlanView, "plan" | "state">,
+  { outcomes, revision, retry }: PlanEnd,
+): Promise<void> {
+  if (outcomes.length === 0) return;
+  const { store } = context;
+  const verified = revision ?? (await store.currentRevision());
+  const stored = await contentsOf(context, contents);
+  await inGroups(outcomes, async ({ device, transaction, ...outcome }) => {
+    const key =
+      transaction === undefined
+        ? `${plan}/${device}/${retry ?? state}`
+        : `${transaction}/${device}/${outcome.kind}/${String(outcome.warnings?.length ?? 0)}`;
+    await store.recordOutcome({ plan, transaction, device, outcome, key });
+    // A device test repeats an outcome after its locks are released. Its transactions have recorded the condition.
+    if (outcome.test !== undefined) return;
+    const sync = await syncAfterPlan(context, {
+      outcome: { device, ...outcome },
+      section: entriesFor(stored.sections, [device])[0]?.section,
+      revision: verified,
+      unrelated: stored.options.unrelated,
+    });
+    if (sync === undefined) return;
+    await recordCondition(store, {
+      ...sync,
+      ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation, mode: "record" },
+    });
+    if (sync.status === "true") await recordSeen(store, device, verified);
+  });
+}
+
+/** What `storePlan` kept beside the plan's documents. */
+export function contentsOf(
+  { read }: ServerContext,
+  contents: string,
+): Promise<Pick<StorePlanRequest, "sections" | "options">> {
+  return sharedDocument(read, contents);
+}

@@ -1,0 +1,91 @@
+/** Whether a device is in sync after a plan's outcome. */
+import { treeFromItems } from "../../codec/items.ts";
+import type { DeviceOutcome } from "../../contract/plan-state.ts";
+import type { PlanOptions } from "../../contract/workflows.ts";
+import { readMemory } from "../devices/behaviour/stored-behaviour.ts";
+import { isStoreError } from "../../graph/store-error.ts";
+import { compareDesired } from "../../plan/device/compare-desired.ts";
+import type { PlanSection } from "../../plan/documents/plan-document.ts";
+import { type Finding, isUndecided } from "../../plan/finding.ts";
+import { readKnowledge } from "../devices/behaviour/device-knowledge.ts";
+import { must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
+import { comparableGoal } from "../devices/comparable-goal.ts";
+import type { ServerContext } from "../server-context.ts";
+import { hasMovedGoal } from "../plans/staleness/changed-goals.ts";
+import type { DeviceCondition } from "../devices/record-condition.ts";
+
+export type SyncAfterPlan = Pick<DeviceCondition, "status" | "reason" | "message">;
+
+export interface PlanOutcome {
+  readonly outcome: Pick<DeviceOutcome, "device" | "kind" | "message" | "observation">;
+  /** Digest; undefined if the plan has no section for the device. */
+  readonly section: string | undefined;
+  /** The revision of desired state to compare with. */
+  readonly revision: number;
+  readonly unrelated: PlanOptions["unrelated"];
+}
+
+/** Undefined if the device was neither written nor read, so that what was known of it still holds. */
+export async function syncAfterPlan(context: ServerContext, planned: PlanOutcome): Promise<SyncAfterPlan | undefined> {
+  const { kind, message, observation } = planned.outcome;
+  if (kind === "unknown" || kind === "compensation-refused")
+    return { status: "unknown", reason: "OutcomeUnknown", message: message ?? "the outcome is not known" };
+  try {
+    if (await isAsPlanned(context, planned))
+      return { status: "true", reason: "Applied", message: "verified against the expected state" };
+    const compared = observation === undefined ? undefined : await compareRead(context, observation, planned.revision);
+    if (compared !== undefined) return compared;
+  } catch (error) {
+    // The revision may have been pruned, or be missing from a restored backup.
+    if (!isStoreError(error, "pruned") && !isStoreError(error, "unknown-revision")) throw error;
+  }
+  if (kind === "not-applied") return undefined;
+  const reason = kind === "applied" ? "Applied" : "NotApplied";
+  return {
+    status: "unknown",
+    reason,
+    message: message ?? "not compared with the desired configuration since the plan",
+  };
+}
+
+/** The usual case, which needs no comparison: the plan covered every difference and nothing else changed. */
+async function isAsPlanned(
+  context: ServerContext,
+  { outcome, section, revision, unrelated }: PlanOutcome,
+): Promise<boolean> {
+  if (outcome.kind !== "applied" || section === undefined || unrelated === "allow") return false;
+  const { operations, findings, goalAfter } = JSON.parse(await context.read(section)) as PlanSection;
+  // After a write, a message reports a difference from the expected state.
+  if ((operations.length > 0 && outcome.message !== undefined) || findings.some(isLeftDrift)) return false;
+  return !(await hasMovedGoal(context, { device: outcome.device, goalAfter, revision }));
+}
+
+function isLeftDrift(finding: Finding): boolean {
+  return (finding.kind === "drift" && finding.scope === "unrelated") || isUndecided(finding);
+}
+
+/** The comparison of a drift check, on the transaction's last read. Undefined if the modules differ. */
+async function compareRead(
+  context: ServerContext,
+  observation: string,
+  revision: number,
+): Promise<SyncAfterPlan | undefined> {
+  const { store, read } = context;
+  const observed = await readObservation(read, observation);
+  const desired = await store.desiredDevice(observed.device, { revision });
+  if (desired?.moduleSet !== observed.moduleSet || observed.knowledge === undefined) return undefined;
+  const schema = await context.schemaOf(observed.moduleSet);
+  const { profile } = await readKnowledge(read, observed.knowledge);
+  const running = treeOfContent(schema, await read(observed.content));
+  const items = [...desired.items.values()].map(({ item }) => item);
+  const stored = must("desired state", treeFromItems(schema, items));
+  const goal = await comparableGoal(context, observed, profile, { goal: stored, running });
+  const { inSync } = compareDesired(goal, running, {
+    defaultsMode: observed.basicMode,
+    device: { quirks: profile.quirks, memory: await readMemory(store, observed.device) },
+    policy: context.validationPolicy,
+  });
+  return inSync
+    ? { status: "true", reason: "NoDrift", message: "the device matches its desired configuration" }
+    : { status: "false", reason: "Drift", message: "the device differs from its desired configuration" };
+}

@@ -1,0 +1,81 @@
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import type { Logger } from "pino";
+import { realFiles } from "../../graph/disk/files.ts";
+import { openFoldedLog } from "../../graph/disk/folded-log.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
+import { signerOf } from "./send-webhook.ts";
+import type { WebhookSettings } from "./settings.ts";
+import { type QueueContext, WebhookQueue } from "./webhook-queue.ts";
+
+export interface RunningWebhooks {
+  readonly queues: readonly WebhookQueue[];
+  readonly close: () => Promise<void>;
+}
+
+interface WebhookOptions {
+  readonly store: GraphStore;
+  readonly logger: Logger;
+  readonly publicUrl?: string | undefined;
+}
+
+const POLL_MS = 500;
+const MAX_BACKOFF_MS = 300_000;
+
+/** Runs one delivery loop for each webhook. Rejects if a secret is unusable. */
+export async function startWebhooks(
+  webhooks: readonly WebhookSettings[],
+  { store, logger, publicUrl }: WebhookOptions,
+): Promise<RunningWebhooks> {
+  for (const { secret } of webhooks) await signerOf(secret);
+  const positions = await openPositions(store, webhooks);
+  const stopping = new AbortController();
+  const context = { audit: store.audit, positions, publicUrl, stop: stopping.signal };
+  const queues = webhooks.map((settings) => new WebhookQueue(settings, context));
+  const loops = queues.map((queue) => deliverUntil(stopping.signal, queue, logger));
+  return {
+    queues,
+    close: async () => {
+      stopping.abort();
+      await Promise.all(loops);
+      await positions.close();
+    },
+  };
+}
+
+/** A new webhook starts at the end of the audit log, and a removed one is forgotten. */
+async function openPositions(
+  { paths, audit }: GraphStore,
+  webhooks: readonly WebhookSettings[],
+): Promise<QueueContext["positions"]> {
+  const log: QueueContext["positions"] = await openFoldedLog({
+    path: join(paths.access, "webhooks.jsonl"),
+    name: "webhook log",
+    files: realFiles,
+    empty: {},
+    apply: (_before, { positions }) => positions,
+    lazy: true,
+  });
+  const known = new Map(Object.entries(log.table));
+  if (known.size + webhooks.length === 0) return log;
+  const end = await audit.catchUp();
+  await log.record(() => ({
+    positions: Object.fromEntries(webhooks.map(({ name }) => [name, Math.min(known.get(name) ?? end, end)])),
+  }));
+  return log;
+}
+
+async function deliverUntil(signal: AbortSignal, queue: WebhookQueue, logger: Logger): Promise<void> {
+  let delay = POLL_MS;
+  while (await pause(delay, true, { signal }).catch(() => false)) {
+    try {
+      await queue.deliverPending();
+      delay = POLL_MS;
+    } catch (error) {
+      delay = Math.min(delay * 2, MAX_BACKOFF_MS);
+      if (!signal.aborted)
+        logger.warn({ webhook: queue.settings.name, reason: errorMessage(error) }, "webhook delivery failed; retrying");
+    }
+  }
+}

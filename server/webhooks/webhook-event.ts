@@ -1,0 +1,29 @@
+import type { AuditEntry } from "../../contract/api/identity/views.ts";
+import type { WebhookEvent } from "../../contract/api/system/webhooks.ts";
+
+/** Events carry no comments, device messages or configuration, because receivers such as chat rooms have many readers. */
+export function webhookEvent(entry: AuditEntry, publicUrl: string | undefined): WebhookEvent | undefined {
+  const { action, result, record, subject = "", time: timestamp } = entry;
+  if (record === undefined) return undefined;
+  const event = (type: WebhookEvent["type"], sentence: string, data: WebhookEvent["data"]): WebhookEvent => {
+    const url = publicUrl && `${publicUrl}/console/${type === "device.drift" ? "devices" : "plans"}/${subject}`;
+    return { type, timestamp, text: url === undefined ? sentence : `${sentence} ${url}`, data: { ...data, url } };
+  };
+  const plan = { plan: subject, state: action.replace("plan.", "") };
+  switch (action) {
+    case "device.drift":
+      return event(action, `${subject} differs from its desired configuration.`, { device: subject });
+    case "plan.waiting":
+      return event(action, `Plan ${subject} is waiting for approval.`, {
+        ...plan,
+        digest: entry.digest,
+        author: entry.actor,
+      });
+    case "plan.applied":
+      return event(action, `Plan ${subject} was applied.`, plan);
+    default:
+      return result === "failed"
+        ? event("plan.failed", `Plan ${subject} did not succeed: ${plan.state}.`, plan)
+        : undefined;
+  }
+}

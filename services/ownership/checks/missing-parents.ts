@@ -1,0 +1,71 @@
+/**
+ * An owner creates what its items stand in. Who depends on something says that it is there: so where only a `depends` names it, and it is
+ * not there, setting something in it is a mistake, most often in a name, and creates nothing.
+ */
+import type { Diagnostic, SourcePosition } from "../../../model/diagnostic.ts";
+import { formatInstancePath, isAtOrBelow, parentPathText } from "../../../model/path.ts";
+import type { Yield } from "../../compile/yield.ts";
+import type { DeviceDraft } from "../draft/device-draft.ts";
+import { SortedPaths } from "../sorted-paths.ts";
+
+export interface PutOnDevice {
+  readonly yields: readonly Yield[];
+  /** Where the instance is written. */
+  readonly instance: SourcePosition;
+}
+
+/**
+ * One diagnostic of code `parent-missing` for each item that an instance depends on, that is not there, and that stands only because
+ * instances which depend on it set something in it. Needs the draft with all instances of the submission in it.
+ */
+export function missingParents(
+  draft: DeviceDraft,
+  deviceName: string,
+  puts: readonly PutOnDevice[],
+): readonly Diagnostic[] {
+  return puts.flatMap(({ yields, instance }) =>
+    yields
+      .filter(
+        (each) =>
+          each.relation === "depends" && !draft.base.items.has(each.text) && standsByDependants(draft, each.text),
+      )
+      .flatMap((depends): readonly Diagnostic[] => {
+        const within = yields.find(
+          (each) => each.relation === "owns" && each.text !== depends.text && isAtOrBelow(each.text, depends.text),
+        );
+        if (within === undefined) return [];
+        const others = siblingsOf(draft, depends);
+        return [
+          {
+            code: "parent-missing",
+            severity: "error",
+            message: `${deviceName} ${depends.text} is not in desired state: ${depends.service} depends on it, and sets ${within.text} in it`,
+            places: [depends.writer, within.writer, instance].map((position) => ({ kind: "source", position })),
+            expected: others.length === 0 ? "an existing node" : `an existing entry: ${others.join(", ")}`,
+            remedy: "correct the name, import the device if it has the node, or create the node with relation: owns",
+          },
+        ];
+      }),
+  );
+}
+
+/** Does nobody own it but services that depend on it, by what they set in it? */
+function standsByDependants(draft: DeviceDraft, path: string): boolean {
+  const links = draft.linksAt(path);
+  const dependants = new Set(links.filter(({ relation }) => relation === "depends").map(({ service }) => service));
+  return links.every((link) => link.relation === "depends" || (link.implied && dependants.has(link.service)));
+}
+
+const SHOWN = 12;
+
+/** Entries of the same list that were there, the first of them. */
+function siblingsOf({ base }: DeviceDraft, { path, text }: Yield): readonly string[] {
+  if (path.at(-1)?.kind !== "entry") return [];
+  const above = formatInstancePath(path.slice(0, -1));
+  const list = text.slice(0, text.indexOf("[", above.length) + 1);
+  return SortedPaths.of(base.items)
+    .startingWith(list)
+    .filter((each) => parentPathText(each) === above)
+    .slice(0, SHOWN)
+    .map((each) => each.slice(above === "/" ? 1 : above.length + 1));
+}

@@ -1,0 +1,126 @@
+/** Places the entries of user-ordered lists, after all of them have been appended to the draft. */
+import type { Diagnostic } from "../../../model/diagnostic.ts";
+import { listPathText, segmentKey } from "../../../model/path.ts";
+import { ruleProblem } from "../../compile/rule-problem.ts";
+import type { Yield } from "../../compile/yield.ts";
+import type { Setter } from "../../desired-state.ts";
+import type { DeviceDraft } from "./device-draft.ts";
+import type { Explanation } from "../explanation.ts";
+import { type Block, entryPath, indexIn, isBlockPlaced, placementText, withBlock } from "./list-order.ts";
+
+interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
+  readonly list: string;
+}
+
+/** One block may move the anchor of another. Blocks that still move after this many passes contradict each other. */
+const MAX_PASSES = 16;
+const SHOWN_ENTRIES = 12;
+
+/** Returns the errors: missing anchors, and positions that cannot all hold. */
+export function placeEntries(
+  draft: DeviceDraft,
+  yields: readonly Yield[],
+  setterOf: (service: string) => Setter,
+  explain: Explanation[],
+): readonly Diagnostic[] {
+  keepLastEntries(draft);
+  const blocks = blocksOf(yields);
+  const errors = blocks.flatMap((block) => anchorError(draft, block) ?? []);
+  if (errors.length > 0) return errors;
+  let open = blocks;
+  for (let pass = 0; pass < MAX_PASSES && open.length > 0; pass += 1) {
+    for (const block of open) {
+      const { list, service } = block;
+      const order = withBlock(draft.order(list), block, (key) => pass === 0 && draft.isNew(entryPath(list, key)));
+      draft.put({ kind: "order", path: list, order }, setterOf(service));
+    }
+    open = blocks.filter((block) => !isBlockPlaced(draft.order(block.list), block));
+  }
+  for (const block of blocks) record(draft, block, explain);
+  return [...new Set(open.map(({ list }) => list))].map((list) => conflict(draft, list, blocks));
+}
+
+/** The lists whose order the yields assert. */
+export function placedLists(yields: readonly Yield[]): readonly string[] {
+  return [...new Set(blocksOf(yields).map(({ list }) => list))];
+}
+
+function blocksOf(yields: readonly Yield[]): readonly ListBlock[] {
+  const blocks = new Map<string, Omit<ListBlock, "keys"> & { readonly keys: Set<string> }>();
+  for (const { insert, relation, service, writer, path, text } of yields) {
+    const entry = path.at(-1);
+    if (insert === undefined || relation !== "owns" || entry === undefined) continue;
+    const list = listPathText(text);
+    const id = JSON.stringify([service, list, insert.where, insert.anchor]);
+    const block = blocks.get(id) ?? { list, insert, service, writer, keys: new Set() };
+    block.keys.add(segmentKey(entry));
+    blocks.set(id, block);
+  }
+  const rank = ({ insert }: Block): number => (insert.anchor === undefined ? 0 : 1);
+  return [...blocks.values()].map((block) => ({ ...block, keys: [...block.keys] })).sort((a, b) => rank(a) - rank(b));
+}
+
+/** Appended entries go in front of the entries that a service keeps last. */
+function keepLastEntries(draft: DeviceDraft): void {
+  const pinned = new Set([...draft.links()].filter(({ insert }) => insert?.where === "last").map(({ path }) => path));
+  for (const list of new Set([...pinned].map(listPathText))) {
+    const order = draft.order(list);
+    const isNew = (key: string): boolean => draft.isNew(entryPath(list, key));
+    const existing = order.filter((key) => !isNew(key));
+    const at = existing.map((key) => pinned.has(entryPath(list, key))).lastIndexOf(false) + 1;
+    const setBy = draft.item(list)?.setBy;
+    if (setBy !== undefined)
+      draft.put(
+        { kind: "order", path: list, order: [...existing.slice(0, at), ...order.filter(isNew), ...existing.slice(at)] },
+        setBy,
+      );
+  }
+}
+
+function anchorError(draft: DeviceDraft, { list, keys, insert, writer }: ListBlock): Diagnostic | undefined {
+  const { anchor } = insert;
+  const order = draft.order(list);
+  if (anchor === undefined || (indexIn(order, anchor) !== undefined && !keys.includes(anchor))) return undefined;
+  const others = order.filter((key) => indexIn(keys, key) === undefined).slice(0, SHOWN_ENTRIES);
+  const why = keys.includes(anchor) ? "it is the entry itself" : `${list} has no such entry`;
+  const expected =
+    others.length === 0 ? "first or last" : `one of ${others.map((key) => entryPath("", key)).join(", ")}`;
+  return ruleProblem(
+    "rule-insert",
+    `on ${draft.base.name}: cannot insert ${placementText(insert)}: ${why}`,
+    writer,
+    expected,
+  );
+}
+
+/** Explains a change of position, and stores a required position on the service's links. */
+function record(draft: DeviceDraft, block: ListBlock, explain: Explanation[]): void {
+  const { list, keys, service, insert } = block;
+  const { device, items } = draft.base;
+  const before = items.get(list)?.item;
+  const isChanged = before?.kind === "order" && !isBlockPlaced(before.order, block);
+  if (insert.where === "listed") {
+    if (isChanged) explain.push({ kind: "placed", device, path: list, service, insert });
+    return;
+  }
+  const required = insert.anchor === undefined ? { where: insert.where, count: keys.length } : insert;
+  for (const path of keys.map((key) => entryPath(list, key))) {
+    if (isChanged) explain.push({ kind: "placed", device, path, service, insert });
+    const link = draft.linksAt(path).find((each) => each.service === service && each.relation === "owns");
+    if (link !== undefined) draft.putLink({ ...link, insert: required });
+  }
+}
+
+function conflict(draft: DeviceDraft, list: string, blocks: readonly ListBlock[]): Diagnostic {
+  const involved = blocks.filter((block) => block.list === list).slice(0, SHOWN_ENTRIES);
+  const claims = involved.map(
+    ({ service, keys: [key = ""], insert }) => `${service} places ${entryPath("", key)} ${placementText(insert)}`,
+  );
+  return {
+    code: "conflict",
+    severity: "error",
+    message: `${draft.base.name} ${list} gets contradictory positions: ${claims.join(", ")}`,
+    places: involved.map(({ writer }) => ({ kind: "source", position: writer })),
+    remedy: "place the entries before or after one another, without a cycle",
+  };
+}

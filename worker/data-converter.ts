@@ -1,7 +1,0 @@
-/** The converters that every worker and client of ours must share: payload guard and failure cutter. */
-import { modulePath } from "../runtime/package-root.ts";
-
-export const dataConverterPaths = {
-  payloadConverterPath: modulePath("contract/payload-converter"),
-  failureConverterPath: modulePath("contract/failure-converter"),
-};

@@ -1,0 +1,30 @@
+/** The lines that `tenure up` prints once the server is ready. */
+import { ACTOR_HEADER } from "../../contract/api/protocol.ts";
+import type { SessionView, SignInLink } from "../../contract/api/identity/views.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
+import { localActor } from "../../runtime/api/local-actor.ts";
+import type { TenureConfig } from "../settings/config.ts";
+
+export async function welcomeLines(dataFolder: string, { approval }: TenureConfig): Promise<readonly string[]> {
+  try {
+    const { mode } = (await ask(dataFolder, "GET", "/v1/session")) as SessionView;
+    const { url } = (await ask(dataFolder, "POST", "/v1/session/codes")) as SignInLink;
+    const link = `console at ${url} (${mode === "users" ? "read-only; " : ""}for a new link: tenure console)`;
+    if (mode === "users" || approval.policy !== undefined || approval.author === "may-not-approve") return [link];
+    return ["approval policy author-may-approve, since there are no users yet (tenure user add)", link];
+  } catch {
+    return ["for a link to the console, run: tenure console"];
+  }
+}
+
+async function ask(dataFolder: string, method: string, path: string): Promise<unknown> {
+  const access = await readApiAccess(dataFolder);
+  if (access === undefined) throw new Error("the server has not written its address");
+  const response = await fetch(access.address + path, {
+    method,
+    headers: { authorization: `Bearer ${access.token}`, [ACTOR_HEADER]: encodeURIComponent(localActor(process.env)) },
+    signal: AbortSignal.timeout(10_000),
+  });
+  if (!response.ok) throw new Error(`HTTP ${response.status}`);
+  return response.json();
+}
