@@ -39,9 +39,7 @@ import { withUnsentNodes } from "./unsent-nodes.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { inGroups } from "../in-groups.ts";
 
-export function createProposalActivities(
-  context: ServerContext,
-): Pick<GraphActivities, "compileProposal" | "planTarget"> {
+export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
     async compileProposal({ submission, actor }) {
       const compiled = await withUnsentNodes(context, submission, await compile(context, submission, actor));

@@ -4,7 +4,7 @@ import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { type MetadataChange, changedMetadata } from "../../model/device-metadata.ts";
 import type { ServerContext } from "../server-context.ts";
 
-export function createInventoryActivities(context: ServerContext): InventoryControl {
+export function inventorySteps(context: ServerContext): InventoryControl {
   const { store } = context;
   return {
     async recordDevice(request) {

@@ -13,7 +13,7 @@ import { fewReasons } from "../plans/staleness/device-changes.ts";
 import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
 import { learnFromRevision } from "../devices/import/imported-changes.ts";
 
-export function createRevisionActivities(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
+export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
     commitRevision: (request) => commitBody(context, request),
   };

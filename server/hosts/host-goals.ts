@@ -15,9 +15,7 @@ import type { ServerContext } from "../server-context.ts";
 import { storedPlan } from "../plans/plan-header.ts";
 import { RefusedError } from "../refused-error.ts";
 
-export function createHostGoalActivities(
-  context: ServerContext,
-): Pick<GraphActivities, "storeHostPlan" | "exportHostGoal"> {
+export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "storeHostPlan" | "exportHostGoal"> {
   const { store, read } = context;
   const contentOf = async (goal: string): Promise<PlainJsonObject> => JSON.parse(await read(goal)) as PlainJsonObject;
   /** What cannot be read any more is replaced as a whole: that a file was lost must not keep its host from a new one. */

@@ -10,7 +10,7 @@ const ADMITTED: Admission = { kind: "admitted" };
 /** Allows for a difference between the clocks of Tenure and Temporal. A later copy of a signed start is refused. */
 const START_WINDOW_MS = 15 * 60_000;
 
-export function createAdmissionActivities(store: GraphStore, { hasUsers, signer }: AccessControl): AdmissionActivities {
+export function admissionSteps(store: GraphStore, { hasUsers, signer }: AccessControl): AdmissionActivities {
   async function refuse(action: string, { id, name }: WorkflowRequest): Promise<Admission> {
     const refusal = unsignedRefusal(name);
     const subject = id.replace(workflowId.planAndApply(""), "");

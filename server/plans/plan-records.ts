@@ -25,14 +25,14 @@ import { storedPlan } from "./plan-header.ts";
 import { createTransactionActivities } from "../../activities/control/transaction-activities.ts";
 import { type SectionRisk, unguardedManagementRefusal } from "../../plan/text/write-text.ts";
 import { RefusedError } from "../refused-error.ts";
-import { createApprovalActivities } from "./decisions/approvals.ts";
-import { createRetryActivities } from "./follow-ups/retries.ts";
+import { approvalSteps } from "./decisions/approvals.ts";
+import { retrySteps } from "./follow-ups/retries.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
 import { loadList } from "../../graph/documents/stored-list.ts";
 import { rolloutTerms } from "../transactions/rollout/rollout-terms.ts";
 import { testRefusal } from "../../plan/device-test/terms.ts";
 
-export function createPlanActivities(
+export function planSteps(
   context: ServerContext,
 ): Pick<
   GraphActivities,
@@ -41,8 +41,8 @@ export function createPlanActivities(
   ReturnType<typeof createTransactionActivities> {
   return {
     ...createTransactionActivities(context),
-    ...createApprovalActivities(context),
-    ...createRetryActivities(context),
+    ...approvalSteps(context),
+    ...retrySteps(context),
 
     async storePlan(listed): Promise<StoredPlan> {
       const sections = await loadList(context.store, listed.sections);

@@ -34,7 +34,7 @@ export interface LockActivityOptions {
 const POLL_MS = 200;
 const REAP_EVERY_MS = 60_000;
 
-export function createLockActivities(options: LockActivityOptions): LockActivities {
+export function lockSteps(options: LockActivityOptions): LockActivities {
   const { store, reapEveryMs = REAP_EVERY_MS } = options;
   return translated<LockActivities>({
     async tryLocks(request) {

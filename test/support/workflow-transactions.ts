@@ -1,6 +1,6 @@
 /** The transaction activities of workflow tests: the real lock table and transaction journal, in memory, with fake devices. */
 import { Context } from "@temporalio/activity";
-import { createLockActivities } from "../../server/transactions/locks.ts";
+import { lockSteps } from "../../server/transactions/locks.ts";
 import { participantOf } from "../../server/transactions/open-transaction.ts";
 import type {
   Batch,
@@ -71,7 +71,7 @@ export class FakeTransactions {
   }
 
   lockActivities(): LockActivities {
-    return createLockActivities({
+    return lockSteps({
       store: {
         locks: this.locks,
         documents: this.#world.documents,

@@ -2,10 +2,10 @@
 import { existsSync } from "node:fs";
 import { Worker } from "@temporalio/worker";
 import type { Logger } from "pino";
-import { createAdmissionActivities } from "../../server/identity/admission.ts";
+import { admissionSteps } from "../../server/identity/admission.ts";
 import { createGraphActivities } from "../../activities/control/graph-activities.ts";
 import { type ServerOptions, ServerContext } from "../../server/server-context.ts";
-import { createLockActivities } from "../../server/transactions/locks.ts";
+import { lockSteps } from "../../server/transactions/locks.ts";
 import { profilesDocument } from "../../server/devices/behaviour/device-knowledge.ts";
 import { serveApi } from "../../api/serve-api.ts";
 import { startWebhooks } from "../../server/webhooks/start-webhooks.ts";
@@ -157,9 +157,9 @@ function controlWorker({ base, config }: RoleContext, { graph, temporal, scope, 
     taskQueue: scoped(scope, TaskQueue.control),
     activities: withBatches({
       ...createGraphActivities(graph),
-      ...createAdmissionActivities(graph.store, graph.access),
+      ...admissionSteps(graph.store, graph.access),
       ...watches.activities,
-      ...createLockActivities({
+      ...lockSteps({
         store: graph.store,
         isClosed: async (id) => (await temporal.state(id))?.kind !== "running",
         reapEveryMs: config.locks.reapEvery * 1000,

@@ -27,7 +27,7 @@ import { type UnsentLinks, withUnsentStatuses } from "../../../services/ownershi
 import { deviceChange } from "../../changes/unsent-nodes.ts";
 import { narrowState } from "../../changes/narrow-state.ts";
 
-export function createObservationActivities(
+export function observationSteps(
   context: ServerContext,
 ): Pick<
   GraphActivities,

@@ -14,9 +14,7 @@ import { workflowId } from "../../../contract/workflows.ts";
 import { UNVERIFIED, unsignedRefusal } from "../../identity/access-control.ts";
 import { firstAuthor } from "../stored-plan.ts";
 
-export function createApprovalActivities(
-  context: ServerContext,
-): Pick<GraphActivities, "journalApproval" | "journalRefusal"> {
+export function approvalSteps(context: ServerContext): Pick<GraphActivities, "journalApproval" | "journalRefusal"> {
   return {
     async journalApproval({ plan, approve }) {
       const isTrusted = isAuthentic(context, plan, approve);

@@ -20,7 +20,7 @@ type ReopenRequest = Omit<Parameters<PlanControl["reopenPlan"]>[0], "devices"> &
   readonly devices: readonly string[];
 };
 
-export function createRetryActivities(context: ServerContext): Pick<PlanControl, "reopenPlan" | "requireUnpaused"> {
+export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPlan" | "requireUnpaused"> {
   const { store } = context;
   return {
     async reopenPlan(request) {

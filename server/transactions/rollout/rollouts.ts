@@ -18,7 +18,7 @@ import { RefusedError } from "../../refused-error.ts";
 
 const POLL_MS = 200;
 
-export function createRolloutActivities(context: ServerContext): RolloutActivities {
+export function rolloutSteps(context: ServerContext): RolloutActivities {
   const { store } = context;
   return {
     attemptDevices: (attempt) => attemptDevices(store, attempt),

@@ -3,7 +3,7 @@ import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { compilePut } from "../../../server/changes/compile-submission.ts";
 import { ServerContext } from "../../../server/server-context.ts";
-import { createObservationActivities } from "../../../server/devices/import/observations.ts";
+import { observationSteps } from "../../../server/devices/import/observations.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 import type { ConditionEntry } from "../../../graph/journal/record.ts";
@@ -82,7 +82,7 @@ describe("devices that share a service", () => {
     const observation = await store.documents.put(canonicalJson(document));
     const request = { submission: String(mtu), device, observation, actor: "operator1" };
     await new MockActivityEnvironment().run(() =>
-      createObservationActivities(context).importObservation({ ...request, mode: "record", empty: "refuse" }),
+      observationSteps(context).importObservation({ ...request, mode: "record", empty: "refuse" }),
     );
   }
 
