@@ -9,7 +9,8 @@ import type { Edit } from "../../services/edits/edit.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { findDevices } from "../../server/devices/find-device.ts";
 import { legacyRoute } from "../http/route.ts";
-import { changeOptionsShape, startChange } from "../../server/changes/start-change.ts";
+import { changeOptionsShape } from "../../contract/api/changes/requests.ts";
+import { startChange } from "../../server/changes/start-change.ts";
 
 const text = z.string().min(1);
 const insert = z.discriminatedUnion("where", [

@@ -5,7 +5,8 @@ import type { RequestContext } from "../../server/request-context.ts";
 import { findDevices } from "../../server/devices/find-device.ts";
 import { legacyRoute } from "../http/route.ts";
 import { revisionOf } from "../../server/history/revision-query.ts";
-import { changeOptionsShape, startChange } from "../../server/changes/start-change.ts";
+import { changeOptionsShape } from "../../contract/api/changes/requests.ts";
+import { startChange } from "../../server/changes/start-change.ts";
 
 const rollbackSchema = z.strictObject({
   to: z.number().int().min(1, "a revision number of 1 or higher"),

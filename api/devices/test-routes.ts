@@ -16,7 +16,8 @@ import { desiredOf, treeOf } from "../history/desired-routes.ts";
 import { findDevice } from "../../server/devices/find-device.ts";
 import { findPlan } from "../../server/plans/find-plan.ts";
 import { legacyRoute } from "../http/route.ts";
-import { permissionsShape, startChange } from "../../server/changes/start-change.ts";
+import { permissionsShape } from "../../contract/api/changes/requests.ts";
+import { startChange } from "../../server/changes/start-change.ts";
 import { recordingOf } from "../../server/devices/contact/recording.ts";
 
 const testSchema = z.strictObject({

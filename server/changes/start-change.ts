@@ -1,25 +1,12 @@
 /** What puts, removals and rollbacks have in common: their options, and the workflow that they start. */
-import { z } from "zod";
 import type { ChangeOptions, PlanPermissions } from "../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { type PlanLink, type PlanOptions, type Submission, workflowId } from "../../contract/workflows.ts";
-import { checkListSchema } from "../../services/health/check-spec.ts";
+import type { TestTerms } from "../../plan/device-test/terms.ts";
 import { badRequest } from "../request-error.ts";
 import type { RequestContext } from "../request-context.ts";
 import { newSubmission } from "../new-id.ts";
-import { checkRollout, rolloutSchema } from "./rollout-request.ts";
-
-/** The members of a request that are `PlanPermissions`. */
-export const permissionsShape = {
-  title: z.string().trim().min(1).max(120).optional(),
-  comment: z.string().trim().min(1).max(1000).optional(),
-  unrelated: z.enum(["refuse", "allow"]).optional(),
-  managementPath: z.literal("allow").optional(),
-  allowDeleteUnmanaged: z.array(z.string().min(1)).max(200).optional(),
-  rollout: rolloutSchema.optional(),
-  checks: checkListSchema.optional(),
-  serviceChecks: z.enum(["run", "skip"]).optional(),
-};
+import { checkRollout } from "./rollout-request.ts";
 
 export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
   const { unrelated = "refuse", managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout } = request;
@@ -27,20 +14,19 @@ export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "poli
   return { title, comment, unrelated, managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout };
 }
 
-/** The members of a request that are `ChangeOptions`. */
-export const changeOptionsShape = {
-  mode: z.enum(["plan", "preview", "record"]),
-  policy: z.enum(["all-or-nothing", "per-device"]).optional(),
-  includeDrift: z.enum(["include", "leave"]).optional(),
-  ...permissionsShape,
-};
-
 export type ChangeContext = Pick<RequestContext, "store" | "temporal" | "timing" | "transactionLimit">;
+
+interface ChangeRequest {
+  /** Only the server sets `test`, for a device test. */
+  readonly change: ChangeOptions & { readonly test?: TestTerms | undefined };
+  readonly actor: string;
+  readonly follows?: PlanLink;
+}
 
 export async function startChange(
   { store, temporal, timing, transactionLimit }: ChangeContext,
   submission: Submission,
-  { change, actor, follows }: { readonly change: ChangeOptions; readonly actor: string; readonly follows?: PlanLink },
+  { change, actor, follows }: ChangeRequest,
 ): Promise<StartedSubmission> {
   if (change.mode === "record" && change.checks !== undefined)
     throw badRequest("--record writes to no device, so it cannot run health checks; give them to the later plan");

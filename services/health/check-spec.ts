@@ -78,7 +78,8 @@ export const checkSpecSchema = z.discriminatedUnion(
   `expected check: ${CHECK_NAMES.join(" | ")}`,
 );
 
-export type CheckSpec = Readonly<z.output<typeof checkSpecSchema>>;
+type ReadonlyFields<T> = { readonly [Key in keyof T]: Readonly<T[Key]> };
+export type CheckSpec = ReadonlyFields<z.output<typeof checkSpecSchema>>;
 
 /** The checks of a request travel in workflow inputs. */
 const MAX_CHARACTERS = 8_000;

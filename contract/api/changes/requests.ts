@@ -1,27 +1,82 @@
-import type { CheckOptions } from "../../../services/health/assign-checks.ts";
-import type { TransactionPolicy } from "../../plan-state.ts";
-import type { PlanLabel } from "../../workflows.ts";
-import type { RolloutRequest } from "../../../plan/rollout/rollout.ts";
-import type { TestTerms } from "../../../plan/device-test/terms.ts";
-import type { DevicesRequest } from "../common.ts";
+import { z } from "zod";
+import { DURATION_FORM, parseDuration } from "../../../model/duration.ts";
+import { amountForm, isAmount } from "../../../plan/rollout/rollout.ts";
+import { checkListSchema } from "../../../services/health/check-spec.ts";
+import type { Output } from "../schema.ts";
 
-/** Permissions that every planning request takes. */
-export interface PlanPermissions extends CheckOptions, PlanLabel {
-  readonly unrelated?: "refuse" | "allow" | undefined;
-  readonly managementPath?: "allow" | undefined;
-  readonly allowDeleteUnmanaged?: readonly string[] | undefined;
-  readonly rollout?: RolloutRequest | undefined;
-}
+const text = z.string().min(1);
 
-export interface ChangeOptions extends PlanPermissions {
-  readonly mode: "plan" | "preview" | "record";
-  readonly policy?: TransactionPolicy | undefined;
-  readonly includeDrift?: "include" | "leave" | undefined;
-  /** Set by the server for a device test; no request has it. */
-  readonly test?: TestTerms | undefined;
-}
+export const duration = z.string().refine((each) => parseDuration(each) !== undefined, `expected ${DURATION_FORM}`);
 
-/** Devices by name or id; none: all. */
-export interface RollbackRequest extends ChangeOptions, DevicesRequest {
-  readonly to: number;
-}
+const amount = (least: number) =>
+  z.union([z.number(), z.string()]).refine((value) => isAmount(value, least), amountForm(least));
+
+const rollout = z.strictObject({
+  canary: z
+    .union([z.array(text.max(256)).min(1).max(100), amount(1)])
+    .optional()
+    .describe("Names and selectors, or a number or percentage of devices."),
+  batchSize: amount(1).optional().describe("A number or percentage of devices."),
+  batchWait: duration.optional().describe("A duration such as `5m`."),
+  maxFailures: amount(0).optional(),
+});
+
+/** The fields that every planning request takes. */
+export const permissionsShape = {
+  title: z.string().trim().min(1).max(120).optional(),
+  comment: z.string().trim().min(1).max(1000).optional(),
+  unrelated: z.enum(["refuse", "allow"]).optional(),
+  managementPath: z.literal("allow").optional(),
+  allowDeleteUnmanaged: z.array(text).max(200).optional(),
+  rollout: rollout.optional(),
+  checks: checkListSchema.optional(),
+  serviceChecks: z.enum(["run", "skip"]).optional().describe("`skip` leaves out the checks that services define."),
+};
+export type PlanPermissions = Output<z.ZodObject<typeof permissionsShape>>;
+
+export const changeOptionsShape = {
+  mode: z
+    .enum(["plan", "preview", "record"])
+    .describe("`preview` only compiles. `record` changes the desired configuration and writes to no device."),
+  policy: z.enum(["all-or-nothing", "per-device"]).optional(),
+  includeDrift: z.enum(["include", "leave"]).optional(),
+  ...permissionsShape,
+};
+export const changeOptions = z.strictObject(changeOptionsShape);
+export type ChangeOptions = Output<typeof changeOptions>;
+
+export const rollbackRequest = z.strictObject({
+  to: z.number().int().min(1, "a revision number of 1 or higher"),
+  devices: z.array(text).min(1).optional().describe("Names, ids or selectors. The default is all devices."),
+  ...changeOptionsShape,
+});
+export type RollbackRequest = Output<typeof rollbackRequest>;
+
+const insert = z.discriminatedUnion("where", [
+  z.strictObject({ where: z.enum(["first", "last"]) }),
+  z.strictObject({ where: z.enum(["before", "after"]), anchor: z.string() }),
+]);
+
+const edit = z.discriminatedUnion("kind", [
+  z
+    .strictObject({
+      kind: z.literal("set"),
+      path: text,
+      value: z.string().optional().describe("A leaf takes the string as it is. Other nodes take YAML or JSON."),
+      secretRef: text.optional(),
+      insert: insert.optional(),
+    })
+    .refine(
+      ({ value, secretRef }) => value === undefined || secretRef === undefined,
+      "give a value or a secret reference, not both",
+    ),
+  z.strictObject({ kind: z.literal("delete"), path: text }),
+  z.strictObject({
+    kind: z.literal("load"),
+    file: z.strictObject({ name: text, text: z.string() }),
+    replace: z.array(text).max(200).optional().describe("Subtrees in which all that the file lacks is deleted."),
+  }),
+]);
+
+export const editRequest = z.strictObject({ devices: z.array(text).min(1), edit, ...changeOptionsShape });
+export type EditRequest = Output<typeof editRequest>;

@@ -1,60 +1,107 @@
-import type { ResourceCondition } from "../../../services/resources/conditions.ts";
-import type { ServiceLink, ServiceStatus } from "../../../services/desired-state.ts";
-import type { ConditionLine } from "../common.ts";
-import type { LinkRelation } from "../../../services/desired-state.ts";
+import { z } from "zod";
+import type { Placement, ServiceStatus } from "../../../services/desired-state.ts";
+import { conditionLine, resourceConditionShape, strings, value } from "../common.ts";
+import { type Output, schemaOf } from "../schema.ts";
 
-export interface ServiceUse {
-  readonly service: string;
-  readonly relation: LinkRelation;
-  readonly absent?: true | undefined;
-}
+export const linkRelation = z.enum(["owns", "depends"]).meta({ id: "LinkRelation" });
 
-/** A path that a service owns or depends on, on all devices where the same other services use it. */
-export interface ServiceNode {
-  readonly path: string;
-  readonly relation: LinkRelation;
-  /** The service requires the node to be absent. */
-  readonly absent?: true | undefined;
-  readonly devices: readonly string[];
-  readonly sharedWith: readonly ServiceUse[];
-}
+const absent = z.literal(true).optional().describe("The service requires the node to be absent.");
 
-export interface ServiceView {
-  readonly name: string;
-  readonly definition: { readonly name: string; readonly version: string };
-  readonly targets: readonly string[];
-  /** Its devices by name. */
-  readonly status: ServiceStatus;
-  /** Only with resources: by device, the model family that mapped them. */
-  readonly families?: Readonly<Record<string, { readonly name: string; readonly version: number }>>;
-  /** Only with resources: their failed preconditions. */
-  readonly waiting?: readonly (ResourceCondition & { readonly device: string })[];
-  readonly revision: number;
-  /** Of now, and so of no earlier revision: undefined where one was asked for. */
-  readonly paused: "paused" | "active" | undefined;
-}
+export const placement = schemaOf<Placement>()(
+  z.object({
+    where: z.enum(["first", "last", "before", "after", "listed"]),
+    anchor: z.string().optional().describe("The key of the entry that `before` and `after` refer to."),
+    count: z.int().optional().describe("The number of the service's entries that share `first` or `last`."),
+  }),
+).meta({ id: "Placement", description: "The position of an entry in a user-ordered list." });
 
-export interface ServiceDetail extends ServiceView {
-  /** The directory that it was put from. */
-  readonly origin?: string | undefined;
-  readonly parameters: unknown;
-  /** What was found of it lately; none where an earlier revision was asked for. */
-  readonly conditions: readonly ConditionLine[];
-  readonly links: readonly (Pick<
-    ServiceLink,
-    "path" | "relation" | "value" | "scope" | "onRemove" | "absent" | "insert"
-  > & {
-    readonly device: string;
-  })[];
-}
+export const serviceStatus = schemaOf<ServiceStatus>()(
+  z.discriminatedUnion("kind", [
+    z.object({ kind: z.literal("consistent") }),
+    z.object({
+      kind: z.literal("inconsistent"),
+      because: z.array(
+        z.object({
+          reason: z.enum(["overridden", "missing", "contradicted"]),
+          device: z.string(),
+          path: z.string(),
+          required: value.optional(),
+          found: value.optional(),
+          absent,
+          insert: placement.optional(),
+          by: z.string().optional().describe("The service that overrode the value."),
+          when: z.string().optional().describe("The false `when` condition that keeps the node off the device."),
+          revision: z.int(),
+        }),
+      ),
+    }),
+  ]),
+).meta({ id: "ServiceStatus" });
 
-export interface DefinitionView {
-  readonly name: string;
-  readonly version: string;
-  readonly document: string;
-  readonly revision: number;
-}
+const serviceUse = z.object({ service: z.string(), relation: linkRelation, absent }).meta({ id: "ServiceUse" });
+export type ServiceUse = Output<typeof serviceUse>;
 
-export interface DefinitionDetail extends DefinitionView {
-  readonly content: unknown;
-}
+export const serviceNode = z
+  .object({ path: z.string(), relation: linkRelation, absent, devices: strings, sharedWith: z.array(serviceUse) })
+  .meta({
+    id: "ServiceNode",
+    description: "A path that a service owns or depends on, on all devices where the same other services use it.",
+  });
+export type ServiceNode = Output<typeof serviceNode>;
+
+export const serviceView = z
+  .object({
+    name: z.string(),
+    definition: z.object({ name: z.string(), version: z.string() }),
+    targets: strings.describe("Device names."),
+    status: serviceStatus,
+    families: z
+      .record(z.string(), z.object({ name: z.string(), version: z.int() }))
+      .optional()
+      .describe("By device, the model family that mapped the service's resources."),
+    waiting: z
+      .array(z.object({ ...resourceConditionShape, device: z.string() }))
+      .optional()
+      .describe("The failed preconditions of the service's resources."),
+    revision: z.int(),
+    paused: z.enum(["paused", "active"]).optional().describe("Absent for an earlier revision."),
+  })
+  .meta({ id: "Service" });
+export type ServiceView = Output<typeof serviceView>;
+
+export const serviceDetail = serviceView
+  .extend({
+    origin: z.string().optional().describe("The directory that it was put from."),
+    parameters: z.unknown(),
+    conditions: z
+      .array(
+        conditionLine.extend({
+          terminal: z.boolean().optional(),
+          device: z.string().optional(),
+          source: z.string().optional(),
+        }),
+      )
+      .describe("Includes those in `waiting`. Empty for an earlier revision."),
+    links: z.array(
+      z.object({
+        device: z.string(),
+        path: z.string(),
+        relation: linkRelation,
+        value: value.optional(),
+        scope: z.enum(["node", "subtree"]),
+        onRemove: z.enum(["delete", "keep"]),
+        absent,
+        insert: placement.optional(),
+      }),
+    ),
+  })
+  .meta({ id: "ServiceDetail" });
+export type ServiceDetail = Output<typeof serviceDetail>;
+
+export const definitionView = z
+  .object({ name: z.string(), version: z.string(), document: z.string().describe("A digest."), revision: z.int() })
+  .meta({ id: "Definition" });
+
+export const definitionDetail = definitionView.extend({ content: z.unknown() }).meta({ id: "DefinitionDetail" });
+export type DefinitionDetail = Output<typeof definitionDetail>;
+export type DefinitionView = Output<typeof definitionView>;
