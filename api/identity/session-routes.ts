@@ -1,6 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import type { SessionView, SignInLink, SignInRequest } from "../../contract/api/identity/views.ts";
+import type { SignInRequest } from "../../contract/api/identity/requests.ts";
+import type { SessionView, SignInLink } from "../../contract/api/identity/views.ts";
 import { RequestError } from "../../server/request-error.ts";
 import { legacyRoute } from "../http/route.ts";
 import { requestOrigin } from "./browser-origin.ts";

@@ -10,6 +10,7 @@ import { diffText } from "./diff-text.ts";
 import { causeText, instantText, itemText, setByText } from "../output/value-text.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import type { Evidence } from "../../../services/desired-state.ts";
 
 interface ShowOptions extends AtRevisionOptions {
   readonly as: "goal" | "xml" | "json";
@@ -167,9 +168,6 @@ function historyRow(line: HistoryLine): readonly string[] {
   ];
 }
 
-function evidenceText({
-  kind,
-  services,
-}: NonNullable<Extract<HistoryLine, { readonly evidence: unknown }>["evidence"]>) {
+function evidenceText({ kind, services }: Pick<Evidence, "kind" | "services">): string {
   return services.length === 0 ? kind : `${kind}, affects ${services.join(", ")}`;
 }

@@ -1,6 +1,7 @@
 import { type UseMutationResult, type UseQueryResult, useMutation } from "@tanstack/react-query";
 import type { Role } from "../../../contract/api/protocol.ts";
-import type { SessionView, SignInRequest } from "../../../contract/api/identity/views.ts";
+import type { SignInRequest } from "../../../contract/api/identity/requests.ts";
+import type { SessionView } from "../../../contract/api/identity/views.ts";
 import { SESSION, queryClient, useGet } from "../../api/queries.ts";
 import { request } from "../../api/request.ts";
 

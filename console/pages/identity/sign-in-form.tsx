@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { useLocation } from "react-router";
-import type { SessionView, SignInRequest } from "../../../contract/api/identity/views.ts";
+import type { SignInRequest } from "../../../contract/api/identity/requests.ts";
+import type { SessionView } from "../../../contract/api/identity/views.ts";
 import { url } from "../../api/request.ts";
 
 interface SignInProps extends Pick<SessionView, "methods"> {

@@ -1,27 +1,36 @@
-export interface CheckView {
-  readonly findings: readonly { readonly code: string; readonly place: string }[];
-}
+import { z } from "zod";
+import type { Output } from "../schema.ts";
 
-/** What a prune dropped, or would drop. */
-export interface PruneView {
-  readonly alreadyThere: boolean;
-  /** Journal records and their bytes; undefined: no segment is old enough. */
-  readonly dropped:
-    | { readonly first: number; readonly last: number; readonly revisions: number; readonly bytes: number }
-    | undefined;
-  /** Oldest revision that can still be told. */
-  readonly prunedAt: { readonly revision: number; readonly time: string } | undefined;
-  /** Time of the newest record in the oldest segment that stays. */
-  readonly oldestKept: string | undefined;
-  readonly documents: { readonly count: number; readonly bytes: number };
-}
+export const checkView = z
+  .object({ findings: z.array(z.object({ code: z.string(), place: z.string() })) })
+  .meta({ id: "Check" });
+export type CheckView = Output<typeof checkView>;
 
-export interface BackupView {
-  readonly folder: string;
-  readonly time: string;
-  readonly records: { readonly first: number; readonly last: number; readonly digest: string };
-  readonly revision: number;
-  /** Ids of the keys without which its secrets cannot be read; they are not in it. */
-  readonly secretKeys: readonly string[];
-  readonly documents: { readonly count: number; readonly bytes: number };
-}
+const records = z.object({ first: z.int(), last: z.int() });
+const documents = z.object({ count: z.int(), bytes: z.int() });
+
+export const pruneView = z
+  .object({
+    alreadyThere: z.boolean().describe("A prune with this key has already run."),
+    dropped: records
+      .extend({ revisions: z.int(), bytes: z.int() })
+      .optional()
+      .describe("The deleted journal records. Absent if no segment is old enough."),
+    prunedAt: z.object({ revision: z.int(), time: z.string() }).optional().describe("The oldest remaining revision."),
+    oldestKept: z.string().optional().describe("The time of the last record in the oldest remaining segment."),
+    documents,
+  })
+  .meta({ id: "Prune" });
+export type PruneView = Output<typeof pruneView>;
+
+export const backupView = z
+  .object({
+    folder: z.string(),
+    time: z.string(),
+    records: records.extend({ digest: z.string() }),
+    revision: z.int(),
+    secretKeys: z.array(z.string()).describe("The ids of the keys that its secrets need. The keys are not included."),
+    documents,
+  })
+  .meta({ id: "Backup" });
+export type BackupView = Output<typeof backupView>;

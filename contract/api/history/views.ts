@@ -1,57 +1,100 @@
+import { z } from "zod";
 import type { Item } from "../../../model/item.ts";
 import type { Value } from "../../../model/value.ts";
-import type { Evidence, LinkRelation, ServiceStatus, Setter } from "../../../services/desired-state.ts";
+import type { LinkRelation, ServiceStatus, Setter } from "../../../services/desired-state.ts";
 import type { RevisionCause } from "../../activities/transaction.ts";
+import { item, strings, value } from "../common.ts";
+import { type Output, schemaOf } from "../schema.ts";
 
-export interface ConfigurationNode {
-  readonly path: string;
-  readonly label: string;
-  readonly hasChildren: boolean;
-  /** Absent for a non-presence container. */
-  readonly blame?: BlameLine | undefined;
-}
+const plan = z.string();
 
-export interface RevisionLine {
-  readonly revision: number;
-  readonly time: string;
-  readonly actor: string;
-  readonly cause: RevisionCause;
-  /** The title and comment of its plan or record. */
-  readonly why?: string | undefined;
-  readonly devices: readonly string[];
-}
+export const setter = schemaOf<Setter>()(
+  z.discriminatedUnion("kind", [
+    z.object({ kind: z.literal("import") }),
+    z.object({ kind: z.literal("service"), service: z.string() }),
+    z.object({ kind: z.literal("edit"), actor: z.string() }),
+    z.object({ kind: z.literal("accept"), plan }),
+    z.object({ kind: z.literal("adopted"), plan }),
+    z.object({ kind: z.literal("rollback"), revision: z.int() }),
+  ]),
+).meta({ id: "Setter", description: "The source of a data node's value." });
 
-export type HistoryLine =
-  | {
-      readonly kind: "present" | "deleted";
-      readonly from: number;
-      readonly until: number | undefined;
-      /** Undefined: it was deleted in `from`. */
-      readonly item: Item | undefined;
-      readonly setBy: Setter | undefined;
-      readonly time: string | undefined;
-      readonly actor: string | undefined;
-      /** Why the revision exists; undefined where its row was pruned. An import names its observation. */
-      readonly cause: RevisionCause | undefined;
-      readonly why?: string | undefined;
-      /** What the observation of that revision had to say of the item. */
-      readonly evidence: Pick<Evidence, "kind" | "expected" | "found" | "observation" | "services"> | undefined;
-    }
-  /** What the item was before that revision may have been dropped. */
-  | { readonly kind: "pruned"; readonly until: number };
+export const revisionCause = schemaOf<RevisionCause>()(
+  z.discriminatedUnion("kind", [
+    z.object({ kind: z.literal("import"), submission: z.string(), observation: z.string() }),
+    z.object({ kind: z.literal("change"), plan }),
+    z.object({
+      kind: z.literal("record"),
+      submission: z.string(),
+      title: z.string().optional(),
+      comment: z.string().optional(),
+    }),
+    z.object({ kind: z.literal("accept"), plan }),
+    z.object({ kind: z.literal("rekey"), from: strings.describe("Ids of secret keys."), to: z.string() }),
+    z.object({ kind: z.literal("adopted"), plan }),
+  ]),
+).meta({ id: "RevisionCause" });
 
-export interface BlameLine {
-  readonly path: string;
-  /** Undefined, as are `setBy` and `since`: not there, though services own it or depend on it. */
-  readonly item: Item | undefined;
-  readonly setBy: Setter | undefined;
-  readonly since: number | undefined;
-  readonly retained: boolean;
-  /** A service requires that the node does not exist. */
-  readonly absent?: true;
-  readonly owners: readonly string[];
-  readonly dependants: readonly { readonly service: string; readonly value: Value | undefined }[];
-}
+const why = z.string().optional().describe("The title and comment of the plan or recorded change.");
+
+export const revisionLine = z
+  .object({ revision: z.int(), time: z.string(), actor: z.string(), cause: revisionCause, why, devices: strings })
+  .meta({ id: "Revision" });
+export type RevisionLine = Output<typeof revisionLine>;
+
+export const historyLine = z
+  .discriminatedUnion("kind", [
+    z.object({
+      kind: z.enum(["present", "deleted"]),
+      from: z.int(),
+      until: z.int().optional(),
+      item: item.optional(),
+      setBy: setter.optional(),
+      time: z.string().optional().describe("Absent, like `actor` and `cause`, if the revision was pruned."),
+      actor: z.string().optional(),
+      cause: revisionCause.optional(),
+      why,
+      evidence: z
+        .object({
+          kind: z.enum(["not-deployed", "disappeared", "contradicted"]),
+          expected: value.optional(),
+          found: value.optional(),
+          observation: z.string(),
+          services: strings,
+        })
+        .optional()
+        .describe("How the running configuration differed from the desired one."),
+    }),
+    z.object({ kind: z.literal("pruned"), until: z.int().describe("Earlier versions may have been deleted.") }),
+  ])
+  .meta({ id: "NodeVersion" });
+export type HistoryLine = Output<typeof historyLine>;
+
+export const blameLine = z
+  .object({
+    path: z.string(),
+    item: item
+      .optional()
+      .describe("Absent, like `setBy` and `since`, if services refer to a node that does not exist."),
+    setBy: setter.optional(),
+    since: z.int().optional(),
+    retained: z.boolean().describe("The node has no owner left, and is kept for its dependants."),
+    absent: z.literal(true).optional().describe("A service requires that the node does not exist."),
+    owners: strings,
+    dependants: z.array(z.object({ service: z.string(), value: value.optional() })),
+  })
+  .meta({ id: "BlameLine" });
+export type BlameLine = Output<typeof blameLine>;
+
+export const configurationNode = z
+  .object({
+    path: z.string(),
+    label: z.string(),
+    hasChildren: z.boolean(),
+    blame: blameLine.optional().describe("Absent for a non-presence container."),
+  })
+  .meta({ id: "ConfigurationNode" });
+export type ConfigurationNode = Output<typeof configurationNode>;
 
 /** What an instance is, beside its links and status. */
 export interface InstanceForm {

@@ -1,74 +1,62 @@
 /** Users, tokens, browser sessions and the audit log. */
-import type { Role } from "../protocol.ts";
+import { z } from "zod";
+import { ROLES } from "../protocol.ts";
+import type { Output } from "../schema.ts";
 
-/** `GET`, `POST` and `DELETE /v1/session`. */
-export interface SessionView {
-  /** Absent when the caller is not signed in. */
-  readonly user?: SessionUser | undefined;
-  /** `local`: no users are configured, and names are not verified. */
-  readonly mode: "local" | "users";
-  /** For `oidc`, send the browser to `/v1/oidc/login`. */
-  readonly methods: readonly ("code" | "token" | "oidc")[];
-}
+const roles = z.array(z.enum(ROLES).meta({ id: "Role" }));
 
-export interface SessionUser {
-  readonly name: string;
-  /** Includes implied roles: an admin has all four. */
-  readonly roles: readonly Role[];
-}
+export const sessionView = z
+  .object({
+    user: z
+      .object({ name: z.string(), roles: roles.describe("Includes implied roles: an admin has all four.") })
+      .optional()
+      .describe("Absent if the caller is not signed in."),
+    mode: z.enum(["local", "users"]).describe("`local`: no users are configured, and names are not verified."),
+    methods: z.array(z.enum(["code", "token", "oidc"])).describe("For `oidc`, send the browser to `/v1/oidc/login`."),
+  })
+  .meta({ id: "Session" });
+export type SessionView = Output<typeof sessionView>;
 
-/** `POST /v1/session`. */
-export type SignInRequest = { readonly code: string } | { readonly token: string };
+export const signInLink = z
+  .object({ url: z.string().describe("It works once."), expires: z.string() })
+  .meta({ id: "SignInLink" });
+export type SignInLink = Output<typeof signInLink>;
 
-/** `POST /v1/session/codes`. */
-export interface SignInLink {
-  /** `ORIGIN/console/#code=CODE`; works once. */
-  readonly url: string;
-  readonly expires: string;
-}
+export const userView = z.object({ name: z.string(), roles, source: z.enum(["local", "oidc"]) }).meta({ id: "User" });
+export type UserView = Output<typeof userView>;
 
-export interface UserView {
-  readonly name: string;
-  readonly roles: readonly Role[];
-  readonly source: "local" | "oidc";
-}
+export const tokenView = z
+  .object({
+    id: z.string(),
+    user: z.string(),
+    label: z.string(),
+    created: z.string(),
+    expires: z.string(),
+    state: z.enum(["active", "expired", "revoked"]),
+  })
+  .meta({ id: "Token" });
+export type TokenView = Output<typeof tokenView>;
 
-export interface TokenView {
-  readonly id: string;
-  readonly user: string;
-  readonly label: string;
-  readonly created: string;
-  readonly expires: string;
-  readonly state: "active" | "expired" | "revoked";
-}
+export const issuedToken = tokenView
+  .extend({ token: z.string().describe("Returned once. The server keeps only its hash.") })
+  .meta({ id: "IssuedToken" });
+export type IssuedToken = Output<typeof issuedToken>;
 
-export interface IssuedToken extends TokenView {
-  /** Returned once; the server keeps only its hash. */
-  readonly token: string;
-}
-
-export interface AuditEvent {
-  /** Such as `plan.approve` for a request, or `plan.applied` for a change of state. */
-  readonly action: string;
-  readonly result: "ok" | "refused" | "failed";
-  /** Absent if Tenure acted, or the caller is unknown. */
-  readonly actor?: string | undefined;
-  /** A plan id, or the name of a device, service or user. */
-  readonly subject?: string | undefined;
-  readonly code?: string | undefined;
-  readonly detail?: string | undefined;
-  readonly digest?: string | undefined;
-  /** The IP address that the request came from. */
-  readonly address?: string | undefined;
-}
-
-/** `GET /v1/audit`, newest first. */
-export interface AuditEntry extends AuditEvent {
-  /** 1, 2, 3 and so on, without gaps. */
-  readonly id: number;
-  readonly time: string;
-  /** The journal record that it was copied from. */
-  readonly record?: number | undefined;
-  /** The device's id, in entries about drift. */
-  readonly device?: string | undefined;
-}
+export const auditEntry = z
+  .object({
+    id: z.int().describe("Counts from 1, without gaps."),
+    time: z.string(),
+    action: z.string().describe("Such as `plan.approve` for a request, or `plan.applied` for a change of state."),
+    result: z.enum(["ok", "refused", "failed"]),
+    actor: z.string().optional().describe("Absent if Tenure acted, or the caller is unknown."),
+    subject: z.string().optional().describe("A plan id, or the name of a device, service or user."),
+    code: z.string().optional(),
+    detail: z.string().optional(),
+    digest: z.string().optional(),
+    address: z.string().optional().describe("The caller's IP address."),
+    record: z.int().optional().describe("The journal record that the entry was copied from."),
+    device: z.string().optional().describe("The device's id, in entries about drift."),
+  })
+  .meta({ id: "AuditEntry" });
+export type AuditEntry = Output<typeof auditEntry>;
+export type AuditEvent = Omit<AuditEntry, "id" | "time" | "record" | "device">;

@@ -1,0 +1,23 @@
+import { z } from "zod";
+import type { Output } from "../schema.ts";
+
+export const revisionNumber = z.coerce.number<number>().int().min(0);
+
+export const revisionQuery = z.object({
+  revision: revisionNumber.optional().describe("The default is the newest."),
+  at: z.string().optional().describe("A time with an offset. Selects the newest revision at or before it."),
+});
+export type RevisionQuery = Output<typeof revisionQuery>;
+
+export const subtreeQuery = revisionQuery.extend({ path: z.string().optional() });
+export type SubtreeQuery = Output<typeof subtreeQuery>;
+
+export const configurationQuery = subtreeQuery.extend({ as: z.enum(["goal", "xml", "json"]).default("goal") });
+export type ConfigurationQuery = Output<typeof configurationQuery>;
+
+export const pruneRequest = z.strictObject({
+  before: z.string().describe("A time with an offset."),
+  mode: z.enum(["prune", "preview"]),
+  key: z.string().min(1).max(200).describe("An idempotency key: a repeat with the same key deletes nothing more."),
+});
+export type PruneRequest = Output<typeof pruneRequest>;

@@ -1,0 +1,45 @@
+import { z } from "zod";
+import { ROLES } from "../protocol.ts";
+import type { Output } from "../schema.ts";
+import { auditEntry } from "./views.ts";
+
+export const signInRequest = z.union(
+  [z.strictObject({ code: z.string() }), z.strictObject({ token: z.string().trim() })],
+  { error: "expected either code or token" },
+);
+export type SignInRequest = Output<typeof signInRequest>;
+
+export const oidcLoginQuery = z.object({
+  for: z.enum(["console", "cli"]).default("console"),
+  page: z
+    .string()
+    .regex(/^\/[!-~]{0,500}$/u, "a console page, such as /plans")
+    .default("/"),
+});
+export type OidcLoginQuery = Output<typeof oidcLoginQuery>;
+
+export const userName = z
+  .string()
+  .regex(
+    /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._@+'#\\-]{0,127}$/u,
+    "a login name or e-mail address of at most 128 characters",
+  );
+
+export const userRoles = z
+  .array(z.enum(ROLES))
+  .min(1)
+  .transform((given) => ROLES.filter((role) => given.includes(role)));
+
+const time = z.string().describe("A time with an offset, or a duration before now such as 24h").optional();
+
+export const auditQuery = z.object({
+  actor: z.string().optional(),
+  subject: z.string().optional(),
+  action: z.string().describe("The start of an action, such as plan or plan.approve").optional(),
+  result: auditEntry.shape.result.optional(),
+  since: time,
+  until: time,
+  before: z.coerce.number<number>().int().min(1).describe("For the next page: the last id of this one").optional(),
+  limit: z.coerce.number<number>().int().min(1).max(1000).default(100),
+});
+export type AuditQuery = Output<typeof auditQuery>;
