@@ -40,20 +40,22 @@ export type MessageAnswer =
   | { readonly kind: "accepted"; readonly state: PlanState }
   | { readonly kind: "refused"; readonly code: string; readonly message: string };
 
-export type DevicePhase =
-  | "waiting"
-  | "checking"
-  | "preparing"
-  | "prepared"
-  | "verifying"
-  | "writing"
-  | "health-check"
-  | "compensating"
-  | "saving"
-  | "confirming"
-  | "cancelling"
-  | "settling"
-  | "done";
+export const DEVICE_PHASES = [
+  "waiting",
+  "checking",
+  "preparing",
+  "prepared",
+  "verifying",
+  "writing",
+  "health-check",
+  "compensating",
+  "saving",
+  "confirming",
+  "cancelling",
+  "settling",
+  "done",
+] as const;
+export type DevicePhase = (typeof DEVICE_PHASES)[number];
 
 export interface PlanProgress {
   readonly plan: string;

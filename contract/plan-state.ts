@@ -32,13 +32,15 @@ export const FINAL_PLAN_STATES: ReadonlySet<PlanState> = new Set([
   PlanState.failed,
 ]);
 
-export type DeviceOutcomeKind =
-  | "applied"
-  | "not-applied"
-  | "rolled-back"
-  | "compensated"
-  | "compensation-refused"
-  | "unknown";
+export const DEVICE_OUTCOME_KINDS = [
+  "applied",
+  "not-applied",
+  "rolled-back",
+  "compensated",
+  "compensation-refused",
+  "unknown",
+] as const;
+export type DeviceOutcomeKind = (typeof DEVICE_OUTCOME_KINDS)[number];
 
 export interface DeviceOutcome {
   readonly device: string;

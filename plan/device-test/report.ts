@@ -28,7 +28,10 @@ export const STEP_OF = {
 } as const satisfies Record<string, TestStepName>;
 export type TestProbe = keyof typeof STEP_OF;
 
-export type ProfileOverrides = Pick<WriteRules, "commitClass" | "locks" | "validation"> & { readonly save?: "none" };
+export type ProfileOverrides = Pick<WriteRules, "commitClass" | "validation"> & {
+  readonly locks?: Readonly<NonNullable<WriteRules["locks"]>>;
+  readonly save?: "none";
+};
 
 export interface TestStep {
   readonly step: TestStepName;

@@ -1,112 +1,163 @@
-import type { Diagnostic } from "../../../model/diagnostic.ts";
-import type { ProtocolText } from "../../../plan/render/protocol-form.ts";
-import type { DevicePhase } from "../../messages.ts";
-import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "../../plan-state.ts";
-import type { RolloutCounts } from "../../../plan/rollout/rollout.ts";
-import type { RetriedStep } from "../common.ts";
-import type { DiffLine, PlanReview } from "../../../plan/review/review.ts";
-import type { ReviewRow } from "../../../plan/review/review-rows.ts";
-import type { Page } from "../common.ts";
+import { z } from "zod";
+import { TEST_STEPS, type TestReport } from "../../../plan/device-test/report.ts";
+import { writeRules } from "../../../plan/device/profile/write-rules.ts";
+import { PLAN_DIRECTIONS } from "../../../plan/documents/plan-document.ts";
+import { DEVICE_PHASES } from "../../messages.ts";
+import { DEVICE_OUTCOME_KINDS, type DeviceOutcome, PlanState } from "../../plan-state.ts";
+import { diagnostic, pageShape, retriedStep, strings } from "../common.ts";
+import { type Output, schemaOf } from "../schema.ts";
 
-export interface PlanReviewPage extends Page<ReviewRow>, Omit<PlanReview, "blocks"> {
-  /** Digest of the plan that these rows show. */
-  readonly digest: string;
-  /** The heading and parents of the first row. */
-  readonly above: readonly DiffLine["text"][];
-  /** Warnings beyond those in `warnings`; they are the last rows. */
-  readonly moreWarnings: number;
-}
+const text = z.string().optional();
+const state = z.enum(PlanState).meta({ id: "PlanState" });
+const outcomeKind = z.enum(DEVICE_OUTCOME_KINDS).meta({ id: "OutcomeKind" });
 
-export interface DecisionAnswer {
-  readonly plan: string;
-  readonly state: PlanState;
-  /** What the plan still waits for: further approvals, or `plan apply`. */
-  readonly waitsFor?: string | undefined;
-  /** Said at every approval that a policy lets the author give. */
-  readonly notice?: string | undefined;
-}
+export const planSummary = z
+  .object({
+    plan: z.string(),
+    title: z.string(),
+    comment: text,
+    devices: strings.describe("The first 20 names."),
+    deviceCount: z.int(),
+    services: strings,
+    digest: z.string().describe("An approval names this digest."),
+    direction: z.enum(PLAN_DIRECTIONS),
+    policy: z.enum(["all-or-nothing", "per-device"]),
+    author: z.string(),
+    state,
+    opened: z.string(),
+    since: z.string().describe("When it entered its state."),
+    operations: z.int(),
+    proposal: text,
+    follows: text.describe("The plan that this one refreshes or reverts."),
+    followsAs: z.enum(["refresh", "revert"]).optional(),
+    staleBecause: strings.optional().describe("Why a plan that has not started is already known to be stale."),
+    reason: text.describe("Why it is in its state."),
+    revision: z.int().optional(),
+    waitsFor: text.describe("The missing approvals, or the start of a held plan."),
+  })
+  .meta({ id: "PlanSummary" });
+export type PlanSummary = Output<typeof planSummary>;
 
-export interface PlanSummary {
-  readonly plan: string;
-  readonly title: string;
-  readonly comment?: string | undefined;
-  /** The first 20 names; `deviceCount` counts all. */
-  readonly devices: readonly string[];
-  readonly deviceCount: number;
-  readonly services: readonly string[];
-  readonly digest: string;
-  readonly direction: PlanDirection;
-  readonly policy: TransactionPolicy;
-  readonly author: string;
-  readonly state: PlanState;
-  readonly opened: string;
-  readonly since: string;
-  readonly operations: number;
-  readonly proposal: string | undefined;
-  readonly follows: string | undefined;
-  readonly followsAs?: "refresh" | "revert" | undefined;
-  /** Why a plan that has not started is already known to be stale. */
-  readonly staleBecause?: readonly string[] | undefined;
-  /** Why it is in this state, where something is to be said. */
-  readonly reason: string | undefined;
-  readonly revision: number | undefined;
-  /** What somebody has to do: approve (who has, who is still needed), or start a held plan. */
-  readonly waitsFor: string | undefined;
-}
+const planApproval = z
+  .object({
+    kind: z.enum(["approval", "refusal"]),
+    actor: z.string(),
+    what: z.string().describe("The decision that was made or refused."),
+    message: text,
+    time: z.string(),
+  })
+  .meta({ id: "PlanApproval" });
+export type PlanApproval = Output<typeof planApproval>;
 
-export interface PlanApproval {
-  readonly kind: "approval" | "refusal";
-  readonly actor: string;
-  readonly what: string;
-  readonly message: string | undefined;
-  readonly time: string;
-}
+const overrides = writeRules
+  .pick({ commitClass: true, locks: true, validation: true })
+  .extend({ save: z.literal("none").optional() })
+  .meta({ id: "ProfileOverrides" });
 
-export interface PlanDetail extends PlanSummary {
-  /** What to know before it is approved or started, a line each: dangerous operations, rules that it breaks, what is paused. */
-  readonly remarks: readonly string[];
-  /** The remarks that the plan's documents do not show: pauses and unverified connections. */
-  readonly cautions?: readonly string[] | undefined;
-  /** The plan's page in Temporal's UI, if its address is known. */
-  readonly workflowUrl?: string | undefined;
-  /** Section digests by device name: what the header, whose digest the plan's is, says. */
-  readonly sections: Readonly<Record<string, string>>;
-  readonly approvals: readonly PlanApproval[];
-  readonly outcomes: readonly PlanOutcome[];
-  /** When its approvals allow it to be applied (ISO 8601). */
-  readonly window?: { readonly at: string | undefined; readonly until: string | undefined } | undefined;
-  /** Commands that continue a plan which failed or is stale. */
-  readonly next?: readonly NextCommand[] | undefined;
-}
+const testReport = schemaOf<TestReport>()(
+  z.object({
+    passed: z.boolean(),
+    steps: z.array(
+      z.object({
+        step: z.enum(TEST_STEPS),
+        verdict: z.enum(["passed", "failed", "unverified", "skipped", "not-run"]),
+        detail: z.string(),
+        overrides: overrides.optional(),
+      }),
+    ),
+    overrides,
+    profile: z.object({ name: z.string(), yaml: z.string() }).optional(),
+  }),
+).meta({ id: "DeviceTestReport" });
 
-export interface NextCommand {
-  readonly purpose: string;
-  readonly command: string;
-}
+const planOutcome = schemaOf<Omit<DeviceOutcome, "transaction"> & { readonly name: string }>()(
+  z.object({
+    device: z.string(),
+    name: z.string(),
+    kind: outcomeKind,
+    message: text,
+    observation: text.describe("The digest of the read that shows the outcome."),
+    differences: z.array(z.object({ path: z.string(), expected: text, found: text })),
+    warnings: strings.optional(),
+    rejected: z.literal(true).optional().describe("The device rejected the change, and would reject a retry."),
+    test: testReport.optional(),
+  }),
+).meta({ id: "PlanOutcome" });
+export type PlanOutcome = Output<typeof planOutcome>;
 
-/** One device's part of a plan in the words of a protocol, whatever the device speaks. To read: secrets are fingerprints. */
-export interface DeviceRequests extends ProtocolText {
-  readonly name: string;
-  /** What the protocol has no words for; then there is no request. */
-  readonly problems: readonly Diagnostic[];
-}
+const nextCommand = z.object({ purpose: z.string(), command: z.string() }).meta({ id: "NextCommand" });
+export type NextCommand = Output<typeof nextCommand>;
 
-export interface PlanOutcome extends DeviceOutcome {
-  readonly name: string;
-}
+export const planDetail = planSummary
+  .extend({
+    remarks: strings.describe("Warnings to read before approving or starting it."),
+    cautions: strings.optional().describe("The remarks that its documents do not show, such as paused writes."),
+    workflowUrl: text.describe("Its page in Temporal's UI."),
+    sections: z.record(z.string(), z.string()).describe("Section digests by device name."),
+    approvals: z.array(planApproval),
+    outcomes: z.array(planOutcome),
+    window: z.object({ at: text, until: text }).optional().describe("When its approvals allow it to be applied."),
+    next: z.array(nextCommand).optional().describe("Commands that continue a failed or stale plan."),
+  })
+  .meta({ id: "PlanDetail" });
+export type PlanDetail = Output<typeof planDetail>;
 
-export interface PlanProgressView {
-  readonly plan: string;
-  readonly state: PlanState;
-  readonly waitingFor: string | undefined;
-  /** Of a rollout or a large per-device plan. `devices` then holds only the devices in progress. */
-  readonly counts?: RolloutCounts | undefined;
-  readonly devices: readonly {
-    readonly device: string;
-    readonly name: string;
-    readonly phase: DevicePhase;
-    /** How it came out, once it is done. */
-    readonly outcome?: PlanOutcome["kind"];
-  }[];
-  readonly retrying: readonly RetriedStep[];
-}
+export const planProgress = z
+  .object({
+    plan: z.string(),
+    state,
+    waitingFor: text,
+    counts: z
+      .object({ devices: z.int(), applied: z.int(), failed: z.int(), batch: z.int(), batches: z.int() })
+      .optional()
+      .describe("Of a rollout or a large per-device plan. `devices` then holds only the devices in progress."),
+    devices: z.array(
+      z.object({ device: z.string(), name: z.string(), phase: z.enum(DEVICE_PHASES), outcome: outcomeKind.optional() }),
+    ),
+    retrying: z.array(retriedStep),
+  })
+  .meta({ id: "PlanProgress" });
+export type PlanProgressView = Output<typeof planProgress>;
+
+export const planReviewPage = z
+  .object({
+    ...pageShape,
+    digest: z.string(),
+    terms: strings.describe("Policy, scope and other terms that the approval covers."),
+    rows: z.array(
+      z.object({
+        kind: z.enum(["heading", "context", "create", "update", "delete", "move", "note"]),
+        depth: z.int(),
+        text: z.string(),
+        remark: text.describe("Position in a list, default value, or cause."),
+        risk: text.describe("What the change may disrupt."),
+      }),
+    ),
+    above: strings.describe("The heading and parents of the first row."),
+    warnings: strings,
+    moreWarnings: z.int().describe("The number of further warnings, which are the last rows."),
+    totals: z.object({ create: z.int(), update: z.int(), delete: z.int(), move: z.int(), devices: z.int() }),
+    summary: z.string().describe("The totals as a sentence."),
+  })
+  .meta({ id: "PlanReviewPage" });
+export type PlanReviewPage = Output<typeof planReviewPage>;
+
+export const deviceRequests = z
+  .object({
+    name: z.string(),
+    requests: strings.describe("In the order of sending. Secrets are redacted."),
+    wholeLists: strings.describe("Paths of lists that are set as a whole although only a part changes."),
+    problems: z.array(diagnostic).describe("Changes that the protocol cannot express. There are no requests then."),
+  })
+  .meta({ id: "DeviceRequests" });
+export type DeviceRequests = Output<typeof deviceRequests>;
+
+export const decisionReply = z
+  .object({
+    plan: z.string(),
+    state,
+    waitsFor: text.describe("The missing approvals, or the start of a held plan."),
+    notice: text,
+  })
+  .meta({ id: "DecisionReply" });
+export type DecisionAnswer = Output<typeof decisionReply>;
