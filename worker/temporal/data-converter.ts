@@ -2,6 +2,6 @@
 import { modulePath } from "../../runtime/package-root.ts";
 
 export const dataConverterPaths = {
-  payloadConverterPath: modulePath("contract/payload-converter"),
-  failureConverterPath: modulePath("contract/failure-converter"),
+  payloadConverterPath: modulePath("contract/temporal/payload-converter"),
+  failureConverterPath: modulePath("contract/temporal/failure-converter"),
 };
