@@ -5,6 +5,7 @@
  * say why. A missed goal is no failure unless `--strict`.
  */
 import { parseArgs } from "node:util";
+import { cliBench } from "./cli.ts";
 import { consoleBench } from "./console.ts";
 import { type Bench, type Figure, missingFigure } from "./figure.ts";
 import { fleetBench } from "./fleet.ts";
@@ -14,7 +15,15 @@ import { planBench } from "./plan.ts";
 import { protocolsBench } from "./protocols.ts";
 import { formatTable } from "./table.ts";
 
-const BENCHES: readonly Bench[] = [modelBench, graphBench, planBench, protocolsBench, fleetBench, consoleBench];
+const BENCHES: readonly Bench[] = [
+  modelBench,
+  graphBench,
+  planBench,
+  protocolsBench,
+  fleetBench,
+  consoleBench,
+  cliBench,
+];
 
 const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [--devices N] [--part PART].. [--json] [--strict]
   --runs N     measure each side N times, the median counts (5)

@@ -8,7 +8,7 @@ import { yangSets } from "./lib/yang-sets.mjs";
 await runCommand(async () => {
   const args = process.argv.slice(2);
   if (args[0] === "limits") return checkLimits();
-  await setUp(["packages", "build"]);
+  await setUp(["packages", "build", ...(asksFor(args, "cli", "api") ? ["temporal"] : [])]);
   const inputs = [
     ...(asksFor(args, "model", "compile") ? await fetched(publicModules) : []),
     ...(asksFor(args, "plan", "ncdiff") ? await fetched(ncdiff) : []),

@@ -81,20 +81,29 @@ export class FleetLab {
   }
 }
 
-/** The devices are added but not imported. */
-export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<T>): Promise<T> {
+/** Runs `tenure up` on a new data directory, which the commands of this process then use. */
+export function withTenure<T>(use: (folder: string) => Promise<T>): Promise<T> {
   return withFolder(async (folder) => {
     const home = join(folder, "data");
     Object.assign(process.env, { TENURE_HOME: home, BENCH_USERNAME: LOGIN.username, BENCH_PASSWORD: LOGIN.password });
     const tenure = await startTenure({ logFile: join(folder, "tenure.log"), signal: new AbortController().signal });
-    let devices: readonly FleetDevice[] = [];
     try {
-      devices = await startDevices(shape);
+      return await use(folder);
+    } finally {
+      await tenure.stop();
+    }
+  });
+}
+
+/** The devices are added but not imported. */
+export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<T>): Promise<T> {
+  return withTenure(async (folder) => {
+    const devices = await startDevices(shape);
+    try {
       const lab = new FleetLab(folder, devices);
       await lab.timed("add", () => addDevices(lab));
       return await use(lab);
     } finally {
-      await tenure.stop();
       await Promise.all(devices.map(({ stop }) => stop()));
     }
   });
