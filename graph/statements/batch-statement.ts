@@ -2,8 +2,11 @@ import type { ParameterRow, Parameters, PropertyValue } from "../database/ladybu
 
 /**
  * A statement over `$rows`, and how it takes them. `structs`: a list of structs, which bind by position. `lines`: one
- * text that the statement splits, for the tables with a row for each item: binding a struct takes the event loop five
- * times as long as all the rest of its row, a text next to nothing (docs/decisions/0021-batches-as-text.md).
+ * string that the statement splits, for the tables with a row for each item. LadybugDB converts structs value by value
+ * on the event loop, which dominates a bulk load, and a CSV file would put its path into the statement.
+ *
+ * With `lines`, bind the key of a `MATCH` by `WITH` first, or each row scans the table. Two such keys also cause a
+ * scan, so edges between existing nodes use structs.
  */
 export interface BatchStatement {
   readonly statement: string;

@@ -52,7 +52,7 @@ describeNetconfd("edit-config on netconfd", () => {
     });
   }
 
-  it("what these pairs leave out is what this server does otherwise than the RFCs (decision 0010)", async () => {
+  it("these pairs leave out only the cases where this server deviates from the RFCs", async () => {
     const siteTree = (content: SiteData): DataTree => plainTree(siteSchema, { [SITE]: content });
     const change = async (session: NetconfSession, before: SiteData, after: SiteData): Promise<void> => {
       await load(session, siteTree(before));
@@ -104,9 +104,9 @@ function differences(desired: DataTree, observed: DataTree, defaultsMode: Mode):
 }
 
 /**
- * Orders of the user as this server can be told of them (decision 0010): it moves nothing, finds no anchor by key, and none that is as new as
- * what stands beside it. So what stays keeps its order, and one that is new stands behind the first value of a leaf-list, or first in a list
- * from which another one goes.
+ * The orders that netconfd can apply (docs/devices.md). It moves nothing, and finds no anchor by key or among the nodes of the same edit.
+ * So existing entries keep their order, and a new one follows the first value of a leaf-list, or comes first in a list from which
+ * another entry is deleted.
  */
 function asOrdered(wanted: SiteData, before: SiteData): SiteData {
   const [site, old] = [wanted, before].map((data) => (data[SITE] ?? {}) as SiteData) as [SiteData, SiteData];

@@ -8,7 +8,7 @@ const below = (folder: string): readonly string[] =>
 
 /** The text of each Markdown page, by its path from the root. */
 export const PAGES: ReadonlyMap<string, string> = new Map(
-  ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", ...below("docs"), ...below("examples")]
+  ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", ...below("docs"), ...below("examples")]
     .filter((name) => name.endsWith(".md"))
     .map((name) => [name, readFileSync(join(ROOT, name), "utf8")]),
 );
