@@ -11,7 +11,7 @@ import { type ProviderError, ProviderErrorCode, isProviderError, messageWithAdvi
 import { CredentialsError } from "../runtime/secrets/credentials.ts";
 import { OwnerError } from "../runtime/api/server-client.ts";
 import { RefusedError } from "../server/refused-error.ts";
-import { defectText, isDefect, logDefect } from "./defect.ts";
+import { defectText, isDefect } from "../server/defect.ts";
 
 const typeOfCode: Readonly<Record<ProviderErrorCode, FailureType>> = {
   UnsupportedField: FailureType.unsupportedField,
@@ -124,4 +124,8 @@ export function translated<T extends object>(activities: T): T {
       },
     ]),
   ) as T;
+}
+
+export function logDefect(error: Error): void {
+  asyncLocalStorage.getStore()?.log.error(defectText(error), { stack: error.stack });
 }

@@ -42,13 +42,18 @@ export class ServerContext implements CompileContext {
   readonly access: AccessControl | undefined;
   readonly validationPolicy: ValidationPolicy | undefined;
   readonly openSecrets: ServerOptions["openSecrets"];
+  readonly logDefect: (error: Error) => void;
   readonly #approvalPolicy: ApprovalPolicy;
   readonly #registry: ProviderRegistry;
   readonly #profiles: GivenProfiles;
   readonly #schemas: SchemaCache;
   readonly #goals: GoalCache;
 
-  constructor({ store, registry, profiles = {}, approval, access, validationPolicy, openSecrets }: ServerOptions) {
+  constructor(
+    { store, registry, profiles = {}, approval, access, validationPolicy, openSecrets }: ServerOptions,
+    logDefect: ServerContext["logDefect"] = () => undefined,
+  ) {
+    this.logDefect = logDefect;
     this.store = store;
     this.access = access;
     this.#approvalPolicy = { ...onePersonPolicy(approval.author), ...approval };

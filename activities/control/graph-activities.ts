@@ -1,31 +1,59 @@
-/**
- * The activities of the process that owns the graph, one file a concern: proposals, observations, plans, revisions.
- * Every write is idempotent by business ids, so each may be delivered again.
- */
+/** Turns the server's steps into activities. Every write is idempotent, so an activity may be delivered twice. */
+import { ApplicationFailure, Context } from "@temporalio/activity";
 import type { GraphActivities } from "../../contract/activities.ts";
-import { ServerContext, type ServerOptions } from "../../server/server-context.ts";
-import { beating } from "../heartbeat.ts";
-import { hostGoalSteps } from "../../server/hosts/host-goals.ts";
+import type { LockActivities } from "../../contract/activities/transaction.ts";
+import { FailureType } from "../../contract/failure.ts";
+import { proposalSteps } from "../../server/changes/proposals.ts";
 import { inventorySteps } from "../../server/devices/device-records.ts";
 import { observationSteps } from "../../server/devices/import/observations.ts";
-import { planSteps } from "../../server/plans/plan-records.ts";
-import { proposalSteps } from "../../server/changes/proposals.ts";
 import { revisionSteps } from "../../server/history/revisions.ts";
-import { translated } from "../to-application-failure.ts";
-import { createListActivities } from "./list-activities.ts";
+import { hostGoalSteps } from "../../server/hosts/host-goals.ts";
+import { listSteps } from "../../server/list-steps.ts";
+import { approvalSteps } from "../../server/plans/decisions/approvals.ts";
+import { retrySteps } from "../../server/plans/follow-ups/retries.ts";
+import { planSteps } from "../../server/plans/plan-records.ts";
+import { ServerContext, type ServerOptions } from "../../server/server-context.ts";
+import type { StepRuntime } from "../../server/step-runtime.ts";
+import { type LockOptions, lockSteps } from "../../server/transactions/locks.ts";
+import { pausedReasons } from "../../server/transactions/paused-writes.ts";
 import { rolloutSteps } from "../../server/transactions/rollout/rollouts.ts";
+import { transactionSteps } from "../../server/transactions/transaction-steps.ts";
+import { beating } from "../heartbeat.ts";
+import { logDefect, translated } from "../to-application-failure.ts";
+
+const runtime: StepRuntime = {
+  activityId: () => Context.current().info.activityId,
+  heartbeat: (details) => {
+    Context.current().heartbeat(details);
+  },
+  sleep: (ms) => Context.current().sleep(ms),
+};
 
 export function createGraphActivities(options: ServerOptions): GraphActivities {
-  const context = new ServerContext(options);
-  const activities: GraphActivities = {
-    ...inventorySteps(context),
-    ...proposalSteps(context),
-    ...observationSteps(context),
-    ...planSteps(context),
-    ...hostGoalSteps(context),
-    ...revisionSteps(context),
-    ...createListActivities(context.store),
-    ...rolloutSteps(context),
-  };
-  return translated(beating(activities));
+  const context = new ServerContext(options, logDefect);
+  return translated(
+    beating<GraphActivities>({
+      ...inventorySteps(context),
+      ...proposalSteps(context),
+      ...observationSteps(context),
+      ...planSteps(context),
+      ...approvalSteps(context, runtime),
+      ...retrySteps(context),
+      ...transactionSteps(context, runtime),
+      ...rolloutSteps(context, runtime),
+      ...hostGoalSteps(context),
+      ...revisionSteps(context),
+      ...listSteps(context.store),
+
+      /** The workflow polls through Temporal's retries. */
+      async requireUnpaused(planned) {
+        const [reason] = await pausedReasons(context.store, [planned]);
+        if (reason !== undefined) throw ApplicationFailure.retryable(reason, FailureType.failedPrecondition);
+      },
+    }),
+  );
+}
+
+export function createLockActivities(options: LockOptions): LockActivities {
+  return translated(lockSteps(options, runtime));
 }

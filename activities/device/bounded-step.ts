@@ -3,9 +3,10 @@ import type { BusyLimit, StepResult } from "../../contract/activities/transactio
 import { busyRetryMs } from "../../plan/device/profile/write-rules.ts";
 import { type DeviceReport, ProviderErrorCode, isProviderError } from "../../providers/error.ts";
 import { OwnerError } from "../../runtime/api/server-client.ts";
-import { isDefect, logDefect } from "../defect.ts";
+import { isDefect } from "../../server/defect.ts";
 import type { AttemptRequest, DeviceAttempt, WriteServices } from "./write/device-attempt.ts";
 import { runStep } from "./write/run-step.ts";
+import { logDefect } from "../to-application-failure.ts";
 
 const CONTENT_TAGS =
   /^(?:invalid-value|too-big|data-missing|(?:bad|missing|unknown)-(?:element|attribute|namespace))$/u;

@@ -10,8 +10,7 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
-import type { Operation } from "../../plan/operation.ts";
-import { type PlanSection, parseSectionDocument } from "../../plan/documents/plan-document.ts";
+import { parseSectionDocument } from "../../plan/documents/plan-document.ts";
 import { type ScopeReport, isEmptyReport, scopeReport } from "../../plan/device/scope/scope-report.ts";
 import { withoutReserved } from "../../plan/device/without-nodes.ts";
 import { type DeviceConnection, capabilityMissing } from "../../providers/capability.ts";
@@ -30,6 +29,7 @@ import {
 } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { RefusedError } from "../../server/refused-error.ts";
+import type { SectionBase } from "../../server/transactions/section-base.ts";
 
 /** A read of a device as it was kept. */
 export interface KeptObservation {
@@ -41,17 +41,6 @@ export interface KeptObservation {
   readonly tree: DataTree;
   readonly read: ConfigRead;
   readonly scope: ScopeSummary;
-}
-
-/** A section with everything it names, typed against one schema; what is known of the device as it was when the plan was made. */
-export interface SectionBase extends DeviceKnowledge {
-  readonly section: PlanSection;
-  readonly schema: Schema;
-  readonly operations: readonly Operation[];
-  readonly planned: DataTree;
-  readonly expected: DataTree;
-  /** Content digest of the observation that the plan was made on. */
-  readonly plannedContent: string;
 }
 
 export class DeviceDocuments {

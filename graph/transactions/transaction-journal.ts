@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { DecideRequest, DecisionValue } from "../../contract/activities/transaction.ts";
 import type {
   Claim,
+  DeviceJob,
   DeviceProgress,
   FenceRefusal,
   JobAnswer,
@@ -16,7 +17,6 @@ import type {
 import type { FileOperations } from "../disk/files.ts";
 import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
 import { StoreError } from "../store-error.ts";
-import { isUnresolved, jobOf } from "./device-progress.ts";
 
 export type TransactionTable = readonly TransactionRecord[];
 
@@ -50,6 +50,18 @@ export function applyTransactionEvent(table: TransactionTable, event: Transactio
 function find(table: TransactionTable, transaction: string): TransactionRecord | undefined {
   for (let at = table.length - 1; at >= 0; at -= 1) if (table[at]?.transaction === transaction) return table[at];
   return undefined;
+}
+
+/** A commit was sent, and the device is not known to hold either the planned or its previous configuration. */
+export function isUnresolved({ state, outcome, blocked }: DeviceProgress): boolean {
+  return state !== "intended" && (outcome === undefined || blocked === "conflict");
+}
+
+function jobOf(header: TransactionHeader, progress: DeviceProgress, now: number): DeviceJob {
+  const { plan, unrelated, timing, decision } = header;
+  const { state, sentAt = now, rollbackBy = now } = progress;
+  const timerLeftMs = state === "sent" || state === "verified" ? Math.max(0, rollbackBy - now) : 0;
+  return { plan, unrelated, timing, ...(decision && { decision }), progress, sinceSentMs: now - sentAt, timerLeftMs };
 }
 
 export interface OpenDevice {

@@ -22,28 +22,15 @@ import { refuseUnusedChecks } from "./target-checks.ts";
 import { recordOutcomes } from "../transactions/record-outcomes.ts";
 import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
 import { storedPlan } from "./plan-header.ts";
-import { createTransactionActivities } from "../../activities/control/transaction-activities.ts";
 import { type SectionRisk, unguardedManagementRefusal } from "../../plan/text/write-text.ts";
 import { RefusedError } from "../refused-error.ts";
-import { approvalSteps } from "./decisions/approvals.ts";
-import { retrySteps } from "./follow-ups/retries.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
 import { loadList } from "../../graph/documents/stored-list.ts";
 import { rolloutTerms } from "../transactions/rollout/rollout-terms.ts";
 import { testRefusal } from "../../plan/device-test/terms.ts";
 
-export function planSteps(
-  context: ServerContext,
-): Pick<
-  GraphActivities,
-  "storePlan" | "journalApproval" | "journalRefusal" | "recordPlanState" | "reopenPlan" | "requireUnpaused"
-> &
-  ReturnType<typeof createTransactionActivities> {
+export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
-    ...createTransactionActivities(context),
-    ...approvalSteps(context),
-    ...retrySteps(context),
-
     async storePlan(listed): Promise<StoredPlan> {
       const sections = await loadList(context.store, listed.sections);
       const request = { ...listed, sections, unreachable: await loadList(context.store, listed.unreachable) };

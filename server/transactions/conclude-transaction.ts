@@ -2,13 +2,14 @@
 import type { Abort, CommitResult } from "../../contract/activities/transaction.ts";
 import type { DeviceProgress, TransactionRecord } from "../../contract/transaction-record.ts";
 import { isStoreError } from "../../graph/store-error.ts";
-import { isUnresolved, outcomeOf } from "../../graph/transactions/device-progress.ts";
+import { outcomeOf } from "./device-progress.ts";
 import { recordQuarantine, recordSaving } from "./quarantine.ts";
-import { defectText, isDefect, logDefect } from "../../activities/defect.ts";
+import { defectText, isDefect } from "../defect.ts";
 import type { ServerContext } from "../server-context.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
 import { commitBody } from "../history/revisions.ts";
 import { inGroups } from "../in-groups.ts";
+import { isUnresolved } from "../../graph/transactions/transaction-journal.ts";
 
 /** Afterwards the transaction holds device locks only. */
 export async function commitDecision(context: ServerContext, transaction: string): Promise<void> {
@@ -52,7 +53,7 @@ async function commitRevision(context: ServerContext, record: TransactionRecord)
     if (isStoreError(error, "bad-body")) return { kind: "stale", reasons: [error.message] };
     if (!isDefect(error)) throw error;
     // Recovery would meet it again and again, with the locks held. The plan ends partial instead.
-    logDefect(error);
+    context.logDefect(error);
     return { kind: "stale", reasons: [defectText(error)] };
   }
 }
@@ -99,7 +100,7 @@ export async function concludeTransaction(
   await releaseDevices(context, { transaction, devices, abort }).catch((error: unknown) => {
     if (!isDefect(error)) throw error;
     // The transaction journal keeps the outcomes, and recovery copies them later, without the locks.
-    logDefect(error);
+    context.logDefect(error);
   });
   await locks.release({ request: transaction });
   await transactions.update(transaction, { header: { concluded: true } });

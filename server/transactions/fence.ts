@@ -18,7 +18,7 @@ import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import { pausedReasons } from "./paused-writes.ts";
 import { givenApprovals } from "../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { rollbackDeadline } from "../../graph/transactions/device-progress.ts";
+import { rollbackDeadline } from "./device-progress.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
 
 export async function askFence(store: GraphStore, question: FenceQuestion): Promise<JobAnswer> {

@@ -1,5 +1,4 @@
 /** Locks and decisions. For an open transaction, none of them waits for the graph database. */
-import { Context } from "@temporalio/activity";
 import type {
   DecideRequest,
   DecisionValue,
@@ -10,20 +9,15 @@ import type {
 import { FailureType } from "../../contract/failure.ts";
 import type { LockEntry } from "../../graph/locks/lock-table.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import {
-  isConfirmable,
-  isRecoverable,
-  isTouched,
-  quarantineMessage,
-} from "../../graph/transactions/device-progress.ts";
+import { isConfirmable, isRecoverable, isTouched, quarantineMessage } from "./device-progress.ts";
 import { RefusedError } from "../refused-error.ts";
-import { translated } from "../../activities/to-application-failure.ts";
 import { participantOf } from "./open-transaction.ts";
 import { type ListStore, loadList } from "../../graph/documents/stored-list.ts";
+import { POLL_MS, type StepRuntime } from "../step-runtime.ts";
 
 type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide"> & ListStore;
 
-export interface LockActivityOptions {
+export interface LockOptions {
   readonly store: LockStore;
   /** Is the workflow closed (or unknown)? Only then may its lock be taken away. */
   readonly isClosed: (workflowId: string) => Promise<boolean>;
@@ -31,12 +25,11 @@ export interface LockActivityOptions {
   readonly reapEveryMs?: number;
 }
 
-const POLL_MS = 200;
 const REAP_EVERY_MS = 60_000;
 
-export function lockSteps(options: LockActivityOptions): LockActivities {
+export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActivities {
   const { store, reapEveryMs = REAP_EVERY_MS } = options;
-  return translated<LockActivities>({
+  return {
     async tryLocks(request) {
       const answer = await store.locks.request(request);
       if (answer.kind !== "granted") return undefined;
@@ -47,7 +40,6 @@ export function lockSteps(options: LockActivityOptions): LockActivities {
     async acquireLocks({ devices = [], ...listed }): Promise<LockGrant> {
       const keys = [...(await loadList(store, devices)).map((device) => `device/${device}`), ...listed.keys];
       const request = { ...listed, keys };
-      const context = Context.current();
       let nextReap = performance.now() + reapEveryMs;
       for (;;) {
         const answer = await store.locks.request(request);
@@ -59,8 +51,8 @@ export function lockSteps(options: LockActivityOptions): LockActivities {
           nextReap = performance.now() + reapEveryMs;
           await reapClosed(options, answer.behind);
         }
-        context.heartbeat({ waitingBehind: answer.behind.map((each) => each.request.request).slice(0, 5) });
-        await context.sleep(POLL_MS);
+        runtime.heartbeat({ waitingBehind: answer.behind.map((each) => each.request.request).slice(0, 5) });
+        await runtime.sleep(POLL_MS);
       }
     },
 
@@ -75,7 +67,7 @@ export function lockSteps(options: LockActivityOptions): LockActivities {
         .sort((a, b) => (a.sentAt ?? 0) - (b.sentAt ?? 0));
       return { decision, touched: touched.map(participantOf) };
     },
-  });
+  };
 }
 
 async function decide(store: LockStore, asked: DecideRequest): Promise<DecisionValue> {
@@ -89,7 +81,7 @@ async function decide(store: LockStore, asked: DecideRequest): Promise<DecisionV
 }
 
 /** The locks of an open transaction are left to its recovery. */
-async function reapClosed({ store, isClosed }: LockActivityOptions, entries: readonly LockEntry[]): Promise<void> {
+async function reapClosed({ store, isClosed }: LockOptions, entries: readonly LockEntry[]): Promise<void> {
   for (const { request } of entries) {
     const record = request.transaction === undefined ? undefined : store.transactions.find(request.transaction);
     if (record !== undefined && record.concluded !== true) continue;

@@ -7,7 +7,7 @@ import type {
   TransactionDevice,
   TransactionTiming,
 } from "../../contract/workflows/transaction.ts";
-import { rollbackDeadline } from "../../graph/transactions/device-progress.ts";
+import { rollbackDeadline } from "./device-progress.ts";
 import { approvalRefusal } from "./fence.ts";
 import type { LegacyTransaction } from "../../graph/transactions/legacy-locks.ts";
 import { longestTiming } from "../../plan/documents/health-check.ts";

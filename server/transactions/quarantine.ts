@@ -2,8 +2,8 @@
 import type { SaveResult } from "../../contract/transaction-record.ts";
 import type { ConditionEntry } from "../../graph/journal/record.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { isUnresolved, outcomeOf, quarantineMessage } from "../../graph/transactions/device-progress.ts";
-import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
+import { outcomeOf, quarantineMessage } from "./device-progress.ts";
+import { type OpenDevice, isUnresolved } from "../../graph/transactions/transaction-journal.ts";
 
 const QUARANTINED = "Quarantined";
 const NOT_SAVED = "NotSaved";

@@ -7,9 +7,10 @@ import { adoptLegacyTransaction } from "./open-transaction.ts";
 import type { TransactionRecord } from "../../contract/transaction-record.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { TransactionTiming } from "../../contract/workflows/transaction.ts";
-import { isRecoverable, isUnresolved } from "../../graph/transactions/device-progress.ts";
+import { isRecoverable } from "./device-progress.ts";
 import { releaseDevice } from "./quarantine.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
+import { isUnresolved } from "../../graph/transactions/transaction-journal.ts";
 
 export interface SupervisorOptions {
   readonly context: ServerContext;

@@ -3,7 +3,7 @@ import { cutOutcomes, cutText } from "../../contract/temporal/cut-outcomes.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { TransactionRecord } from "../../contract/transaction-record.ts";
 import type { ApplyTransactionResult } from "../../contract/workflows/transaction.ts";
-import { outcomeOf } from "../../graph/transactions/device-progress.ts";
+import { outcomeOf } from "./device-progress.ts";
 
 export const INTERRUPTED: Abort = {
   kind: "aborted",

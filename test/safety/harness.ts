@@ -4,9 +4,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { asyncLocalStorage } from "@temporalio/activity";
-import { createGraphActivities } from "../../activities/control/graph-activities.ts";
+import { createGraphActivities, createLockActivities } from "../../activities/control/graph-activities.ts";
 import { ServerContext } from "../../server/server-context.ts";
-import { lockSteps } from "../../server/transactions/locks.ts";
 import { createDeviceActivities } from "../../activities/device/device-activities.ts";
 import { createApi } from "../../api/create-api.ts";
 import { treeFromItems } from "../../codec/items.ts";
@@ -158,7 +157,7 @@ export class Harness {
     engine.workflows = workflows;
     engine.activities = {
       ...createGraphActivities(options),
-      ...lockSteps({ store, isClosed: () => Promise.resolve(false) }),
+      ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
       ...createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(localOwner(store)) }),
     };
     return new ServerContext(options);

@@ -1,5 +1,5 @@
 /** The fleet activities of workflow tests. Lists are the real ones, on documents in memory. */
-import { createListActivities } from "../../activities/control/list-activities.ts";
+import { listSteps } from "../../server/list-steps.ts";
 import type { ListActivities, RolloutActivities } from "../../contract/activities/fleet.ts";
 import type { RolloutSchedule } from "../../contract/workflows/fleet.ts";
 import { type ListStore, storeList } from "../../graph/documents/stored-list.ts";
@@ -37,7 +37,7 @@ export function fleetActivities(
 ): ListActivities & RolloutActivities {
   const idsOf = (plan: string): string[] => devicesOf(plan).map(({ id }) => id);
   return {
-    ...createListActivities(store),
+    ...listSteps(store),
     attemptDevices: ({ plan }) => Promise.resolve(idsOf(plan).map(changeOf)),
     forgetFinished: () => Promise.resolve(),
     async scheduleRollout({ plan }) {

@@ -1,6 +1,6 @@
 /** The transaction activities of workflow tests: the real lock table and transaction journal, in memory, with fake devices. */
 import { Context } from "@temporalio/activity";
-import { lockSteps } from "../../server/transactions/locks.ts";
+import { createLockActivities } from "../../activities/control/graph-activities.ts";
 import { participantOf } from "../../server/transactions/open-transaction.ts";
 import type {
   Batch,
@@ -15,12 +15,12 @@ import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { DeviceProgress } from "../../contract/transaction-record.ts";
 import { EMPTY_LOCKS, type LockEvent, applyLockEvent, findEntry } from "../../graph/locks/lock-table.ts";
 import { type Locks, createLocks } from "../../graph/locks/locks.ts";
-import { isUnresolved } from "../../graph/transactions/device-progress.ts";
 import {
   type TransactionEvent,
   TransactionJournal,
   type TransactionTable,
   applyTransactionEvent,
+  isUnresolved,
 } from "../../graph/transactions/transaction-journal.ts";
 import { transactionResult } from "../../server/transactions/transaction-result.ts";
 import { memoryLog } from "./memory-log.ts";
@@ -71,7 +71,7 @@ export class FakeTransactions {
   }
 
   lockActivities(): LockActivities {
-    return lockSteps({
+    return createLockActivities({
       store: {
         locks: this.locks,
         documents: this.#world.documents,

@@ -3,9 +3,8 @@ import { existsSync } from "node:fs";
 import { Worker } from "@temporalio/worker";
 import type { Logger } from "pino";
 import { admissionSteps } from "../../server/identity/admission.ts";
-import { createGraphActivities } from "../../activities/control/graph-activities.ts";
+import { createGraphActivities, createLockActivities } from "../../activities/control/graph-activities.ts";
 import { type ServerOptions, ServerContext } from "../../server/server-context.ts";
-import { lockSteps } from "../../server/transactions/locks.ts";
 import { profilesDocument } from "../../server/devices/behaviour/device-knowledge.ts";
 import { serveApi } from "../../api/serve-api.ts";
 import { startWebhooks } from "../../server/webhooks/start-webhooks.ts";
@@ -159,7 +158,7 @@ function controlWorker({ base, config }: RoleContext, { graph, temporal, scope, 
       ...createGraphActivities(graph),
       ...admissionSteps(graph.store, graph.access),
       ...watches.activities,
-      ...lockSteps({
+      ...createLockActivities({
         store: graph.store,
         isClosed: async (id) => (await temporal.state(id))?.kind !== "running",
         reapEveryMs: config.locks.reapEvery * 1000,

@@ -21,8 +21,9 @@ import type { Change } from "../../../providers/write.ts";
 import type { ServerClient } from "../../../runtime/api/server-client.ts";
 import type { SecretBox } from "../../../runtime/secrets/secrets.ts";
 import { readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
-import type { DeviceDocuments, SectionBase } from "../device-documents.ts";
+import type { DeviceDocuments } from "../device-documents.ts";
 import { type Revealer, revealer } from "../reveal-secrets.ts";
+import type { SectionBase } from "../../../server/transactions/section-base.ts";
 
 export interface WriteServices {
   readonly registry: ProviderRegistry;

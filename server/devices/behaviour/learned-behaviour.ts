@@ -14,7 +14,7 @@ import { secretReturnOf } from "../../../plan/device/secrets/secret-rule.ts";
 import { writtenSecrets } from "../../../plan/device/secrets/written-secrets.ts";
 import type { DeviceReport } from "../../../providers/error.ts";
 import type { DeviceWrites, Setter } from "../../../services/desired-state.ts";
-import type { SectionBase } from "../../../activities/device/device-documents.ts";
+import type { SectionBase } from "../../transactions/section-base.ts";
 
 /** A confirmed plan: the device has these secrets, and `tree` is how it shows them. */
 export function lessonOfWrite(base: SectionBase, tree: DataTree): Lesson {

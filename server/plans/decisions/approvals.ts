@@ -1,5 +1,4 @@
 /** Verifies approvals and journals them, or their refusal. */
-import { Context } from "@temporalio/activity";
 import type { GraphActivities } from "../../../contract/activities.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { givenApprovals } from "../../../graph/reads/plan-reads.ts";
@@ -13,8 +12,14 @@ import { type ApproveArgs, Message } from "../../../contract/messages.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import { UNVERIFIED, unsignedRefusal } from "../../identity/access-control.ts";
 import { firstAuthor } from "../stored-plan.ts";
+import type { StepRuntime } from "../../step-runtime.ts";
 
-export function approvalSteps(context: ServerContext): Pick<GraphActivities, "journalApproval" | "journalRefusal"> {
+export function approvalSteps(
+  context: ServerContext,
+  runtime: StepRuntime,
+): Pick<GraphActivities, "journalApproval" | "journalRefusal"> {
+  // An activity that is delivered twice records one refusal.
+  const refusalKey = (plan: string): string => `refuse/${plan}/${runtime.activityId()}`;
   return {
     async journalApproval({ plan, approve }) {
       const isTrusted = isAuthentic(context, plan, approve);
@@ -99,11 +104,6 @@ const REFUSED_APPROVALS: ReadonlySet<string> = new Set<StoreErrorCode>([
   "wrong-state",
   "wrong-approver",
 ]);
-
-/** One record a refusal, however often the activity that records it is delivered: its id is the workflow's own. */
-function refusalKey(plan: string): string {
-  return `refuse/${plan}/${Context.current().info.activityId}`;
-}
 
 /** A second approval by one person is not recorded, so a window that it adds would be lost silently. */
 function isNarrower(again: TimedApproval, first: TimedApproval): boolean {

@@ -1,9 +1,6 @@
-/** Activities for another attempt at a plan, and for waiting until its devices can be written. */
-import { ApplicationFailure } from "@temporalio/activity";
+/** Reopens a plan for another attempt. */
 import type { PlanControl } from "../../../contract/activities/plan.ts";
-import { FailureType } from "../../../contract/failure.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
-import { pausedReasons } from "../../transactions/paused-writes.ts";
 import { retryScope } from "./retry-scope.ts";
 import { committedRevision, planContents, planWindow } from "../stored-plan.ts";
 import type { PlanView } from "../../../graph/reads.ts";
@@ -20,7 +17,7 @@ type ReopenRequest = Omit<Parameters<PlanControl["reopenPlan"]>[0], "devices"> &
   readonly devices: readonly string[];
 };
 
-export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPlan" | "requireUnpaused"> {
+export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPlan"> {
   const { store } = context;
   return {
     async reopenPlan(request) {
@@ -49,11 +46,6 @@ export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPla
           failed: sections.length + unreachable.length - retried.size - count("applied"),
         },
       };
-    },
-
-    async requireUnpaused(planned) {
-      const [reason] = await pausedReasons(store, [planned]);
-      if (reason !== undefined) throw ApplicationFailure.retryable(reason, FailureType.failedPrecondition);
     },
   };
 }

@@ -4,7 +4,7 @@ import { digestOf } from "../../../graph/canonical-json.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { type StaleReason, checkStale } from "../../../plan/stale.ts";
 import type { ConfigRead } from "../../../providers/read.ts";
-import type { SectionBase } from "../../../activities/device/device-documents.ts";
+import type { SectionBase } from "../../transactions/section-base.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 
 const SHOWN_PATHS = 5;

@@ -1,5 +1,4 @@
 /** The server's part of a rollout: its schedule at the start, and the outcomes of skipped devices at the end. */
-import { Context } from "@temporalio/activity";
 import type { PlanAttempt, RolloutActivities, RolloutEnd } from "../../../contract/activities/fleet.ts";
 import { cutOutcomes, notApplied } from "../../../contract/temporal/cut-outcomes.ts";
 import { chunksOf } from "../../../contract/list.ts";
@@ -15,10 +14,9 @@ import type { GraphStore } from "../../../graph/store.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { recordOutcomes } from "../record-outcomes.ts";
 import { RefusedError } from "../../refused-error.ts";
+import { POLL_MS, type StepRuntime } from "../../step-runtime.ts";
 
-const POLL_MS = 200;
-
-export function rolloutSteps(context: ServerContext): RolloutActivities {
+export function rolloutSteps(context: ServerContext, runtime: StepRuntime): RolloutActivities {
   const { store } = context;
   return {
     attemptDevices: (attempt) => attemptDevices(store, attempt),
@@ -28,7 +26,7 @@ export function rolloutSteps(context: ServerContext): RolloutActivities {
 
     async concludeRollout({ reason, ...attempt }) {
       while (transactionsOf(store, attempt.plan).some(({ concluded }) => concluded !== true))
-        await Context.current().sleep(POLL_MS);
+        await runtime.sleep(POLL_MS);
       await recordSkipped(context, attempt, reason);
       await forgetFinished(store, attempt.plan);
       return rolloutEnd(store, attempt);

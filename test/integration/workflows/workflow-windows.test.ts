@@ -7,8 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "@temporalio/worker";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
-import { lockSteps } from "../../../server/transactions/locks.ts";
+import { createGraphActivities, createLockActivities } from "../../../activities/control/graph-activities.ts";
 import { type ApproveArgs, Message, type MessageAnswer, type PlanProgress } from "../../../contract/messages.ts";
 import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { DEFAULT_TIMING } from "../../../contract/workflows/transaction.ts";
@@ -45,7 +44,7 @@ beforeAll(async () => {
   const base = { connection: environment.temporal.nativeConnection, dataConverter: dataConverterPaths };
   const activities = {
     ...createGraphActivities({ store, registry: new ProviderRegistry(), approval }),
-    ...lockSteps({ store, isClosed: () => Promise.resolve(false) }),
+    ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
   };
   workers = [
     await Worker.create({ ...base, taskQueue: TaskQueue.workflows, workflowBundle: { codePath: workflowBundlePath } }),

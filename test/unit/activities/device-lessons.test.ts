@@ -1,6 +1,6 @@
 /** What a device teaches, and what a plan's two states are on a device that shows secrets in its own words. */
 import { describe, expect, it } from "vitest";
-import type { SectionBase } from "../../../activities/device/device-documents.ts";
+import type { SectionBase } from "../../../server/transactions/section-base.ts";
 import { lessonOfWrite, refusedDeletes } from "../../../server/devices/behaviour/learned-behaviour.ts";
 import { heldState, verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";

@@ -1,18 +1,19 @@
-/** Control activities of a transaction. */
-import { Context } from "@temporalio/activity";
+/** The server's steps of a transaction. */
 import type { TransactionControl } from "../../contract/activities/transaction.ts";
-import { isRecoverable } from "../../graph/transactions/device-progress.ts";
-import { hasFailedSave, quarantineOf, recordSaving } from "../../server/transactions/quarantine.ts";
-import { INTERRUPTED, transactionResult } from "../../server/transactions/transaction-result.ts";
-import { RefusedError } from "../../server/refused-error.ts";
-import { checkBase } from "../../server/transactions/check-base.ts";
-import { commitDecision, concludeTransaction, releaseDevices } from "../../server/transactions/conclude-transaction.ts";
-import type { ServerContext } from "../../server/server-context.ts";
-import { adoptTransaction, beginTransaction, refreshReferences } from "../../server/transactions/open-transaction.ts";
+import { isRecoverable } from "./device-progress.ts";
+import { hasFailedSave, quarantineOf, recordSaving } from "./quarantine.ts";
+import { INTERRUPTED, transactionResult } from "./transaction-result.ts";
+import { RefusedError } from "../refused-error.ts";
+import { checkBase } from "./check-base.ts";
+import { commitDecision, concludeTransaction, releaseDevices } from "./conclude-transaction.ts";
+import type { ServerContext } from "../server-context.ts";
+import { adoptTransaction, beginTransaction, refreshReferences } from "./open-transaction.ts";
+import { POLL_MS, type StepRuntime } from "../step-runtime.ts";
 
-const POLL_MS = 200;
-
-export function createTransactionActivities(context: ServerContext): Omit<TransactionControl, "commitRevision"> {
+export function transactionSteps(
+  context: ServerContext,
+  runtime: StepRuntime,
+): Omit<TransactionControl, "commitRevision"> {
   const { store } = context;
   return {
     beginTransaction: ({ input, parent }) => beginTransaction(context, input, parent),
@@ -51,7 +52,7 @@ export function createTransactionActivities(context: ServerContext): Omit<Transa
       if (store.transactions.find(transaction) === undefined)
         await adoptTransaction(context, input, { parent, commits: [] });
       await store.transactions.update(transaction, { header: { recovered: true } });
-      while (store.transactions.get(transaction).concluded !== true) await Context.current().sleep(POLL_MS);
+      while (store.transactions.get(transaction).concluded !== true) await runtime.sleep(POLL_MS);
       return transactionResult(store.transactions.get(transaction));
     },
   };

@@ -1,5 +1,4 @@
-/** Errors that only a fault in Tenure's own code explains. Another attempt would meet the same one. */
-import { asyncLocalStorage } from "@temporalio/activity";
+/** Errors caused by a bug in Tenure. A retry would hit the same one. */
 
 const DEFECTS = [TypeError, SyntaxError, RangeError, ReferenceError, URIError, EvalError];
 
@@ -10,8 +9,4 @@ export function isDefect(error: unknown): error is Error {
 
 export function defectText({ name, message }: Error): string {
   return `internal error (${name}): ${message}`;
-}
-
-export function logDefect(error: Error): void {
-  asyncLocalStorage.getStore()?.log.error(defectText(error), { stack: error.stack });
 }

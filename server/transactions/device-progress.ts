@@ -1,12 +1,7 @@
 /** What follows from a device's state in an open transaction. Pure. */
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
-import type { DeviceJob, DeviceProgress, TransactionHeader } from "../../contract/transaction-record.ts";
+import type { DeviceProgress, TransactionHeader } from "../../contract/transaction-record.ts";
 import type { TransactionTiming } from "../../contract/workflows/transaction.ts";
-
-/** A commit was sent, and the device is not known to hold either the planned or its previous configuration. */
-export function isUnresolved({ state, outcome, blocked }: DeviceProgress): boolean {
-  return state !== "intended" && (outcome === undefined || blocked === "conflict");
-}
 
 /** A transaction is confirmed only if each of its devices was verified or has nothing to write. */
 export function isConfirmable({ state, operations }: DeviceProgress): boolean {
@@ -26,13 +21,6 @@ export function isTouched({ state, edited = false }: DeviceProgress): boolean {
 /** The time by which a timer that started before `started` has fired. Devices round timers up and need time to roll back. */
 export function rollbackDeadline({ confirmWindowMs }: TransactionTiming, started: number): number {
   return started + confirmWindowMs + Math.max(2_000, Math.ceil(confirmWindowMs / 10));
-}
-
-export function jobOf(header: TransactionHeader, progress: DeviceProgress, now: number): DeviceJob {
-  const { plan, unrelated, timing, decision } = header;
-  const { state, sentAt = now, rollbackBy = now } = progress;
-  const timerLeftMs = state === "sent" || state === "verified" ? Math.max(0, rollbackBy - now) : 0;
-  return { plan, unrelated, timing, ...(decision && { decision }), progress, sinceSentMs: now - sentAt, timerLeftMs };
 }
 
 /** The outcome that a worker reported, or the one that follows from the journal. `reason`: why the transaction aborted. */

@@ -1,9 +1,9 @@
-import type { ListActivities } from "../../contract/activities/fleet.ts";
-import { chunksOf, headOf } from "../../contract/list.ts";
-import { groupPlanned } from "../../contract/planned-devices.ts";
-import { type ListStore, appendToList, loadList, storeList } from "../../graph/documents/stored-list.ts";
+import type { ListActivities } from "../contract/activities/fleet.ts";
+import { chunksOf, headOf } from "../contract/list.ts";
+import { groupPlanned } from "../contract/planned-devices.ts";
+import { type ListStore, appendToList, loadList, storeList } from "../graph/documents/stored-list.ts";
 
-export function createListActivities(store: ListStore): ListActivities {
+export function listSteps(store: ListStore): ListActivities {
   return {
     readPage: async ({ list, from, count }) =>
       chunksOf((await loadList(store, list)).slice(from, from + count))[0] ?? [],
