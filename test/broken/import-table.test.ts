@@ -17,6 +17,7 @@ const sharedProvider = [
   "providers/other.ts",
   "providers/transport/",
 ];
+const providerInterfaces = ["providers/capability.ts", "providers/error.ts", "providers/registry.ts"];
 const clients = ["providers/netconf/client/", "providers/gnmi/client/"];
 const providerBase = ["model", "codec", "plan", "resources", ...sharedProvider, ...clients];
 const allProviders = [...sharedProvider, ...clients, "providers/netconf/", "providers/gnmi/", "providers/ietf/"];
@@ -44,10 +45,11 @@ const table: Readonly<Record<string, readonly string[]>> = {
   "providers/gnmi/": [...providerBase, "proto"],
   "providers/gnmi/client/": [...providerBase, "proto", "providers/gnmi/"],
   "providers/ietf/": providerBase,
-  activities: [...pure, "graph", "runtime", "providers/capability.ts", "providers/error.ts", "providers/registry.ts"],
-  api: [...pure, "graph", "runtime"],
+  server: [...pure, "graph", "runtime", ...providerInterfaces],
+  activities: [...pure, "graph", "runtime", "server", ...providerInterfaces],
+  api: [...pure, "graph", "runtime", "server"],
   simulator: ["model", "codec", "proto"],
-  worker: [...pure, "proto", "runtime", "graph", ...allProviders, "activities", "api", "simulator"],
+  worker: [...pure, "proto", "runtime", "graph", "server", ...allProviders, "activities", "api", "simulator"],
   client: [...pure, "runtime"],
   console: pure,
 };
@@ -63,6 +65,16 @@ const packages = [...purePackages, ...sandboxPackages, ...otherPackages];
 const targetOf = (place: string) => (place.endsWith(".ts") ? place : join(place, "target.ts"));
 const proberOf = (place: string) => (place.endsWith(".ts") ? place : join(place, "prober.ts"));
 const up = (file: string) => "../".repeat(file.split("/").length - 1) || "./";
+
+/** Imports of values where the table allows types, and the rule that refuses each. */
+const VALUE_IMPORTS = [
+  ["api/reads-store.ts", "graph/target.ts", "adapters-use-server"],
+  ["activities/control/reads-store.ts", "graph/target.ts", "adapters-use-server"],
+  ["worker/plans.ts", "plan/target.ts", "worker-only-wires"],
+  ["client/loads-schemas.ts", "contract/api/routes.ts", "clients-load-no-schemas"],
+  ["console/loads-schemas.ts", "contract/api/routes.ts", "clients-load-no-schemas"],
+  ["client/calls.ts", "contract/api/client.ts", undefined],
+] as const;
 
 let tree: TemporaryTree;
 /** `FROM -> TO` for each refused import. */
@@ -81,7 +93,7 @@ beforeAll(async () => {
     const used = `export type All = ${imports.map((_, index) => `T${index}`).join(" | ")};`;
     files[prober] = `${files[prober] ?? ""}${[...imports, used].join("\n")}\n`;
   }
-  for (const place of [...pure, "workflows", "runtime"]) {
+  for (const place of [...pure, "workflows", "runtime", "server"]) {
     files[join(place, "packages.ts")] = [...packages, "node:fs", "node:crypto"]
       .map((name, index) => `import * as p${index} from "${name}";\nexport const u${index} = p${index};\n`)
       .join("");
@@ -92,6 +104,12 @@ beforeAll(async () => {
     'import { compare } from "../plan/compare/compare.ts";\nexport const used = compare;\n';
   files["model/one.ts"] = 'import { two } from "./two.ts";\nexport const one = () => two;\n';
   files["model/two.ts"] = 'import { one } from "./one.ts";\nexport const two = () => one;\n';
+  files["model/type-one.ts"] = 'import type { Two } from "./type-two.ts";\nexport type One = [Two];\n';
+  files["model/type-two.ts"] = 'import type { One } from "./type-one.ts";\nexport type Two = [One];\n';
+  for (const [from, to] of VALUE_IMPORTS) {
+    files[to] ??= "export const target = 1;\n";
+    files[from] = `import { target } from "${up(from)}${to}";\nexport const used = target;\n`;
+  }
   files["model/lost.ts"] = 'export { nothing } from "./absent.ts";\n';
   for (const name of packages) {
     files[`node_modules/${name}/package.json`] = JSON.stringify({ name, version: "1.0.0", main: "index.js" });
@@ -119,7 +137,9 @@ beforeAll(async () => {
 afterAll(() => tree.remove());
 
 describe.each(Object.keys(table))("%s", (place) => {
-  const isRefused = (other: string) => refused.has(`${proberOf(place)} -> ${targetOf(other)}`);
+  // Places that are single files probe each other, which makes cycles.
+  const isRefused = (other: string) =>
+    refused.get(`${proberOf(place)} -> ${targetOf(other)}`)?.some((rule) => rule !== "no-cycles") === true;
 
   test("may import what its row names", () => {
     expect(places.filter((other) => table[place]?.includes(other) && isRefused(other))).toEqual([]);
@@ -142,6 +162,16 @@ test("contract may import types only", () => {
   expect(refused.get("contract/values.ts -> plan/target.ts")).toEqual(["contract-imports-types-only"]);
 });
 
+test.each(VALUE_IMPORTS)("%s imports a value of %s: %s", (from, to, rule) => {
+  expect(refused.get(`${from} -> ${to}`)).toEqual(rule && [rule]);
+});
+
+test("server/ does not use Temporal's SDK", () => {
+  expect(refused.get("server/packages.ts -> node_modules/@temporalio/client/index.js")).toEqual([
+    "no-frameworks-in-rules",
+  ]);
+});
+
 test("activities compare with devices by their profiles", () => {
   expect(refused.get("activities/compares.ts -> plan/compare/compare.ts")).toEqual(["devices-compare-by-profile"]);
 });
@@ -162,6 +192,7 @@ test("an I/O folder may use packages and Node", () => {
 
 test("cycles and imports of nothing are refused", () => {
   expect(refused.get("model/one.ts -> model/two.ts")).toEqual(["no-cycles"]);
+  expect(refused.get("model/type-one.ts -> model/type-two.ts")).toEqual(["no-cycles"]);
   expect([...refused].filter(([key]) => key.startsWith("model/lost.ts")).map(([, rules]) => rules)).toEqual([
     ["no-unresolvable"],
   ]);
