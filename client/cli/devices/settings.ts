@@ -1,6 +1,6 @@
 /** The connection options of `device add`, `device set` and `device probe`. */
 import type { Option } from "commander";
-import type { SetDeviceRequest, SshRequest, TlsRequest } from "../../../contract/api/devices/views.ts";
+import type { SetDeviceRequest, SshRequest, TlsRequest } from "../../../contract/api/devices/requests.ts";
 import type { HostKeyPolicy } from "../../../contract/device-reference.ts";
 import type { ModuleSelection } from "../../../contract/module-documents.ts";
 import { usageError } from "../../cli-error.ts";

@@ -1,6 +1,6 @@
 /** `POST /v1/inventory`: adds and updates devices by name. */
 import type { DeviceMetadata } from "../../../model/device-metadata.ts";
-import type { SetDeviceRequest } from "./views.ts";
+import type { SetDeviceRequest } from "./requests.ts";
 
 /** Devices of one request that is not a preview. */
 export const INVENTORY_BATCH = 100;

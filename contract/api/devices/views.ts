@@ -1,113 +1,186 @@
-/** Requests and responses of the device routes. */
+import { z } from "zod";
+import { UNMANAGED_REASONS } from "../../../model/unmanaged.ts";
+import { COMMIT_CLASSES, SAVE_METHODS, writeRules } from "../../../plan/device/profile/write-rules.ts";
 import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
-import type { Discovery, ModuleSelection, ModuleSetDocument } from "../../module-documents.ts";
-import type { DeviceReference, HostKeyPolicy, TlsReference } from "../../device-reference.ts";
-import type { StartedRun, ConditionLine } from "../common.ts";
-import type { DeviceMetadata } from "../../../model/device-metadata.ts";
+import type { DeviceReference, HostKeyPolicy } from "../../device-reference.ts";
+import type { Discovery } from "../../module-documents.ts";
+import { conditionLine, startedRun, strings } from "../common.ts";
+import { type Output, schemaOf } from "../schema.ts";
 
-export interface StartedDevice extends StartedRun {
-  readonly device: string;
-  readonly name: string;
-}
-export interface SshRequest {
-  /** In connection order; empty: connect directly. */
-  readonly jumpHosts?: readonly JumpHostRequest[] | undefined;
-  readonly legacyAlgorithms?: boolean | undefined;
-  readonly useConfig?: boolean | undefined;
-}
-export interface JumpHostRequest {
-  /** `[USER@]HOST[:PORT]`. The user applies to the default credentials, the SSH agent. */
-  readonly address: string;
-  readonly credentials?: string | undefined;
-  readonly hostKey?: HostKeyPolicy | undefined;
-}
-export interface TlsRequest extends Pick<TlsReference, "mode" | "serverName" | "pin"> {
-  /** Drops the recorded TLS settings first. */
-  readonly reset?: boolean | undefined;
-  /** PEM. */
-  readonly ca?: string | undefined;
-  readonly certificate?: string | undefined;
-}
-export interface DeviceSettings extends Pick<DeviceReference, "providerOptions" | "timeouts" | "save"> {
-  /** The site whose workers connect to the device; null removes the pin. */
-  readonly site?: string | null | undefined;
-  /** `HOST:PORT`, an IPv6 host in brackets; without port the protocol's own. */
-  readonly address: string;
-  readonly credentials: string;
-  readonly provider?: string | undefined;
-  readonly profile?: string | undefined;
-  readonly hostKey?: HostKeyPolicy | undefined;
-  readonly ssh?: SshRequest | undefined;
-  readonly tls?: TlsRequest | undefined;
-  readonly moduleSelection?: ModuleSelection | undefined;
-  /** Module texts, for a device that cannot give its own. */
-  readonly modules?: readonly { readonly name: string; readonly text: string }[] | undefined;
-}
-export interface AddDeviceRequest extends DeviceSettings, DeviceMetadata {
-  readonly name: string;
-}
-export type SetDeviceRequest = { readonly [Name in keyof DeviceSettings]?: DeviceSettings[Name] | undefined } & {
-  readonly removeProviderOptions?: readonly string[] | undefined;
-  /** Removed from `implement` and `features` of the recorded selection. */
-  readonly removeModules?: readonly string[] | undefined;
+const optionalText = z.string().optional();
+const stringMap = z.record(z.string(), z.string());
+
+export const deviceError = z.object({ code: z.string(), message: z.string() }).meta({ id: "DeviceError" });
+
+const hostKey = schemaOf<HostKeyPolicy>()(
+  z.discriminatedUnion("kind", [
+    z.object({ kind: z.literal("pinned"), sha256: z.string() }),
+    z.object({ kind: z.literal("accept-new") }),
+    z.object({ kind: z.literal("unknown") }),
+  ]),
+).meta({ id: "HostKeyPolicy" });
+
+const jumpHost = z.object({
+  host: z.string(),
+  port: z.int().optional(),
+  credentials: z.string(),
+  hostKey,
+  hostKeyType: optionalText,
+});
+
+const transportShape = {
+  ssh: z
+    .object({
+      hostKeyType: optionalText,
+      jumpHosts: z.array(jumpHost).optional(),
+      legacyAlgorithms: z.boolean().optional(),
+      useConfig: z.boolean().optional(),
+      portIsDefault: z.boolean().optional(),
+    })
+    .meta({ id: "SshSettings" })
+    .optional(),
+  tls: z
+    .object({
+      mode: z.enum(["verify", "insecure", "plaintext"]).optional(),
+      authority: optionalText.describe("The digest of the trusted certificates."),
+      certificate: optionalText.describe("The digest of the client certificate."),
+      serverName: optionalText,
+      pin: optionalText,
+    })
+    .meta({ id: "TlsSettings" })
+    .optional(),
+  commitClass: z.enum([...COMMIT_CLASSES, "read-only"]).optional(),
 };
-export type SyncState =
-  /** No import yet: there is no desired state to compare with. */
-  | { readonly kind: "not-imported" }
-  /** Desired state has changed since the device was last compared, or it never was: not known for `desired`. */
-  | {
-      readonly kind: "unchecked";
-      /** Newest revision that wrote the device. */
-      readonly desired: number;
-      /** What was found of an earlier one. */
-      readonly last:
-        | { readonly kind: "in-sync" | "drift"; readonly revision: number; readonly since: string }
-        | undefined;
-    }
-  | { readonly kind: "in-sync"; readonly revision: number; readonly since: string }
-  | { readonly kind: "drift"; readonly revision: number; readonly since: string; readonly message: string };
 
-export interface DeviceView extends DeviceMetadata {
-  readonly id: string;
-  readonly name: string;
-  readonly provider: string;
-  readonly address: string;
-  readonly credentials: string;
-  readonly hostKey: HostKeyPolicy;
-  readonly profile: {
-    readonly name: string | undefined;
-    readonly chosen: "named" | "announced";
-    /** The announced text that it was chosen for; undefined where none fits any profile, or it was named. */
-    readonly for?: string | undefined;
-  };
-  readonly moduleSet: string | undefined;
-  readonly state: "managed" | "paused" | "removed";
-  readonly sync: SyncState;
-}
-/** What a contact finds. */
-export interface ContactView
-  extends Pick<DeviceView, "address" | "provider" | "hostKey" | "profile">,
-    Pick<DeviceReference, "ssh" | "tls" | "commitClass"> {
-  readonly discovery?: Discovery | undefined;
-}
-export interface ProbeReport extends ContactView {
-  readonly discovery: Discovery;
-  readonly capabilities: readonly string[];
-  readonly modules: readonly (Omit<ModuleSetDocument["modules"][number], "text"> & { readonly source: string })[];
-  /** Undefined if there is a problem. */
-  readonly scope: ScopeReport | undefined;
-  /** Why the configuration cannot be imported. */
-  readonly problem: string | undefined;
-}
-export interface DeviceDetail
-  extends DeviceView,
-    ContactView,
-    Pick<DeviceReference, "providerOptions" | "timeouts" | "save" | "site"> {
-  /** What the last read left unmanaged. */
-  readonly scope?: ScopeReport | undefined;
-  /** The device has not been imported with its present module set. */
-  readonly needsImport?: boolean | undefined;
-  readonly conditions: readonly ConditionLine[];
-  readonly services: readonly string[];
-  readonly openPlans: readonly string[];
-}
+const optionsShape = {
+  providerOptions: stringMap.optional(),
+  timeouts: z.object(writeRules.shape.timeouts.unwrap().shape).optional().describe("In seconds."),
+  site: optionalText,
+  save: z.boolean().optional(),
+};
+
+export const deviceReference = schemaOf<DeviceReference>()(
+  z.object({
+    id: z.string(),
+    name: z.string(),
+    provider: z.string(),
+    host: z.string(),
+    port: z.int(),
+    credentials: z.string(),
+    hostKey,
+    ...transportShape,
+    ...optionsShape,
+    profile: optionalText,
+    moduleSet: optionalText,
+    announcement: optionalText,
+    knowledge: optionalText,
+  }),
+).meta({ id: "DeviceReference", description: "The connection settings of a device." });
+
+const checkShape = { revision: z.int(), since: z.string() };
+
+export const syncState = z
+  .discriminatedUnion("kind", [
+    z.object({ kind: z.literal("not-imported") }),
+    z.object({
+      kind: z.literal("unchecked"),
+      desired: z.int().describe("The newest revision of the device. No check has compared the device with it."),
+      last: z.object({ kind: z.enum(["in-sync", "drift"]), ...checkShape }).optional(),
+    }),
+    z.object({ kind: z.literal("in-sync"), ...checkShape }),
+    z.object({ kind: z.literal("drift"), ...checkShape, message: z.string() }),
+  ])
+  .meta({ id: "SyncState" });
+export type SyncState = Output<typeof syncState>;
+
+const endpointShape = {
+  provider: z.string(),
+  address: z.string(),
+  hostKey,
+  profile: z
+    .object({
+      name: optionalText,
+      chosen: z.enum(["named", "announced"]),
+      for: optionalText.describe("The advertised text that selected the profile."),
+    })
+    .meta({ id: "DeviceProfileChoice" }),
+};
+
+export const deviceView = z
+  .object({
+    id: z.string(),
+    name: z.string(),
+    labels: stringMap.optional(),
+    variables: z.record(z.string(), z.unknown()).optional(),
+    providerConfigRef: optionalText,
+    ...endpointShape,
+    credentials: z.string().describe("A reference, never the secret."),
+    moduleSet: optionalText,
+    state: z.enum(["managed", "paused", "removed"]),
+    sync: syncState,
+  })
+  .meta({ id: "Device" });
+export type DeviceView = Output<typeof deviceView>;
+
+const discovery = schemaOf<Discovery & { readonly format?: string }>()(
+  z.object({
+    format: optionalText,
+    modules: z.int(),
+    setAside: z.array(z.object({ name: z.string(), reason: z.string() })).describe("Modules that cannot be used."),
+    warnings: strings,
+    protocolWarnings: strings.optional(),
+    moduleWarnings: strings,
+    saveMethod: z.enum(SAVE_METHODS),
+    saved: z.boolean().describe("Whether a change survives a reboot."),
+    advice: strings,
+  }),
+).meta({ id: "Discovery" });
+
+const scopeReport = schemaOf<ScopeReport>()(
+  z.object({
+    unmanaged: z.array(z.object({ path: z.string(), reason: z.enum(UNMANAGED_REASONS), message: z.string() })),
+    warnings: z.array(z.object({ code: z.string(), path: z.string(), message: z.string(), count: z.int() })),
+    excludedModules: strings,
+    possibleSecrets: strings,
+  }),
+).meta({ id: "ScopeReport", description: "The configuration that a read left unmanaged." });
+
+const contactView = z.object({ ...endpointShape, ...transportShape, discovery: discovery.optional() });
+export type ContactView = Output<typeof contactView>;
+
+export const probeReport = contactView
+  .extend({
+    discovery,
+    capabilities: strings,
+    modules: z.array(
+      z.object({
+        name: z.string(),
+        revision: optionalText,
+        role: z.enum(["implement", "import", "submodule"]),
+        features: strings,
+        source: z.string(),
+      }),
+    ),
+    scope: scopeReport.optional(),
+    problem: optionalText.describe("Why the configuration cannot be imported."),
+  })
+  .meta({ id: "ProbeReport" });
+export type ProbeReport = Output<typeof probeReport>;
+
+export const deviceDetail = deviceView
+  .extend({
+    ...contactView.shape,
+    ...optionsShape,
+    scope: scopeReport.optional(),
+    needsImport: z.boolean().optional().describe("The device has not been imported with its present module set."),
+    conditions: z.array(conditionLine),
+    services: strings,
+    openPlans: strings,
+  })
+  .meta({ id: "DeviceDetail" });
+export type DeviceDetail = Output<typeof deviceDetail>;
+
+export const startedDevice = startedRun.extend({ device: z.string(), name: z.string() }).meta({ id: "StartedDevice" });
+export type StartedDevice = Output<typeof startedDevice>;
+
+export const startedProbe = startedRun.extend({ probe: z.string() }).meta({ id: "StartedProbe" });

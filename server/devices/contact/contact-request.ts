@@ -1,6 +1,6 @@
 /** Applies the settings of a request to a device and builds the input for contacting it. */
 import type { ContactRequest, EndpointChoice, PreviousContact } from "../../../contract/activities/inventory.ts";
-import type { SetDeviceRequest, TlsRequest } from "../../../contract/api/devices/views.ts";
+import type { SetDeviceRequest, TlsRequest } from "../../../contract/api/devices/requests.ts";
 import type { DeviceReference, SshReference, TlsReference } from "../../../contract/device-reference.ts";
 import type { DownloadIndexDocument, ModuleSelection } from "../../../contract/module-documents.ts";
 import { TaskQueue, siteQueue } from "../../../contract/temporal/task-queue.ts";

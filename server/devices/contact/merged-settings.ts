@@ -1,5 +1,5 @@
 /** Settings that are lists or maps. A request changes the entries that it names and keeps the others. */
-import type { SetDeviceRequest } from "../../../contract/api/devices/views.ts";
+import type { SetDeviceRequest } from "../../../contract/api/devices/requests.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { ModuleSelection } from "../../../contract/module-documents.ts";
 import { badRequest } from "../../request-error.ts";

@@ -1,5 +1,5 @@
 /** What an inventory changes of a recorded device. Loading the same inventory again changes nothing. */
-import type { SetDeviceRequest } from "../../../contract/api/devices/views.ts";
+import type { SetDeviceRequest } from "../../../contract/api/devices/requests.ts";
 import { GROUP_LABEL, type InventoryRequest } from "../../../contract/api/devices/inventory.ts";
 import { type DeviceReference, formatAddress } from "../../../contract/device-reference.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";

@@ -1,7 +1,7 @@
 /** Compares one device of an inventory with its record. Contacts nothing. */
 import type { ContactRequest } from "../../../contract/activities/inventory.ts";
 import type { InventoryRequest, InventoryRow } from "../../../contract/api/devices/inventory.ts";
-import type { SetDeviceRequest } from "../../../contract/api/devices/views.ts";
+import type { SetDeviceRequest } from "../../../contract/api/devices/requests.ts";
 import { formatAddress } from "../../../contract/device-reference.ts";
 import { addressIdentity } from "../../../graph/catalog/device-at.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
