@@ -1,5 +1,4 @@
 /** The result of planning each device, and the lists that a plan is stored from. */
-import type { AcceptedSection, PlannedSection } from "./activities/observation.ts";
 import type { List } from "./list.ts";
 import type { TransactionDevice } from "./workflows/transaction.ts";
 
@@ -33,4 +32,20 @@ export function groupPlanned(planned: readonly PlannedDevice[], paths: readonly 
 
 export function unreadMessage({ message }: Pick<UnreadDevice, "message">): string {
   return `it could not be read when the plan was made: ${message}`;
+}
+
+export type AcceptedSection = Required<Pick<PlannedSection, "section" | "observation" | "accepted">> & {
+  readonly device: string;
+};
+
+export interface PlannedSection {
+  readonly section: string;
+  readonly operations: number;
+  /** Differences that are for somebody to decide. Absent: none. */
+  readonly undecided?: number;
+  readonly observation: string;
+  /** Paths that the plan was to be narrowed to and at which this device has nothing, desired or not. Absent: none. */
+  readonly emptyPaths?: readonly string[];
+  /** Plans that accept drift: digest of a WishDocument, which says what desired state takes over. */
+  readonly accepted?: string;
 }

@@ -2,7 +2,6 @@
 import type { AuthorshipRun } from "../plan/apply/write-answers.ts";
 import type { CheckTiming } from "../plan/documents/health-check.ts";
 import type { CommitClass } from "../plan/device/profile/write-rules.ts";
-import type { DecisionValue } from "./activities/transaction.ts";
 import type { DeviceReference } from "./device-reference.ts";
 import type { DeviceOutcome } from "./plan-state.ts";
 import type { ApplyTransactionInput, TransactionDevice } from "./workflows/transaction.ts";
@@ -127,3 +126,5 @@ export interface FenceRefusal {
 }
 
 export type JobAnswer = { readonly job: DeviceJob } | { readonly refusal: FenceRefusal };
+
+export type DecisionValue = "confirm" | "abort";

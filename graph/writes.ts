@@ -1,4 +1,4 @@
-import type { DecisionValue, RevisionCause } from "../contract/activities/transaction.ts";
+import type { RevisionCause } from "../contract/activities/transaction.ts";
 import type { PlanState } from "../contract/plan-state.ts";
 import type { ApprovalRequirement } from "../plan/documents/plan-document.ts";
 import type { DesiredState, RevisionBasis, RevisionBody } from "../services/desired-state.ts";
@@ -21,6 +21,7 @@ import { META } from "./statements/reads.ts";
 import { StoreError } from "./store-error.ts";
 import { conditionId } from "./apply/forms.ts";
 import { GroupCommit, type Prepare } from "./journal/group-commit.ts";
+import type { DecisionValue } from "../contract/transaction-record.ts";
 
 /** What has changed since a body was computed, in words; none: the basis still holds. */
 export type CheckBasis = (state: DesiredState, basis: RevisionBasis) => readonly string[];

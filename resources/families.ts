@@ -5,8 +5,9 @@ import { iosxe } from "./families/iosxe/family.ts";
 import { junos } from "./families/junos/family.ts";
 import { openconfig } from "./families/openconfig/family.ts";
 import { srlinux } from "./families/srlinux/family.ts";
-import type { Capability, Kind, ModelFamily } from "./family.ts";
+import type { Capability, ModelFamily } from "./family.ts";
 import { CORE_KINDS } from "./kinds.ts";
+import type { Kind } from "./kinds/kind.ts";
 
 /** In order of preference: a native model covers more of a device than its standard models do. */
 export const FAMILIES: readonly ModelFamily[] = [iosxe, junos, srlinux, openconfig, ietf];

@@ -3,16 +3,8 @@ import type { z } from "zod";
 import type { DataSchemaNode } from "../model/schema.ts";
 import type { CORE_KINDS } from "./kinds.ts";
 import type { ConfigNode } from "./mapping/config-node.ts";
-import type { StatusReader, StatusSubject } from "./status.ts";
-
-export interface Kind<Spec = unknown> {
-  /** A closed object schema. */
-  readonly schema: z.ZodType<Spec>;
-  /** The order of its lists matters to the device. */
-  readonly isOrdered?: true;
-  /** Absent if a device has only one resource of the kind. */
-  identify?(spec: Spec): StatusSubject & { readonly disabled?: true };
-}
+import type { StatusKind, StatusReader } from "./status.ts";
+import type { Kind } from "./kinds/kind.ts";
 
 export interface ResourceRequest<Spec> {
   readonly spec: Spec;
@@ -53,4 +45,8 @@ export interface ModelFamily {
   readonly vendorKinds?: Readonly<Record<string, VendorKind>>;
   /** The `spec` of a providerConfig document. Every field is optional. */
   readonly configSchema: z.ZodType;
+}
+
+export function statusReaderOf(family: ModelFamily, kind: StatusKind): StatusReader | undefined {
+  return family.kinds[kind]?.status;
 }

@@ -2,7 +2,6 @@
 import type { Schema } from "../model/schema.ts";
 import type { DataTree } from "../model/tree.ts";
 import { ipv6Address } from "../model/values/canonical-address.ts";
-import type { ModelFamily } from "./family.ts";
 
 export type StatusKind = "Interface" | "BGPPeer";
 
@@ -41,10 +40,6 @@ export interface StatusReader {
   readonly prefixes?: PrefixReader;
   /** For a model in which the default VRF may have any name. */
   readonly defaultVrf?: Pick<StatusReader, "paths"> & { readonly name: (state: DataTree) => string | undefined };
-}
-
-export function statusReaderOf(family: ModelFamily, kind: StatusKind): StatusReader | undefined {
-  return family.kinds[kind]?.status;
 }
 
 export function peerSubject(address: string, vrf: string | undefined): StatusSubject {

@@ -2,7 +2,6 @@
 import type { CheckSpec } from "./health/check-spec.ts";
 import type { SourcePosition } from "../model/diagnostic.ts";
 import type { Spellings } from "./documents/parameter-spellings.ts";
-import type { DeviceId } from "./desired-state.ts";
 
 export interface InstanceDetails {
   /** The health checks of its definition, with their expressions evaluated. */
@@ -16,7 +15,8 @@ export interface InstanceDetails {
 
 /** The resources of an instance on one device. */
 export interface DeviceResources {
-  readonly device: DeviceId;
+  /** The device's id. */
+  readonly device: string;
   readonly family: string;
   readonly familyVersion: number;
   readonly resources: readonly ResourceSummary[];

@@ -1,6 +1,5 @@
 /** Observation and planning: everything that only reads from a device. */
 import type { DeviceActivities } from "../../contract/activities.ts";
-import type { PlannedSection } from "../../contract/activities/observation.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import type { ScopeSummary } from "../../contract/workflows/observation.ts";
@@ -14,6 +13,7 @@ import type { DeviceDocuments } from "./device-documents.ts";
 import { withDevice } from "./device-session.ts";
 import { readDeviceState } from "./health/read-device-state.ts";
 import { type SectionRequest, makeSection } from "./plan-section.ts";
+import type { PlannedSection } from "../../contract/planned-devices.ts";
 
 export interface DeviceReadOptions {
   readonly registry: ProviderRegistry;

@@ -1,5 +1,5 @@
 /** Loads the documents that planning one device needs, calls the planner and stores the plan section. */
-import type { PlanTarget, PlannedSection } from "../../contract/activities/observation.ts";
+import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { ChecksDocument, OwnersDocument, ProposalDocument, WishDocument } from "../../contract/documents.ts";
 import type { DevicePlanDirection } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
@@ -22,6 +22,7 @@ import { sectionChecks } from "./health/section-checks.ts";
 import { attributions, causeOfAll, secretLiterals, servicesOf } from "./proposal-causes.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
+import type { PlannedSection } from "../../contract/planned-devices.ts";
 
 export interface SectionRequest {
   /** The section of a drift check is only displayed, so nothing in it is refused. */

@@ -1,7 +1,7 @@
 /** How the cost of compiling a resource grows with its targets: selector, mapping and ownership, without the graph. */
 import type { Schema } from "../../model/schema.ts";
 import { compileYang } from "../../model/yang/compile-yang.ts";
-import { compileInstances, prepareInstances } from "../../services/compile/compile-targets.ts";
+import { compileInstances } from "../../services/compile/compile-targets.ts";
 import type { DesiredDevice, DesiredState } from "../../services/desired-state.ts";
 import { readSubmission } from "../../services/documents/documents.ts";
 import { resolveTargets } from "../../services/documents/targets.ts";
@@ -10,6 +10,7 @@ import { startClock } from "../clock.ts";
 import { type BenchOptions, type Figure, boundedFigure, median } from "../figure.ts";
 import { valueOf } from "../model/loading.ts";
 import { SMALL_MODULES } from "./small-modules.ts";
+import { prepareInstances } from "../../services/compile/prepare-instances.ts";
 
 const DOCUMENT = `kind: Interface
 name: uplink

@@ -6,6 +6,7 @@ import type { DriftOutcome, ImportOutcome } from "../workflows/observation.ts";
 import type { StateQuery } from "../workflows/state.ts";
 import type { CompiledProposal } from "./plan.ts";
 import type { List } from "../list.ts";
+import type { AcceptedSection, PlannedSection } from "../planned-devices.ts";
 
 /** What the device side needs to plan one device. */
 export interface PlanTarget {
@@ -27,10 +28,6 @@ export interface PlanTarget {
   /** Digest of the ChecksDocument; absent without health checks. */
   readonly checks?: string;
 }
-
-export type AcceptedSection = Required<Pick<PlannedSection, "section" | "observation" | "accepted">> & {
-  readonly device: string;
-};
 
 export interface ObservationControl {
   planTarget(request: {
@@ -71,18 +68,6 @@ export interface ObservationResult {
   readonly observation: string;
   /** Digest of the normalised content alone. */
   readonly content: string;
-}
-
-export interface PlannedSection {
-  readonly section: string;
-  readonly operations: number;
-  /** Differences that are for somebody to decide. Absent: none. */
-  readonly undecided?: number;
-  readonly observation: string;
-  /** Paths that the plan was to be narrowed to and at which this device has nothing, desired or not. Absent: none. */
-  readonly emptyPaths?: readonly string[];
-  /** Plans that accept drift: digest of a WishDocument, which says what desired state takes over. */
-  readonly accepted?: string;
 }
 
 export interface DeviceReads {

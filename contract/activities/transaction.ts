@@ -4,7 +4,7 @@ import type { CheckTiming } from "../../plan/documents/health-check.ts";
 import type { DeviceReference } from "../device-reference.ts";
 import type { CommitClass } from "../../plan/device/profile/write-rules.ts";
 import type { DeviceOutcome } from "../plan-state.ts";
-import type { SaveResult } from "../transaction-record.ts";
+import type { DecisionValue, SaveResult } from "../transaction-record.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, SaveDeviceInput } from "../workflows/transaction.ts";
 import type { List } from "../list.ts";
 import type { TestFindings, TestProbe } from "../../plan/device-test/report.ts";
@@ -44,7 +44,6 @@ export interface Participant {
   readonly isSaved?: boolean;
 }
 
-export type DecisionValue = "confirm" | "abort";
 export interface DecideRequest {
   readonly transaction: string;
   readonly value: DecisionValue;

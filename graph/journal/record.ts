@@ -3,11 +3,12 @@
  * graph shows follows from the records and the documents they name. Members that are `undefined` are absent in the
  * stored line and read back as absent. Content beyond some 2 KB stands in a document, named by its digest.
  */
-import type { DecisionValue, RevisionCause } from "../../contract/activities/transaction.ts";
+import type { RevisionCause } from "../../contract/activities/transaction.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { Digest } from "../canonical-json.ts";
 import type { DeviceEntry } from "./device-record.ts";
 import type { PlanEntry, ApprovalEntry, RefusalEntry } from "./plan-record.ts";
+import type { DecisionValue } from "../../contract/transaction-record.ts";
 
 /** One accepted change of desired state. `body` is the digest of the canonical `RevisionBody`. */
 export interface RevisionEntry {

@@ -4,10 +4,11 @@
  */
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import type { DecideRequest, DecisionValue } from "../../contract/activities/transaction.ts";
+import type { DecideRequest } from "../../contract/activities/transaction.ts";
 import type {
   Claim,
   DeviceJob,
+  DecisionValue,
   DeviceProgress,
   FenceRefusal,
   JobAnswer,

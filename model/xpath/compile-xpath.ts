@@ -19,7 +19,6 @@ import { compileCall } from "./compile/compile-call.ts";
 import { compileComparison } from "./compile/compile-comparison.ts";
 import { compileFilter, compileUnion } from "./compile/compile-node-sets.ts";
 import { compilePath } from "./compile/compile-path.ts";
-import type { XPathNode } from "./xpath-node.ts";
 import type { ArithmeticOperator, XPathExpression } from "./expression.ts";
 import { evaluationDepth } from "./evaluate/evaluation-depth.ts";
 import { Frame } from "./evaluate/frame.ts";
@@ -31,6 +30,7 @@ import type { PossibleNodes } from "./compile/possible-nodes.ts";
 import type { Scope } from "./compile/scope.ts";
 import { type XPathDiagnostic, xpathDiagnostic } from "./xpath-diagnostic.ts";
 import type { XPathValue } from "./xpath-value.ts";
+import type { XPathNode } from "./data-document.ts";
 
 /** An evaluation that looked at more nodes than its document allows gives `too-costly` in place of its value. */
 export interface CompiledXPath {

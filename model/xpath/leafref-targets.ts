@@ -1,12 +1,12 @@
 /** From a leafref to the nodes it refers to (RFC 7950 sections 9.9 and 10.3.1). */
 import type { LeafListSchema, LeafSchema, LeafrefType, TypeSchema } from "../schema.ts";
-import type { XPathNode } from "./xpath-node.ts";
 import { evaluationDepth } from "./evaluate/evaluation-depth.ts";
 import type { XPathExpression, XPathStep } from "./expression.ts";
 import { Frame } from "./evaluate/frame.ts";
 import { ExpressionNames } from "./names.ts";
 import { parseXPath } from "./parse-xpath.ts";
 import type { Scope } from "./compile/scope.ts";
+import type { XPathNode } from "./data-document.ts";
 
 type Targets = (node: XPathNode) => readonly XPathNode[];
 

@@ -1,6 +1,5 @@
 /** BGP and BGPPeer. */
 import { z } from "zod";
-import type { Kind } from "../family.ts";
 import { peerSubject } from "../status.ts";
 import {
   IP_VERSIONS,
@@ -16,6 +15,7 @@ import {
   text,
   vrf,
 } from "./fields.ts";
+import type { Kind } from "./kind.ts";
 
 const addressFamilies = listOf(z.enum(IP_VERSIONS)).min(1);
 

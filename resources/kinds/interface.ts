@@ -1,5 +1,4 @@
 import { z } from "zod";
-import type { Kind } from "../family.ts";
 import {
   description,
   enabled,
@@ -12,6 +11,7 @@ import {
   vlanId,
   vrf,
 } from "./fields.ts";
+import type { Kind } from "./kind.ts";
 
 const switchport = z.discriminatedUnion(
   "mode",

@@ -1,7 +1,7 @@
 /** VLAN and VRF. */
 import { z } from "zod";
-import type { Kind } from "../family.ts";
 import { description, name, vlanId } from "./fields.ts";
+import type { Kind } from "./kind.ts";
 
 const vlan = z.strictObject({ id: vlanId.describe("1 to 4094."), name: name.optional() });
 

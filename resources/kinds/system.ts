@@ -1,7 +1,7 @@
 /** NTP, DNS and Syslog. */
 import { z } from "zod";
-import type { Kind } from "../family.ts";
 import { domainName, host, integer, ipAddress, listOf, vrf } from "./fields.ts";
+import type { Kind } from "./kind.ts";
 
 export const SYSLOG_PORT = 514;
 const SERVER = "expected a map such as { address: 192.0.2.1 }";

@@ -4,8 +4,8 @@ import { EDIT_PLACE, type EditDocument, type ProposalFinding } from "../../contr
 import { type Result, mapOk } from "../../model/diagnostic.ts";
 import { byDevice } from "../../services/compile/device-results.ts";
 import { type SecretKeeper, sealYields } from "../../services/compile/secret-values.ts";
-import { type CompiledEdit, compileEdit } from "../../services/edits/compile-edit.ts";
-import type { Edit } from "../../services/edits/edit.ts";
+import { compileEdit } from "../../services/edits/compile-edit.ts";
+import type { CompiledEdit, Edit } from "../../services/edits/edit.ts";
 import type { EditTarget } from "../../services/edits/file-yields.ts";
 import { proposeEdit } from "../../services/edits/propose-edit.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";

@@ -15,15 +15,9 @@ import { acceptsLiteral } from "../../plan/device/secrets/secret-rule.ts";
 import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 import { CompileBudget } from "../../services/compile/compile-budget.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
-import {
-  type CompileOptions,
-  type InstanceTarget,
-  type KnownDefinition,
-  compileInstances,
-  prepareInstances,
-} from "../../services/compile/compile-targets.ts";
+import { compileInstances } from "../../services/compile/compile-targets.ts";
 import type { DefinitionWrite, DesiredState, DeviceId } from "../../services/desired-state.ts";
-import { type DefinitionDocument, type InstanceDocument, readSubmission } from "../../services/documents/documents.ts";
+import { readSubmission } from "../../services/documents/documents.ts";
 import { findDefinition, someOf } from "../../services/documents/find-definition.ts";
 import { type Change, type Proposal, propose } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
@@ -42,6 +36,13 @@ import { retryWaiting, waitingWarnings } from "./resources/retry-waiting.ts";
 import type { AccessControl } from "../identity/access-control.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
 import { narrowState, proposeNarrowly } from "./narrow-state.ts";
+import type { DefinitionDocument, InstanceDocument } from "../../services/documents/document-types.ts";
+import {
+  type CompileOptions,
+  type InstanceTarget,
+  type KnownDefinition,
+  prepareInstances,
+} from "../../services/compile/prepare-instances.ts";
 
 export interface CompileContext {
   readonly store: GraphStore;

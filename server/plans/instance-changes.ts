@@ -6,12 +6,12 @@ import { parseShortPath } from "../../codec/path/short-path.ts";
 import { redactParameters } from "../../services/compile/secret-parameters.ts";
 import type { ServerContext } from "../server-context.ts";
 import { storedDefinition } from "../services/stored-definition.ts";
-import type { Rule } from "../../services/documents/documents.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { PlainJson } from "../../plan/documents/plain-json.ts";
 import type { InstanceText, PlannedInstance } from "../../plan/documents/plan-document.ts";
 import type { RevisionBody, ServiceState } from "../../services/desired-state.ts";
 import { type InstanceContent, instanceDifferences } from "../../services/ownership/instance-differences.ts";
+import type { Rule } from "../../services/documents/document-types.ts";
 
 /** `present` are the instances as they stand, `names` the names of devices by id. One that is put as it stands is not among the changes. */
 export function instanceChanges(

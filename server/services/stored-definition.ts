@@ -1,5 +1,6 @@
-import { type DefinitionDocument, readServiceDocuments } from "../../services/documents/documents.ts";
+import { readServiceDocuments } from "../../services/documents/documents.ts";
 import { RefusedError } from "../refused-error.ts";
+import type { DefinitionDocument } from "../../services/documents/document-types.ts";
 
 /** A laid-out text longer than this is read as it is stored. */
 const MAX_LAID_OUT = 1_000_000;

@@ -1,12 +1,7 @@
 /** Locks and decisions. For an open transaction, none of them waits for the graph database. */
-import type {
-  DecideRequest,
-  DecisionValue,
-  LockActivities,
-  LockGrant,
-  LockRequest,
-} from "../../contract/activities/transaction.ts";
+import type { DecideRequest, LockActivities, LockGrant, LockRequest } from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
+import type { DecisionValue } from "../../contract/transaction-record.ts";
 import type { LockEntry } from "../../graph/locks/lock-table.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { isConfirmable, isRecoverable, isTouched, quarantineMessage } from "./device-progress.ts";

@@ -4,7 +4,6 @@
  */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import type { KnownNames } from "./cel.ts";
-import type { DefinitionDocument, Rule } from "../documents/documents.ts";
 import { type Template, readTemplate } from "./expression.ts";
 import { parameterNames, parameterSchema } from "../documents/parameters.ts";
 import { compileCheckRules } from "../health/compile-checks.ts";
@@ -12,6 +11,7 @@ import { type DataTemplate, readDataTemplate } from "./data-template.ts";
 import { type Rounds, compileRounds } from "./rounds.ts";
 import { ruleProblem } from "./rule-problem.ts";
 import { resourceTemplates } from "../resources/expand-resources.ts";
+import type { DefinitionDocument, Rule } from "../documents/document-types.ts";
 
 export interface CompiledRule {
   readonly rule: Rule;

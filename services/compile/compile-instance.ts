@@ -7,7 +7,6 @@ import { type Diagnostic, type Result, allOk, failure, mapOk, ok } from "../../m
 import type { InstancePath, PathSegment } from "../../model/path.ts";
 import { canonicalisePath } from "../../model/paths/canonical-path.ts";
 import { isParentSchema } from "../../model/schema.ts";
-import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/documents.ts";
 import { CompileBudget } from "./compile-budget.ts";
 import { type CompiledRule, compileDefinition } from "./compile-definition.ts";
 import { withPlacement } from "./entry-keys.ts";
@@ -17,6 +16,7 @@ import { type NodePlace, type YieldContext, absentYield, nodeYields } from "./no
 import { RoundRunner } from "./rounds.ts";
 import { atRule, ruleProblem } from "./rule-problem.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
+import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/document-types.ts";
 
 interface Compilation {
   readonly service: string;

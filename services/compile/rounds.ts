@@ -1,12 +1,12 @@
 /** The `for` and `when` of a rule. A round is one combination of loop values for which `when` is true. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
-import type { Rule } from "../documents/documents.ts";
 import { parametersAsTyped } from "../documents/parameters.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import type { KnownNames } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import { type Expression, GLOBAL_NAMES, type Scope, evaluate, evaluateAsTyped, readExpression } from "./expression.ts";
 import { ruleProblem } from "./rule-problem.ts";
+import type { Rule } from "../documents/document-types.ts";
 
 export interface Rounds extends Pick<Rule, "position"> {
   readonly loops: readonly { readonly variable: string; readonly list: Expression }[];

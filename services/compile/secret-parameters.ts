@@ -1,7 +1,7 @@
 /** Hides the service parameters from which a definition computes secrets. */
 import type { PlainJson } from "../../plan/documents/plain-json.ts";
-import type { Rule } from "../documents/documents.ts";
 import { isSecretReference } from "./secret-reference.ts";
+import type { Rule } from "../documents/document-types.ts";
 
 /** The last name of each selection: `password` in `user.password`, `user['password']` and `user.password.trim()`. */
 const LAST_NAME = /\[\s*['"]([^'"]+)['"]\s*\]|\b([A-Za-z_]\w*)\b(?!\s*\(|\.\w+\b(?!\s*\()|\[\s*['"])/g;

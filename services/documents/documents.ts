@@ -5,7 +5,6 @@
 import type { z } from "zod";
 import { fieldProblems, valueAt } from "../../codec/yaml/document-fields.ts";
 import {
-  type PositionedEntry,
   type PositionedValue,
   jsonData,
   plainData,
@@ -14,16 +13,13 @@ import {
   roundedData,
 } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, allOk, failure, ok } from "../../model/diagnostic.ts";
-import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
 import { definitionSchema, instanceSchema, providerConfigSchema, resourceSchema } from "./document-schema.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
-import { type Target, readTargets } from "./targets.ts";
-import { type RuleInsert, type RuleValue, ruleInsert, ruleValue, withValuesAsTyped } from "./rule-fields.ts";
+import { readTargets } from "./targets.ts";
+import { ruleInsert, ruleValue, withValuesAsTyped } from "./rule-fields.ts";
 import { fieldHint, jinjaWarnings } from "./common-mistakes.ts";
 import { KINDS } from "../../resources/families.ts";
 import {
-  type ProviderConfig,
-  type ResourceRule,
   providerConfigDefinition,
   resourceInstance,
   resourceRuleOf,
@@ -31,73 +27,7 @@ import {
 } from "../resources/resource-documents.ts";
 import { roundsOf } from "./round-fields.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
-
-export interface Rule {
-  /** Path template: `${..}` only in quoted key values. */
-  readonly path: string;
-  readonly pathPosition: SourcePosition;
-  /** Undefined where only existence is meant. */
-  readonly value: RuleValue | undefined;
-  readonly absent: boolean;
-  readonly insert: RuleInsert | undefined;
-  readonly relation: LinkRelation;
-  /** Lists that the rule goes through, each within the one before it; none: the rule yields once. */
-  readonly for: readonly RuleLoop[];
-  readonly when: { readonly expression: string; readonly position: SourcePosition } | undefined;
-  /** Undefined: decided by whether the service creates the item. */
-  readonly scope: LinkScope | undefined;
-  readonly onRemove: OnRemove;
-  readonly position: SourcePosition;
-}
-
-/** `NAME in EXPRESSION`. */
-export interface RuleLoop {
-  readonly variable: string;
-  readonly expression: string;
-  readonly position: SourcePosition;
-}
-
-export interface CheckRule extends Pick<Rule, "for" | "when" | "position"> {
-  /** All others, with their templates. */
-  readonly fields: readonly PositionedEntry[];
-}
-
-export interface DefinitionDocument {
-  readonly kind: "definition";
-  readonly name: string;
-  readonly version: string;
-  /** JSON Schema of the parameters. */
-  readonly parameters: Readonly<Record<string, unknown>>;
-  readonly parametersPosition: SourcePosition;
-  readonly rules: readonly Rule[];
-  readonly resources?: readonly ResourceRule[];
-  /** Present if this is a vendor document, which is stored like a definition. */
-  readonly providerConfig?: ProviderConfig;
-  readonly checks?: readonly CheckRule[] | undefined;
-  readonly position: SourcePosition;
-  /** The whole document as JSON data, for storage. */
-  readonly json: unknown;
-}
-
-export interface InstanceDocument {
-  readonly kind: "service";
-  readonly name: string;
-  readonly definition: { readonly name: string; readonly version: string | undefined };
-  /** Present if this is a resource document. */
-  readonly ownDefinition?: DefinitionDocument;
-  readonly definitionPosition: SourcePosition;
-  /** Of the definition's name where no version is written. */
-  readonly versionPosition: SourcePosition;
-  /** Plain data; integers are bigint. */
-  readonly parameters: unknown;
-  /** The same as JSON data, for storage: integers beyond 2^53 as text. */
-  readonly parametersJson: unknown;
-  readonly parametersSource: PositionedValue | undefined;
-  readonly targets: readonly Target[];
-  readonly position: SourcePosition;
-}
-
-export type ServiceDocument = DefinitionDocument | InstanceDocument;
+import type { DefinitionDocument, InstanceDocument, ServiceDocument } from "./document-types.ts";
 
 export type DocumentDiagnosticCode =
   | "document-kind"

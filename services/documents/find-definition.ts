@@ -6,7 +6,7 @@
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { nearNames } from "../../model/near-names.ts";
 import type { DefinitionState, ServiceState } from "../desired-state.ts";
-import type { DefinitionDocument, InstanceDocument } from "./documents.ts";
+import type { DefinitionDocument, InstanceDocument } from "./document-types.ts";
 
 export type FindDefinitionDiagnosticCode = "unknown-definition";
 

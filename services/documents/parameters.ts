@@ -5,10 +5,10 @@ import { fieldOfSchemaError } from "../../codec/yaml/document-fields.ts";
 import { asTyped } from "../../codec/yaml/positioned-value.ts";
 import { plainData, roundedData } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
-import type { DefinitionDocument, InstanceDocument } from "./documents.ts";
 import { DEFAULT_AS_TYPED, withTypedDefaults } from "./default-spellings.ts";
 import { linearPattern } from "./linear-pattern.ts";
 import { parameterHint } from "./common-mistakes.ts";
+import type { DefinitionDocument, InstanceDocument } from "./document-types.ts";
 
 export type ParameterDiagnosticCode = "parameter" | "definition-schema";
 

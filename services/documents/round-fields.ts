@@ -2,7 +2,7 @@
 import { type PositionedValue, positionAt } from "../../codec/yaml/read-yaml.ts";
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import { LOOP } from "./document-schema.ts";
-import type { Rule, RuleLoop } from "./documents.ts";
+import type { Rule, RuleLoop } from "./document-types.ts";
 
 export function roundsOf(
   rule: { readonly for?: string | readonly string[] | undefined; readonly when?: string | undefined },

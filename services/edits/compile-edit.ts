@@ -17,17 +17,9 @@ import { type NodePlace, type YieldContext, absentYield, nodeYields } from "../c
 import type { Yield } from "../compile/yield.ts";
 import { MANUAL_EDIT } from "../desired-state.ts";
 import { parseDevicePath } from "./device-path.ts";
-import type { Edit, LoadEdit, SetEdit } from "./edit.ts";
+import type { CompiledEdit, Edit, LoadEdit, SetEdit } from "./edit.ts";
 import { type EditTarget, fileYields } from "./file-yields.ts";
 import { deletedWith, withKeyTargets } from "./key-target-edits.ts";
-
-export interface CompiledEdit {
-  readonly yields: readonly Yield[];
-  /** Subtrees in which everything but the yields is deleted. */
-  readonly clear: readonly string[];
-  /** Paths of the volatile entries that a load left out. */
-  readonly skipped?: readonly string[];
-}
 
 export type EditDiagnosticCode = "edit-path" | "not-set";
 

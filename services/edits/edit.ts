@@ -1,5 +1,6 @@
 /** The request of `tenure set`, `delete` or `load`. Paths may be short. */
 import type { RuleInsert } from "../documents/rule-fields.ts";
+import type { Yield } from "../compile/yield.ts";
 
 export type Edit = SetEdit | { readonly kind: "delete"; readonly path: string } | LoadEdit;
 
@@ -18,4 +19,12 @@ export interface LoadEdit {
   readonly file: { readonly name: string; readonly text: string };
   /** Subtrees in which everything that the file lacks is deleted. */
   readonly replace?: readonly string[] | undefined;
+}
+
+export interface CompiledEdit {
+  readonly yields: readonly Yield[];
+  /** Subtrees in which everything but the yields is deleted. */
+  readonly clear: readonly string[];
+  /** Paths of the volatile entries that a load left out. */
+  readonly skipped?: readonly string[];
 }

@@ -7,8 +7,8 @@ import { schemaAlong } from "../../plan/schema-along.ts";
 import { scalarAt } from "../compile/data-template.ts";
 import { type YieldContext, nodeYields } from "../compile/node-yields.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { CompiledEdit } from "./compile-edit.ts";
 import type { EditTarget } from "./file-yields.ts";
+import type { CompiledEdit } from "./edit.ts";
 
 interface Found extends Pick<KeyTarget, "leaf" | "path"> {
   readonly entry: InstancePath;

@@ -15,7 +15,8 @@ import type { Explanation } from "../ownership/explanation.ts";
 import { structuralOverrides } from "../ownership/checks/overrides.ts";
 import { placeEntries, placedLists } from "../ownership/draft/placement.ts";
 import { type Proposal, proposalOf } from "../ownership/propose.ts";
-import { type CompiledEdit, editProblem } from "./compile-edit.ts";
+import { editProblem } from "./compile-edit.ts";
+import type { CompiledEdit } from "./edit.ts";
 
 /** Needs the same state as `propose`. Deleting a node that none of the devices has is an error. */
 export function proposeEdit(

@@ -8,13 +8,13 @@ import { type DataTemplate, readDataTemplate } from "../compile/data-template.ts
 import { type Scope, deviceVariables } from "../compile/expression.ts";
 import { RoundRunner, type Rounds, compileRounds } from "../compile/rounds.ts";
 import type { CompileTarget } from "../compile/yield.ts";
-import type { CheckRule, DefinitionDocument } from "../documents/documents.ts";
 import { parameterNames } from "../documents/parameters.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { readFields } from "./check-file.ts";
 import { type CheckSpec, checkSpecSchema } from "./check-spec.ts";
 import { readEscapedTemplate } from "./escaped-template.ts";
 import { parseStatePath } from "./state-path.ts";
+import type { CheckRule, DefinitionDocument } from "../documents/document-types.ts";
 
 interface CompiledCheck {
   readonly rounds: Rounds;

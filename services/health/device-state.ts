@@ -9,9 +9,10 @@ import { isStateSecret } from "../../plan/device/secrets/state-secrets.ts";
 import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
 import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import { familyOf } from "../../resources/families.ts";
-import { type ResourceStatus, type StatusReader, type StatusSubject, statusReaderOf } from "../../resources/status.ts";
+import type { ResourceStatus, StatusReader, StatusSubject } from "../../resources/status.ts";
 import { type SecretTest, type StateValue, stateValue } from "./condition.ts";
 import { parseStatePath } from "./state-path.ts";
+import { statusReaderOf } from "../../resources/family.ts";
 
 export interface DeviceModel {
   readonly schema: Schema;

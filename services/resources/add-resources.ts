@@ -4,7 +4,6 @@ import { type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
 import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
 import { FAMILIES, familyOf } from "../../resources/families.ts";
-import type { CompileOptions, InstanceTarget, PreparedInstance } from "../compile/compile-targets.ts";
 import { type DeviceResult, byDevice } from "../compile/device-results.ts";
 import { sealYields } from "../compile/secret-values.ts";
 import type { Yield } from "../compile/yield.ts";
@@ -14,14 +13,13 @@ import type { Change, PutInstance } from "../ownership/propose.ts";
 import { waitingDevices } from "./conditions.ts";
 import { distinctYields, mapDevice } from "./device-resources.ts";
 import { type ExpandedResource, expandResources } from "./expand-resources.ts";
-import type { ProviderConfig } from "./resource-documents.ts";
 import { resourceError } from "./resource-yields.ts";
-
-export interface ResourceOptions {
-  readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
-  /** Changes of the same proposal that are already compiled. */
-  readonly alongside?: readonly Change[];
-}
+import type {
+  CompileOptions,
+  InstanceTarget,
+  PreparedInstance,
+  ResourceOptions,
+} from "../compile/prepare-instances.ts";
 
 interface InstanceOnDevice {
   readonly service: string;

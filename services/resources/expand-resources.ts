@@ -3,16 +3,15 @@ import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
 import { KINDS } from "../../resources/families.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
-import type { PreparedInstance } from "../compile/compile-targets.ts";
 import { type DataTemplate, readDataTemplate } from "../compile/data-template.ts";
 import { deviceVariables } from "../compile/expression.ts";
 import { RoundRunner, type Rounds, compileRounds } from "../compile/rounds.ts";
 import type { CompileTarget } from "../compile/yield.ts";
-import type { DefinitionDocument } from "../documents/documents.ts";
 import { parameterNames } from "../documents/parameters.ts";
 import type { ResourceSummary } from "../instance-details.ts";
-import type { ResourceRule } from "./resource-documents.ts";
 import { readSpec } from "./resource-spec.ts";
+import type { DefinitionDocument, ResourceRule } from "../documents/document-types.ts";
+import type { PreparedInstance } from "../compile/prepare-instances.ts";
 
 interface ResourceTemplate {
   readonly rule: ResourceRule;

@@ -1,7 +1,7 @@
 /** Finds the vendor documents for a resource on a device. Their content is opaque here. */
 import { valueAt } from "../../codec/yaml/document-fields.ts";
 import { type Result, type SourcePosition, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
-import type { ProviderConfig, ResourceRule } from "./resource-documents.ts";
+import type { ProviderConfig, ResourceRule } from "../documents/document-types.ts";
 
 /** Fields of the resource's document replace those of the device's. */
 export function providerConfigFor(

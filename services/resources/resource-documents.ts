@@ -13,22 +13,15 @@ import {
 } from "../../model/diagnostic.ts";
 import { FAMILIES, KINDS } from "../../resources/families.ts";
 import { providerConfigSchema, resourceSchema } from "../documents/document-schema.ts";
-import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/documents.ts";
 import { roundsOf } from "../documents/round-fields.ts";
 import { readTargets } from "../documents/targets.ts";
 import { literalErrors, readSpec } from "./resource-spec.ts";
-
-export interface ResourceRule extends Pick<Rule, "for" | "when" | "position"> {
-  readonly kind: string;
-  readonly spec: PositionedValue;
-  /** A name, or names by family. */
-  readonly providerConfigRef: PositionedValue | undefined;
-}
-
-export interface ProviderConfig {
-  readonly family: string;
-  readonly spec: Readonly<Record<string, unknown>>;
-}
+import type {
+  DefinitionDocument,
+  InstanceDocument,
+  ProviderConfig,
+  ResourceRule,
+} from "../documents/document-types.ts";
 
 /** Vendor documents are stored as definitions. A name that users give to a definition cannot have a dot. */
 export const CONFIG_PREFIX = "config.";

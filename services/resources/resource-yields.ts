@@ -22,8 +22,8 @@ import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { FailedPrecondition } from "../instance-details.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
 import { providerConfigFor } from "./provider-config.ts";
-import type { ProviderConfig } from "./resource-documents.ts";
 import { fieldName, specError } from "./resource-spec.ts";
+import type { ProviderConfig } from "../documents/document-types.ts";
 
 export interface MappedResource {
   readonly service: string;

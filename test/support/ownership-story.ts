@@ -20,11 +20,7 @@ import { checkBasis } from "../../services/ownership/basis.ts";
 import { compileInstance } from "../../services/compile/compile-instance.ts";
 import type { Yield } from "../../services/compile/yield.ts";
 import type { DesiredState, RevisionBody, ServiceLink, Setter } from "../../services/desired-state.ts";
-import {
-  type DefinitionDocument,
-  type ServiceDocument,
-  readServiceDocuments,
-} from "../../services/documents/documents.ts";
+import { readServiceDocuments } from "../../services/documents/documents.ts";
 import type { Explanation } from "../../services/ownership/explanation.ts";
 import { type ObservedDevice, observeChange } from "../../services/ownership/observe-change.ts";
 import { checkParameters } from "../../services/documents/parameters.ts";
@@ -32,6 +28,7 @@ import { type Proposal, type PutInstance, propose } from "../../services/ownersh
 import { network } from "./ownership-network.ts";
 import { acceptBody } from "./ownership-state.ts";
 import { valueOf } from "./results.ts";
+import type { DefinitionDocument, ServiceDocument } from "../../services/documents/document-types.ts";
 
 /** A rule as the documents have it. */
 export interface StoryRule {

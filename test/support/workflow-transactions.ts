@@ -4,7 +4,6 @@ import { createLockActivities } from "../../activities/control/graph-activities.
 import { participantOf } from "../../server/transactions/open-transaction.ts";
 import type {
   Batch,
-  DecisionValue,
   DeviceWrites,
   LockActivities,
   Resolution,
@@ -12,7 +11,7 @@ import type {
   TransactionControl,
 } from "../../contract/activities/transaction.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
-import type { DeviceProgress } from "../../contract/transaction-record.ts";
+import type { DecisionValue, DeviceProgress } from "../../contract/transaction-record.ts";
 import { EMPTY_LOCKS, type LockEvent, applyLockEvent, findEntry } from "../../graph/locks/lock-table.ts";
 import { type Locks, createLocks } from "../../graph/locks/locks.ts";
 import {

@@ -6,7 +6,7 @@
 import { ApplicationFailure } from "@temporalio/common";
 import { CompleteAsyncError } from "@temporalio/activity";
 import type { DeviceActivities, GraphActivities } from "../../contract/activities.ts";
-import type { DecisionValue, LockActivities } from "../../contract/activities/transaction.ts";
+import type { LockActivities } from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { PlanState } from "../../contract/plan-state.ts";
 import { mayFollow } from "../../graph/journal/plan-transitions.ts";
@@ -14,6 +14,7 @@ import { type DeviceStep, FakeDevice, referenceTo, sectionOf } from "./workflow-
 import { FakeTransactions } from "./workflow-transactions.ts";
 import { fleetActivities, memoryDocuments } from "./workflow-fleet.ts";
 import { headOf } from "../../contract/list.ts";
+import type { DecisionValue } from "../../contract/transaction-record.ts";
 
 /** Ends an attempt without an answer: the server notices only by its time-out. */
 export function neverAnswer(): never {

@@ -1,6 +1,6 @@
 /** What the workflow of a transaction knows about its devices, and how it shows that: query, details, search attribute. */
 import { defineQuery, defineSignal, setCurrentDetails, setHandler, upsertSearchAttributes } from "@temporalio/workflow";
-import type { Abort, DecisionValue, Participant } from "../../contract/activities/transaction.ts";
+import type { Abort, Participant } from "../../contract/activities/transaction.ts";
 import { cutOutcomes, cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { type DevicePhase, Message, type TransactionProgress } from "../../contract/messages.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
@@ -10,6 +10,7 @@ import {
   type RecoverTransactionInput,
 } from "../../contract/workflows/transaction.ts";
 import { markdownText } from "../../plan/review/markdown.ts";
+import type { DecisionValue } from "../../contract/transaction-record.ts";
 
 export interface DeviceRun extends Participant {
   phase: DevicePhase;

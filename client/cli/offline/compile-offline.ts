@@ -18,9 +18,9 @@ import { judgeChange } from "../../../plan/validation-findings.ts";
 import { CompileBudget } from "../../../services/compile/compile-budget.ts";
 import { compileDefinition } from "../../../services/compile/compile-definition.ts";
 import type { Yield } from "../../../services/compile/yield.ts";
-import { type KnownDefinition, compileInstances, prepareInstances } from "../../../services/compile/compile-targets.ts";
+import { compileInstances } from "../../../services/compile/compile-targets.ts";
 import type { DesiredDevice, DesiredState, LinkScope, RevisionBody } from "../../../services/desired-state.ts";
-import { type InstanceDocument, type Submission, readSubmission } from "../../../services/documents/documents.ts";
+import { type Submission, readSubmission } from "../../../services/documents/documents.ts";
 import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { findDefinition } from "../../../services/documents/find-definition.ts";
 import { type Proposal, type ProposeOptions, type PutInstance, propose } from "../../../services/ownership/propose.ts";
@@ -44,6 +44,8 @@ import { readServiceFiles } from "../services/service-files.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 import { linesText } from "../output/terminal-text.ts";
+import type { InstanceDocument } from "../../../services/documents/document-types.ts";
+import { type KnownDefinition, prepareInstances } from "../../../services/compile/prepare-instances.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
 

@@ -4,10 +4,10 @@ import type { DataSchemaNode } from "../../../model/schema.ts";
 import { type DataTree, walkTree } from "../../../model/tree.ts";
 import type { PlainValue, SealedValue } from "../../../model/value.ts";
 import { acceptsLiteral } from "../../../plan/device/secrets/secret-rule.ts";
-import type { InstanceTarget } from "../../../services/compile/compile-targets.ts";
 import { sealSecrets } from "../../../plan/device/secrets/seal-secrets.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
+import type { InstanceTarget } from "../../../services/compile/prepare-instances.ts";
 
 const STANDARD = standardProfile("netconf");
 const KEY = randomBytes(32);

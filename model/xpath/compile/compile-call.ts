@@ -1,6 +1,5 @@
 /** The function library: XPath 1.0 section 4 and RFC 7950 section 10. The parser has checked names, counts and types. */
 import { patternMatcher } from "../../patterns/xsd-pattern.ts";
-import type { XPathNode } from "../xpath-node.ts";
 import type { XPathCall } from "../expression.ts";
 import { numbersOf } from "../evaluate/node-facts.ts";
 import {
@@ -18,6 +17,7 @@ import {
 import type { Scope } from "./scope.ts";
 import { compileYangCall } from "./compile-yang-call.ts";
 import { roundNumber } from "../xpath-value.ts";
+import type { XPathNode } from "../data-document.ts";
 
 export function compileCall(call: XPathCall, scope: Scope): Operand {
   const given = call.arguments.map((each) => scope.compile(each, scope));

@@ -1,12 +1,12 @@
 /** Comparisons (XPath 1.0 section 3.4): of node-sets they ask whether there is a node, or a pair, that compares. */
 import { pathText } from "../../tree.ts";
-import type { XPathNode } from "../xpath-node.ts";
 import type { ComparisonOperator } from "../expression.ts";
 import type { Frame } from "../evaluate/frame.ts";
 import type { ExpressionNames } from "../names.ts";
 import { type NodesOperand, type Operand, type ScalarOperand, booleanOperand } from "./operand.ts";
 import { numbersOf } from "../evaluate/node-facts.ts";
 import { stringToNumber } from "../xpath-value.ts";
+import type { XPathNode } from "../data-document.ts";
 
 type Equality = "=" | "!=";
 type Relation = Exclude<ComparisonOperator, Equality>;

@@ -6,7 +6,7 @@ import { type NodesOperand, nodesOperand } from "./operand.ts";
 import type { PossibleNodes } from "./possible-nodes.ts";
 import { applyPredicates, compilePredicates } from "./predicates.ts";
 import type { Scope } from "./scope.ts";
-import type { XPathNode } from "../xpath-node.ts";
+import type { XPathNode } from "../data-document.ts";
 
 export function compileFilter(
   filter: Extract<XPathExpression, { readonly kind: "filter" }>,

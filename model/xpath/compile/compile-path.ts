@@ -20,7 +20,7 @@ import { type ElementTest, type PossibleNodes, stepPossible } from "./possible-n
 import { type Predicates, applyPredicates, compilePredicates, isPositional } from "./predicates.ts";
 import { quickStep } from "./quick-step.ts";
 import type { Scope } from "./scope.ts";
-import type { XPathNode } from "../xpath-node.ts";
+import type { XPathNode } from "../data-document.ts";
 
 const NO_NODES: readonly XPathNode[] = [];
 const NO_TEXTS: ReadonlySet<string> = new Set();

@@ -2,13 +2,13 @@
 import { simpleTypesOf } from "../../values/canonical-value.ts";
 import { parseInstancePath } from "../../paths/parse-path.ts";
 import { pathText } from "../../tree.ts";
-import type { XPathNode } from "../xpath-node.ts";
 import type { XPathCall } from "../expression.ts";
 import type { Frame } from "../evaluate/frame.ts";
 import { leafrefTargets } from "../leafref-targets.ts";
 import { type NodesOperand, type Operand, booleanOperand, nodesOperand, numberOperand } from "./operand.ts";
 import type { PossibleNode, PossibleNodes } from "./possible-nodes.ts";
 import type { Scope } from "./scope.ts";
+import type { XPathNode } from "../data-document.ts";
 
 export function compileYangCall(call: XPathCall, first: Operand, second: Operand | undefined, scope: Scope): Operand {
   if (first.type !== "nodes") throw new TypeError(`${call.name}() needs a node-set`);

@@ -4,11 +4,11 @@
  */
 import type { Value } from "../../value.ts";
 import { pathText } from "../../tree.ts";
-import type { XPathNode } from "../xpath-node.ts";
 import type { Frame } from "../evaluate/frame.ts";
 import { textsOf } from "../evaluate/node-facts.ts";
 import type { PossibleNodes } from "./possible-nodes.ts";
 import { numberToString, stringToNumber } from "../xpath-value.ts";
+import type { XPathNode } from "../data-document.ts";
 
 /** Bits of `dependsOn`. What depends on nothing has one value for a document, and is computed once. */
 export const DEPENDS_ON_CONTEXT = 1;

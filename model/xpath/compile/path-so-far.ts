@@ -4,7 +4,7 @@ import type { Value } from "../../value.ts";
 import type { XPathStep } from "../expression.ts";
 import type { Frame } from "../evaluate/frame.ts";
 import type { PossibleNodes } from "./possible-nodes.ts";
-import type { XPathNode } from "../xpath-node.ts";
+import type { XPathNode } from "../data-document.ts";
 
 /** What the steps so far lead to. */
 export interface PathSoFar {

@@ -1,11 +1,11 @@
 /** Predicates (XPath 1.0 section 2.4): a number asks for a position, everything else is a condition. */
-import type { XPathNode } from "../xpath-node.ts";
 import type { XPathExpression } from "../expression.ts";
 import { Frame } from "../evaluate/frame.ts";
 import { typeOf } from "../syntax/function-signatures.ts";
 import { DEPENDS_ON_CURRENT, type Operand } from "./operand.ts";
 import type { PossibleNodes } from "./possible-nodes.ts";
 import type { Scope } from "./scope.ts";
+import type { XPathNode } from "../data-document.ts";
 
 export type Predicate =
   | { readonly kind: "at"; readonly position: number }

@@ -6,7 +6,7 @@ import type { XPathStep } from "../expression.ts";
 import type { Frame } from "../evaluate/frame.ts";
 import { type PathSoFar, onlyOne, ownBase } from "./path-so-far.ts";
 import type { ElementTest, PossibleNodes } from "./possible-nodes.ts";
-import type { XPathNode } from "../xpath-node.ts";
+import type { XPathNode } from "../data-document.ts";
 
 /** Undefined where the step is none of these. */
 export function quickStep(

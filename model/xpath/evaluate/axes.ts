@@ -1,10 +1,10 @@
 /** The axes of XPath 1.0 section 2.2 over the accessible tree. YANG data has no attributes and no namespace nodes. */
 import { type DataSchemaNode, type ParentSchemaNode, type Schema, isParentSchema } from "../../schema.ts";
 import { childOrder } from "./child-order.ts";
-import type { XPathNode } from "../xpath-node.ts";
 import { compareOrder, isSameNode } from "./document-order.ts";
 import type { XPathAxis } from "../expression.ts";
 import { type ElementTest, childrenOfPossible } from "../compile/possible-nodes.ts";
+import type { XPathNode } from "../data-document.ts";
 
 const NO_NODES: readonly XPathNode[] = [];
 

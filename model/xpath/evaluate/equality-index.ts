@@ -4,7 +4,6 @@
  * so that constraints over long lists take linear time.
  */
 import { pathText } from "../../tree.ts";
-import type { XPathNode } from "../xpath-node.ts";
 import { sortUnique } from "./document-order.ts";
 import type { XPathExpression } from "../expression.ts";
 import { Frame } from "./frame.ts";
@@ -13,6 +12,7 @@ import type { PossibleNodes } from "../compile/possible-nodes.ts";
 import { isPositional } from "../compile/predicates.ts";
 import type { Scope } from "../compile/scope.ts";
 import { stringToNumber } from "../xpath-value.ts";
+import type { XPathNode } from "../data-document.ts";
 
 interface Equality {
   /** From the filtered node to what is compared. */

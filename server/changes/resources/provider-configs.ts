@@ -1,12 +1,8 @@
 /** The vendor documents that a submission can refer to: its own, and the stored ones. */
-import type { DefinitionDocument } from "../../../services/documents/documents.ts";
-import {
-  CONFIG_PREFIX,
-  type ProviderConfig,
-  providerConfigsOf,
-} from "../../../services/resources/resource-documents.ts";
+import { CONFIG_PREFIX, providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 import type { DesiredNow } from "../../devices/current-desired.ts";
 import { storedDefinition } from "../../services/stored-definition.ts";
+import type { DefinitionDocument, ProviderConfig } from "../../../services/documents/document-types.ts";
 
 export async function providerConfigs(
   store: DesiredNow,

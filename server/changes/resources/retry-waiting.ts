@@ -2,12 +2,7 @@
 import type { ProposalFinding } from "../../../contract/documents.ts";
 import type { Result } from "../../../model/diagnostic.ts";
 import { KINDS } from "../../../resources/families.ts";
-import {
-  type CompileOptions,
-  type PreparedInstance,
-  compileInstances,
-  prepareInstances,
-} from "../../../services/compile/compile-targets.ts";
+import { compileInstances } from "../../../services/compile/compile-targets.ts";
 import type { DesiredState, DeviceId, ServiceState } from "../../../services/desired-state.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { withSpellings } from "../../../services/documents/parameter-spellings.ts";
@@ -15,6 +10,11 @@ import type { Change, PutInstance } from "../../../services/ownership/propose.ts
 import { waitingConditions, waitingDevices } from "../../../services/resources/conditions.ts";
 import type { DesiredNow } from "../../devices/current-desired.ts";
 import { storedDefinition } from "../../services/stored-definition.ts";
+import {
+  type CompileOptions,
+  type PreparedInstance,
+  prepareInstances,
+} from "../../../services/compile/prepare-instances.ts";
 
 interface RetryOptions extends CompileOptions {
   readonly store: DesiredNow;

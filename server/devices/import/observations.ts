@@ -1,7 +1,6 @@
 /** What observations become: imports, accepted drift, the sync state of a device. */
 import { itemsOf } from "../../../codec/items.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
-import type { AcceptedSection } from "../../../contract/activities/observation.ts";
 import type { WishDocument } from "../../../contract/documents.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import type { ImportOutcome, ScopeSummary } from "../../../contract/workflows/observation.ts";
@@ -26,6 +25,7 @@ import { createMutex } from "../../../graph/mutex.ts";
 import { type UnsentLinks, withUnsentStatuses } from "../../../services/ownership/unsent-nodes.ts";
 import { deviceChange } from "../../changes/unsent-nodes.ts";
 import { narrowState } from "../../changes/narrow-state.ts";
+import type { AcceptedSection } from "../../../contract/planned-devices.ts";
 
 export function observationSteps(
   context: ServerContext,

@@ -9,13 +9,13 @@ import type { Schema } from "../../../model/schema.ts";
 import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
 import { familyOf } from "../../../resources/families.ts";
-import { statusReaderOf } from "../../../resources/status.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { diagnosticsOf, valueOf } from "../results.ts";
 import { missingYanglintProgram } from "../yanglint.ts";
 import { ResourceLab, resource } from "./lab.ts";
 import { type ModuleSet, compileSet, yanglintErrors } from "./module-set.ts";
 import { type FamilyName, NAMING, type Sample, VENDOR_SETTINGS, policyService, samplesFor } from "./samples.ts";
+import { statusReaderOf } from "../../../resources/family.ts";
 
 export interface FamilyCase extends ModuleSet {
   /** Also names the golden file. */

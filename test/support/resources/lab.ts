@@ -13,13 +13,14 @@ import {
   nodeKey,
   pathText,
 } from "../../../model/tree.ts";
-import { type InstanceTarget, compileInstances, prepareInstances } from "../../../services/compile/compile-targets.ts";
+import { compileInstances } from "../../../services/compile/compile-targets.ts";
 import type { DesiredDevice, DesiredState } from "../../../services/desired-state.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { type Change, type PutInstance, propose } from "../../../services/ownership/propose.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 import { acceptBody } from "../ownership-state.ts";
 import { valueOf } from "../results.ts";
+import { type InstanceTarget, prepareInstances } from "../../../services/compile/prepare-instances.ts";
 
 export class ResourceLab {
   readonly #schema: Schema;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
-import { type CompiledEdit, compileEdit } from "../../../services/edits/compile-edit.ts";
-import type { Edit } from "../../../services/edits/edit.ts";
+import { compileEdit } from "../../../services/edits/compile-edit.ts";
+import type { CompiledEdit, Edit } from "../../../services/edits/edit.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { PORTS_MODULE } from "../../support/ports-module.ts";
 import { valueOf } from "../../support/results.ts";

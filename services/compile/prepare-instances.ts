@@ -1,0 +1,61 @@
+/** The input of a compilation: instances with checked parameters, their targets and the options. */
+import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import type { CompileTarget } from "./yield.ts";
+import type { DesiredDevice, DeviceId } from "../desired-state.ts";
+import { checkParameters } from "../documents/parameters.ts";
+import type { SecretKeeper } from "./secret-values.ts";
+import type { ReadRules } from "../../plan/device/profile/read-rules.ts";
+import type { DefinitionDocument, InstanceDocument, ProviderConfig } from "../documents/document-types.ts";
+import type { Change } from "../ownership/propose.ts";
+
+/** A definition, and the digest of its canonical document. */
+export interface KnownDefinition {
+  readonly definition: DefinitionDocument;
+  readonly document: string;
+}
+
+export interface PreparedInstance extends KnownDefinition {
+  readonly instance: InstanceDocument;
+  /** As the definition's JSON Schema completes them. */
+  readonly parameters: unknown;
+}
+
+/** Instances with their definitions and checked parameters. Errors of all of them, each once. */
+export function prepareInstances(
+  known: Iterable<readonly [InstanceDocument, KnownDefinition]>,
+): Result<readonly PreparedInstance[]> {
+  const prepared: PreparedInstance[] = [];
+  const errors = new Map<string, Diagnostic>();
+  for (const [instance, found] of known) {
+    const parameters = checkParameters(found.definition, instance);
+    if (parameters.kind === "ok") prepared.push({ instance, ...found, parameters: parameters.value });
+    // A definition that is wrong is met again at each of its instances.
+    else for (const each of parameters.diagnostics) errors.set(JSON.stringify(each), each);
+  }
+  return errors.size > 0 ? failure([...errors.values()]) : ok(prepared);
+}
+
+export interface CompileOptions extends ResourceOptions {
+  /** Devices by name; one that is not known yields nothing. */
+  readonly targetOf: (name: string) => InstanceTarget | undefined;
+  /** Canonical JSON text. */
+  readonly canonicalText: (json: unknown) => string;
+  /** Called between devices: a long submission must not keep a process from everything else. */
+  readonly breathe: () => Promise<void>;
+}
+
+export interface InstanceTarget extends CompileTarget {
+  readonly id: DeviceId;
+  /** Required if the device has secret leafs. */
+  readonly secrets?: SecretKeeper;
+  /** They select the model family. Default: every module is managed. */
+  readonly readRules?: ReadRules | undefined;
+  /** The configuration that resources may refer to. Default: none. */
+  readonly desired?: Pick<DesiredDevice, "items" | "links"> | undefined;
+}
+
+export interface ResourceOptions {
+  readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
+  /** Changes of the same proposal that are already compiled. */
+  readonly alongside?: readonly Change[];
+}

@@ -1,0 +1,85 @@
+/** Service documents after parsing. */
+import type { PositionedEntry, PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import type { SourcePosition } from "../../model/diagnostic.ts";
+import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
+import type { Target } from "./targets.ts";
+import type { RuleInsert, RuleValue } from "./rule-fields.ts";
+
+export interface Rule {
+  /** Path template: `${..}` only in quoted key values. */
+  readonly path: string;
+  readonly pathPosition: SourcePosition;
+  /** Undefined where only existence is meant. */
+  readonly value: RuleValue | undefined;
+  readonly absent: boolean;
+  readonly insert: RuleInsert | undefined;
+  readonly relation: LinkRelation;
+  /** Lists that the rule goes through, each within the one before it; none: the rule yields once. */
+  readonly for: readonly RuleLoop[];
+  readonly when: { readonly expression: string; readonly position: SourcePosition } | undefined;
+  /** Undefined: decided by whether the service creates the item. */
+  readonly scope: LinkScope | undefined;
+  readonly onRemove: OnRemove;
+  readonly position: SourcePosition;
+}
+
+/** `NAME in EXPRESSION`. */
+export interface RuleLoop {
+  readonly variable: string;
+  readonly expression: string;
+  readonly position: SourcePosition;
+}
+
+export interface CheckRule extends Pick<Rule, "for" | "when" | "position"> {
+  /** All others, with their templates. */
+  readonly fields: readonly PositionedEntry[];
+}
+
+export interface DefinitionDocument {
+  readonly kind: "definition";
+  readonly name: string;
+  readonly version: string;
+  /** JSON Schema of the parameters. */
+  readonly parameters: Readonly<Record<string, unknown>>;
+  readonly parametersPosition: SourcePosition;
+  readonly rules: readonly Rule[];
+  readonly resources?: readonly ResourceRule[];
+  /** Present if this is a vendor document, which is stored like a definition. */
+  readonly providerConfig?: ProviderConfig;
+  readonly checks?: readonly CheckRule[] | undefined;
+  readonly position: SourcePosition;
+  /** The whole document as JSON data, for storage. */
+  readonly json: unknown;
+}
+
+export interface InstanceDocument {
+  readonly kind: "service";
+  readonly name: string;
+  readonly definition: { readonly name: string; readonly version: string | undefined };
+  /** Present if this is a resource document. */
+  readonly ownDefinition?: DefinitionDocument;
+  readonly definitionPosition: SourcePosition;
+  /** Of the definition's name where no version is written. */
+  readonly versionPosition: SourcePosition;
+  /** Plain data; integers are bigint. */
+  readonly parameters: unknown;
+  /** The same as JSON data, for storage: integers beyond 2^53 as text. */
+  readonly parametersJson: unknown;
+  readonly parametersSource: PositionedValue | undefined;
+  readonly targets: readonly Target[];
+  readonly position: SourcePosition;
+}
+
+export type ServiceDocument = DefinitionDocument | InstanceDocument;
+
+export interface ResourceRule extends Pick<Rule, "for" | "when" | "position"> {
+  readonly kind: string;
+  readonly spec: PositionedValue;
+  /** A name, or names by family. */
+  readonly providerConfigRef: PositionedValue | undefined;
+}
+
+export interface ProviderConfig {
+  readonly family: string;
+  readonly spec: Readonly<Record<string, unknown>>;
+}
