@@ -9,7 +9,7 @@ import { type StoreError, isStoreError } from "../graph/store-error.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError, messageWithAdvice } from "../providers/error.ts";
 import { CredentialsError } from "../runtime/secrets/credentials.ts";
-import { OwnerError } from "../runtime/api/server-client.ts";
+import { ServerError } from "../runtime/api/server-client.ts";
 import { RefusedError } from "../server/refused-error.ts";
 import { defectText, isDefect } from "../server/defect.ts";
 
@@ -42,7 +42,7 @@ export function toApplicationFailure(error: unknown, attempt = 1): ApplicationFa
   if (error instanceof CredentialsError)
     return make(error.message, FailureType.authenticationFailed, "never", [], error);
   if (isStoreError(error)) return ofStoreError(error);
-  if (error instanceof OwnerError) return make(error.message, FailureType.internal, "later", [], error);
+  if (error instanceof ServerError) return make(error.message, FailureType.internal, "later", [], error);
   if (isDefect(error)) return make(defectText(error), FailureType.internal, "never", [], error);
   const message = error instanceof Error ? error.message : String(error);
   return make(message, FailureType.internal, attempt < UNEXPECTED_ATTEMPTS ? "later" : "never", [], error);

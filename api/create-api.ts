@@ -20,7 +20,7 @@ import { addDeviceRoutes } from "./devices/device-routes.ts";
 import { addHistoryRoutes } from "./history/history-routes.ts";
 import { addHostRoutes } from "./hosts/host-routes.ts";
 import { addConsoleRoutes } from "./http/console-routes.ts";
-import { addInternalRoutes } from "./workers/internal-routes.ts";
+import { type WorkerOptions, addWorkerRoutes } from "./workers/routes.ts";
 import { addPlanRoutes } from "./plans/plan-routes.ts";
 import { addRollbackRoutes } from "./changes/rollback-routes.ts";
 import { addRunRoutes } from "./system/run-routes.ts";
@@ -44,7 +44,7 @@ import { addWatchRoutes } from "./devices/watch-routes.ts";
 import type { WatchService } from "../server/devices/watch/watch-service.ts";
 import { addDeviceTestRoutes } from "./devices/test-routes.ts";
 
-export interface ApiOptions extends DeploymentOptions {
+export interface ApiOptions extends DeploymentOptions, WorkerOptions {
   readonly store: GraphStore;
   readonly temporal: TemporalPort;
   /** The local token, which clients read from the data directory. */
@@ -159,6 +159,6 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addStructureRoutes(app, context);
   addConsoleRoutes(app);
   addHostRoutes(app, context);
-  addInternalRoutes(app, context);
+  addWorkerRoutes(app, context, options);
   return app;
 }

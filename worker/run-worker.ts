@@ -6,7 +6,7 @@
 import { existsSync } from "node:fs";
 import { DefaultLogger, NativeConnection, Runtime, type Worker } from "@temporalio/worker";
 import type { Logger } from "pino";
-import type { WorkerSettings } from "../contract/api/system/workers.ts";
+import type { WorkerSettings } from "../contract/api/workers/views.ts";
 import type { FileOperations } from "../graph/disk/files.ts";
 import type { ProviderRegistry } from "../providers/registry.ts";
 import { createLogger } from "../runtime/logging.ts";

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import { type DriftWatch, SUBSCRIPTIONS_PATH, SUBSCRIPTION_STATES } from "../../contract/api/devices/watches.ts";
+import type { DriftWatch } from "../../contract/api/devices/watches.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { badRequest, notFound } from "../../server/request-error.ts";
@@ -20,19 +20,6 @@ const startSchema = z.strictObject({
     .optional(),
   debounce: durationField.prefault("5s"),
   notifications: z.boolean().default(true),
-});
-
-const reportSchema = z.strictObject({
-  worker: z.string().min(1),
-  sites: z.array(z.string()),
-  subscriptions: z.array(
-    z.strictObject({
-      device: z.string(),
-      state: z.enum(SUBSCRIPTION_STATES),
-      lastEvent: z.string().optional(),
-      error: z.string().optional(),
-    }),
-  ),
 });
 
 export function addWatchRoutes(app: FastifyInstance, store: GraphStore, given: WatchService | undefined): void {
@@ -66,19 +53,6 @@ export function addWatchRoutes(app: FastifyInstance, store: GraphStore, given: W
       request.audit = { action: "watch.stop" };
       return watchView(store, await service().registry.stop(params.name));
     },
-  });
-
-  legacyRoute(app, `POST /internal/v1${SUBSCRIPTIONS_PATH}`, {
-    role: "worker",
-    summary: "Report subscriptions and get the devices to subscribe to",
-    body: reportSchema,
-    handle: ({ body }) => service().receive(body),
-  });
-
-  legacyRoute(app, `GET /internal/v1${SUBSCRIPTIONS_PATH}/:device`, {
-    role: "worker",
-    summary: "Get the connection settings for a subscription",
-    handle: async ({ params }) => service().referenceOf(await findDevice(store, params.device)),
   });
 }
 

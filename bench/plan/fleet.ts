@@ -156,7 +156,7 @@ function ownerOf(store: GraphStore): ServerClient {
     getDocument: (digest) => store.documents.getText(digest),
     putDocuments: (contents) => store.documents.putAll(contents),
     fence: refuse,
-    teach: refuse,
+    recordBehaviour: refuse,
     putCiphertext: refuse,
     getCiphertext: refuse,
   };

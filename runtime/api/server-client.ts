@@ -1,18 +1,14 @@
-/**
- * What device workers ask the owner of the graph: documents by digest, ciphertexts of secrets, the fence before a
- * write, and each device's state. They share no disk with it; every answer comes over the owner's API.
- */
-import type { Claim, DeviceFacts, FenceQuestion, JobAnswer } from "../../contract/transaction-record.ts";
-import type { Lesson } from "../../contract/documents.ts";
-import type { ApiAccess } from "./api-access.ts";
-import { type Assignment, SUBSCRIPTIONS_PATH, type WorkerReport } from "../../contract/api/devices/watches.ts";
+/** A device worker's client of the Tenure server. The two share no disk. */
+import { type ApiRequest, apiClient, apiRequest } from "../../contract/api/client.ts";
+import type { Endpoint } from "../../contract/api/routes.ts";
+import type { WorkerReport } from "../../contract/api/workers/requests.ts";
+import type { Assignment } from "../../contract/api/workers/views.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
+import type { Lesson } from "../../contract/documents.ts";
+import type { Claim, DeviceFacts, FenceQuestion, JobAnswer } from "../../contract/transaction-record.ts";
+import type { ApiAccess } from "./api-access.ts";
 
-export interface SealedName {
-  readonly keyId: string;
-  readonly hmac: string;
-  readonly type: string;
-}
+type SealedName = Readonly<Record<"keyId" | "hmac", string>>;
 
 export interface SubscriptionClient {
   reportSubscriptions(report: WorkerReport): Promise<Assignment>;
@@ -29,18 +25,18 @@ export interface ServerClient {
   fence(question: FenceQuestion): Promise<JobAnswer>;
   /** Durable when it returns. */
   report(claim: Claim, facts: Partial<DeviceFacts>): Promise<JobAnswer>;
-  /** Later plans know what the device (its id) taught; durable when it returns. */
-  teach(device: string, lesson: Lesson): Promise<void>;
+  /** Records learned behaviour of a device, by id, for later plans. Durable when it returns. */
+  recordBehaviour(device: string, learned: Lesson): Promise<void>;
   putCiphertext(name: SealedName, ciphertext: Uint8Array): Promise<void>;
   getCiphertext(name: SealedName): Promise<Uint8Array>;
 }
 
-/** The owner did not answer, or refused. Retryable unless `status` is a client error. */
-export class OwnerError extends Error {
+/** The server is unreachable or refused the request. Retryable unless `status` is a client error. */
+export class ServerError extends Error {
   readonly status: number | undefined;
   constructor(message: string, status: number | undefined, cause?: unknown) {
     super(message, cause === undefined ? undefined : { cause });
-    this.name = "OwnerError";
+    this.name = "ServerError";
     this.status = status;
   }
 }
@@ -49,63 +45,52 @@ const TIMEOUT_MS = 20_000;
 
 const exactly = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** `access` is asked at each call: after a restart the owner has another port and token. */
-export function ownerClient(access: () => Promise<ApiAccess | undefined>): ServerClient & SubscriptionClient {
-  async function call(
-    path: string,
-    init: { readonly method: "GET" | "POST" | "PUT"; readonly body?: string | Uint8Array; readonly type?: string },
-  ): Promise<Response> {
-    const where = await access();
-    if (where === undefined) throw new OwnerError("the Tenure server is not listening yet", undefined);
+/** `access` is read for each request: a restarted server has another port and token. */
+export function serverClient(access: () => Promise<ApiAccess | undefined>): ServerClient & SubscriptionClient {
+  async function send({ method, path, body: json }: ApiRequest, octets?: Uint8Array): Promise<Response> {
+    const server = await access();
+    if (server === undefined) throw new ServerError("the Tenure server is not listening yet", undefined);
+    const body = octets === undefined ? json : new Uint8Array(octets);
+    const type = octets === undefined ? "application/json" : "application/octet-stream";
     let response: Response;
     try {
-      response = await fetch(`${where.address}/internal/v1${path}`, {
-        method: init.method,
-        headers: {
-          authorization: `Bearer ${where.token}`,
-          ...(init.body === undefined ? {} : { "content-type": init.type ?? "application/json" }),
-        },
-        ...(init.body === undefined
-          ? {}
-          : { body: typeof init.body === "string" ? init.body : new Uint8Array(init.body) }),
+      response = await fetch(server.address + path, {
+        method,
+        headers: { authorization: `Bearer ${server.token}`, ...(body !== undefined && { "content-type": type }) },
+        body: body ?? null,
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
     } catch (error) {
-      throw new OwnerError("the Tenure server is unreachable", undefined, error);
+      throw new ServerError("the Tenure server is unreachable", undefined, error);
     }
-    if (!response.ok)
-      throw new OwnerError(
-        `the Tenure server returned ${String(response.status)} for ${path}: ${(await response.text()).slice(0, 300)}`,
-        response.status,
-      );
-    return response;
+    if (response.ok) return response;
+    const reason = `${path.replace("/internal/v1", "")}: ${(await response.text()).slice(0, 300)}`;
+    throw new ServerError(`the Tenure server returned ${response.status} for ${reason}`, response.status);
   }
-  async function post<Answer>(path: string, body: object): Promise<Answer> {
-    return (await (await call(path, { method: "POST", body: JSON.stringify(body) })).json()) as Answer;
-  }
-  const sealedPath = (name: SealedName): string =>
-    `/ciphertexts/${encodeURIComponent(name.keyId)}/${encodeURIComponent(name.hmac)}`;
+  const { call, text } = apiClient(async (request) => {
+    const response = await send(request);
+    // `response.text()` drops a byte order mark, and a document's digest covers every byte.
+    return { json: () => response.json(), text: async () => exactly.decode(await response.arrayBuffer()) };
+  });
   return {
-    // Not `text()`: it drops a byte order mark, and the digest is of every byte.
-    getDocument: async (digest) =>
-      exactly.decode(await (await call(`/documents/${digest}`, { method: "GET" })).arrayBuffer()),
-    putDocuments: async (contents) => {
-      const response = await call("/documents", { method: "POST", body: JSON.stringify({ contents }) });
-      return ((await response.json()) as { readonly digests: readonly string[] }).digests;
+    getDocument: (digest) => text("GET /internal/v1/documents/:digest", { params: { digest } }),
+    putDocuments: async (contents) => (await call("POST /internal/v1/documents", { body: { contents } })).digests,
+    reportSubscriptions: (body) => call("POST /internal/v1/subscriptions", { body }),
+    deviceReference: (device) => call("GET /internal/v1/subscriptions/:device", { params: { device } }),
+    claim: (body) => call("POST /internal/v1/claims", { body }),
+    fence: (body) => call("POST /internal/v1/fence", { body }),
+    report: (claim, facts) => call("POST /internal/v1/reports", { body: { ...claim, facts } }),
+    recordBehaviour: async (device, body) => {
+      await text("POST /internal/v1/devices/:device/lessons", { params: { device }, body });
     },
-    reportSubscriptions: (report) => post(SUBSCRIPTIONS_PATH, report),
-    deviceReference: async (device) =>
-      (await (await call(`${SUBSCRIPTIONS_PATH}/${device}`, { method: "GET" })).json()) as DeviceReference,
-    claim: (device) => post("/claims", device),
-    fence: (question) => post("/fence", question),
-    report: (claim, facts) => post("/reports", { ...claim, facts }),
-    teach: async (device, lesson) => {
-      await call(`/devices/${encodeURIComponent(device)}/lessons`, { method: "POST", body: JSON.stringify(lesson) });
+    putCiphertext: async (params, ciphertext) => {
+      await send(apiRequest("PUT /internal/v1/ciphertexts/:keyId/:hmac" satisfies Endpoint, { params }), ciphertext);
     },
-    putCiphertext: async (name, ciphertext) => {
-      await call(sealedPath(name), { method: "PUT", body: ciphertext, type: "application/octet-stream" });
+    getCiphertext: async (params) => {
+      const response = await send(
+        apiRequest("GET /internal/v1/ciphertexts/:keyId/:hmac" satisfies Endpoint, { params }),
+      );
+      return new Uint8Array(await response.arrayBuffer());
     },
-    getCiphertext: async (name) =>
-      new Uint8Array(await (await call(sealedPath(name), { method: "GET" })).arrayBuffer()),
   };
 }

@@ -25,7 +25,7 @@ import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts
 import { type Simulator, type SimulatorOptions, configXml, startSimulator } from "../../simulator/simulator.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { superviseRecovery } from "../../server/transactions/recovery-supervisor.ts";
-import { localOwner } from "../../worker/roles/local-server.ts";
+import { inProcessClient } from "../../server/workers/worker-service.ts";
 import * as workflows from "../../workflows/index.ts";
 import { type Cell, kindsOf, timeoutsOf } from "../faults/cell.ts";
 import { LEAF_CHANGE, MODULES, linkXml, planRequest } from "../faults/changes.ts";
@@ -158,7 +158,7 @@ export class Harness {
     engine.activities = {
       ...createGraphActivities(options),
       ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
-      ...createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(localOwner(store)) }),
+      ...createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(inProcessClient(store)) }),
     };
     return new ServerContext(options);
   }

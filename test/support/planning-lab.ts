@@ -307,6 +307,6 @@ function ownerOf(store: GraphStore): ServerClient {
     report: nobody,
     putCiphertext: () => Promise.resolve(),
     getCiphertext: nobody,
-    teach: nobody,
+    recordBehaviour: nobody,
   };
 }

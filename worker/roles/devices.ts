@@ -6,7 +6,7 @@ import { holdSubscriptions } from "../../activities/device/watch/hold-subscripti
 import { TaskQueue, siteQueue } from "../../contract/temporal/task-queue.ts";
 import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { secretVariable } from "../../runtime/environment.ts";
-import { type ServerClient, ownerClient } from "../../runtime/api/server-client.ts";
+import { type ServerClient, serverClient } from "../../runtime/api/server-client.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import type { RoleContext } from "./role-context.ts";
@@ -30,7 +30,7 @@ const MAX_CALLS = 200;
 export async function deviceWorkers(context: RoleContext, role: DeviceRole): Promise<readonly Worker[]> {
   const { base, registry, logger, closers } = context;
   const secrets = await openSecrets(context, role);
-  const server = ownerClient(role.link.access);
+  const server = serverClient(role.link.access);
   const owner = role.owner ?? server;
   const slots = new DeviceSlots(MAX_CALLS);
   const activities = withBatches(slots.counted(createDeviceActivities({ registry, secrets, owner })));

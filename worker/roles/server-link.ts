@@ -1,10 +1,10 @@
 /** How a worker reaches the Tenure server: by TENURE_URL, or through the data directory on the same machine. */
 import { setTimeout } from "node:timers/promises";
-import { WORKER_SETTINGS_PATH, type WorkerSettings } from "../../contract/api/system/workers.ts";
+import type { WorkerSettings } from "../../contract/api/workers/views.ts";
 import { type ApiAccess, readApiAccess } from "../../runtime/api/api-access.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
-import { OwnerError } from "../../runtime/api/server-client.ts";
+import { ServerError } from "../../runtime/api/server-client.ts";
 import { packageVersion } from "../../runtime/package-version.ts";
 import type { RoleContext } from "./role-context.ts";
 
@@ -59,7 +59,7 @@ async function awaitSettings({ logger }: RoleContext, link: ServerLink): Promise
     try {
       return await fetchSettings(link);
     } catch (error) {
-      if (link.isRemote && error instanceof OwnerError && (error.status ?? 500) < 500) throw error;
+      if (link.isRemote && error instanceof ServerError && (error.status ?? 500) < 500) throw error;
       const reason = errorMessage(error instanceof Error ? (error.cause ?? error) : error);
       if (reason !== reported) logger.warn({ reason }, "waiting for the Tenure server");
       reported = reason;
@@ -71,12 +71,12 @@ async function awaitSettings({ logger }: RoleContext, link: ServerLink): Promise
 async function fetchSettings(link: ServerLink): Promise<WorkerSettings> {
   const access = await link.access();
   if (access === undefined) throw new Error("no server uses this data directory, and TENURE_URL is not set");
-  const response = await fetch(access.address + WORKER_SETTINGS_PATH, {
+  const response = await fetch(`${access.address}/internal/v1/worker-settings`, {
     headers: { authorization: `Bearer ${access.token}` },
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });
   if (response.ok) return (await response.json()) as WorkerSettings;
-  throw new OwnerError(
+  throw new ServerError(
     `${access.address} answered with HTTP ${String(response.status)}. Check TENURE_URL and TENURE_WORKER_TOKEN`,
     response.status,
   );

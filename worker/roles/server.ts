@@ -33,7 +33,7 @@ import { listenSettings } from "./listen-settings.ts";
 import type { RoleContext } from "./role-context.ts";
 import { workerToken } from "./server-link.ts";
 import { withBatches } from "../../activities/run-batch.ts";
-import { localOwner } from "./local-server.ts";
+import { inProcessClient } from "../../server/workers/worker-service.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { WatchService } from "../../server/devices/watch/watch-service.ts";
 import { WatchSchedules } from "../../runtime/temporal/watch-schedules.ts";
@@ -97,7 +97,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   return {
     api: served.address,
     scope,
-    owner: localOwner(graph.store),
+    owner: inProcessClient(graph.store),
     createWorker: () => controlWorker(context, { graph, temporal, scope, watches }),
   };
 }

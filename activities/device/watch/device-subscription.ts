@@ -1,7 +1,7 @@
 /** Keeps one device subscribed, and reconnects with back-off. */
 import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import type { SubscriptionReport } from "../../../contract/api/devices/watches.ts";
+import type { SubscriptionReport } from "../../../contract/api/workers/requests.ts";
 import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
 import type { ConfigEvent } from "../../../providers/subscribe.ts";

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Logger } from "pino";
-import type { Assignment } from "../../../contract/api/devices/watches.ts";
+import type { Assignment } from "../../../contract/api/workers/views.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
 import type { SubscriptionClient } from "../../../runtime/api/server-client.ts";
 import type { DeviceDocuments } from "../device-documents.ts";

@@ -66,6 +66,6 @@ async function finishApplied(session: WriteSession, running: Snapshot, verdict: 
   if (saving.kind !== "saved") attempt.warn(saving.message);
   await attempt.report({ state: "confirmed", saving });
   const lesson = lessonOfWrite(attempt.base, running.tree);
-  if (isLesson(lesson)) await attempt.services.owner.teach(attempt.device.id, lesson);
+  if (isLesson(lesson)) await attempt.services.owner.recordBehaviour(attempt.device.id, lesson);
   await finish(attempt, { ...verdict, running });
 }

@@ -42,7 +42,7 @@ async function learnRefusedDeletes(attempt: DeviceAttempt, error: unknown): Prom
   }));
   if (refused.length === 0) return undefined;
   const paths = refused.map(({ path }) => path).join(", ");
-  return attempt.services.owner.teach(attempt.device.id, { refusedDeletes: refused }).then(
+  return attempt.services.owner.recordBehaviour(attempt.device.id, { refusedDeletes: refused }).then(
     () =>
       attempt.describe(
         `${error.message} (nothing was written; plan again to apply the rest without deleting ${paths})`,

@@ -3,7 +3,7 @@ import type { StepResult } from "../../../contract/activities/transaction.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
 import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
-import { OwnerError } from "../../../runtime/api/server-client.ts";
+import { ServerError } from "../../../runtime/api/server-client.ts";
 import { RefusedError } from "../../../server/refused-error.ts";
 import { FencedError } from "./device-attempt.ts";
 
@@ -37,7 +37,7 @@ export function failureKind(error: unknown): FailureKind {
   if (error instanceof FencedError) return FENCE_KINDS[error.code] ?? "failed";
   if (isProviderError(error)) return PROVIDER_KINDS[error.code] ?? "failed";
   if (error instanceof CredentialsError) return error.retryable ? "unreachable" : "failed";
-  if (error instanceof OwnerError) return (error.status ?? 500) >= 500 ? "busy" : "failed";
+  if (error instanceof ServerError) return (error.status ?? 500) >= 500 ? "busy" : "failed";
   return error instanceof RefusedError && error.type === FailureType.stale ? "stale" : "failed";
 }
 

@@ -1,4 +1,5 @@
 /** Drift watches, and the subscriptions that device workers hold for them. */
+import type { SubscriptionReport } from "../workers/requests.ts";
 import type { SyncState } from "./views.ts";
 
 export interface DriftWatch {
@@ -19,29 +20,6 @@ export interface ScheduleState {
   readonly lastRun?: string | undefined;
   readonly nextRun?: string | undefined;
 }
-
-export const SUBSCRIPTION_STATES = ["connecting", "subscribed", "retrying", "unsupported"] as const;
-
-export interface SubscriptionReport {
-  readonly device: string;
-  readonly state: (typeof SUBSCRIPTION_STATES)[number];
-  /** A new value for each notification and each new subscription. */
-  readonly lastEvent?: string | undefined;
-  readonly error?: string | undefined;
-}
-
-export const SUBSCRIPTIONS_PATH = "/subscriptions";
-
-/** A worker's whole state, so that a lost request or a restart of the server loses no notification. */
-export interface WorkerReport {
-  readonly worker: string;
-  /** The empty string stands for devices without a site. No sites: the worker is stopping. */
-  readonly sites: readonly string[];
-  readonly subscriptions: readonly SubscriptionReport[];
-}
-
-/** The devices that a worker subscribes to: by id, a version that changes with the connection settings. */
-export type Assignment = Readonly<Record<string, string>>;
 
 /** `GET /v1/drift-watches`. Devices appear by name. */
 export interface DriftWatchStatus {

@@ -1,3 +1,67 @@
+/** The routes for workers. Both ends are the same build, so a reply that is a stored record has only a type. */
+import { z } from "zod";
+import type { DeviceReference } from "../../device-reference.ts";
+import type { Claim, JobAnswer } from "../../transaction-record.ts";
+import { strings } from "../common.ts";
 import type { RouteTable } from "../route.ts";
+import { claimRequest, fenceRequest, learnedBehaviour, reportRequest, workerReport } from "./requests.ts";
+import { assignment, workerSettings } from "./views.ts";
 
-export const workerRoutes = {} as const satisfies RouteTable;
+const role = "worker";
+
+export const workerRoutes = {
+  "GET /internal/v1/worker-settings": {
+    role,
+    summary: "Get the settings that workers share with the server",
+    reply: workerSettings,
+  },
+  "GET /internal/v1/documents/:digest": { role, summary: "Get a stored document", media: ["text/plain"] },
+  "POST /internal/v1/documents": {
+    role,
+    summary: "Store documents",
+    body: z.strictObject({ contents: strings }),
+    reply: z.object({ digests: strings }),
+  },
+  "POST /internal/v1/claims": {
+    role,
+    summary: "Claim a device of a transaction",
+    body: claimRequest,
+    reply: z.custom<JobAnswer & Pick<Claim, "claim">>(),
+  },
+  "POST /internal/v1/fence": {
+    role,
+    summary: "Ask for permission to write to a device",
+    body: fenceRequest,
+    reply: z.custom<JobAnswer>(),
+  },
+  "POST /internal/v1/reports": {
+    role,
+    summary: "Report the state of a device in a transaction",
+    body: reportRequest,
+    reply: z.custom<JobAnswer>(),
+  },
+  "POST /internal/v1/devices/:device/lessons": {
+    role,
+    summary: "Record learned device behaviour",
+    body: learnedBehaviour,
+    status: 204,
+  },
+  "PUT /internal/v1/ciphertexts/:keyId/:hmac": {
+    role,
+    summary: "Store an encrypted secret",
+    body: z.instanceof(Uint8Array),
+    status: 204,
+  },
+  "GET /internal/v1/ciphertexts/:keyId/:hmac": { role, summary: "Get an encrypted secret" },
+  "POST /internal/v1/subscriptions": {
+    role,
+    summary: "Report subscriptions and get the devices to subscribe to",
+    body: workerReport,
+    reply: assignment,
+  },
+  "GET /internal/v1/subscriptions/:device": {
+    role,
+    summary: "Get the connection settings for a subscription",
+    reply: z.custom<DeviceReference>(),
+  },
+} as const satisfies RouteTable;

@@ -1,5 +1,5 @@
 /** Shares the subscriptions of each site evenly among its device workers. A worker renews its lease with each report. */
-import type { SubscriptionReport, WorkerReport } from "../../../contract/api/devices/watches.ts";
+import type { SubscriptionReport, WorkerReport } from "../../../contract/api/workers/requests.ts";
 
 export const LEASE_MS = 20_000;
 /** Limits the rate of logins. */

@@ -1,7 +1,8 @@
 /** The server's part of drift watches: connects schedules, workers' subscriptions and early checks. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { Logger } from "pino";
-import type { Assignment, WorkerReport } from "../../../contract/api/devices/watches.ts";
+import type { Assignment } from "../../../contract/api/workers/views.ts";
+import type { WorkerReport } from "../../../contract/api/workers/requests.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { WatchActivities } from "../../../contract/workflows/drift-watch.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";

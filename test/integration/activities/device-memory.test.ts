@@ -7,7 +7,7 @@ import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
 import type { Lesson } from "../../../plan/device/device-memory.ts";
 import { readApiAccess } from "../../../runtime/api/api-access.ts";
-import { ownerClient } from "../../../runtime/api/server-client.ts";
+import { serverClient } from "../../../runtime/api/server-client.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { ageDocuments, dayStart, fillAged, openAged, testClock } from "../../support/graph-aged-store.ts";
 import { deviceRecord, testFolder } from "../../support/graph-bodies.ts";
@@ -45,16 +45,16 @@ test("it is kept when its record and old documents go, and in a copy", async () 
 test("a device worker teaches through the owner; the same lesson twice is one record", async () => {
   const api = await openTestApi();
   await api.store.putDevice({ device: deviceRecord("d1"), actor: "t", key: "add" });
-  const owner = ownerClient(() => readApiAccess(api.folder));
-  await owner.teach("d1", taught);
+  const owner = serverClient(() => readApiAccess(api.folder));
+  await owner.recordBehaviour("d1", taught);
   const first = await api.store.conditions();
-  await owner.teach("d1", taught);
+  await owner.recordBehaviour("d1", taught);
   expect(await api.store.conditions()).toEqual(first);
   expect(await readMemory(api.store, "d1")).toEqual(taught);
   expect(first).toMatchObject([
     { type: "Taught", message: "refuses to delete /a:model; secrets that it returns encoded: 1" },
   ]);
-  await owner.teach("d1", { gone: ["/a:model"] });
+  await owner.recordBehaviour("d1", { gone: ["/a:model"] });
   expect(await readMemory(api.store, "d1")).toEqual({ ...taught, refusedDeletes: [] });
-  await expect(owner.teach("nobody", taught)).rejects.toMatchObject({ status: 404 });
+  await expect(owner.recordBehaviour("nobody", taught)).rejects.toMatchObject({ status: 404 });
 });

@@ -1,12 +1,12 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { OwnerError, ownerClient } from "../../../runtime/api/server-client.ts";
+import { ServerError, serverClient } from "../../../runtime/api/server-client.ts";
 import { readApiAccess } from "../../../runtime/api/api-access.ts";
 import { sha256 } from "../../support/api-lab.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
 
-const client = (api: TestApi) => ownerClient(() => readApiAccess(api.folder));
+const client = (api: TestApi) => serverClient(() => readApiAccess(api.folder));
 
 describe("who may ask", () => {
   test("the access file is private, and its token is asked of every route", async () => {
@@ -52,7 +52,7 @@ describe("documents and ciphertexts", () => {
   test("an absent document, and what is no digest, are client errors", async () => {
     const owner = client(await openTestApi());
     for (const digest of [sha256("never stored"), "..%2f..%2fapi.json", "abc"]) {
-      await expect(owner.getDocument(digest)).rejects.toMatchObject({ name: OwnerError.name, status: 404 });
+      await expect(owner.getDocument(digest)).rejects.toMatchObject({ name: ServerError.name, status: 404 });
     }
   });
 

@@ -1,0 +1,56 @@
+import type { FastifyInstance } from "fastify";
+import type { WorkerSettings } from "../../contract/api/workers/views.ts";
+import { findDevice } from "../../server/devices/find-device.ts";
+import type { WatchService } from "../../server/devices/watch/watch-service.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import { notFound } from "../../server/request-error.ts";
+import { workerService } from "../../server/workers/worker-service.ts";
+import { settingsForWorkers } from "../../server/workers/worker-settings.ts";
+import { route } from "../http/route.ts";
+
+export interface WorkerOptions extends Pick<WorkerSettings, "providers"> {
+  readonly watches?: WatchService;
+}
+
+/** The configurations of large devices pass here; public requests are far smaller. */
+const MAX_DOCUMENTS_BYTES = 256 * 1024 * 1024;
+const MAX_CIPHERTEXT_BYTES = 1024 * 1024;
+const OCTETS = "application/octet-stream";
+
+export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, options: WorkerOptions): void {
+  const { store } = context;
+  const service = workerService(store);
+  const watches = (): WatchService => {
+    if (options.watches === undefined) throw notFound("unknown-watch", "this server runs no drift watches");
+    return options.watches;
+  };
+  app.addContentTypeParser(OCTETS, { parseAs: "buffer", bodyLimit: MAX_CIPHERTEXT_BYTES }, (_request, body, done) => {
+    done(null, body);
+  });
+
+  route(app, "GET /internal/v1/worker-settings", () => settingsForWorkers(context, options.providers));
+  route(app, "GET /internal/v1/documents/:digest", ({ params }) => service.getDocument(params.digest));
+  route(
+    app,
+    "POST /internal/v1/documents",
+    async ({ body }) => ({ digests: await service.putDocuments(body.contents) }),
+    { bodyLimit: MAX_DOCUMENTS_BYTES },
+  );
+  route(app, "POST /internal/v1/claims", ({ body }) => service.claim(body));
+  route(app, "POST /internal/v1/fence", ({ body }) => service.fence(body));
+  route(app, "POST /internal/v1/reports", ({ body: { facts, ...claim } }) => service.report(claim, facts));
+  route(app, "POST /internal/v1/devices/:device/lessons", async ({ params, body }) =>
+    service.recordBehaviour((await findDevice(store, params.device)).id, body),
+  );
+  route(app, "PUT /internal/v1/ciphertexts/:keyId/:hmac", ({ params, request }) =>
+    service.putCiphertext(params, request.body as Uint8Array),
+  );
+  route(app, "GET /internal/v1/ciphertexts/:keyId/:hmac", async ({ params, reply }) => {
+    const ciphertext = await service.getCiphertext(params);
+    return reply.type(OCTETS).send(Buffer.from(ciphertext));
+  });
+  route(app, "POST /internal/v1/subscriptions", ({ body }) => watches().receive(body));
+  route(app, "GET /internal/v1/subscriptions/:device", async ({ params }) =>
+    watches().referenceOf(await findDevice(store, params.device)),
+  );
+}

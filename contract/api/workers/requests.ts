@@ -1,0 +1,87 @@
+import { z } from "zod";
+import { AUTHORSHIPS } from "../../../plan/apply/write-answers.ts";
+import type { Lesson } from "../../documents.ts";
+import { type DeviceFacts, WRITE_KINDS, WRITE_STATES } from "../../transaction-record.ts";
+import { strings } from "../common.ts";
+import type { Output } from "../schema.ts";
+
+export const claimRequest = z.strictObject({ transaction: z.string().min(1), device: z.string().min(1) });
+const claim = claimRequest.extend({ claim: z.string().min(1) });
+export const fenceRequest = claim.extend({ token: z.number().int(), write: z.enum(WRITE_KINDS) });
+
+const text = z.string().exactOptional();
+const flag = z.boolean().exactOptional();
+const count = z.number().int().min(0).exactOptional();
+const maybeText = z.string().optional();
+
+const difference = z
+  .object({ path: z.string(), expected: maybeText, found: maybeText })
+  .transform(({ path, expected, found }) => ({ path, expected, found }));
+
+const outcome = z
+  .object({
+    device: z.string(),
+    kind: z.enum(["applied", "not-applied", "rolled-back", "compensated", "compensation-refused", "unknown"]),
+    message: maybeText,
+    observation: maybeText,
+    differences: z.array(difference),
+  })
+  .transform(({ message, observation, ...rest }) => ({ ...rest, message, observation }));
+
+const facts: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
+  state: z.enum(WRITE_STATES).exactOptional(),
+  edited: flag,
+  commits: count,
+  commit: z.enum(["unanswered", "timed-out", "rejected", "effective"]).exactOptional(),
+  confirm: z.enum(["none", "unanswered"]).exactOptional(),
+  cancelled: flag,
+  compensations: count,
+  authorship: z.array(z.object({ kind: z.enum(AUTHORSHIPS), count: z.number().int().min(1) })).exactOptional(),
+  unseenUndone: flag,
+  pendingBlocksLock: flag,
+  before: text,
+  written: text,
+  madeUnmanaged: strings.exactOptional(),
+  seen: text,
+  adopted: text,
+  baseline: text,
+  warnings: strings.exactOptional(),
+  failure: text,
+  rejected: flag,
+  trouble: text,
+  troubles: count,
+  blocked: z.enum(["no", "login", "conflict"]).exactOptional(),
+  saving: z
+    .union([
+      z.object({ kind: z.literal("saved") }),
+      z.object({ kind: z.enum(["failed", "disabled", "unsupported"]), message: z.string() }),
+    ])
+    .exactOptional(),
+  outcome: outcome.exactOptional(),
+});
+export const reportRequest = claim.extend({ facts });
+
+const fingerprint = z.strictObject({ keyId: z.string(), hmac: z.string() });
+export const learnedBehaviour: z.ZodType<Lesson, Lesson> = z.strictObject({
+  secrets: z.array(z.strictObject({ path: z.string(), desired: fingerprint, shown: fingerprint })).exactOptional(),
+  refusedDeletes: z.array(z.strictObject({ path: z.string(), message: z.string() })).exactOptional(),
+  gone: strings.exactOptional(),
+});
+
+export const SUBSCRIPTION_STATES = ["connecting", "subscribed", "retrying", "unsupported"] as const;
+
+const subscriptionReport = z.strictObject({
+  device: z.string(),
+  state: z.enum(SUBSCRIPTION_STATES),
+  lastEvent: maybeText.describe("A new value for each notification and each new subscription."),
+  error: maybeText,
+});
+export type SubscriptionReport = Output<typeof subscriptionReport>;
+
+/** A worker's whole state, so that a lost request or a restart of the server loses no notification. */
+export const workerReport = z.strictObject({
+  worker: z.string().min(1),
+  sites: strings.describe("The empty string stands for devices without a site. No sites: the worker is stopping."),
+  subscriptions: z.array(subscriptionReport),
+});
+export type WorkerReport = Output<typeof workerReport>;

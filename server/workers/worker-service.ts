@@ -1,0 +1,32 @@
+/** The server's side of `ServerClient`. The routes for workers call it, as does a device worker in the same process. */
+import type { GraphStore } from "../../graph/store.ts";
+import { type ServerClient, ServerError } from "../../runtime/api/server-client.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
+import { recordLesson } from "../devices/behaviour/stored-behaviour.ts";
+import { errorAnswer } from "../request-error.ts";
+import { askFence, reportFacts } from "../transactions/fence.ts";
+
+/** A ciphertext is found by key and fingerprint, whatever its YANG type. */
+const SEALED = { kind: "sealed", type: "string" } as const;
+
+/** `fail` translates every error. */
+export function workerService(store: GraphStore, fail?: (error: unknown) => never): ServerClient {
+  const { documents, sealedDocuments, transactions } = store;
+  return {
+    getDocument: (digest) => documents.getText(digest).catch(fail),
+    putDocuments: (contents) => documents.putAll(contents).catch(fail),
+    claim: ({ transaction, device }) => transactions.claim(transaction, device).catch(fail),
+    fence: (question) => askFence(store, question).catch(fail),
+    report: (claim, facts) => reportFacts(store, claim, facts).catch(fail),
+    recordBehaviour: (device, learned) => recordLesson(store, device, learned).catch(fail),
+    putCiphertext: (name, ciphertext) => sealedDocuments.put({ ...name, ...SEALED }, ciphertext).catch(fail),
+    getCiphertext: (name) => sealedDocuments.get({ ...name, ...SEALED }).catch(fail),
+  };
+}
+
+/** Activities retry a failure of the store in the same way, whether or not it came over HTTP. */
+export function inProcessClient(store: GraphStore): ServerClient {
+  return workerService(store, (error) => {
+    throw new ServerError(`the Tenure server failed: ${errorMessage(error)}`, errorAnswer(error)?.status, error);
+  });
+}
