@@ -13,7 +13,7 @@ import type { ValidationPolicy } from "../model/validation/policy.ts";
 import { type ApprovalPolicy, onePersonPolicy } from "../plan/approval/approval-policy.ts";
 import type { SecretBox } from "../runtime/secrets/secrets.ts";
 import type { DesiredDevice } from "../services/desired-state.ts";
-import type { CompileContext } from "./changes/compile-submission.ts";
+import type { CompileContext } from "./changes/compile-context.ts";
 import { type GivenProfiles, knowledgeDocument } from "./devices/behaviour/device-knowledge.ts";
 import { profileOf } from "./devices/behaviour/profile-of.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";

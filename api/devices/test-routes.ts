@@ -10,7 +10,7 @@ import { chooseTestLeaf, leafRefusal } from "../../plan/device-test/test-leaf.ts
 import { findManagementPath } from "../../plan/management-path.ts";
 import { parseDevicePath } from "../../services/edits/device-path.ts";
 import { badRequest, conflict } from "../../server/request-error.ts";
-import { storeEdit } from "../changes/edit-routes.ts";
+import { storeEdit } from "../../server/changes/edit.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { desiredOf, treeOf } from "../history/desired-routes.ts";
 import { findDevice } from "../../server/devices/find-device.ts";

@@ -82,13 +82,13 @@ export const atRevision = (): readonly Option[] => [
 ];
 
 export interface AtRevisionOptions {
-  readonly revision?: string;
+  readonly revision?: number;
   readonly at?: string;
 }
 
-function revisionNumber(text: string): string {
+function revisionNumber(text: string): number {
   if (!/^[0-9]+$/.test(text)) throw new InvalidArgumentError("Expected a revision number.");
-  return text;
+  return Number(text);
 }
 
 export function duration(text: string): string {

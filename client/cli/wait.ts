@@ -32,7 +32,7 @@ export async function waitForSubmission(
   session.progress.show("planning");
   for (;;) {
     const view = await patiently(session, () =>
-      session.api.get<SubmissionView>(`/submissions/${submission}`, { wait: WAIT_SECONDS }),
+      session.api.call("GET /v1/submissions/:submission", { params: { submission }, query: { wait: WAIT_SECONDS } }),
     );
     if (view.kind === "failed") throw new CliError(view.error);
     if (view.kind !== "running") return view;

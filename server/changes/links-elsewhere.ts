@@ -3,9 +3,8 @@ import type { Change } from "../../services/ownership/propose.ts";
 import type { DesiredNow } from "../devices/current-desired.ts";
 
 /**
- * The links on devices outside of `state` through which a dependency of a submission may come back to it: those of every
- * service that shares a device with one that shares a device, and so on. Read only where an instance depends on
- * something; devices are not read, links are few beside items.
+ * The links on devices outside `state` that could close a dependency cycle: those of every service that is connected to
+ * it through shared devices.
  */
 export async function linksElsewhere(
   store: Pick<DesiredNow, "services" | "linksOf">,

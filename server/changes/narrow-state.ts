@@ -16,6 +16,16 @@ export async function narrowState(
   return store.desiredState({ devices: [...near].sort(), services: [...names].sort() });
 }
 
+/** Also reads every other device of those services, because a status covers all devices of its service. */
+export async function stateFor(
+  store: DesiredNow,
+  devices: readonly DeviceId[],
+  instances: readonly string[],
+): Promise<DesiredState> {
+  const { services } = await narrowState(store, devices, instances);
+  return narrowState(store, devices, [...instances, ...services.keys()]);
+}
+
 /**
  * A status covers all devices of its service, so a proposal that changes one must become stale when any of them changes.
  * Only then are they read, and the proposal is made again.

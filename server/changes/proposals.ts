@@ -1,43 +1,25 @@
-/** Submissions become proposals; goals before and after one are rendered for planning. */
+/** Compiles and validates a submission, and stores the result as a proposal. */
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { CompiledProposal } from "../../contract/activities/plan.ts";
-import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { ProposalDocument, SubmissionDocument, WishDocument } from "../../contract/documents.ts";
 import type { Submission } from "../../contract/workflows.ts";
-import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import { isStoreError } from "../../graph/store-error.ts";
-import type { DesiredDevice, DesiredState, RevisionBody } from "../../services/desired-state.ts";
+import type { DesiredState, RevisionBody } from "../../services/desired-state.ts";
 import { statusesEqual } from "../../services/status.ts";
-import {
-  type CompiledSubmission,
-  compilePut,
-  compileRemove,
-  schemasFor,
-  compileRemoveDefinition,
-} from "./compile-submission.ts";
-import { compileRollback } from "./compile-rollback.ts";
+import { type CompiledSubmission, schemasFor } from "./compile-context.ts";
+import { compilePut } from "./put.ts";
+import { compileRemove, compileRemoveDefinition } from "./removal.ts";
+import { compileRollback } from "./rollback.ts";
 import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
-import { ownersOf } from "../plans/missing-owners.ts";
-import { seenRevision } from "../devices/record-condition.ts";
-import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
-import {
-  type JudgedDevice,
-  applyWrites,
-  findingsOf,
-  judgeProposal,
-  policyDocument,
-  refuseByPolicy,
-} from "../validation-policy.ts";
+import { type JudgedDevice, findingsOf, judgeProposal, refuseByPolicy } from "../validation-policy.ts";
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
-import { compileRevert } from "./compile-revert.ts";
-import { servicesOfDriftPlan, targetChecks } from "../plans/target-checks.ts";
+import { compileRevert } from "./revert.ts";
 import { redacted } from "../devices/import/imported-changes.ts";
 import { storeList } from "../../graph/documents/stored-list.ts";
-import { compileStoredEdit } from "./compile-edit.ts";
+import { compileStoredEdit } from "./edit.ts";
 import { withUnsentNodes } from "./unsent-nodes.ts";
-import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { inGroups } from "../in-groups.ts";
+import { planTarget } from "./plan-target.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
@@ -55,76 +37,8 @@ export function proposalSteps(context: ServerContext): Pick<GraphActivities, "co
       if (policy !== undefined) refuseByPolicy(policy, judged);
       return storeProposal(context, submission, { ...compiled, judged });
     },
-
-    async planTarget({ device, proposal, options }): Promise<PlanTarget> {
-      const record = await context.device(device);
-      const desired = await context.imported(record);
-      refuseOtherModules(record, desired);
-      const items = new Map([...desired.items].map(([path, each]) => [path, each.item]));
-      const goalBefore = await context.desiredGoal(desired);
-      const revision = await context.store.currentRevision();
-      const validationPolicy =
-        context.validationPolicy === undefined
-          ? undefined
-          : await context.store.documents.put(policyDocument(context.validationPolicy));
-      const base = {
-        ...{ device: await context.referenceOf(record), goalBefore, revision, proposal },
-        ...(validationPolicy === undefined ? {} : { validationPolicy }),
-      };
-      if (proposal === undefined) {
-        const earlier = await earlierGoal(context, desired, revision);
-        const moved = earlier !== undefined && earlier.goal !== goalBefore;
-        const owned = ownersOf(desired);
-        return {
-          ...(options &&
-            (await targetChecks(context, record, await servicesOfDriftPlan(context, desired, options), options))),
-          ...{ ...base, goalAfter: goalBefore, wish: undefined },
-          ...(moved ? { earlier } : {}),
-          ...(owned === undefined ? {} : { owners: await context.store.documents.put(canonicalText(owned)) }),
-        };
-      }
-      const document = await sharedDocument<ProposalDocument>(context.read, proposal);
-      const body = await sharedDocument<RevisionBody>(context.read, document.body);
-      applyWrites(items, entriesFor(body.devices, [device])[0]);
-      return {
-        ...base,
-        ...(await targetChecks(
-          context,
-          record,
-          { services: body.services.filter((each) => each.kind === "put"), ifWritten: [] },
-          options,
-        )),
-        goalAfter: await context.goalOf(desired.moduleSet, items.values()),
-        wish: entriesFor(document.wishes, [device])[0]?.wish,
-      };
-    },
+    planTarget: (request) => planTarget(context, request),
   };
-}
-
-/** Undefined where nothing can be told: history is pruned, the device had other modules then, or nothing was recorded since. */
-async function earlierGoal(
-  context: ServerContext,
-  { device, moduleSet }: DesiredDevice,
-  current: number,
-): Promise<PlanTarget["earlier"]> {
-  const since = await seenRevision(context.store, device);
-  if (since === undefined || since >= current) return undefined;
-  if (since >= (await context.store.newestRevision({ kind: "device", id: device }))) return undefined;
-  const then = await context.store.desiredDevice(device, { revision: since }).catch((error: unknown) => {
-    if (isStoreError(error, "pruned")) return undefined;
-    throw error;
-  });
-  if (then?.moduleSet !== moduleSet) return undefined;
-  return { since, goal: await context.desiredGoal(then) };
-}
-
-/** Two module sets have no common difference: what becomes of desired state is decided by an import first. */
-function refuseOtherModules({ name, moduleSet }: DeviceRecord, desired: DesiredDevice): void {
-  if (moduleSet === desired.moduleSet) return;
-  throw new RefusedError(
-    `the YANG modules of ${name} changed since its last import. Review with: tenure import ${name} --preview; then run: tenure import ${name}`,
-    [],
-  );
 }
 
 async function compile(context: ServerContext, submission: Submission, actor: string): Promise<CompiledSubmission> {
@@ -164,10 +78,12 @@ async function storeProposal(
   const { services, definitions, removedDefinitions = [] } = proposal.body;
   const body = await context.store.documents.put(canonicalText(proposal.body));
   const names = new Map([...state.devices.values()].map((device) => [device.device, device.name]));
-  const wishes = await inGroups(proposal.wishes, async (wish) => ({
-    device: wish.device,
-    name: names.get(wish.device) ?? wish.device,
-    wish: await context.store.documents.put(canonicalText({ format: "tenure-wish/1", ...wish } satisfies WishDocument)),
+  const wishes = await inGroups(proposal.wishes, async (intent) => ({
+    device: intent.device,
+    name: names.get(intent.device) ?? intent.device,
+    wish: await context.store.documents.put(
+      canonicalText({ format: "tenure-wish/1", ...intent } satisfies WishDocument),
+    ),
   }));
   const validated = findingsOf(judged);
   const findings = [...(compiled.warnings ?? []), ...(validated?.findings ?? [])];
@@ -207,13 +123,13 @@ async function storeProposal(
   };
 }
 
-/** A put of an instance exactly as it stands changes nothing, unless an item, link, definition or status does. */
+/** Putting an unchanged instance is no change, unless a node, link, definition or status changes. */
 function changesNothing(body: RevisionBody, state: DesiredState): boolean {
-  const quiet = body.devices.every(
+  const writesNothing = body.devices.every(
     (each) => each.put.length + each.remove.length + each.putLinks.length + each.removeLinks.length === 0,
   );
   return (
-    quiet &&
+    writesNothing &&
     body.definitions.length === 0 &&
     (body.removedDefinitions ?? []).length === 0 &&
     body.statuses.every(({ service, status }) => {

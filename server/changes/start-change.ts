@@ -16,7 +16,7 @@ export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "poli
 
 export type ChangeContext = Pick<RequestContext, "store" | "temporal" | "timing" | "transactionLimit">;
 
-interface ChangeRequest {
+export interface ChangeRequest {
   /** Only the server sets `test`, for a device test. */
   readonly change: ChangeOptions & { readonly test?: TestTerms | undefined };
   readonly actor: string;

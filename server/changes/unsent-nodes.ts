@@ -1,4 +1,4 @@
-/** Applies the rules for nodes that a device does not get to a compiled submission. */
+/** Checks a compiled submission for nodes that would not be sent to a device. */
 import { setImmediate } from "node:timers/promises";
 import type { Submission } from "../../contract/workflows.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
@@ -6,7 +6,7 @@ import type { Schema } from "../../model/schema.ts";
 import { withExemptions } from "../../model/validation/policy.ts";
 import type { DesiredState, DeviceWrites } from "../../services/desired-state.ts";
 import { DesiredChange, type UnsentLinks, withUnsentStatuses } from "../../services/ownership/unsent-nodes.ts";
-import { type CompiledSubmission, must, schemasFor } from "./compile-submission.ts";
+import { type CompiledSubmission, refusal, schemasFor } from "./compile-context.ts";
 import type { ServerContext } from "../server-context.ts";
 
 /** Throws Refused for a put or an edit that writes such a node. */
@@ -28,7 +28,7 @@ export async function withUnsentNodes(
     diagnostics.push(...change.refusals(requested.get(writes.device) ?? []));
     unsent.set(writes.device, change.unsentLinks());
   }
-  if (diagnostics.length > 0) must({ kind: "error", diagnostics });
+  if (diagnostics.length > 0) throw refusal(diagnostics);
   return {
     ...compiled,
     proposal: { ...proposal, body: withUnsentStatuses(state, proposal.body, unsent, "begin-and-end") },

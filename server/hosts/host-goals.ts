@@ -1,4 +1,4 @@
-/** Goal files of hosts: compared with the exported one, approved like any plan, then there for the host to fetch. */
+/** A new goal file of a host is compared with the exported one, approved as a plan, and then exported. */
 import type { GraphActivities } from "../../contract/activities.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { exportedGoal, recordExport } from "./exported-goals.ts";
@@ -14,11 +14,37 @@ import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { ServerContext } from "../server-context.ts";
 import { storedPlan } from "../plans/plan-header.ts";
 import { RefusedError } from "../refused-error.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import { hostName } from "../../goal/site/input-forms.ts";
+import { parseHostGoal } from "../../goal/site/parse-host-goal.ts";
+import { startPlan } from "../plans/start-plan.ts";
+import { readInput } from "../read-input.ts";
+import type { RequestContext } from "../request-context.ts";
+import { RequestError } from "../request-error.ts";
+
+export async function submitHostGoal(
+  context: RequestContext,
+  name: string,
+  goal: string,
+  actor: string,
+): Promise<StartedSubmission> {
+  const host = readInput(hostName, name, "path");
+  const parsed = parseHostGoal(goal);
+  if (parsed.kind === "error") {
+    const message = `cannot compile a goal file for host ${host}; nothing was written`;
+    throw new RequestError(400, { code: "Refused", message, diagnostics: parsed.diagnostics });
+  }
+  return startPlan(context, {
+    actor,
+    source: { kind: "host", host, goal: await context.store.documents.put(goal), devices: [] },
+    options: { policy: "all-or-nothing", includeDrift: "leave", unrelated: "refuse" },
+  });
+}
 
 export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "storeHostPlan" | "exportHostGoal"> {
   const { store, read } = context;
   const contentOf = async (goal: string): Promise<PlainJsonObject> => JSON.parse(await read(goal)) as PlainJsonObject;
-  /** What cannot be read any more is replaced as a whole: that a file was lost must not keep its host from a new one. */
+  /** A lost file counts as empty, so that its host can get a new one. */
   const exportedContent = async (goal: string | undefined): Promise<PlainJsonObject> => {
     if (goal === undefined) return {};
     return contentOf(goal).catch((error: unknown) => {
@@ -55,13 +81,13 @@ export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "st
       const scope = record && (JSON.parse(await read(record.digest)) as PlanHeader).scope;
       if (record?.proposal === undefined || scope?.kind !== "host")
         throw new RefusedError(`plan ${plan} has no goal file for a host`, []);
-      // A journal that was restored from a backup may know less than the workflow.
+      // A journal that was restored from a backup may lack approvals that the workflow has seen.
       const given = givenApprovals(await store.approvals(plan));
       if (stillNeeded(record.approval ?? { approvals: 1 }, given).approvals > 0)
         throw new RefusedError(`no approval of plan ${plan} is recorded; create the plan again`, []);
       const { host } = scope;
       const exported = await exportedGoal(store, host);
-      // Also the answer to a repeat.
+      // The activity may be retried.
       if (exported?.digest === record.proposal) return { kind: "exported" };
       if (exported?.digest !== scope.exported) {
         const now = exported === undefined ? "none is exported now" : `${exported.message}, digest ${exported.digest}`;

@@ -5,7 +5,7 @@ import { waitingConditions } from "../../services/resources/conditions.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import { redactParameters } from "../../services/compile/secret-parameters.ts";
 import type { ServerContext } from "../server-context.ts";
-import { storedDefinition } from "../services/stored-definition.ts";
+import { storedDefinition } from "../services/definitions.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { PlainJson } from "../../plan/documents/plain-json.ts";
 import type { InstanceText, PlannedInstance } from "../../plan/documents/plan-document.ts";

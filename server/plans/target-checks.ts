@@ -10,7 +10,7 @@ import type { DesiredDevice, RevisionBody, ServiceState } from "../../services/d
 import { type CheckOptions, assignChecks, monitoredResources, selects } from "../../services/health/assign-checks.ts";
 import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
 import { RefusedError } from "../refused-error.ts";
-import { must } from "../changes/compile-submission.ts";
+import { orRefuse } from "../changes/compile-context.ts";
 import type { ServerContext } from "../server-context.ts";
 
 interface CheckedServices extends Pick<ChecksDocument, "ifWritten"> {
@@ -78,5 +78,5 @@ async function refuseUnknownDevices(
       `health check for ${unused}: no device of this plan matches. Checks run only on the plan's devices. No plan was made.`,
       [],
     );
-  for (const selector of named.filter(isSelector)) must(selectDevices(selector, all));
+  for (const selector of named.filter(isSelector)) orRefuse(selectDevices(selector, all));
 }

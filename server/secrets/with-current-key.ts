@@ -1,6 +1,6 @@
 import { rekeyedAt } from "./last-rotation.ts";
 import type { DesiredState } from "../../services/desired-state.ts";
-import type { CompileContext } from "../changes/compile-submission.ts";
+import type { CompileContext } from "../changes/compile-context.ts";
 import { Rekeyer } from "./rekeyer.ts";
 
 /** An earlier desired state as it compares with today's, if the secrets key has been rotated. */

@@ -2,12 +2,25 @@
 import type { ServiceNode, ServiceUse } from "../../contract/api/services/views.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { ServiceLink } from "../../services/desired-state.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { deviceNames } from "../devices/device-views.ts";
+import { notFound } from "../request-error.ts";
+
+export async function listServiceNodes(store: GraphStore, name: string): Promise<readonly ServiceNode[]> {
+  const services = await store.services();
+  const service = services.find((each) => each.name === name);
+  if (service === undefined) throw notFound("unknown-service", `unknown service ${name}`);
+  const targets = new Set(service.targets);
+  const neighbours = services.filter((each) => each.targets.some((device) => targets.has(device)));
+  const links = await Promise.all(neighbours.map((each) => store.linksOf(each.name)));
+  return serviceNodes(name, links.flat(), await deviceNames(store));
+}
 
 /** `links` are those of the service and of all others on its devices. Shared nodes come first. */
 export function serviceNodes(
   service: string,
   links: readonly ServiceLink[],
-  deviceNames: ReadonlyMap<string, string>,
+  names: ReadonlyMap<string, string>,
 ): readonly ServiceNode[] {
   const own = links.filter((link) => link.service === service);
   const others = new Map<string, ServiceUse[]>(own.map(({ device, path }) => [device + path, []]));
@@ -22,7 +35,7 @@ export function serviceNodes(
     const sharedWith = others.get(device + path) ?? [];
     const key = JSON.stringify([path, relation, absent, sharedWith]);
     const node = nodes.get(key) ?? { path, relation, absent, sharedWith, devices: [] as string[] };
-    node.devices.push(deviceNames.get(device) ?? device);
+    node.devices.push(names.get(device) ?? device);
     nodes.set(key, node);
   }
   return [...nodes.values()].sort(

@@ -1,19 +1,73 @@
-import type { ServiceView } from "../../contract/api/services/views.ts";
+import type { ServiceDetail, ServiceView } from "../../contract/api/services/views.ts";
 import type { ServiceState, ServiceStatus } from "../../services/desired-state.ts";
 import { waitingConditions } from "../../services/resources/conditions.ts";
+import type { RevisionQuery } from "../../contract/api/history/requests.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { compareText } from "../../model/compare-text.ts";
+import { conditionLine } from "../conditions.ts";
+import { deviceNames } from "../devices/device-views.ts";
+import { revisionOf } from "../history/revision-query.ts";
+import { notFound } from "../request-error.ts";
 
-/** With the names of devices in place of their ids. */
+export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
+  const service = await store.service(name, at);
+  if (service !== undefined) return service;
+  throw notFound("unknown-service", `there is no service ${name}`, "tenure service list shows the names");
+}
+
+export async function listServices(store: GraphStore, query: RevisionQuery): Promise<readonly ServiceView[]> {
+  const revision = await revisionOf(store, query);
+  const names = await deviceNames(store);
+  const isCurrent = revision === (await store.currentRevision());
+  return (await store.services({ revision })).map((service) => serviceView(service, names, isCurrent));
+}
+
+export async function getService(store: GraphStore, name: string, query: RevisionQuery): Promise<ServiceDetail> {
+  const revision = await revisionOf(store, query);
+  const service = await findService(store, name, { revision });
+  const names = await deviceNames(store);
+  const links = await store.linksOf(name, { revision });
+  const isCurrent = revision === (await store.currentRevision());
+  const view = serviceView(service, names, isCurrent);
+  return {
+    ...view,
+    conditions: isCurrent ? await serviceConditions(store, view) : [],
+    origin: service.details?.origin,
+    parameters: JSON.parse(service.parameters) as unknown,
+    links: links
+      .map(({ device, path, relation, value, scope, onRemove, absent, insert }) => {
+        return { device: names.get(device) ?? device, path, relation, value, scope, onRemove, absent, insert };
+      })
+      .sort((a, b) => compareText(a.device, b.device) || compareText(a.path, b.path)),
+  };
+}
+
+async function serviceConditions(
+  store: GraphStore,
+  { name, waiting = [], revision }: ServiceView,
+): Promise<ServiceDetail["conditions"]> {
+  const stored = (await store.conditions({ kind: "service", name })).map(conditionLine);
+  if (waiting.length === 0) return stored;
+  const time = (await store.revision(revision))?.time ?? "";
+  const preconditions = waiting.map((each) => {
+    const message = `${each.source}, ${each.path}: on ${each.device}: ${each.message}`;
+    return { ...each, message, revision, describes: "current" as const, time };
+  });
+  return [...stored, ...preconditions];
+}
+
+/** Replaces device ids with names. */
 export function statusView(status: ServiceStatus, names: ReadonlyMap<string, string>): ServiceStatus {
   if (status.kind === "consistent") return status;
   const because = status.because.map((each) => ({ ...each, device: names.get(each.device) ?? each.device }));
   return { ...status, because };
 }
 
-/** `then`: as of an earlier revision, of which nobody knows whether it was paused. */
+/** Pauses have no history, so an earlier revision is shown without. */
 export function serviceView(
   service: ServiceState,
   names: ReadonlyMap<string, string>,
-  when: "now" | "then" = "now",
+  isCurrent: boolean,
 ): ServiceView {
   return {
     name: service.name,
@@ -22,7 +76,7 @@ export function serviceView(
     status: statusView(service.status, names),
     ...resourceViews(service, names),
     revision: service.revision,
-    paused: when === "then" ? undefined : service.paused ? "paused" : "active",
+    paused: !isCurrent ? undefined : service.paused ? "paused" : "active",
   };
 }
 

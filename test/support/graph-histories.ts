@@ -5,8 +5,11 @@
 import { rmSync } from "node:fs";
 import { removeAt, setItem } from "../../codec/edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
-import { compileRollback } from "../../server/changes/compile-rollback.ts";
-import { type CompileContext, compilePut, compileRemove, stateFor } from "../../server/changes/compile-submission.ts";
+import { compileRollback } from "../../server/changes/rollback.ts";
+import { type CompileContext } from "../../server/changes/compile-context.ts";
+import { compilePut } from "../../server/changes/put.ts";
+import { compileRemove } from "../../server/changes/removal.ts";
+import { stateFor } from "../../server/changes/narrow-state.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { renderGoal } from "../../goal/device-goal.ts";
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";

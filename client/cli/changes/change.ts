@@ -1,4 +1,4 @@
-/** What the verbs that change desired state share: their options, and how they follow what they started. */
+/** Options and output of the commands that change desired state. */
 import type { Option } from "commander";
 import type { ChangeOptions } from "../../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
@@ -31,13 +31,13 @@ export const changeFlags = (defaultPolicy = "all-or-nothing"): readonly Option[]
 export function changeOptions(flags: ChangeFlags): ChangeOptions {
   return {
     mode: flags.preview === true ? "preview" : flags.record === true ? "record" : "plan",
-    ...(flags.policy === undefined ? {} : { policy: flags.policy }),
+    policy: flags.policy,
     includeDrift: flags.includeDrift === true ? "include" : "leave",
     ...permissions(flags),
   };
 }
 
-/** Prints the plan that a submission became, or what it was compiled to. */
+/** Waits for a submission, and prints its plan or proposal. */
 export async function followChange(
   session: Session,
   started: StartedSubmission,
@@ -48,16 +48,16 @@ export async function followChange(
   const view = await waitForSubmission(session, started.submission);
   if (view.kind === "planned") {
     if (isLoad && view.plan.proposal !== undefined)
-      remarkSkipped(session, await fetchProposal(session, view.plan.proposal));
+      warnOfSkipped(session, await fetchProposal(session, view.plan.proposal));
     return presentPlan(session, { submission: view.submission, ...view.plan }, flags);
   }
   const proposal = await fetchProposal(session, view.proposal);
-  const isDone = flags.preview !== true && view.revision === undefined;
-  if (isDone) remarkSkipped(session, proposal);
+  const isEmpty = flags.preview !== true && view.revision === undefined;
+  if (isEmpty) warnOfSkipped(session, proposal);
   session.result(
     { submission: view.submission, proposal: view.proposal, revision: view.revision, content: proposal },
     () => {
-      if (isDone) return `${nothingToDo(proposal)}\n`;
+      if (isEmpty) return `${nothingToDo(proposal)}\n`;
       const head = view.revision === undefined ? "nothing was recorded" : `recorded as revision ${view.revision}`;
       return `${proposalText(proposal)}${head}\n${view.revision === undefined ? "" : followText(proposal)}`;
     },
@@ -65,12 +65,11 @@ export async function followChange(
   return ExitCode.ok;
 }
 
-/** What was compiled says nothing that desired state does not say. */
 async function fetchProposal(session: Session, digest: string): Promise<ProposalDocument> {
   return JSON.parse(await session.api.getText(`/documents/${digest}`)) as ProposalDocument;
 }
 
-function remarkSkipped(session: Session, proposal: ProposalDocument): void {
+function warnOfSkipped(session: Session, proposal: ProposalDocument): void {
   for (const line of skippedLines(proposal)) session.remark(line);
 }
 

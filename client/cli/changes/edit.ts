@@ -1,11 +1,12 @@
 /** `set`, `delete` and `load`. */
 import type { Command } from "commander";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
-import type { Edit, SetEdit } from "../../../services/edits/edit.ts";
+import type { EditRequest } from "../../../contract/api/changes/requests.ts";
 import { readTextFile } from "../../text-file.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./change.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { type CliRun, type CommandCall, addCommand, argument, option, repeated } from "../command.ts";
+
+type Edit = EditRequest["edit"];
 
 interface SetFlags extends ChangeFlags {
   readonly secretRef?: string;
@@ -65,15 +66,15 @@ export function addEdit(program: Command, cli: CliRun): void {
   });
 }
 
-function insertOf({ first, last, before, after }: SetFlags): SetEdit["insert"] {
+function insertOf({ first, last, before, after }: SetFlags): Extract<Edit, { kind: "set" }>["insert"] {
   if (before !== undefined) return { where: "before", anchor: before };
   if (after !== undefined) return { where: "after", anchor: after };
   return first === true ? { where: "first" } : last && { where: "last" };
 }
 
 async function submit({ session, args, options }: CommandCall<ChangeFlags>, edit: Edit): Promise<ExitCode> {
-  const request = { ...changeOptions(options), devices: [argument(args, 0)], edit };
-  return followChange(session, await session.api.post<StartedSubmission>("/edits", request), options, {
+  const body = { ...changeOptions(options), devices: [argument(args, 0)], edit };
+  return followChange(session, await session.api.call("POST /v1/edits", { body }), options, {
     isLoad: edit.kind === "load",
   });
 }

@@ -6,7 +6,7 @@ import { placementText } from "../../../services/ownership/draft/list-order.ts";
 import { linesText } from "../output/terminal-text.ts";
 import { importedLaterText } from "../../../plan/review/header-review.ts";
 
-/** A proposal as a person reads it: by device what is set, goes and stays, and why. */
+/** Lists by device the nodes that are set, deleted and kept, with the reasons. */
 export function proposalText(proposal: ProposalDocument): string {
   const names = new Map(proposal.wishes.map((wish) => [wish.device, wish.name]));
   const services = proposal.services.map((each) => `service ${each.name} is ${each.effect}`);
@@ -16,11 +16,11 @@ export function proposalText(proposal: ProposalDocument): string {
   const head = proposal.to === undefined ? [] : [`back to revision ${proposal.to}`];
   const lines = [...head, ...definitions, ...services];
   for (const each of proposal.explanations) if (each.kind === "left-alone") lines.push(explanationText(each));
-  const gone = new Set(proposal.services.filter(({ effect }) => effect === "removed").map(({ name }) => name));
+  const removed = new Set(proposal.services.filter(({ effect }) => effect === "removed").map(({ name }) => name));
   const explained = proposal.explanations.filter(
-    // That a service which is removed holds nothing any more goes without saying.
+    // A removed service obviously loses its links.
     (each) =>
-      each.kind !== "left-alone" && !(each.kind === "relinked" && each.change === "ended" && gone.has(each.service)),
+      each.kind !== "left-alone" && !(each.kind === "relinked" && each.change === "ended" && removed.has(each.service)),
   );
   const nameOf = (device: string): string => names.get(device) ?? device;
   const devices = [...new Set(explained.map((each) => each.device))].sort((a, b) => compareText(nameOf(a), nameOf(b)));
@@ -36,7 +36,6 @@ export function proposalText(proposal: ProposalDocument): string {
   return linesText(lines);
 }
 
-/** A rule that the proposal would break, in a line. */
 /** The warnings about entries that a load left out. */
 export function skippedLines({ findings = [] }: Pick<ProposalDocument, "findings">): readonly string[] {
   return findings.filter(({ code }) => code === "volatile-entry").map(findingText);
@@ -46,14 +45,13 @@ function findingText({ severity, name, path, message, code }: ProposalFinding): 
   return `${severity}: device ${name} ${path}: ${message} [${code}]`;
 }
 
-/** What an item without an owner's claim has to do with the one it keeps. */
+/** Why a node without an owner keeps another one. */
 const HOLDING: Readonly<Partial<Record<Extract<Explanation, { readonly kind: "kept" }>["reason"], string>>> = {
   referenced: "refers to it",
   "holds-others": "is kept below it",
   "holds-unowned": "is below it and has no owner",
 };
 
-/** One explanation in a line. */
 export function explanationText(each: Explanation): string {
   switch (each.kind) {
     case "set":
@@ -105,9 +103,9 @@ export function explanationText(each: Explanation): string {
     case "undone":
       return `- ${each.path}${each.before === undefined ? "" : `: ${valueText(each.before)}`}: not there at revision ${each.revision} (set by ${setByText(each.setBy)})`;
     case "relinked": {
-      const verb = each.relation === "owns" ? "owns" : "depends on";
+      const relation = each.relation === "owns" ? "owns" : "depends on";
       const how = { added: "again", changed: "as it did then", ended: "no longer" }[each.change];
-      return `@ ${each.path}: ${each.service} ${verb} it ${how}`;
+      return `@ ${each.path}: ${each.service} ${relation} it ${how}`;
     }
     case "left-alone":
       return each.importedAt === undefined
@@ -129,15 +127,15 @@ function restoredText(each: Extract<Explanation, { readonly kind: "restored" }>)
   }
 }
 
-/** What to do once it is recorded: nothing of it is on a device yet. Empty where no item changes. */
+/** The command that deploys a recorded change. Empty if no node changes. */
 export function followText({ wishes, explanations }: ProposalDocument): string {
-  const moved = new Set(explanations.filter(changesAnItem).map(({ device }) => device));
-  const names = wishes.flatMap(({ device, name }) => (moved.has(device) ? [name] : [])).sort(compareText);
+  const changed = new Set(explanations.filter(changesNode).map(({ device }) => device));
+  const names = wishes.flatMap(({ device, name }) => (changed.has(device) ? [name] : [])).sort(compareText);
   if (names.length === 0) return "";
   return `the devices do not have it yet; next: tenure plan create ${names.map((name) => `--device ${name}`).join(" ")}\n`;
 }
 
-function changesAnItem(each: Explanation): boolean {
+function changesNode(each: Explanation): boolean {
   switch (each.kind) {
     case "set":
     case "created":

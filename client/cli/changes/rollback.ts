@@ -1,6 +1,4 @@
 import type { Command } from "commander";
-import type { RollbackRequest } from "../../../contract/api/changes/requests.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { usageError } from "../../cli-error.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./change.ts";
 import { type CliRun, addCommand, option, repeated } from "../command.ts";
@@ -26,12 +24,8 @@ export function addRollback(program: Command, cli: CliRun): void {
     ],
     run: async ({ session, options }) => {
       if (!/^[1-9][0-9]{0,14}$/.test(options.to)) throw usageError(`${options.to} is not a revision number`);
-      const request: RollbackRequest = {
-        ...changeOptions(options),
-        to: Number(options.to),
-        ...(options.device === undefined ? {} : { devices: options.device }),
-      };
-      return followChange(session, await session.api.post<StartedSubmission>("/rollbacks", request), options);
+      const body = { ...changeOptions(options), to: Number(options.to), devices: options.device };
+      return followChange(session, await session.api.call("POST /v1/rollbacks", { body }), options);
     },
   });
 }

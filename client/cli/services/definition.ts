@@ -1,6 +1,4 @@
 import type { Command } from "commander";
-import type { DefinitionDetail, DefinitionView } from "../../../contract/api/services/views.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision } from "../command.ts";
@@ -13,10 +11,10 @@ export function addDefinition(program: Command, cli: CliRun): void {
     summary: "Remove a definition that no instance uses. No device changes; a rollback restores it.",
     examples: ["tenure definition remove mtu"],
     run: async ({ session, args }) => {
-      const started = await session.api.post<StartedSubmission>(
-        `/definitions/${encodeURIComponent(argument(args, 0))}/removal`,
-        { mode: "record" },
-      );
+      const started = await session.api.call("POST /v1/definitions/:definition/removal", {
+        params: { definition: argument(args, 0) },
+        body: { mode: "record" },
+      });
       return followChange(session, started, { wait: true });
     },
   });
@@ -27,7 +25,7 @@ export function addDefinition(program: Command, cli: CliRun): void {
     options: atRevision(),
     run: async ({ session, options }) => {
       const query = { revision: options.revision, at: options.at };
-      const definitions = await session.api.get<readonly DefinitionView[]>("/definitions", query);
+      const definitions = await session.api.call("GET /v1/definitions", { query });
       session.result(definitions, () =>
         table(
           ["name", "version", "revision"],
@@ -48,10 +46,10 @@ export function addDefinition(program: Command, cli: CliRun): void {
     ],
     options: atRevision(),
     run: async ({ session, args, options }) => {
-      const path = `/definitions/${encodeURIComponent(argument(args, 0))}`;
+      const params = { definition: argument(args, 0) };
       const query = { revision: options.revision, at: options.at };
-      const detail = await session.api.get<DefinitionDetail>(path, query);
-      // The document alone goes to standard output: it can be kept as a file, edited and put; errors name its lines.
+      const detail = await session.api.call("GET /v1/definitions/:definition", { params, query });
+      // Only the document goes to stdout, so that it can be saved, edited and put again.
       session.remark(`definition ${detail.name} ${detail.version}, revision ${detail.revision}`);
       session.result(detail, () => JSON.stringify(detail.content, undefined, 2));
       return ExitCode.ok;

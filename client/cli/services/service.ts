@@ -1,7 +1,5 @@
 import type { Command } from "commander";
-import type { PutServicesRequest } from "../../../contract/api/services/requests.ts";
 import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { type Inconsistency, MANUAL_EDIT } from "../../../services/desired-state.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -32,11 +30,8 @@ export function addService(program: Command, cli: CliRun): void {
       ...changeFlags(),
     ],
     run: async ({ session, args, options }) => {
-      const request: PutServicesRequest = {
-        ...changeOptions(options),
-        ...(await readServiceFiles(args, options)),
-      };
-      const started = await session.api.post<StartedSubmission>("/services", request);
+      const body = { ...changeOptions(options), ...(await readServiceFiles(args, options)) };
+      const started = await session.api.call("POST /v1/services", { body });
       reportWarnings(session, started.warnings ?? []);
       return followChange(session, started, options);
     },
@@ -48,21 +43,22 @@ export function addService(program: Command, cli: CliRun): void {
     examples: ["tenure service remove mtu-core", "tenure service remove mtu-core --preview"],
     options: changeFlags(),
     run: async ({ session, args, options }) => {
-      const path = `/services/${encodeURIComponent(argument(args, 0))}/removal`;
-      return followChange(session, await session.api.post<StartedSubmission>(path, changeOptions(options)), options);
+      const input = { params: { service: argument(args, 0) }, body: changeOptions(options) };
+      return followChange(session, await session.api.call("POST /v1/services/:service/removal", input), options);
     },
   });
 
-  for (const [verb, summary] of [
+  for (const [command, summary] of [
     ["pause", "Pause writes for a service. Imports, drift checks and planning continue."],
     ["resume", "Resume writes for a service."],
   ] as const) {
     addCommand(service, cli, {
-      usage: `${verb} <name>`,
+      usage: `${command} <name>`,
       summary,
-      examples: [`tenure service ${verb} mtu-core`],
+      examples: [`tenure service ${command} mtu-core`],
       run: async ({ session, args }) => {
-        const view = await session.api.post<ServiceView>(`/services/${encodeURIComponent(argument(args, 0))}/${verb}`);
+        const params = { service: argument(args, 0) };
+        const view = await session.api.call(`POST /v1/services/:service/${command}`, { params });
         session.result(view, () => `service ${view.name} is ${view.paused === "paused" ? "paused" : "active"}`);
         return ExitCode.ok;
       },
@@ -77,10 +73,8 @@ export function addService(program: Command, cli: CliRun): void {
     examples: ["tenure service list", "tenure service list --revision 12"],
     options: atRevision(),
     run: async ({ session, options }) => {
-      const services = await session.api.get<readonly ServiceView[]>("/services", {
-        revision: options.revision,
-        at: options.at,
-      });
+      const query = { revision: options.revision, at: options.at };
+      const services = await session.api.call("GET /v1/services", { query });
       session.result(services, () =>
         table(
           ["name", "definition", "targets", "status", "revision"],
@@ -105,7 +99,8 @@ export function addService(program: Command, cli: CliRun): void {
     options: atRevision(),
     run: async ({ session, args, options }) => {
       const query = { revision: options.revision, at: options.at };
-      const detail = await session.api.get<ServiceDetail>(`/services/${encodeURIComponent(argument(args, 0))}`, query);
+      const params = { service: argument(args, 0) };
+      const detail = await session.api.call("GET /v1/services/:service", { params, query });
       session.result(detail, () => serviceText(detail));
       return ExitCode.ok;
     },

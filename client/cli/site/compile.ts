@@ -3,26 +3,14 @@ import type { SitePlatform } from "../../../goal/site/compile-site.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, choice, option } from "../command.ts";
 import { orUnreadable } from "./unreadable.ts";
+import type { CompileOptions } from "./write-goal.ts";
 
 const PLATFORMS: readonly SitePlatform[] = ["macos", "linux", "android"];
-
-export interface CompileOptions {
-  readonly services: string;
-  readonly roles: string;
-  readonly writers: string;
-  readonly host: string;
-  readonly platform: SitePlatform;
-  readonly hostKey: string;
-  readonly deviceTrust: string;
-  readonly tendcf?: string;
-  readonly project?: true;
-  readonly out?: string;
-}
 
 const INPUTS = "--services services.yaml --roles roles.yaml --writers launchd-writers.yaml";
 const HOST = "--host studio --platform macos --host-key ed25519:HEX --device-trust trust.json";
 
-/** The verb has two names, and help in the words of either. What it does is loaded when it runs. */
+/** The compiler is loaded only when the command runs, to keep start-up fast. */
 export function addCompile(site: Command, cli: CliRun, name: "compile" | "buildfile"): void {
   addCommand<CompileOptions>(site, cli, {
     usage: name,

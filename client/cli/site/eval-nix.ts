@@ -32,9 +32,8 @@ export function addEvalNix(site: Command, cli: CliRun): void {
   });
 }
 
-/** What Nix prints, untouched. Throws `unreadable`, `program-missing` and `refused`, with what Nix says. */
 async function evaluate({ terminal }: Session, name: string, { part }: EvalOptions): Promise<string> {
-  // A whole path is never taken for an option.
+  // An absolute path cannot be mistaken for an option.
   const file = resolve(name);
   await access(file).catch((error: unknown) => {
     throw unreadable(name, error);

@@ -1,6 +1,4 @@
 import type { Command } from "commander";
-import type { HostView } from "../../../contract/api/hosts/views.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
@@ -10,7 +8,7 @@ import { timeText } from "../output/value-text.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { presentPlan } from "../plans/new-plan.ts";
 
-/** Goal files that Tenure keeps: put, approved as a plan, and then fetched by the host. */
+/** The `site` commands that need a server. */
 export function addExported(site: Command, cli: CliRun): void {
   addCommand(site, cli, {
     usage: "put <host> <file>",
@@ -18,8 +16,8 @@ export function addExported(site: Command, cli: CliRun): void {
     examples: ["tenure site put studio studio.json"],
     run: async ({ session, args }) => {
       const { text: goal } = await readTextFile(argument(args, 1));
-      const path = `/hosts/${encodeURIComponent(argument(args, 0))}/goals`;
-      const { submission } = await session.api.post<StartedSubmission>(path, { goal });
+      const params = { host: argument(args, 0) };
+      const { submission } = await session.api.call("POST /v1/hosts/:host/goals", { params, body: { goal } });
       const plan = await waitForPlan(session, submission);
       return presentPlan(session, { submission, ...plan }, {});
     },
@@ -30,7 +28,7 @@ export function addExported(site: Command, cli: CliRun): void {
     summary: "List hosts that have an approved goal file.",
     examples: ["tenure site list"],
     run: async ({ session }) => {
-      const hosts = await session.api.get<readonly HostView[]>("/hosts");
+      const hosts = await session.api.call("GET /v1/hosts");
       session.result(hosts, () => {
         const rows = hosts.map(({ host, digest, since, message }) => [host, digest, timeText(since), message]);
         return table(["host", "digest", "since", "how"], rows, "no host has a goal file yet");
@@ -46,7 +44,7 @@ export function addExported(site: Command, cli: CliRun): void {
     options: [option("--out <file>", "write it to this file")],
     run: async ({ session, args, options }) => {
       const host = argument(args, 0);
-      const text = await session.api.getText(`/hosts/${encodeURIComponent(host)}/goal`);
+      const text = await session.api.text("GET /v1/hosts/:host/goal", { params: { host } });
       if (options.out !== undefined) await writeTextFile(options.out, text, "replace");
       if (session.form === "json") session.result({ host, goal: JSON.parse(text) as unknown }, () => "");
       else if (options.out === undefined) printDocument(session.terminal, text);

@@ -6,19 +6,15 @@ import { CliError } from "../../cli-error.ts";
 import type { Session } from "../session.ts";
 import { runTool } from "./tool.ts";
 
-/**
- * What a host would read of a goal, in the bytes of the contract's reference projector: it is run from the checkout, and
- * there is no second implementation that could say otherwise. Its Python packages come into Tenure's virtual environment
- * when they are first needed. Throws `refused` where the projector refuses, `program-missing` where it cannot run.
- */
-export async function projectGoal(session: Session, folder: string, goal: string): Promise<string> {
+/** Runs the contract's reference projector, which prints a host's view of a goal. Installs its Python packages on first use. */
+export async function projectGoal(session: Session, checkout: string, goal: string): Promise<string> {
   const python = await preparePython(session);
   const scratch = await mkdtemp(join(tmpdir(), "tenure-goal-"));
   try {
     const file = join(scratch, "goal.json");
     await writeFile(file, goal);
-    // -B: nothing is written beside the projector.
-    const { code, out, err } = await runTool(python, ["-B", join(folder, "bin", "projector.py"), file], {
+    // -B: write no bytecode into the checkout.
+    const { code, out, err } = await runTool(python, ["-B", join(checkout, "bin", "projector.py"), file], {
       env: session.terminal.environment,
     });
     if (code === 0) return out;

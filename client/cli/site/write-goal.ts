@@ -1,22 +1,33 @@
-import { compileSite } from "../../../goal/site/compile-site.ts";
+import { type SitePlatform, compileSite } from "../../../goal/site/compile-site.ts";
 import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";
 import { plural } from "../offline/findings.ts";
 import type { Session } from "../session.ts";
-import type { CompileOptions } from "./compile.ts";
-import { readContractFolder } from "./contract-folder.ts";
+import { readContract } from "./read-contract.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { projectGoal } from "./projector.ts";
 
-/** Compiles and writes a goal where the options say. Throws `refused` with every error of the stage that found one. */
+export interface CompileOptions {
+  readonly services: string;
+  readonly roles: string;
+  readonly writers: string;
+  readonly host: string;
+  readonly platform: SitePlatform;
+  readonly hostKey: string;
+  readonly deviceTrust: string;
+  readonly tendcf?: string;
+  readonly project?: true;
+  readonly out?: string;
+}
+
 export async function writeGoal(session: Session, options: CompileOptions): Promise<void> {
   const files = [options.services, options.roles, options.writers, options.deviceTrust];
   if (files.filter((each) => each === "-").length > 1) throw usageError("only one file can be standard input");
-  const folder = contractFolder(session, options);
-  if (options.project === true && folder === undefined)
+  const directory = contractDirectory(session, options);
+  if (options.project === true && directory === undefined)
     throw usageError("--project runs the contract's own projector: name a checkout with --tendcf or TENDCF_DIR");
-  const contract = folder === undefined ? undefined : await readContractFolder(folder);
+  const contract = directory === undefined ? undefined : await readContract(directory);
   const [services, roles, writers, deviceTrust] = await Promise.all([
     readTextFile(options.services),
     readTextFile(options.roles),
@@ -29,7 +40,7 @@ export async function writeGoal(session: Session, options: CompileOptions): Prom
   if (compiled.kind === "error") throw refusal(host, compiled.diagnostics);
   const { goal, text } = compiled.value;
   const projection =
-    options.project === true && folder !== undefined ? await projectGoal(session, folder, text) : undefined;
+    options.project === true && directory !== undefined ? await projectGoal(session, directory, text) : undefined;
   if (out !== undefined) await writeTextFile(out, text, "replace");
   for (const line of compiled.warnings.flatMap((each) => `note: ${formatDiagnostic(each)}`.split("\n")))
     session.remark(line);
@@ -40,9 +51,9 @@ export async function writeGoal(session: Session, options: CompileOptions): Prom
   else if (out === undefined) printDocument(session.terminal, text);
 }
 
-function contractFolder({ terminal }: Session, { tendcf }: CompileOptions): string | undefined {
-  const folder = tendcf ?? terminal.environment["TENDCF_DIR"];
-  return folder === "" ? undefined : folder;
+function contractDirectory({ terminal }: Session, { tendcf }: CompileOptions): string | undefined {
+  const directory = tendcf ?? terminal.environment["TENDCF_DIR"];
+  return directory === "" ? undefined : directory;
 }
 
 function refusal(host: string, diagnostics: readonly Diagnostic[]): CliError {

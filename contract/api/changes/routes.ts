@@ -1,3 +1,27 @@
+import { startedSubmission, waitQuery } from "../common.ts";
 import type { RouteTable } from "../route.ts";
+import { editRequest, rollbackRequest } from "./requests.ts";
+import { submissionView } from "./views.ts";
 
-export const changeRoutes = {} as const satisfies RouteTable;
+export const changeRoutes = {
+  "POST /v1/edits": {
+    role: "operator",
+    summary: "Set, delete or load configuration without a service",
+    body: editRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "POST /v1/rollbacks": {
+    role: "operator",
+    summary: "Plan a rollback to a revision",
+    body: rollbackRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "GET /v1/submissions/:submission": {
+    role: "viewer",
+    summary: "Get the state of a submission",
+    query: waitQuery,
+    reply: submissionView,
+  },
+} as const satisfies RouteTable;

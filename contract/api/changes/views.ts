@@ -1,22 +1,25 @@
-import type { DevicesRead } from "../../workflows/read-progress.ts";
-import type { ApiErrorBody, RetriedStep } from "../common.ts";
-import type { PlanDetail } from "../plans/views.ts";
+import { z } from "zod";
+import { errorBody, runningShape } from "../common.ts";
+import { planDetail } from "../plans/views.ts";
+import type { Output } from "../schema.ts";
 
-export type SubmissionView =
-  | {
-      readonly kind: "running";
-      readonly submission: string;
-      readonly plan: string;
-      readonly retrying: readonly RetriedStep[];
-      readonly waitsFor?: string | undefined;
-      readonly progress?: DevicesRead | undefined;
-    }
-  | { readonly kind: "planned"; readonly submission: string; readonly plan: PlanDetail }
-  /** A preview, or a record: then with the revision that it became. */
-  | {
-      readonly kind: "compiled";
-      readonly submission: string;
-      readonly proposal: string;
-      readonly revision: number | undefined;
-    }
-  | { readonly kind: "failed"; readonly submission: string; readonly plan: string; readonly error: ApiErrorBody };
+const submission = z.string();
+
+export const submissionView = z
+  .discriminatedUnion("kind", [
+    z.object({ ...runningShape, submission, plan: z.string() }).meta({ id: "RunningSubmission" }),
+    z.object({ kind: z.literal("planned"), submission, plan: planDetail }).meta({ id: "PlannedSubmission" }),
+    z
+      .object({
+        kind: z.literal("compiled"),
+        submission,
+        proposal: z.string().describe("The digest of the document that lists the changes."),
+        revision: z.int().optional().describe("Present if the change was recorded."),
+      })
+      .meta({ id: "CompiledSubmission", description: "A preview, a recorded change, or no change." }),
+    z
+      .object({ kind: z.literal("failed"), submission, plan: z.string(), error: errorBody })
+      .meta({ id: "FailedSubmission" }),
+  ])
+  .meta({ id: "Submission" });
+export type SubmissionView = Output<typeof submissionView>;

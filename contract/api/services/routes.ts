@@ -1,3 +1,53 @@
+import { z } from "zod";
+import { changeOptions } from "../changes/requests.ts";
+import { pageQuery, pageShape, startedSubmission } from "../common.ts";
+import { revisionQuery } from "../history/requests.ts";
 import type { RouteTable } from "../route.ts";
+import { putServicesRequest } from "./requests.ts";
+import { definitionDetail, definitionView, serviceDetail, serviceNode, serviceView } from "./views.ts";
 
-export const serviceRoutes = {} as const satisfies RouteTable;
+export const serviceRoutes = {
+  "GET /v1/services": { role: "viewer", summary: "List services", query: revisionQuery, reply: z.array(serviceView) },
+  "GET /v1/services/:service": { role: "viewer", summary: "Get a service", query: revisionQuery, reply: serviceDetail },
+  "GET /v1/services/:service/graph": {
+    role: "viewer",
+    summary: "List the nodes that a service owns or depends on, and the services that share them",
+    query: pageQuery,
+    reply: z.object({ ...pageShape, rows: z.array(serviceNode) }).meta({ id: "ServiceNodePage" }),
+  },
+  "POST /v1/services": {
+    role: "operator",
+    summary: "Submit service definitions and instances",
+    body: putServicesRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "POST /v1/services/:service/removal": {
+    role: "operator",
+    summary: "Plan the removal of a service",
+    body: changeOptions,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "POST /v1/services/:service/pause": { role: "operator", summary: "Pause a service", reply: serviceView },
+  "POST /v1/services/:service/resume": { role: "operator", summary: "Resume a service", reply: serviceView },
+  "GET /v1/definitions": {
+    role: "viewer",
+    summary: "List service definitions",
+    query: revisionQuery,
+    reply: z.array(definitionView),
+  },
+  "GET /v1/definitions/:definition": {
+    role: "viewer",
+    summary: "Get a service definition",
+    query: revisionQuery,
+    reply: definitionDetail,
+  },
+  "POST /v1/definitions/:definition/removal": {
+    role: "operator",
+    summary: "Remove a service definition that no instance uses",
+    body: z.strictObject({ mode: z.enum(["preview", "record"]) }),
+    status: 202,
+    reply: startedSubmission,
+  },
+} as const satisfies RouteTable;

@@ -1,7 +1,7 @@
 /** The vendor documents that a submission can refer to: its own, and the stored ones. */
 import { CONFIG_PREFIX, providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 import type { DesiredNow } from "../../devices/current-desired.ts";
-import { storedDefinition } from "../../services/stored-definition.ts";
+import { storedDefinition } from "../../services/definitions.ts";
 import type { DefinitionDocument, ProviderConfig } from "../../../services/documents/document-types.ts";
 
 export async function providerConfigs(

@@ -1,10 +1,11 @@
 /**
- * Plans a waiting resource once an import or an edit has met its precondition. A put that meets it needs no help:
- * its own plan includes the resource.
+ * Plans a waiting resource once an import or an edit has met its precondition. A put that meets it includes the
+ * resource in its own plan.
  */
 import { setTimeout } from "node:timers/promises";
 import type { Logger } from "pino";
-import { type CompileContext, compilePut } from "../compile-submission.ts";
+import { type CompileContext } from "../compile-context.ts";
+import { compilePut } from "../put.ts";
 import { type RetryScope, narrowOptions, originalOptions } from "./retry-options.ts";
 import { type ChangeContext, startChange } from "../start-change.ts";
 import type { SubmissionDocument } from "../../../contract/documents.ts";

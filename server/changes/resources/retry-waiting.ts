@@ -9,7 +9,7 @@ import { withSpellings } from "../../../services/documents/parameter-spellings.t
 import type { Change, PutInstance } from "../../../services/ownership/propose.ts";
 import { waitingConditions, waitingDevices } from "../../../services/resources/conditions.ts";
 import type { DesiredNow } from "../../devices/current-desired.ts";
-import { storedDefinition } from "../../services/stored-definition.ts";
+import { storedDefinition } from "../../services/definitions.ts";
 import {
   type CompileOptions,
   type PreparedInstance,

@@ -1,7 +1,7 @@
 /** What is read for a change while something else is committed: it is judged again, or stale. */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { compilePut } from "../../../server/changes/compile-submission.ts";
+import { compilePut } from "../../../server/changes/put.ts";
 import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";

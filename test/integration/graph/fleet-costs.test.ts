@@ -1,7 +1,7 @@
 /** The shortcuts that keep the cost per device constant, and that they change no result. */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { compilePut } from "../../../server/changes/compile-submission.ts";
+import { compilePut } from "../../../server/changes/put.ts";
 import { ServerContext } from "../../../server/server-context.ts";
 import { observationSteps } from "../../../server/devices/import/observations.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";

@@ -1,8 +1,8 @@
 /** From "back to N" to a proposal, on a real store: what is read for it, and what becomes of devices that came and went. */
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { type CompiledSubmission, type CompileContext } from "../../../server/changes/compile-submission.ts";
-import { compileRollback } from "../../../server/changes/compile-rollback.ts";
+import { type CompiledSubmission, type CompileContext } from "../../../server/changes/compile-context.ts";
+import { compileRollback } from "../../../server/changes/rollback.ts";
 import { RefusedError } from "../../../server/refused-error.ts";
 import { SchemaCache } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";

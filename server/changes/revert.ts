@@ -10,12 +10,13 @@ import { rollback } from "../../services/ownership/rollback.ts";
 import { readFormat, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
 import { withCurrentKey } from "../secrets/with-current-key.ts";
 import { RefusedError } from "../refused-error.ts";
-import { type CompiledSubmission, schemasFor, stateFor } from "./compile-submission.ts";
+import { type CompiledSubmission, schemasFor } from "./compile-context.ts";
+import { stateFor } from "./narrow-state.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import type { ServerContext } from "../server-context.ts";
 import type { Item } from "../../model/item.ts";
 
-/** Refused where a path or service of the plan has changed since. Error of the store: `pruned`. */
+/** Refused if a path or service of the plan has changed since. */
 export async function compileRevert(context: ServerContext, plan: string): Promise<CompiledSubmission> {
   const view = await context.store.plan(plan);
   if (view === undefined) throw new RefusedError(`there is no plan ${plan}`, []);

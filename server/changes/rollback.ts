@@ -1,20 +1,37 @@
-/** From "back to revision N" to a proposal: the two states and what lies between them are read, the rules do the rest. */
+/** Rollback to a revision. */
 import type { Explanation } from "../../services/ownership/explanation.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
 import { instanceChanges, rollback, targetsOf } from "../../services/ownership/rollback.ts";
-import { type CompileContext, type CompiledSubmission, schemasFor } from "./compile-submission.ts";
+import { type CompileContext, type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
 import { withCurrentKey } from "../secrets/with-current-key.ts";
 import { RefusedError } from "../refused-error.ts";
+import type { RollbackRequest } from "../../contract/api/changes/requests.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import { findDevices } from "../devices/find-device.ts";
+import { revisionOf } from "../history/revision-query.ts";
+import { type ChangeContext, startChange } from "./start-change.ts";
 
-/** Errors: `unknown-revision` and `pruned` of the store; Refused with the diagnostics of `rollback`. */
+export async function submitRollback(
+  context: ChangeContext,
+  { to, devices: names, ...change }: RollbackRequest,
+  actor: string,
+): Promise<StartedSubmission> {
+  const { store } = context;
+  const revision = await revisionOf(store, { revision: to });
+  // Fails if the revision was pruned.
+  await store.services({ revision });
+  const devices = names === undefined ? "all" : (await findDevices(store, names)).map(({ id }) => id);
+  return startChange(context, { kind: "rollback", to: revision, devices }, { change, actor });
+}
+
 export async function compileRollback(
   context: CompileContext,
   { to, devices }: Omit<Extract<Submission, { readonly kind: "rollback" }>, "kind">,
 ): Promise<CompiledSubmission> {
   const { store } = context;
-  // One number for all reads of the present: what is written meanwhile is the basis' affair.
+  // All reads use one revision. A write in the meantime makes the proposal stale.
   const current = await store.currentRevision();
   if (to < 1) throw new RefusedError(`there is no revision ${String(to)}`, []);
   const [servicesNow, servicesThen] = [
@@ -41,13 +58,9 @@ export async function compileRollback(
     schemas: await schemasFor(context, now),
     devices,
   });
-  if (made.kind === "ok") {
-    const explanations = await Promise.all(made.value.explanations.map((each) => withFirstImport(store, each)));
-    return { state: now, proposal: { ...made.value, explanations } };
-  }
-  const [first] = made.diagnostics;
-  const head = made.diagnostics.length === 1 ? first?.message : `${String(made.diagnostics.length)} errors`;
-  throw new RefusedError(head ?? "refused", made.diagnostics);
+  const proposal = orRefuse(made);
+  const explanations = await Promise.all(proposal.explanations.map((each) => withFirstImport(store, each)));
+  return { state: now, proposal: { ...proposal, explanations } };
 }
 
 async function withFirstImport(store: GraphStore, explanation: Explanation): Promise<Explanation> {
@@ -69,7 +82,7 @@ async function devicesWritten(
   return [...written];
 }
 
-/** The devices, and all that their services target now or targeted then: a status is judged whole. */
+/** Adds all present and earlier targets of their services, because a status covers all devices of a service. */
 function devicesNear(wanted: readonly DeviceId[], services: readonly ServiceState[]): readonly DeviceId[] {
   const reach = new Map<string, Set<DeviceId>>();
   for (const { name, targets } of services) {

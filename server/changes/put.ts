@@ -1,39 +1,30 @@
-/**
- * From the files of a submission to a proposal: documents read, definitions found, instances compiled on every target,
- * ownership rules applied. Reads the graph; writes only documents.
- */
+/** Compiles the files of `service put` to a proposal. Writes only documents. */
 import { setImmediate } from "node:timers/promises";
-import type { ProposalFinding, SubmissionDocument } from "../../contract/documents.ts";
+import type { SubmissionDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
-import type { GraphStore } from "../../graph/store.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { Diagnostic, Result } from "../../model/diagnostic.ts";
-import type { DataSchemaNode, Schema } from "../../model/schema.ts";
-import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
+import type { Schema } from "../../model/schema.ts";
 import { acceptsLiteral } from "../../plan/device/secrets/secret-rule.ts";
-import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 import { CompileBudget } from "../../services/compile/compile-budget.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
 import { compileInstances } from "../../services/compile/compile-targets.ts";
 import type { DefinitionWrite, DesiredState, DeviceId } from "../../services/desired-state.ts";
 import { readSubmission } from "../../services/documents/documents.ts";
 import { findDefinition, someOf } from "../../services/documents/find-definition.ts";
-import { type Change, type Proposal, propose } from "../../services/ownership/propose.ts";
+import { propose } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { type DesiredNow, desiredNow } from "../devices/current-desired.ts";
 import { linksElsewhere } from "./links-elsewhere.ts";
 import { literalWarnings, secretKeepers } from "../services/service-secrets.ts";
-import { storedDefinition } from "../services/stored-definition.ts";
+import { storedDefinition } from "../services/definitions.ts";
 import { RefusedError } from "../refused-error.ts";
 import { resolveTargets } from "../../services/documents/targets.ts";
 import { prunedInstances, withOrigins } from "../../services/documents/origins.ts";
-import { removeDefinition } from "../../services/ownership/remove-definition.ts";
-import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { providerConfigs } from "./resources/provider-configs.ts";
 import { includableServices } from "./resources/retry-options.ts";
 import { retryWaiting, waitingWarnings } from "./resources/retry-waiting.ts";
-import type { AccessControl } from "../identity/access-control.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
 import { narrowState, proposeNarrowly } from "./narrow-state.ts";
 import type { DefinitionDocument, InstanceDocument } from "../../services/documents/document-types.ts";
@@ -43,30 +34,11 @@ import {
   type KnownDefinition,
   prepareInstances,
 } from "../../services/compile/prepare-instances.ts";
+import { type CompileContext, type CompiledSubmission, orRefuse, refusal, schemasFor } from "./compile-context.ts";
 
-export interface CompileContext {
-  readonly store: GraphStore;
-  readonly schemaOf: (moduleSet: string) => Promise<Schema>;
-  readonly isSecret: (device: DeviceRecord, node: DataSchemaNode) => boolean;
-  readonly quirksOf?: (device: DeviceRecord) => DeviceQuirks;
-  readonly profileOf?: (device: DeviceRecord) => DeviceProfile;
-  readonly access?: AccessControl | undefined;
-  readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
-}
-
-export interface CompiledSubmission {
-  /** What it was compiled from. */
-  readonly state: DesiredState;
-  readonly proposal: Proposal;
-  readonly warnings?: readonly ProposalFinding[];
-}
-
-/**
- * Compiles a submission. Errors are gathered by stage, and a stage runs on what the one before found nothing in: the
- * texts; definitions, devices and parameters; what the rules yield on each device; conflicts between them.
- */
+/** Reports all errors of the first stage that has any: syntax; definitions, devices and parameters; rule output; conflicts. */
 export async function compilePut(context: CompileContext, submission: SubmissionDocument): Promise<CompiledSubmission> {
-  const { definitions, instances: written } = must(readSubmission(submission.files));
+  const { definitions, instances: written } = orRefuse(readSubmission(submission.files));
   const errors: Diagnostic[] = [];
   for (const definition of definitions) collect(compileDefinition(definition), errors);
   const store = await desiredNow(context.store);
@@ -75,7 +47,7 @@ export async function compilePut(context: CompileContext, submission: Submission
   const known = await definitionsOf(store, definitions, instances, errors);
   const devices = await targetDevices(store, instances, errors);
   const prepared = collect(prepareInstances(known), errors) ?? [];
-  refuseOn(unique(errors));
+  if (errors.length > 0) throw refusal(unique(errors));
   refuseNotImported(devices);
   const pruned = prunedInstances(submission, instances, await store.services());
   const ids = new Set([...devices.values()].map(({ record }) => record.id));
@@ -91,7 +63,7 @@ export async function compilePut(context: CompileContext, submission: Submission
   };
   const puts = withOrigins(
     submission,
-    must(await compileInstances(prepared, { ...options, alongside: pruned })),
+    orRefuse(await compileInstances(prepared, { ...options, alongside: pruned })),
     state.services,
   );
   const retried = await retryWaiting({
@@ -107,7 +79,7 @@ export async function compilePut(context: CompileContext, submission: Submission
   return {
     ...(await proposeNarrowly(store, state, async (read) => {
       const elsewhere = { linksElsewhere: await linksElsewhere(store, read, changes) };
-      return must(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, elsewhere));
+      return orRefuse(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, elsewhere));
     })),
     warnings: [...literalWarnings(state, changes), ...waitingWarnings(state, changes)],
   };
@@ -139,19 +111,6 @@ function targetFinder(
       desired: state.devices.get(record.id),
     };
   };
-}
-
-export async function compileRemove(context: CompileContext, service: string): Promise<CompiledSubmission> {
-  const store = await desiredNow(context.store);
-  const changes: readonly Change[] = [{ kind: "remove", name: service }];
-  return proposeNarrowly(store, await narrowState(store, [], [service]), async (state) =>
-    must(propose(state, await schemasFor(context, state), changes, [])),
-  );
-}
-
-export async function compileRemoveDefinition({ store }: CompileContext, name: string): Promise<CompiledSubmission> {
-  const state = await store.desiredState({ devices: [], services: "all" });
-  return { state, proposal: must(removeDefinition(state, name)) };
 }
 
 async function definitionsOf(
@@ -202,10 +161,9 @@ async function definitionWrites(
 
 interface TargetDevice {
   readonly record: DeviceRecord;
-  readonly imported: "yes" | "no";
+  readonly isImported: boolean;
 }
 
-/** The devices that instances name, by name. */
 async function targetDevices(
   store: DesiredNow,
   instances: readonly InstanceDocument[],
@@ -224,13 +182,13 @@ async function targetDevices(
         places: [{ kind: "source", position }],
         expected: someOf(name, [...all.keys()].sort()) ?? "a device from tenure device list",
       });
-    } else devices.set(name, { record, imported: (await store.desiredDevice(record.id)) === undefined ? "no" : "yes" });
+    } else devices.set(name, { record, isImported: (await store.desiredDevice(record.id)) !== undefined });
   }
   return devices;
 }
 
 function refuseNotImported(devices: ReadonlyMap<string, TargetDevice>): void {
-  const names = [...devices].flatMap(([name, { imported }]) => (imported === "no" ? [name] : []));
+  const names = [...devices].flatMap(([name, { isImported }]) => (isImported ? [] : [name]));
   if (names.length === 0) return;
   throw new RefusedError(
     `not imported yet: ${names.join(", ")}. Run: tenure import ${names.join(" ")}`,
@@ -239,53 +197,15 @@ function refuseNotImported(devices: ReadonlyMap<string, TargetDevice>): void {
   );
 }
 
-/**
- * The part of desired state that the rules need: the devices named, those that the instances target now, and every
- * other device of a service that has a link on one of them, since its status is judged whole.
- */
-export async function stateFor(
-  store: DesiredNow,
-  devices: readonly DeviceId[],
-  instances: readonly string[],
-): Promise<DesiredState> {
-  const { services } = await narrowState(store, devices, instances);
-  return narrowState(store, devices, [...instances, ...services.keys()]);
-}
-
-export async function schemasFor(
-  context: Pick<CompileContext, "schemaOf">,
-  state: DesiredState,
-): Promise<ReadonlyMap<DeviceId, Schema>> {
-  const entries = await Promise.all(
-    [...state.devices.values()].map(
-      async (device) => [device.device, await context.schemaOf(device.moduleSet)] as const,
-    ),
-  );
-  return new Map(entries);
-}
-
-/** The value, or the errors beside those there are. */
 function collect<T>(result: Result<T>, errors: Diagnostic[]): T | undefined {
   if (result.kind === "ok") return result.value;
   errors.push(...result.diagnostics);
   return undefined;
 }
 
-/** A definition that is wrong is met at itself and at its instances. */
+/** An invalid definition is reported again by each of its instances. */
 function unique(errors: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...new Map(errors.map((each) => [JSON.stringify(each), each])).values()];
-}
-
-export function must<T>(result: Result<T>): T {
-  if (result.kind === "ok") return result.value;
-  refuseOn(result.diagnostics);
-  throw new RefusedError("refused", result.diagnostics);
-}
-
-function refuseOn(errors: readonly Diagnostic[]): void {
-  if (errors.length === 0) return;
-  const head = errors.length === 1 ? (errors[0]?.message ?? "refused") : `${String(errors.length)} errors`;
-  throw new RefusedError(head, errors);
 }
 
 /** A resource's own definition is not among the definition writes, so it is stored here. */

@@ -1,4 +1,4 @@
-/** Compiles a stored `set`, `delete` or `load` request for each of its devices. */
+/** `set`, `delete` and `load`. The request is stored encrypted, because it may hold secrets, and compiled later. */
 import { setImmediate } from "node:timers/promises";
 import { EDIT_PLACE, type EditDocument, type ProposalFinding } from "../../contract/documents.ts";
 import { type Result, mapOk } from "../../model/diagnostic.ts";
@@ -9,10 +9,34 @@ import type { CompiledEdit, Edit } from "../../services/edits/edit.ts";
 import type { EditTarget } from "../../services/edits/file-yields.ts";
 import { proposeEdit } from "../../services/edits/propose-edit.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
-import { type CompiledSubmission, must, schemasFor, stateFor } from "./compile-submission.ts";
+import { type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
+import { stateFor } from "./narrow-state.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import type { ServerContext } from "../server-context.ts";
 import { secretKeepers } from "../services/service-secrets.ts";
+import type { EditRequest } from "../../contract/api/changes/requests.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import { canonicalJson } from "../../graph/canonical-json.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { findDevices } from "../devices/find-device.ts";
+import { type ChangeContext, startChange } from "./start-change.ts";
+
+export async function submitEdit(
+  context: ChangeContext,
+  { devices, edit, ...change }: EditRequest,
+  actor: string,
+): Promise<StartedSubmission> {
+  const ids = (await findDevices(context.store, devices)).map(({ id }) => id);
+  return startChange(context, { kind: "edit", document: await storeEdit(context.store, ids, edit) }, { change, actor });
+}
+
+export async function storeEdit(store: GraphStore, devices: readonly string[], edit: Edit): Promise<string> {
+  const box = await openSecretBox(store.paths.secretKeys);
+  const { sealed, ciphertext } = box.seal({ ...EDIT_PLACE, type: "string", text: JSON.stringify(edit) });
+  await store.sealedDocuments.put(sealed, ciphertext);
+  return store.documents.put(canonicalJson({ format: "tenure-edit/1", devices, edit: sealed } satisfies EditDocument));
+}
 
 export async function compileStoredEdit(
   context: ServerContext,
@@ -38,10 +62,10 @@ export async function compileStoredEdit(
     };
     results.push({ id, device: record.name, result: await compileSealed(edit, target, keeperOf(id)) });
   }
-  const edits = must(byDevice(results));
+  const edits = orRefuse(byDevice(results));
   return {
     state,
-    proposal: must(proposeEdit(state, await schemasFor(context, state), edits, actor)),
+    proposal: orRefuse(proposeEdit(state, await schemasFor(context, state), edits, actor)),
     warnings: results.flatMap(({ id, device }) => skippedWarnings(id, device, edits.get(id)?.skipped ?? [])),
   };
 }

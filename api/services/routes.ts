@@ -1,0 +1,32 @@
+import type { FastifyInstance } from "fastify";
+import { startChange } from "../../server/changes/start-change.ts";
+import { pageOf } from "../../server/page.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import { getDefinition, listDefinitions } from "../../server/services/definitions.ts";
+import { putServices, removeService, setPaused } from "../../server/services/service-changes.ts";
+import { listServiceNodes } from "../../server/services/service-nodes.ts";
+import { getService, listServices } from "../../server/services/service-views.ts";
+import { route } from "../http/route.ts";
+
+export function addServiceRoutes(app: FastifyInstance, context: RequestContext): void {
+  const { store } = context;
+  route(app, "GET /v1/services", ({ query }) => listServices(store, query));
+  route(app, "GET /v1/services/:service", ({ params, query }) => getService(store, params.service, query));
+  route(app, "GET /v1/services/:service/graph", async ({ params, query }) =>
+    pageOf(await listServiceNodes(store, params.service), query),
+  );
+  route(app, "POST /v1/services", ({ body, actor }) => putServices(context, body, actor));
+  route(app, "POST /v1/services/:service/removal", ({ params, body, actor }) =>
+    removeService(context, params.service, { change: body, actor }),
+  );
+  route(app, "POST /v1/services/:service/pause", ({ params, actor }) => setPaused(store, params.service, true, actor));
+  route(app, "POST /v1/services/:service/resume", ({ params, actor }) =>
+    setPaused(store, params.service, false, actor),
+  );
+
+  route(app, "GET /v1/definitions", ({ query }) => listDefinitions(store, query));
+  route(app, "GET /v1/definitions/:definition", ({ params, query }) => getDefinition(store, params.definition, query));
+  route(app, "POST /v1/definitions/:definition/removal", ({ params: { definition }, body, actor }) =>
+    startChange(context, { kind: "remove-definition", definition }, { change: body, actor }),
+  );
+}

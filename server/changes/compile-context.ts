@@ -1,0 +1,54 @@
+/** The input and output of every kind of submission. */
+import type { ProposalFinding } from "../../contract/documents.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import type { Diagnostic, Result } from "../../model/diagnostic.ts";
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
+import type { SecretBox } from "../../runtime/secrets/secrets.ts";
+import type { DesiredState, DeviceId } from "../../services/desired-state.ts";
+import type { Proposal } from "../../services/ownership/propose.ts";
+import type { AccessControl } from "../identity/access-control.ts";
+import { RefusedError } from "../refused-error.ts";
+
+export interface CompileContext {
+  readonly store: GraphStore;
+  readonly schemaOf: (moduleSet: string) => Promise<Schema>;
+  readonly isSecret: (device: DeviceRecord, node: DataSchemaNode) => boolean;
+  readonly quirksOf?: (device: DeviceRecord) => DeviceQuirks;
+  readonly profileOf?: (device: DeviceRecord) => DeviceProfile;
+  readonly access?: AccessControl | undefined;
+  readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
+}
+
+export interface CompiledSubmission {
+  /** The state that it was compiled against. */
+  readonly state: DesiredState;
+  readonly proposal: Proposal;
+  readonly warnings?: readonly ProposalFinding[];
+}
+
+export async function schemasFor(
+  context: Pick<CompileContext, "schemaOf">,
+  state: DesiredState,
+): Promise<ReadonlyMap<DeviceId, Schema>> {
+  const entries = await Promise.all(
+    [...state.devices.values()].map(
+      async (device) => [device.device, await context.schemaOf(device.moduleSet)] as const,
+    ),
+  );
+  return new Map(entries);
+}
+
+export function orRefuse<T>(result: Result<T>): T {
+  if (result.kind === "ok") return result.value;
+  throw refusal(result.diagnostics);
+}
+
+export function refusal(errors: readonly Diagnostic[]): RefusedError {
+  return new RefusedError(
+    errors.length > 1 ? `${String(errors.length)} errors` : (errors[0]?.message ?? "refused"),
+    errors,
+  );
+}

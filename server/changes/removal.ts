@@ -1,0 +1,17 @@
+import { propose } from "../../services/ownership/propose.ts";
+import { removeDefinition } from "../../services/ownership/remove-definition.ts";
+import { desiredNow } from "../devices/current-desired.ts";
+import { type CompileContext, type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
+import { narrowState, proposeNarrowly } from "./narrow-state.ts";
+
+export async function compileRemove(context: CompileContext, service: string): Promise<CompiledSubmission> {
+  const store = await desiredNow(context.store);
+  return proposeNarrowly(store, await narrowState(store, [], [service]), async (state) =>
+    orRefuse(propose(state, await schemasFor(context, state), [{ kind: "remove", name: service }], [])),
+  );
+}
+
+export async function compileRemoveDefinition({ store }: CompileContext, name: string): Promise<CompiledSubmission> {
+  const state = await store.desiredState({ devices: [], services: "all" });
+  return { state, proposal: orRefuse(removeDefinition(state, name)) };
+}

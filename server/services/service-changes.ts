@@ -1,0 +1,56 @@
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import type { PutServicesRequest } from "../../contract/api/services/requests.ts";
+import type { ServiceView } from "../../contract/api/services/views.ts";
+import type { SubmissionDocument } from "../../contract/documents.ts";
+import { canonicalJson } from "../../graph/canonical-json.ts";
+import { PAUSED } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { readSubmission } from "../../services/documents/documents.ts";
+import { type ChangeContext, type ChangeRequest, startChange } from "../changes/start-change.ts";
+import { deviceNames } from "../devices/device-views.ts";
+import { RequestError } from "../request-error.ts";
+import { findService, serviceView } from "./service-views.ts";
+
+/** Syntax errors are reported at once, before anything is stored. */
+export async function putServices(
+  context: ChangeContext,
+  { files, directories, prune, ...change }: PutServicesRequest,
+  actor: string,
+): Promise<StartedSubmission> {
+  const read = readSubmission(files);
+  if (read.kind === "error") {
+    const message = "the submission is invalid; nothing was written";
+    throw new RequestError(400, { code: "Refused", message, diagnostics: read.diagnostics });
+  }
+  const submission: SubmissionDocument = { format: "tenure-submission/1", files, directories, prune };
+  const document = await context.store.documents.put(canonicalJson(submission));
+  const started = await startChange(context, { kind: "put", document }, { change, actor });
+  return read.warnings.length === 0 ? started : { ...started, warnings: read.warnings };
+}
+
+export async function removeService(
+  context: ChangeContext,
+  service: string,
+  request: ChangeRequest,
+): Promise<StartedSubmission> {
+  await findService(context.store, service);
+  return startChange(context, { kind: "remove", service }, request);
+}
+
+/** A pause is a condition, not a revision: it does not change the desired configuration. */
+export async function setPaused(store: GraphStore, name: string, paused: boolean, actor: string): Promise<ServiceView> {
+  const service = await findService(store, name);
+  if (service.paused !== paused) {
+    await store.recordCondition({
+      subject: { kind: "service", name },
+      type: PAUSED,
+      status: paused ? "true" : "false",
+      reason: "Asked",
+      message: `${paused ? "paused" : "resumed"} by ${actor}`,
+      path: undefined,
+      revision: undefined,
+      observation: undefined,
+    });
+  }
+  return serviceView({ ...service, paused }, await deviceNames(store), true);
+}
