@@ -11,7 +11,8 @@ import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import { planLine } from "../../server/plans/plan-detail.ts";
 import { progressOf, progressText } from "../../server/plans/plan-progress.ts";
-import { listDevices, selectorQuery } from "../../server/devices/find-device.ts";
+import { listDevices } from "../../server/devices/find-device.ts";
+import { selectorQuery } from "../../contract/api/devices/requests.ts";
 
 export function addStatusRoutes(app: FastifyInstance, context: RequestContext): void {
   const { store } = context;

@@ -1,6 +1,6 @@
 /** Turns a host into the device of a request. Its settings are checked here, so that a misplaced password is not sent. */
 import { isIP, isIPv6 } from "node:net";
-import type { InventoryDevice } from "../../contract/api/devices/inventory.ts";
+import type { InventoryDevice } from "../../contract/api/devices/requests.ts";
 import type { Host } from "./host.ts";
 import { definedOf } from "./variables.ts";
 

@@ -1,5 +1,5 @@
 /** What Ansible and Nornir hosts have in common: groups, variables, and `tenure_*` variables for settings. */
-import { GROUP_LABEL } from "../../contract/api/devices/inventory.ts";
+import { GROUP_LABEL } from "../../contract/api/protocol.ts";
 import { LABEL_KEY, LABEL_VALUE, VARIABLE_NAME } from "../../model/device-metadata.ts";
 import { type Host, SETTINGS, USUAL_LABELS } from "./host.ts";
 import { type InventoryFilter, isSecretName, isTemplate } from "./secrets.ts";

@@ -8,3 +8,9 @@ export const MAX_WAIT_SECONDS = 25;
 
 export const ROLES = ["viewer", "operator", "approver", "admin"] as const;
 export type Role = (typeof ROLES)[number];
+
+/** The most devices of one inventory request that is not a preview. */
+export const INVENTORY_BATCH = 100;
+
+/** Membership of an Ansible or Nornir group is the label `group/NAME=true`. */
+export const GROUP_LABEL = "group/";

@@ -1,11 +1,12 @@
 import type { DeviceView, SyncState } from "../../contract/api/devices/views.ts";
+import { formatAddress } from "../../contract/device-reference.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { ConditionView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 
 export const IN_SYNC = "InSync";
 
-/** Devices with how they stand against desired state, in the order given. */
+/** Devices with their sync status, in the order given. */
 export async function deviceViews(store: GraphStore, devices: readonly DeviceRecord[]): Promise<readonly DeviceView[]> {
   const newest = await store.newestRevisions();
   const all = await store.conditions();
@@ -18,11 +19,16 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
   for (const { type, status, subject } of all)
     if (type === "Quarantined" && status === "true" && subject.kind === "device") conditions.delete(subject.id);
   for (const { id } of devices) if (store.transactions.unresolved(id) !== undefined) conditions.delete(id);
-  return devices.map((device) => deviceView(device, syncState(newest.get(device.id), conditions.get(device.id))));
+  return devices.map((device) => viewOf(device, syncState(newest.get(device.id), conditions.get(device.id))));
 }
 
-function deviceView(device: DeviceRecord, sync: SyncState): DeviceView {
-  const host = device.host.includes(":") ? `[${device.host}]` : device.host;
+export async function deviceView(store: GraphStore, device: DeviceRecord): Promise<DeviceView> {
+  const [view] = await deviceViews(store, [device]);
+  if (view === undefined) throw new RangeError("one device gives one view");
+  return view;
+}
+
+function viewOf(device: DeviceRecord, sync: SyncState): DeviceView {
   return {
     id: device.id,
     name: device.name,
@@ -30,7 +36,7 @@ function deviceView(device: DeviceRecord, sync: SyncState): DeviceView {
     variables: device.variables,
     providerConfigRef: device.providerConfigRef,
     provider: device.provider,
-    address: `${host}:${device.port}`,
+    address: formatAddress(device),
     credentials: device.credentials,
     hostKey: device.hostKey,
     profile: {
@@ -44,7 +50,7 @@ function deviceView(device: DeviceRecord, sync: SyncState): DeviceView {
   };
 }
 
-/** A condition of an older revision of the device is never read as the present one; it is told as what was. */
+/** A check of an older revision is reported as `last`, never as the present status. */
 function syncState(newest: number | undefined, condition: ConditionView | undefined): SyncState {
   if (newest === undefined) return { kind: "not-imported" };
   if (condition === undefined || condition.status === "unknown")
@@ -58,7 +64,7 @@ function syncState(newest: number | undefined, condition: ConditionView | undefi
   return status === "true" ? { kind: "in-sync", revision, since } : { kind: "drift", revision, since, message };
 }
 
-/** Names by id. A removed device has its name still, unless another one has taken it. */
+/** Names by id. A removed device keeps its name, unless another one has taken it. */
 export async function deviceNames(store: GraphStore): Promise<ReadonlyMap<string, string>> {
   const all = await store.everyDevice();
   const taken = new Map<string, number>();

@@ -1,4 +1,3 @@
-import { z } from "zod";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { RequestError, notFound, badRequest } from "../request-error.ts";
@@ -12,8 +11,8 @@ export async function findDevice(store: GraphStore, idOrName: string): Promise<D
 }
 
 /**
- * The device that was meant by an id or a name in `revision`: the one that has it now, if it had configuration then;
- * else the one device that had configuration then and has had that name, be it renamed or removed since.
+ * Resolves an id or a name for `revision`. The device that has the name now wins if it had configuration then.
+ * Otherwise it is the only device that had configuration then and was since renamed or removed.
  * Errors: 404 `unknown-device`, 409 `ambiguous-device` with their ids.
  */
 export async function findDeviceAt(store: GraphStore, idOrName: string, revision: number): Promise<DeviceRecord> {
@@ -74,12 +73,10 @@ export async function findDevices(
 /** All devices, or those of the query's `selector`. */
 export function listDevices(
   store: GraphStore,
-  { selector }: z.infer<typeof selectorQuery>,
+  { selector }: { readonly selector?: string | undefined },
 ): Promise<readonly DeviceRecord[]> {
   return selector === undefined ? store.devices() : findDevices(store, [selector]);
 }
-
-export const selectorQuery = z.object({ selector: z.string().min(1).optional() });
 
 function selected(selector: string, devices: readonly DeviceRecord[]): readonly DeviceRecord[] {
   const result = selectDevices(selector, devices);

@@ -1,5 +1,5 @@
 /** Joins the state that devices reported with the resources that services declare. */
-import type { DeviceStateView, ResourceStatusView, StateReport } from "../../contract/api/devices/state.ts";
+import type { DeviceStateView, ResourceStatusView, StateReport } from "../../contract/api/devices/run-results.ts";
 import type { ReadStateResult, StateDocument, StateQuery } from "../../contract/workflows/state.ts";
 import { loadList } from "../../graph/documents/stored-list.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";

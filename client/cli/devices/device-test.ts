@@ -1,9 +1,6 @@
 /** `tenure device test`. */
 import { writeFile } from "node:fs/promises";
 import { type Command, InvalidArgumentError } from "commander";
-import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
-import type { DeviceRecording, DeviceTestRequest } from "../../../contract/api/devices/device-test.ts";
 import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import type { ExitCode } from "../exit-code.ts";
@@ -14,11 +11,9 @@ import type { Session } from "../session.ts";
 import { type CliRun, type CommandCall, addCommand, argument, option } from "../command.ts";
 import { waitForPlan } from "../wait.ts";
 
-interface TestFlags extends Omit<DeviceTestRequest, "timerSeconds"> {
+interface TestFlags extends Partial<Record<"path" | "value" | "comment" | "plan" | "record", string>> {
   readonly timer?: number;
   readonly apply?: true;
-  readonly plan?: string;
-  readonly record?: string;
 }
 
 export function addDeviceTest(device: Command, cli: CliRun): void {
@@ -64,18 +59,15 @@ async function testDevice({ session, args, options }: CommandCall<TestFlags>): P
   }
   if (record !== undefined && apply !== true)
     throw usageError(`--record needs --apply, or after the test: tenure device test ${name} --plan PLAN --record FILE`);
-  const request: DeviceTestRequest = { path, value, timerSeconds: timer, comment };
-  const { submission } = await session.api.post<StartedSubmission>(
-    `/devices/${encodeURIComponent(name)}/test`,
-    request,
-  );
+  const body = { path, value, timerSeconds: timer, comment };
+  const { submission } = await session.api.call("POST /v1/devices/:device/test", { params: { device: name }, body });
   const plan = await waitForPlan(session, submission);
   const code = await presentPlan(session, { submission, ...plan }, options);
   return recorded(session, { plan: plan.plan, file: record }, code);
 }
 
 async function requireTestOf(session: Session, plan: string, name: string): Promise<void> {
-  const { digest } = await session.api.get<PlanDetail>(`/plans/${encodeURIComponent(plan)}`);
+  const { digest } = await session.api.call("GET /v1/plans/:plan", { params: { plan } });
   const { header, sections } = await fetchPlan(session, plan, digest);
   if (header.test === undefined || !sections.some((each) => each.name === name || each.device === name))
     throw usageError(`plan ${plan} is not a test of ${name}. Run: tenure plan list --device ${name}`);
@@ -87,7 +79,7 @@ async function recorded(
   code: ExitCode,
 ): Promise<ExitCode> {
   if (file === undefined) return code;
-  const recording = await session.api.get<DeviceRecording>(`/plans/${encodeURIComponent(plan)}/recording`);
+  const recording = await session.api.call("GET /v1/plans/:plan/recording", { params: { plan } });
   await writeFile(file, `${JSON.stringify(recording, undefined, 2)}\n`, { mode: 0o600 }).catch((error: unknown) => {
     const cause = error instanceof Error ? error.message : String(error);
     throw new CliError({ code: "unwritable", message: `cannot write the recording to ${file}: ${cause}` });

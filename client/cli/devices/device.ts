@@ -1,10 +1,8 @@
 import type { Command } from "commander";
-import type { StartedRun } from "../../../contract/api/common.ts";
-import type { DeviceDetail, DeviceView, ProbeReport, StartedDevice } from "../../../contract/api/devices/views.ts";
-import type { AddDeviceResult } from "../../../contract/workflows/inventory.ts";
+import type { DeviceDetail, DeviceView, StartedDevice } from "../../../contract/api/devices/views.ts";
 import { addedText, deviceText, probeText, metadataTable } from "./device-text.ts";
 import { type SettingOptions, settingOptions, settingRemovalOptions, settingsOf, ifAny } from "./settings.ts";
-import { addDeviceRecoveryVerbs } from "./recovery.ts";
+import { addDeviceRecovery } from "./recovery.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
@@ -33,16 +31,16 @@ export function addDevice(program: Command, cli: CliRun): void {
     ],
     options: settingOptions("optional"),
     run: async ({ session, args, options }) => {
-      const request = { name: args[0], ...(await settingsOf(options)) };
-      const { run, probe } = await session.api.post<StartedRun & { readonly probe: string }>("/probes", request);
-      await waitForRun(session, run, "probing");
-      const report = await session.api.get<ProbeReport>(`/probes/${probe}`);
+      const body = { name: args[0], ...(await settingsOf(options)) };
+      const { run, probe } = await session.api.call("POST /v1/probes", { body });
+      await waitForRun(session, "probe", run, "probing");
+      const report = await session.api.call("GET /v1/probes/:probe", { params: { probe } });
       session.result(report, () => probeText(report));
       return report.problem === undefined ? ExitCode.ok : ExitCode.failed;
     },
   });
 
-  addCommand<ContactOptions>(device, cli, {
+  addCommand<ContactOptions & { readonly address: string; readonly credentials: string }>(device, cli, {
     usage: "add <name>",
     summary: "Contact a device, check its host key, fetch its YANG modules and record it. Nothing is written to it.",
     examples: [
@@ -53,8 +51,9 @@ export function addDevice(program: Command, cli: CliRun): void {
     ],
     options: [...settingOptions("required"), ...metadataOptions(), noWait()],
     run: async ({ session, args, options }) => {
-      const request = { name: argument(args, 0), ...(await settingsOf(options)), ...(await metadataOf(options)) };
-      return contact(session, await session.api.post<StartedDevice>("/devices", request), options);
+      const settings = { ...(await settingsOf(options)), ...(await metadataOf(options)) };
+      const body = { name: argument(args, 0), ...settings, address: options.address, credentials: options.credentials };
+      return contact(session, await session.api.call("POST /v1/devices", { body }), options);
     },
   });
 
@@ -76,18 +75,21 @@ export function addDevice(program: Command, cli: CliRun): void {
       noWait(),
     ],
     run: async ({ session, args, options }) => {
-      const request = await settingsOf(options);
+      const params = { device: argument(args, 0) };
+      const body = await settingsOf(options);
       const metadata = await metadataOf(options);
-      const needsContact = metadata === undefined || ifAny(request) !== undefined;
-      if (needsContact && isSelector(argument(args, 0)))
+      const needsContact = metadata === undefined || ifAny(body) !== undefined;
+      if (needsContact && isSelector(params.device))
         throw usageError("with a selector, device set changes only labels and variables");
       const updated =
-        metadata === undefined ? [] : await session.api.post<readonly DeviceView[]>(`${path(args)}/metadata`, metadata);
+        metadata === undefined
+          ? []
+          : await session.api.call("POST /v1/devices/:device/metadata", { params, body: metadata });
       if (!needsContact) {
         session.result(updated, () => metadataTable(updated));
         return ExitCode.ok;
       }
-      return contact(session, await session.api.post<StartedDevice>(`${path(args)}/settings`, request), options);
+      return contact(session, await session.api.call("POST /v1/devices/:device/settings", { params, body }), options);
     },
   });
 
@@ -96,7 +98,7 @@ export function addDevice(program: Command, cli: CliRun): void {
     summary: "List devices and their sync status.",
     examples: ["tenure device list", "tenure device list role=leaf,site=ams", "tenure device list --json"],
     run: async ({ session, args }) => {
-      const devices = await session.api.get<readonly DeviceView[]>("/devices", { selector: args[0] });
+      const devices = await session.api.call("GET /v1/devices", { query: { selector: args[0] } });
       session.result(devices, () =>
         table(
           ["name", "id", "address", "provider", "profile", "state", "sync", "labels"],
@@ -122,7 +124,7 @@ export function addDevice(program: Command, cli: CliRun): void {
     summary: "Show a device's settings, profile, conditions, services and open plans.",
     examples: ["tenure device show r1"],
     run: async ({ session, args }) => {
-      const detail = await session.api.get<DeviceDetail>(path(args));
+      const detail = await session.api.call("GET /v1/devices/:device", { params: { device: argument(args, 0) } });
       session.result(detail, () => deviceText(detail));
       return ExitCode.ok;
     },
@@ -133,22 +135,28 @@ export function addDevice(program: Command, cli: CliRun): void {
     summary: "Rename a device. Older revisions still accept the old name.",
     examples: ["tenure device rename r1 core-1"],
     run: async ({ session, args }) => {
-      const view = await session.api.post<DeviceView>(`${path(args)}/name`, { name: argument(args, 1) });
-      session.result(view, () => `renamed device ${argument(args, 0)} to ${view.name}`);
+      const params = { device: argument(args, 0) };
+      const view = await session.api.call("POST /v1/devices/:device/name", {
+        params,
+        body: { name: argument(args, 1) },
+      });
+      session.result(view, () => `renamed device ${params.device} to ${view.name}`);
       return ExitCode.ok;
     },
   });
 
-  for (const [verb, summary] of [
+  for (const [command, summary] of [
     ["pause", "Pause writes to a device. Imports and drift checks continue."],
     ["resume", "Resume writes to a device."],
   ] as const) {
     addCommand(device, cli, {
-      usage: `${verb} <name>`,
+      usage: `${command} <name>`,
       summary,
-      examples: [`tenure device ${verb} r1`, `tenure device ${verb} site=ams`],
+      examples: [`tenure device ${command} r1`, `tenure device ${command} site=ams`],
       run: async ({ session, args }) => {
-        const views = await session.api.post<DeviceView | readonly DeviceView[]>(`${path(args)}/${verb}`);
+        const views = await session.api.call(`POST /v1/devices/:device/${command}`, {
+          params: { device: argument(args, 0) },
+        });
         session.result(views, () =>
           [views]
             .flat()
@@ -160,7 +168,7 @@ export function addDevice(program: Command, cli: CliRun): void {
     });
   }
 
-  addDeviceRecoveryVerbs(device, cli);
+  addDeviceRecovery(device, cli);
   addDeviceTest(device, cli);
 
   addCommand(device, cli, {
@@ -169,15 +177,11 @@ export function addDevice(program: Command, cli: CliRun): void {
       "Remove a device from Tenure, keeping its history and its running configuration. Refused while a service or an open plan targets it.",
     examples: ["tenure device remove r1"],
     run: async ({ session, args }) => {
-      const view = await session.api.delete<DeviceView>(path(args));
+      const view = await session.api.call("DELETE /v1/devices/:device", { params: { device: argument(args, 0) } });
       session.result(view, () => `device ${view.name} is removed; nothing was written to it`);
       return ExitCode.ok;
     },
   });
-}
-
-function path(args: readonly string[]): string {
-  return `/devices/${encodeURIComponent(argument(args, 0))}`;
 }
 
 async function contact(session: Session, started: StartedDevice, options: ContactOptions): Promise<ExitCode> {
@@ -188,12 +192,12 @@ async function contact(session: Session, started: StartedDevice, options: Contac
     );
     return ExitCode.ok;
   }
-  const result = await waitForRun<AddDeviceResult>(session, started.run, `contacting ${started.name}`).catch(
+  const result = await waitForRun(session, "device", started.run, `contacting ${started.name}`).catch(
     (error: unknown) => {
       throw namingDevice(error, started.name);
     },
   );
-  const detail = await session.api.get<DeviceDetail>(`/devices/${started.device}`);
+  const detail = await session.api.call("GET /v1/devices/:device", { params: { device: started.device } });
   session.result({ ...detail, modules: result.modules }, () => addedText(detail, result.modules));
   for (const { name } of await sameHostKey(session, detail))
     session.remark(
@@ -208,10 +212,10 @@ function namingDevice(error: unknown, name: string): unknown {
   return new CliError({ ...error.body, message: `${name}: ${error.body.message}` });
 }
 
-/** Images that were copied have one key as well, so this is no more than a sign. */
+/** Cloned images share a host key too, so a match is only a hint. */
 async function sameHostKey(session: Session, { id, hostKey }: DeviceDetail): Promise<readonly DeviceView[]> {
   if (hostKey.kind !== "pinned") return [];
-  const devices = await session.api.get<readonly DeviceView[]>("/devices");
+  const devices = await session.api.call("GET /v1/devices");
   return devices.filter(
     (other) => other.id !== id && other.hostKey.kind === "pinned" && other.hostKey.sha256 === hostKey.sha256,
   );

@@ -1,14 +1,6 @@
 import type { Command } from "commander";
 import type { ImportRequest } from "../../../contract/api/devices/requests.ts";
-import type { StartedRun } from "../../../contract/api/common.ts";
-import type { DeviceView } from "../../../contract/api/devices/views.ts";
-import type {
-  CheckDriftResult,
-  DriftOutcome,
-  ImportDevicesResult,
-  ImportOutcome,
-  ScopeSummary,
-} from "../../../contract/workflows/observation.ts";
+import type { DriftOutcome, ImportOutcome, ScopeSummary } from "../../../contract/workflows/observation.ts";
 import { causeText } from "../../../plan/attribute.ts";
 import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import { shellWord } from "../../../plan/device/scope/scope-text.ts";
@@ -17,7 +9,7 @@ import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { ImportReport } from "../../../services/ownership/import-report.ts";
 import { ExitCode } from "../exit-code.ts";
 import { importReportLines } from "./import-text.ts";
-import { scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";
+import { fetchDetails, scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
 import { type CliRun, addCommand, deviceSelection, noWait, option } from "../command.ts";
@@ -48,19 +40,19 @@ export function addObserve(program: Command, cli: CliRun): void {
       noWait(),
     ],
     run: async ({ session, args, options }) => {
-      const request: ImportRequest = {
+      const body: ImportRequest = {
         ...deviceSelection(args, options.all),
         mode: options.preview === true ? "preview" : "record",
         empty: options.allowEmpty === true ? "allow" : "refuse",
       };
-      const { run } = await session.api.post<StartedRun>("/imports", request);
+      const { run } = await session.api.call("POST /v1/imports", { body });
       if (!options.wait) return started(session, run);
-      const { outcomes } = await waitForRun<ImportDevicesResult>(session, run, "importing");
+      const { outcomes } = await waitForRun(session, "import", run, "importing");
       const named = await withNames(session, outcomes);
-      const details = await Promise.all(named.map((each) => importDetails(session, each, request.mode)));
+      const details = await Promise.all(named.map((each) => importDetails(session, each, body.mode)));
       session.result({ run, outcomes: named }, () =>
         paragraphs([
-          outcomeTable(named.map((each) => importRow(each, request.mode))),
+          outcomeTable(named.map((each) => importRow(each, body.mode))),
           details.flat(),
           scopeDetails(named, "import"),
         ]),
@@ -75,9 +67,9 @@ export function addObserve(program: Command, cli: CliRun): void {
     examples: ["tenure drift r1", "tenure drift role=leaf,site=ams", "tenure drift --all --json"],
     options: [option("--all", "all devices"), noWait()],
     run: async ({ session, args, options }) => {
-      const { run } = await session.api.post<StartedRun>("/drift-checks", deviceSelection(args, options.all));
+      const { run } = await session.api.call("POST /v1/drift-checks", { body: deviceSelection(args, options.all) });
       if (!options.wait) return started(session, run);
-      const { outcomes } = await waitForRun<CheckDriftResult>(session, run, "reading and comparing");
+      const { outcomes } = await waitForRun(session, "drift", run, "reading and comparing");
       const named = await withNames(session, outcomes);
       const details = await Promise.all(named.map((each) => driftDetails(session, each)));
       session.result({ run, outcomes: named }, () =>
@@ -95,17 +87,13 @@ function outcomeTable(rows: readonly (readonly string[])[]): readonly string[] {
 
 const SHOWN_OPERATIONS = 20;
 
-/** What would bring the device back, and how to go on; for people, under the table. */
+/** The changes that would correct the drift, and the next commands. */
 async function driftDetails(
   session: Session,
   outcome: DriftOutcome & { readonly name: string },
 ): Promise<readonly TextLine[]> {
   if (outcome.kind !== "drift") return [];
-  const section = await session.api.getText(`/documents/${outcome.section}`).then(
-    (text) => JSON.parse(text) as Pick<PlanSection, "operations" | "findings">,
-    // The details are a courtesy: an owner that restarted meanwhile does not take the finding away.
-    () => undefined,
-  );
+  const section = await fetchDetails<PlanSection>(session, outcome.section);
   const operations = section?.operations ?? [];
   const lines = diffText(nestedDiff(operations.slice(0, SHOWN_OPERATIONS)));
   const more = operations.length - SHOWN_OPERATIONS;
@@ -118,7 +106,7 @@ async function driftDetails(
   ];
 }
 
-/** Accepting would take back what somebody recorded. */
+/** Accepting the drift would undo changes that were recorded and never sent. */
 function recordedLines(operations: PlanSection["operations"]): readonly string[] {
   const found = operations.flatMap(({ causes }) => causes.filter(({ kind }) => kind === "recorded").slice(0, 1));
   const [cause] = found;
@@ -127,7 +115,7 @@ function recordedLines(operations: PlanSection["operations"]): readonly string[]
   return [`  ${which} caused by ${causeText(cause)} that were never sent; accepting the drift would undo them`];
 }
 
-/** A difference that nothing mends by itself is decided by a plan for just its path. */
+/** A difference that no plan corrects by default needs a plan for its path. */
 function nextSteps(device: string, operations: number, findings: PlanSection["findings"]): readonly string[] {
   const create = `next: tenure plan create --device ${device} --direction`;
   const undecided = findings.filter(isUndecided);
@@ -150,7 +138,7 @@ async function withNames<T extends ScopeSummary & { readonly device: string }>(
   session: Session,
   outcomes: readonly T[],
 ): Promise<readonly (T & { readonly name: string; readonly scope?: ScopeReport })[]> {
-  const devices = await session.api.get<readonly DeviceView[]>("/devices");
+  const devices = await session.api.call("GET /v1/devices");
   const names = new Map(devices.map((device) => [device.id, device.name]));
   return Promise.all(
     outcomes.map((outcome) => withScope(session, { ...outcome, name: names.get(outcome.device) ?? outcome.device })),
@@ -173,10 +161,7 @@ function importRow(outcome: ImportOutcome & { readonly name: string }, mode: Imp
   }
 }
 
-/**
- * What services require and the device lacks or contradicts, and what no longer fits; under `--preview` every change.
- * For people, under the table.
- */
+/** Unmet requirements of services, and nodes that the new modules do not allow. A preview lists every change. */
 async function importDetails(
   session: Session,
   outcome: ImportOutcome & { readonly name: string },
@@ -185,11 +170,7 @@ async function importDetails(
   if (outcome.kind !== "imported") return [];
   const isPreview = mode === "preview";
   if (!isPreview && outcome.evidence === 0 && outcome.unfit === 0) return [];
-  const report = await session.api.getText(`/documents/${outcome.report}`).then(
-    (text) => JSON.parse(text) as ImportReport,
-    // The details are a courtesy: an owner that restarted meanwhile does not take the outcome away.
-    () => undefined,
-  );
+  const report = await fetchDetails<ImportReport>(session, outcome.report);
   return report === undefined ? [] : importReportLines(outcome.name, report, isPreview ? "every-change" : "unfit");
 }
 

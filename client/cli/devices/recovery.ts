@@ -1,16 +1,11 @@
 /** `tenure device resolve` and `tenure device save`. */
 import type { Command } from "commander";
-import type {
-  ResolveDeviceAnswer,
-  ResolveDeviceRequest,
-  SaveDeviceAnswer,
-} from "../../../contract/api/devices/recovery.ts";
+import type { ResolveDeviceRequest } from "../../../contract/api/devices/requests.ts";
+import type { ResolveReply } from "../../../contract/api/devices/views.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
 
-export function addDeviceRecoveryVerbs(device: Command, cli: CliRun): void {
-  const path = (args: readonly string[]): string => `/devices/${encodeURIComponent(argument(args, 0))}`;
-
+export function addDeviceRecovery(device: Command, cli: CliRun): void {
   addCommand<ResolveDeviceRequest>(device, cli, {
     usage: "resolve <name>",
     summary: "End the quarantine of a device: run recovery now, or release a device that recovery cannot restore.",
@@ -20,8 +15,9 @@ export function addDeviceRecoveryVerbs(device: Command, cli: CliRun): void {
       option("--comment <text>", "reason for the release, recorded in the journal"),
     ],
     run: async ({ session, args, options: { force, comment } }) => {
-      const answer = await session.api.post<ResolveDeviceAnswer>(`${path(args)}/resolve`, { force, comment });
-      session.result(answer, () => resolvedText(answer));
+      const params = { device: argument(args, 0) };
+      const reply = await session.api.call("POST /v1/devices/:device/resolve", { params, body: { force, comment } });
+      session.result(reply, () => resolvedText(reply));
       return ExitCode.ok;
     },
   });
@@ -31,19 +27,19 @@ export function addDeviceRecoveryVerbs(device: Command, cli: CliRun): void {
     summary: "Save the running configuration of a device, so that it survives a reboot.",
     examples: ["tenure device save r1"],
     run: async ({ session, args }) => {
-      const answer = await session.api.post<SaveDeviceAnswer>(`${path(args)}/save`);
-      const isSaved = answer.result === "saved";
-      session.result(answer, () =>
+      const reply = await session.api.call("POST /v1/devices/:device/save", { params: { device: argument(args, 0) } });
+      const isSaved = reply.result === "saved";
+      session.result(reply, () =>
         isSaved
-          ? `${answer.device} is saved.`
-          : `${answer.device} is not saved yet; the save continues. Run: tenure status`,
+          ? `${reply.device} is saved.`
+          : `${reply.device} is not saved yet; the save continues. Run: tenure status`,
       );
       return isSaved ? ExitCode.ok : ExitCode.failed;
     },
   });
 }
 
-function resolvedText({ device, result, plan = "", outcome = "unknown" }: ResolveDeviceAnswer): string {
+function resolvedText({ device, result, plan = "", outcome = "unknown" }: ResolveReply): string {
   switch (result) {
     case "not-quarantined":
       return `${device} is not quarantined.`;

@@ -7,16 +7,21 @@ import type { Session } from "../session.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { groupBy } from "../../../plan/review/group-by.ts";
 
-/** If the report cannot be fetched, the outcome still has the count and the digest. */
+/** Undefined on any error: an outcome is reported even if its details cannot be fetched. */
+export function fetchDetails<Document>(session: Session, digest: string): Promise<Document | undefined> {
+  return session.api.text("GET /v1/documents/:digest", { params: { digest } }).then(
+    (text) => JSON.parse(text) as Document,
+    () => undefined,
+  );
+}
+
 export async function withScope<T extends ScopeSummary>(
   session: Session,
   outcome: T,
 ): Promise<T & { readonly scope?: ScopeReport }> {
   if (outcome.scopeReport === undefined) return outcome;
-  return session.api.getText(`/documents/${outcome.scopeReport}`).then(
-    (text) => ({ ...outcome, scope: (JSON.parse(text) as ScopeDocument).report }),
-    () => outcome,
-  );
+  const document = await fetchDetails<ScopeDocument>(session, outcome.scopeReport);
+  return document === undefined ? outcome : { ...outcome, scope: document.report };
 }
 
 /** Devices with the same report share a block. */

@@ -1,8 +1,7 @@
 /** `tenure resource status` and `tenure state`: operational state, read from the devices now. */
 import type { Command } from "commander";
-import type { StartedRun } from "../../../contract/api/common.ts";
-import type { StateReport } from "../../../contract/api/devices/state.ts";
-import type { StateQuery } from "../../../contract/workflows/state.ts";
+import type { StateRequest } from "../../../contract/api/devices/requests.ts";
+import type { StateReport } from "../../../contract/api/devices/run-results.ts";
 import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -13,7 +12,7 @@ import { waitForRun } from "../wait.ts";
 
 export function addState(program: Command, cli: CliRun): void {
   const resource = program.command("resource").description("Show the status of interfaces and BGP sessions");
-  addCommand<StateQuery & { readonly all?: true }>(resource, cli, {
+  addCommand<StateRequest & { readonly all?: true }>(resource, cli, {
     usage: "status [devices...]",
     summary:
       "Read the status of interfaces and BGP sessions. Exits with 3 if an enabled resource of a service is not up.",
@@ -41,13 +40,9 @@ export function addState(program: Command, cli: CliRun): void {
   });
 }
 
-async function show(
-  session: Session,
-  request: StateQuery & { readonly devices?: readonly string[] },
-  text: (report: StateReport) => string,
-): Promise<ExitCode> {
-  const { run } = await session.api.post<StartedRun>("/state-reads", request);
-  const report = await waitForRun<StateReport>(session, run, "reading operational state");
+async function show(session: Session, body: StateRequest, text: (report: StateReport) => string): Promise<ExitCode> {
+  const { run } = await session.api.call("POST /v1/state-reads", { body });
+  const report = await waitForRun(session, "state", run, "reading operational state");
   const failed = report.devices.filter(({ error }) => error !== undefined).length;
   session.result(report, () => (failed > 0 && failed === report.devices.length ? "" : text(report)));
   for (const { name, error, unsupported, unreadable } of report.devices) {

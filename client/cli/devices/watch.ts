@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { DriftWatch, DriftWatchStatus } from "../../../contract/api/devices/watches.ts";
+import type { DriftWatchStatus, WatchView } from "../../../contract/api/devices/watches.ts";
 import { durationText } from "../../../model/duration.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -34,8 +34,8 @@ export function addWatch(program: Command, cli: CliRun): void {
       option("--no-notifications", "do not keep a session open to each device"),
     ],
     run: async ({ session, args, options: { all, name, every, jitter, debounce, notifications } }) => {
-      const request = { ...deviceSelection(args, all), name, every, jitter, debounce, notifications };
-      const started = await session.api.post<DriftWatch & { readonly matched: number }>("/drift-watches", request);
+      const body = { ...deviceSelection(args, all), name, every, jitter, debounce, notifications };
+      const started = await session.api.call("POST /v1/drift-watches", { body });
       session.result(
         started,
         () => `Started drift watch ${started.name}: ${selectionText(started)}, every ${intervalText(started.everyMs)}.`,
@@ -55,7 +55,7 @@ export function addWatch(program: Command, cli: CliRun): void {
     examples: ["tenure watch status"],
     options: [option("--all", `list healthy devices too when there are more than ${MAX_LISTED}`)],
     run: async ({ session, options }) => {
-      const status = await session.api.get<DriftWatchStatus>("/drift-watches");
+      const status = await session.api.call("GET /v1/drift-watches");
       session.result(status, () => watchTable(status) + deviceTable(status, options.all === true));
       return ExitCode.ok;
     },
@@ -66,14 +66,14 @@ export function addWatch(program: Command, cli: CliRun): void {
     summary: "Stop a drift watch and close its sessions. A check that is running finishes.",
     examples: ["tenure watch stop", "tenure watch stop core"],
     run: async ({ session, args: [name = "default"] }) => {
-      const stopped = await session.api.delete<DriftWatch>(`/drift-watches/${encodeURIComponent(name)}`);
+      const stopped = await session.api.call("DELETE /v1/drift-watches/:name", { params: { name } });
       session.result(stopped, () => `Stopped drift watch ${name}.`);
       return ExitCode.ok;
     },
   });
 }
 
-function selectionText({ devices, matched }: DriftWatch & { readonly matched: number }): string {
+function selectionText({ devices, matched }: WatchView): string {
   return `${devices.length === 0 ? "all devices" : namesText(devices)} (${matched})`;
 }
 

@@ -1,3 +1,130 @@
+import { z } from "zod";
+import { startedRun, startedSubmission, waitQuery } from "../common.ts";
 import type { RouteTable } from "../route.ts";
+import { deviceRun } from "../system/runs.ts";
+import * as requests from "./requests.ts";
+import * as views from "./views.ts";
+import { driftWatchStatus, watchView } from "./watches.ts";
 
-export const deviceRoutes = {} as const satisfies RouteTable;
+const devices = z.array(views.deviceView);
+
+const stateChange = {
+  role: "operator",
+  description: "Replies with one device for a name or id, and with a list for a selector.",
+  reply: z.union([views.deviceView, devices]),
+} as const;
+
+export const deviceRoutes = {
+  "GET /v1/devices": { role: "viewer", summary: "List devices", query: requests.selectorQuery, reply: devices },
+  "GET /v1/devices/:device": { role: "viewer", summary: "Get a device", reply: views.deviceDetail },
+  "POST /v1/devices": {
+    role: "admin",
+    summary: "Add a device",
+    body: requests.addDeviceRequest,
+    status: 202,
+    reply: views.startedDevice,
+  },
+  "POST /v1/devices/:device/settings": {
+    role: "admin",
+    summary: "Change the connection settings of a device",
+    body: requests.setDeviceRequest,
+    status: 202,
+    reply: views.startedDevice,
+  },
+  "POST /v1/devices/:device/metadata": {
+    role: "operator",
+    summary: "Set the labels and variables of a device",
+    body: requests.metadataRequest,
+    reply: devices,
+  },
+  "POST /v1/devices/:device/name": {
+    role: "admin",
+    summary: "Rename a device",
+    body: requests.renameRequest,
+    reply: views.deviceView,
+  },
+  "POST /v1/devices/:device/pause": { ...stateChange, summary: "Pause writes to a device" },
+  "POST /v1/devices/:device/resume": { ...stateChange, summary: "Resume writes to a device" },
+  "DELETE /v1/devices/:device": {
+    role: "admin",
+    summary: "Remove a device from the inventory",
+    reply: views.deviceView,
+  },
+  "POST /v1/devices/:device/resolve": {
+    role: "operator",
+    summary: "Recover or release a quarantined device",
+    body: requests.resolveRequest,
+    reply: views.resolveReply,
+  },
+  "POST /v1/devices/:device/save": {
+    role: "operator",
+    summary: "Save the running configuration of a device",
+    reply: views.saveReply,
+  },
+  "POST /v1/devices/:device/test": {
+    role: "operator",
+    summary: "Plan a test of commit, rollback and save on a device",
+    body: requests.deviceTestRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "GET /v1/plans/:plan/recording": {
+    role: "viewer",
+    summary: "Get the redacted recording of a device test",
+    reply: views.deviceRecording,
+  },
+  "POST /v1/probes": {
+    role: "admin",
+    summary: "Test the connection to a device",
+    body: requests.probeRequest,
+    status: 202,
+    reply: views.startedProbe,
+  },
+  "GET /v1/probes/:probe": { role: "viewer", summary: "Get the report of a probe", reply: views.probeReport },
+  "POST /v1/inventory": {
+    role: "admin",
+    summary: "Add and update devices by name",
+    body: requests.inventoryRequest,
+    reply: views.inventoryReply,
+  },
+  "POST /v1/imports": {
+    role: "operator",
+    summary: "Import the running configuration of devices",
+    body: requests.importRequest,
+    status: 202,
+    reply: startedRun,
+  },
+  "POST /v1/drift-checks": {
+    role: "operator",
+    summary: "Check devices for drift",
+    body: requests.driftRequest,
+    status: 202,
+    reply: startedRun,
+  },
+  "POST /v1/state-reads": {
+    role: "operator",
+    summary: "Read the status of interfaces and BGP sessions, or operational data at a path",
+    body: requests.stateRequest,
+    status: 202,
+    reply: startedRun,
+  },
+  "GET /v1/runs/:kind/:id": {
+    role: "viewer",
+    summary: "Get the state of a run",
+    description: "The request that starts a run replies with `run`, which is `KIND/ID`.",
+    query: waitQuery,
+    reply: deviceRun,
+  },
+  "GET /v1/drift-watches": {
+    role: "viewer",
+    summary: "Get the state of drift watches and their devices",
+    reply: driftWatchStatus,
+  },
+  "POST /v1/drift-watches": {
+    role: "operator",
+    summary: "Start a drift watch, or replace the one of that name",
+    body: requests.watchRequest,
+    reply: watchView,
+  },
+  "DELETE /v1/drift-watches/:name": { role: "operator", summary: "Stop a drift watch", reply: watchView },
+} as const satisfies RouteTable;

@@ -5,6 +5,7 @@ import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import type { DeviceReference, HostKeyPolicy } from "../../device-reference.ts";
 import type { Discovery } from "../../module-documents.ts";
 import { conditionLine, startedRun, strings } from "../common.ts";
+import { outcomeKind, testReport } from "../plans/views.ts";
 import { type Output, schemaOf } from "../schema.ts";
 
 const optionalText = z.string().optional();
@@ -184,3 +185,54 @@ export const startedDevice = startedRun.extend({ device: z.string(), name: z.str
 export type StartedDevice = Output<typeof startedDevice>;
 
 export const startedProbe = startedRun.extend({ probe: z.string() }).meta({ id: "StartedProbe" });
+export type StartedProbe = Output<typeof startedProbe>;
+
+const inventoryRow = z
+  .object({
+    action: z.enum(["add", "update", "unchanged", "failed"]),
+    changes: strings,
+    contact: optionalText.describe("The id of the device, if it has to be contacted."),
+    error: deviceError.optional(),
+  })
+  .meta({ id: "InventoryRow" });
+export type InventoryRow = Output<typeof inventoryRow>;
+
+export const inventoryReply = z
+  .object({
+    rows: z.array(inventoryRow).describe("In the order of the request."),
+    moduleFolder: optionalText,
+    run: optionalText.describe("The run that contacts the devices."),
+  })
+  .meta({ id: "Inventory" });
+export type InventoryReply = Output<typeof inventoryReply>;
+
+export const resolveReply = z
+  .object({
+    device: z.string(),
+    result: z
+      .enum(["not-quarantined", "recovered", "released"])
+      .describe("`recovered`: Tenure completed the transaction. `released`: the quarantine ended without recovery."),
+    plan: optionalText,
+    outcome: outcomeKind.optional(),
+  })
+  .meta({ id: "ResolvedDevice" });
+export type ResolveReply = Output<typeof resolveReply>;
+
+export const saveReply = z
+  .object({
+    device: z.string(),
+    result: z.enum(["saved", "running"]).describe("`running`: the save waits for the device or its lock."),
+  })
+  .meta({ id: "SavedDevice" });
+export type SaveReply = Output<typeof saveReply>;
+
+export const deviceRecording = z
+  .object({
+    format: z.literal("tenure-recording/1"),
+    test: testReport,
+    simulator: z.record(z.string(), z.unknown()).describe("Fields of a simulator configuration."),
+    modules: z.array(z.object({ name: z.string(), text: z.string() })),
+    configXml: z.string(),
+  })
+  .meta({ id: "DeviceRecording" });
+export type DeviceRecording = Output<typeof deviceRecording>;

@@ -1,34 +1,47 @@
-/** Drift watches, and the subscriptions that device workers hold for them. */
-import type { SubscriptionReport } from "../workers/requests.ts";
-import type { SyncState } from "./views.ts";
+import { z } from "zod";
+import { strings } from "../common.ts";
+import type { Output } from "../schema.ts";
+import { SUBSCRIPTION_STATES } from "../workers/requests.ts";
+import { syncState } from "./views.ts";
 
-export interface DriftWatch {
-  readonly name: string;
-  /** Device ids and selectors; none means all devices. */
-  readonly devices: readonly string[];
-  readonly everyMs: number;
-  readonly jitterMs: number;
-  readonly debounceMs: number;
-  readonly notifications: boolean;
-  readonly startedBy: string;
-  readonly since: string;
-}
+/** As it is stored. */
+const driftWatch = z.object({
+  name: z.string(),
+  devices: strings.describe("Devices and selectors. An empty list means all devices."),
+  everyMs: z.int(),
+  jitterMs: z.int(),
+  debounceMs: z.int(),
+  notifications: z.boolean(),
+  startedBy: z.string(),
+  since: z.string(),
+});
+export type DriftWatch = Output<typeof driftWatch>;
 
-export interface ScheduleState {
-  /** `paused` and `missing` are the result of a change made in Temporal. */
-  readonly state: "active" | "checking" | "paused" | "missing";
-  readonly lastRun?: string | undefined;
-  readonly nextRun?: string | undefined;
-}
+export const watchView = driftWatch
+  .extend({ matched: z.int().describe("The number of watched devices.") })
+  .meta({ id: "DriftWatch" });
+export type WatchView = Output<typeof watchView>;
 
-/** `GET /v1/drift-watches`. Devices appear by name. */
-export interface DriftWatchStatus {
-  readonly watches: readonly (DriftWatch & ScheduleState & { readonly matched: number })[];
-  readonly devices: readonly {
-    readonly name: string;
-    readonly sync: SyncState;
-    readonly notifications: SubscriptionReport["state"] | "unassigned" | "off";
-    /** Why checks are deferred, or why the last check or the subscription failed. */
-    readonly problem?: string | undefined;
-  }[];
-}
+const scheduleState = z.object({
+  state: z
+    .enum(["active", "checking", "paused", "missing"])
+    .describe("`paused` and `missing` result from a change made in Temporal."),
+  lastRun: z.string().optional(),
+  nextRun: z.string().optional(),
+});
+export type ScheduleState = Output<typeof scheduleState>;
+
+export const driftWatchStatus = z
+  .object({
+    watches: z.array(watchView.extend(scheduleState.shape)),
+    devices: z.array(
+      z.object({
+        name: z.string(),
+        sync: syncState,
+        notifications: z.enum([...SUBSCRIPTION_STATES, "unassigned", "off"]),
+        problem: z.string().optional().describe("Why checks are deferred, or why a check or the subscription failed."),
+      }),
+    ),
+  })
+  .meta({ id: "DriftWatchStatus" });
+export type DriftWatchStatus = Output<typeof driftWatchStatus>;

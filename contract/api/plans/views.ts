@@ -9,7 +9,7 @@ import { type Output, schemaOf } from "../schema.ts";
 
 const text = z.string().optional();
 const state = z.enum(PlanState).meta({ id: "PlanState" });
-const outcomeKind = z.enum(DEVICE_OUTCOME_KINDS).meta({ id: "OutcomeKind" });
+export const outcomeKind = z.enum(DEVICE_OUTCOME_KINDS).meta({ id: "OutcomeKind" });
 
 export const planSummary = z
   .object({
@@ -54,7 +54,7 @@ const overrides = writeRules
   .extend({ save: z.literal("none").optional() })
   .meta({ id: "ProfileOverrides" });
 
-const testReport = schemaOf<TestReport>()(
+export const testReport = schemaOf<TestReport>()(
   z.object({
     passed: z.boolean(),
     steps: z.array(

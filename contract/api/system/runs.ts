@@ -1,13 +1,34 @@
-import type { DevicesRead } from "../../workflows/read-progress.ts";
-import type { ApiErrorBody, RetriedStep } from "../common.ts";
+import { z } from "zod";
+import { errorBody, runningShape } from "../common.ts";
+import { type RunKind, runResults } from "../devices/run-results.ts";
+import type { Output } from "../schema.ts";
 
-export type RunView<T> =
-  | {
-      readonly kind: "running";
-      readonly run: string;
-      readonly retrying: readonly RetriedStep[];
-      readonly waitsFor?: string | undefined;
-      readonly progress?: DevicesRead | undefined;
-    }
-  | { readonly kind: "completed"; readonly run: string; readonly result: T }
-  | { readonly kind: "failed"; readonly run: string; readonly error: ApiErrorBody };
+const running = z.object({ ...runningShape, run: z.string() }).meta({ id: "RunningRun" });
+const failed = z.object({ kind: z.literal("failed"), run: z.string(), error: errorBody }).meta({ id: "FailedRun" });
+const completed = z.object({ kind: z.literal("completed"), run: z.string() });
+
+export function runView<Result extends z.ZodType>(result: Result) {
+  return z.discriminatedUnion("kind", [running, completed.extend({ result }), failed]);
+}
+export type RunView<Result> =
+  | Output<typeof running | typeof failed>
+  | (Output<typeof completed> & { readonly result: Result });
+
+/** Without `runKind`, a generated client could not tell an import from a drift check if every device failed. */
+function completedRun<Kind extends RunKind>(kind: Kind, id: string) {
+  return completed.extend({ runKind: z.literal(kind), result: runResults[kind] }).meta({ id });
+}
+
+export const deviceRun = z
+  .union([
+    running,
+    failed,
+    completedRun("device", "CompletedContact"),
+    completedRun("inventory", "CompletedInventory"),
+    completedRun("probe", "CompletedProbe"),
+    completedRun("import", "CompletedImport"),
+    completedRun("drift", "CompletedDriftCheck"),
+    completedRun("state", "CompletedStateRead"),
+  ])
+  .meta({ id: "Run" });
+export type DeviceRun = Output<typeof deviceRun>;

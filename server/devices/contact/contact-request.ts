@@ -11,8 +11,8 @@ import { conflict } from "../../request-error.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { newDeviceId } from "../../new-id.ts";
 import { mergedOptions, mergedSelection } from "./merged-settings.ts";
-import { storeModuleFolder } from "../../../api/devices/module-upload.ts";
-import { parseAddress } from "./settings-schema.ts";
+import { storeModuleFolder } from "./module-folder.ts";
+import { parseAddress } from "./parse-settings.ts";
 
 /** Until the worker has found the real ones. */
 const ASSUMED = { provider: "netconf", port: 830 };

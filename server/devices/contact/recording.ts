@@ -1,20 +1,21 @@
-/** A tested device as the simulator can play it: its modules, its redacted configuration and its write behaviour. */
+/** A recording of a tested device for the simulator: its modules, its redacted configuration and its write behaviour. */
 import { dataToXml } from "../../../codec/xml/data-to-xml.ts";
-import type { DeviceRecording } from "../../../contract/api/devices/device-test.ts";
+import type { DeviceRecording } from "../../../contract/api/devices/views.ts";
 import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { must, readFormat, readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
-import type { PlanView } from "../../../graph/reads.ts";
 import { withoutSecrets } from "../../../plan/device-test/redact.ts";
 import type { TestReport } from "../../../plan/device-test/report.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import { conflict } from "../../request-error.ts";
 import type { RequestContext } from "../../request-context.ts";
+import { findPlan } from "../../plans/find-plan.ts";
 import { readHeader, readSection } from "../../plans/plan-document.ts";
 import { configXml } from "../../history/xml-text.ts";
 
 const CONFIRMED_COMMIT = { "two-phase": "1.1", "self-guarded": "1.0", direct: "none" } as const;
 
-export async function recordingOf({ store, schemas }: RequestContext, { plan }: PlanView): Promise<DeviceRecording> {
+export async function recordingOf({ store, schemas }: RequestContext, id: string): Promise<DeviceRecording> {
+  const { plan } = await findPlan(store, id);
   const read = (digest: string): Promise<string> => store.documents.getText(digest);
   const [digest] = Object.values((await readHeader(store, plan.digest)).sections);
   const test = (await store.outcomes(plan.plan))[0]?.outcome.test;

@@ -1,11 +1,11 @@
 /** What an inventory changes of a recorded device. Loading the same inventory again changes nothing. */
-import type { SetDeviceRequest } from "../../../contract/api/devices/requests.ts";
-import { GROUP_LABEL, type InventoryRequest } from "../../../contract/api/devices/inventory.ts";
+import type { SetDeviceRequest, InventoryRequest } from "../../../contract/api/devices/requests.ts";
+import { GROUP_LABEL } from "../../../contract/api/protocol.ts";
+import { parseAddress } from "../contact/parse-settings.ts";
 import { type DeviceReference, formatAddress } from "../../../contract/device-reference.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DeviceMetadata, MetadataChange } from "../../../model/device-metadata.ts";
-import { parseAddress } from "../contact/settings-schema.ts";
 
 export function differs(a: unknown, b: unknown): boolean {
   return canonicalJson({ value: a }) !== canonicalJson({ value: b });

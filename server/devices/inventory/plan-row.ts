@@ -1,16 +1,19 @@
 /** Compares one device of an inventory with its record. Contacts nothing. */
 import type { ContactRequest } from "../../../contract/activities/inventory.ts";
-import type { InventoryRequest, InventoryRow } from "../../../contract/api/devices/inventory.ts";
-import type { SetDeviceRequest } from "../../../contract/api/devices/requests.ts";
+import {
+  type InventoryRequest,
+  type SetDeviceRequest,
+  inventoryDevice,
+} from "../../../contract/api/devices/requests.ts";
+import type { InventoryRow } from "../../../contract/api/devices/views.ts";
 import { formatAddress } from "../../../contract/device-reference.ts";
 import { addressIdentity } from "../../../graph/catalog/device-at.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { type MetadataChange, changedMetadata } from "../../../model/device-metadata.ts";
 import { badRequest, conflict } from "../../request-error.ts";
 import { type ContactContext, changedDeviceRequest, newDeviceRequest } from "../contact/contact-request.ts";
-import { nameSchema, refuseIdAsName, refuseTakenAddress } from "../../../api/devices/contact-routes.ts";
-import { metadataShape } from "../../../api/devices/metadata-routes.ts";
-import { settingsSchema } from "../contact/settings-schema.ts";
+import { refuseIdAsName, refuseTakenAddress } from "../contact/contact-device.ts";
+import { withCanonicalTls } from "../contact/parse-settings.ts";
 import { readInput } from "../../read-input.ts";
 import {
   differs,
@@ -20,11 +23,6 @@ import {
   settingChanges,
   withRemovals,
 } from "./device-changes.ts";
-
-const deviceSchema = settingsSchema
-  .omit({ modules: true })
-  .partial()
-  .extend({ name: nameSchema, ...metadataShape });
 
 export interface RowContext extends ContactContext, Pick<InventoryRequest, "replace" | "moduleFolder"> {
   /** The names and addresses of earlier rows, each with its device. */
@@ -46,7 +44,9 @@ export interface PlannedRow {
 
 /** Throws RequestError. */
 export async function planRow(context: RowContext, given: unknown): Promise<PlannedRow> {
-  const { name, labels, variables, providerConfigRef, ...all } = readInput(deviceSchema, given, "body");
+  const { name, labels, variables, providerConfigRef, ...all } = withCanonicalTls(
+    readInput(inventoryDevice, given, "body"),
+  );
   refuseIdAsName(name);
   const found = await context.store.device(name);
   const record = found?.state === "removed" ? undefined : found;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { PlanDetail, PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
-import type { StateReport } from "../../../contract/api/devices/state.ts";
+import type { StateReport } from "../../../contract/api/devices/run-results.ts";
 import type { CheckSpec } from "../../../services/health/check-spec.ts";
 import { SimulatedNetwork } from "../../../simulator/operational/network.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";

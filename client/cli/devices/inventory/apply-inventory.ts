@@ -1,13 +1,8 @@
 /** Sends the changed devices of an inventory in batches, and waits for their contacts. */
-import {
-  INVENTORY_BATCH,
-  type InventoryAnswer,
-  type InventoryDevice,
-  type InventoryRequest,
-  type InventoryRow,
-} from "../../../../contract/api/devices/inventory.ts";
+import { INVENTORY_BATCH } from "../../../../contract/api/protocol.ts";
+import type { InventoryDevice, InventoryRequest } from "../../../../contract/api/devices/requests.ts";
+import type { InventoryRow } from "../../../../contract/api/devices/views.ts";
 import { FailureType } from "../../../../contract/failure.ts";
-import type { AddDevicesResult } from "../../../../contract/workflows/inventory.ts";
 import type { Session } from "../../session.ts";
 import { waitForRun } from "../../wait.ts";
 
@@ -76,11 +71,9 @@ async function applyBatch(
   options: Options,
   progress: string,
 ): Promise<void> {
-  const { rows, run } = await session.api.post<InventoryAnswer>("/inventory", {
-    ...options,
-    devices: batch.map(({ device }) => device),
-  });
-  const failures = run === undefined ? [] : (await waitForRun<AddDevicesResult>(session, run, progress)).failures;
+  const body = { ...options, devices: batch.map(({ device }) => device) };
+  const { rows, run } = await session.api.call("POST /v1/inventory", { body });
+  const failures = run === undefined ? [] : (await waitForRun(session, "inventory", run, progress)).failures;
   for (const [index, entry] of batch.entries()) {
     const row = rows[index] ?? entry.row;
     const failure = failures.find(({ device }) => device === row.contact);

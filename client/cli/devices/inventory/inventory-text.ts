@@ -1,4 +1,4 @@
-import type { InventoryRow } from "../../../../contract/api/devices/inventory.ts";
+import type { InventoryRow } from "../../../../contract/api/devices/views.ts";
 import type { Inventory } from "../../../inventory/read-inventory.ts";
 
 export interface ReportedRow extends Omit<InventoryRow, "contact"> {

@@ -1,11 +1,7 @@
 /** `tenure inventory load`. */
 import type { Command } from "commander";
-import type {
-  InventoryAnswer,
-  InventoryDevice,
-  InventoryRequest,
-  InventoryRow,
-} from "../../../../contract/api/devices/inventory.ts";
+import type { InventoryDevice, InventoryRequest } from "../../../../contract/api/devices/requests.ts";
+import type { InventoryRow } from "../../../../contract/api/devices/views.ts";
 import { selectDevices } from "../../../../model/device-selector.ts";
 import { matchesWildcard } from "../../../../model/wildcard.ts";
 import { CliError, usageError } from "../../../cli-error.ts";
@@ -68,8 +64,8 @@ async function load({ session, args, options }: CommandCall<LoadOptions>): Promi
   const all = entriesOf(chosen(hosts, options), { ...settings, ...(await metadataOf(options)) });
   const entries = all.filter((each) => "device" in each);
   const replace = options.replace === true ? "all" : format === "csv" ? undefined : "groups";
-  const request: InventoryRequest = { preview: true, replace, modules, devices: entries.map(({ device }) => device) };
-  const { rows, moduleFolder } = await session.api.post<InventoryAnswer>("/inventory", request);
+  const body: InventoryRequest = { preview: true, replace, modules, devices: entries.map(({ device }) => device) };
+  const { rows, moduleFolder } = await session.api.call("POST /v1/inventory", { body });
   for (const [index, entry] of entries.entries()) entry.row = rows[index] ?? entry.row;
   if (options.preview !== true) await applyInventory(session, entries, { replace, moduleFolder });
   const devices = all.map(({ host: { source, name, warning }, row: { action, changes, error } }) => ({

@@ -1,57 +1,27 @@
-/** What a person does about the conditions that a transaction leaves: `Quarantined` and `NotSaved`. */
+/** Clears the conditions that a transaction can leave on a device: `Quarantined` and `NotSaved`. */
 import { randomUUID } from "node:crypto";
-import type { FastifyInstance } from "fastify";
-import { z } from "zod";
-import type {
-  ResolveDeviceAnswer,
-  ResolveDeviceRequest,
-  SaveDeviceAnswer,
-} from "../../contract/api/devices/recovery.ts";
+import type { ResolveDeviceRequest } from "../../contract/api/devices/requests.ts";
+import type { ResolveReply, SaveReply } from "../../contract/api/devices/views.ts";
 import type { SaveResult } from "../../contract/transaction-record.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import { RESOLVE_SIGNAL } from "../../contract/workflows/transaction.ts";
-import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import { quarantineOf, releaseDevice } from "../../server/transactions/quarantine.ts";
+import { quarantineOf, releaseDevice } from "../transactions/quarantine.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
-import { conflict } from "../../server/request-error.ts";
-import type { RequestContext } from "../../server/request-context.ts";
-import { findDevice } from "../../server/devices/find-device.ts";
-import { legacyRoute } from "../http/route.ts";
-import { askUntil } from "../../server/long-poll.ts";
-
-const resolveSchema: z.ZodType<ResolveDeviceRequest> = z.strictObject({
-  force: z.boolean().optional(),
-  comment: z.string().max(1_000).optional(),
-});
+import { conflict } from "../request-error.ts";
+import type { RequestContext } from "../request-context.ts";
+import { findDevice } from "./find-device.ts";
+import { askUntil } from "../long-poll.ts";
 
 const WAIT_SECONDS = 60;
 
-export function addRecoveryRoutes(app: FastifyInstance, context: RequestContext): void {
-  legacyRoute(app, "POST /v1/devices/:device/resolve", {
-    role: "operator",
-    summary: "Recover or release a quarantined device",
-    body: resolveSchema,
-    handle: async ({ params, body, actor }): Promise<ResolveDeviceAnswer> =>
-      resolveDevice(context, await findDevice(context.store, params.device), {
-        ...body,
-        actor,
-      }),
-  });
-
-  legacyRoute(app, "POST /v1/devices/:device/save", {
-    role: "operator",
-    summary: "Save the running configuration of a device",
-    handle: async ({ params }): Promise<SaveDeviceAnswer> =>
-      saveDevice(context, await findDevice(context.store, params.device)),
-  });
-}
-
-async function resolveDevice(
+export async function resolveDevice(
   context: RequestContext,
-  { id, name }: DeviceRecord,
-  { actor, force = false, comment }: ResolveDeviceRequest & { readonly actor: string },
-): Promise<ResolveDeviceAnswer> {
+  idOrName: string,
+  { force = false, comment }: ResolveDeviceRequest,
+  actor: string,
+): Promise<ResolveReply> {
   const { store } = context;
+  const { id, name } = await findDevice(store, idOrName);
   if ((await quarantineOf(store, id)) === undefined) return { device: name, result: "not-quarantined" };
   const open = store.transactions.unresolved(id);
   if (open !== undefined && open.record.decision === undefined)
@@ -75,8 +45,8 @@ async function wake({ temporal }: RequestContext, { record: { transaction, host 
   await temporal.signal(workflowId.recoverTransaction(transaction), RESOLVE_SIGNAL);
 }
 
-/** Has the transaction or its recovery try the device once more, and waits for that attempt. */
-async function recoverNow(context: RequestContext, open: OpenDevice): Promise<ResolveDeviceAnswer> {
+/** Makes the transaction or its recovery retry the device, and waits for that attempt. */
+async function recoverNow(context: RequestContext, open: OpenDevice): Promise<ResolveReply> {
   const { store, closing } = context;
   const { transaction, plan } = open.record;
   const {
@@ -104,10 +74,8 @@ async function recoverNow(context: RequestContext, open: OpenDevice): Promise<Re
   return { device: name, result: "recovered", plan, outcome };
 }
 
-async function saveDevice(
-  { temporal, closing }: RequestContext,
-  { id: device, name }: DeviceRecord,
-): Promise<SaveDeviceAnswer> {
+export async function saveDevice({ store, temporal, closing }: RequestContext, idOrName: string): Promise<SaveReply> {
+  const { id: device, name } = await findDevice(store, idOrName);
   const id = workflowId.saveDevice(device, randomUUID());
   await temporal.start({ workflow: "saveDevice", id, input: { device, mode: "once" }, reuse: "once" });
   const state = await askUntil(() => temporal.state(id), {

@@ -1,0 +1,94 @@
+import type { FastifyInstance, RouteShorthandOptions } from "fastify";
+import { addDevice, probeDevice, probeReport, setDevice } from "../../server/devices/contact/contact-device.ts";
+import { recordingOf } from "../../server/devices/contact/recording.ts";
+import { deviceDetail } from "../../server/devices/device-detail.ts";
+import { planDeviceTest } from "../../server/devices/device-test.ts";
+import { deviceViews } from "../../server/devices/device-views.ts";
+import { listDevices } from "../../server/devices/find-device.ts";
+import { loadInventory } from "../../server/devices/inventory/load-inventory.ts";
+import { resolveDevice, saveDevice } from "../../server/devices/recovery.ts";
+import { getRun, startDriftCheck, startImport, startStateRead } from "../../server/devices/runs.ts";
+import { metadataUpdater, removeDevice, renameDevice, setDeviceState } from "../../server/devices/update-device.ts";
+import { startWatch, stopWatch, watchStatus } from "../../server/devices/watch/watches.ts";
+import type { WatchService } from "../../server/devices/watch/watch-service.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import { RequestError } from "../../server/request-error.ts";
+import { route } from "../http/route.ts";
+
+export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, watches?: WatchService): void {
+  const { store } = context;
+  const upload = uploadOptions();
+  const updateMetadata = metadataUpdater(store);
+
+  route(app, "GET /v1/devices", async ({ query }) => deviceViews(store, await listDevices(store, query)));
+  route(app, "GET /v1/devices/:device", ({ params }) => deviceDetail(store, params.device));
+  route(app, "POST /v1/devices", ({ body, actor }) => addDevice(context, body, actor), upload);
+  route(
+    app,
+    "POST /v1/devices/:device/settings",
+    ({ params, body, actor }) => setDevice(context, params.device, body, actor),
+    upload,
+  );
+  route(app, "POST /v1/devices/:device/metadata", ({ params, body, actor }) =>
+    updateMetadata(params.device, body, actor),
+  );
+  route(app, "POST /v1/devices/:device/name", ({ params, body, actor }) =>
+    renameDevice(context, params.device, body.name, actor),
+  );
+  route(app, "POST /v1/devices/:device/pause", ({ params, actor }) =>
+    setDeviceState(store, params.device, "paused", actor),
+  );
+  route(app, "POST /v1/devices/:device/resume", ({ params, actor }) =>
+    setDeviceState(store, params.device, "managed", actor),
+  );
+  route(app, "DELETE /v1/devices/:device", ({ params, actor }) => removeDevice(store, params.device, actor));
+  route(app, "POST /v1/devices/:device/resolve", ({ params, body, actor }) =>
+    resolveDevice(context, params.device, body, actor),
+  );
+  route(app, "POST /v1/devices/:device/save", ({ params }) => saveDevice(context, params.device));
+  route(app, "POST /v1/devices/:device/test", ({ params, body, actor }) =>
+    planDeviceTest(context, params.device, body, actor),
+  );
+  route(app, "GET /v1/plans/:plan/recording", ({ params }) => recordingOf(context, params.plan));
+
+  route(app, "POST /v1/probes", ({ body, actor }) => probeDevice(context, body, actor), upload);
+  route(app, "GET /v1/probes/:probe", ({ params }) => probeReport(context, params.probe));
+  route(app, "POST /v1/inventory", ({ body, actor }) => loadInventory(context, body, actor), upload);
+
+  route(app, "POST /v1/imports", ({ body, actor }) => startImport(context, body, actor));
+  route(app, "POST /v1/drift-checks", ({ body, actor }) => startDriftCheck(context, body.devices, actor));
+  route(app, "POST /v1/state-reads", ({ body }) => startStateRead(context, body));
+  route(app, "GET /v1/runs/:kind/:id", ({ params, query }) => getRun(context, params, query.wait));
+
+  route(app, "GET /v1/drift-watches", () => watchStatus(store, watches));
+  route(app, "POST /v1/drift-watches", ({ body, actor, request }) => {
+    request.audit = { action: "watch.start", subject: body.name, detail: body.devices.join(" ") || "all devices" };
+    return startWatch(store, watches, body, actor);
+  });
+  route(app, "DELETE /v1/drift-watches/:name", ({ params, request }) => {
+    request.audit = { action: "watch.stop" };
+    return stopWatch(store, watches, params.name);
+  });
+}
+
+const DEFAULT_LIMIT_MB = 256;
+
+/** For routes whose body can hold the modules of a `--yang` directory. */
+function uploadOptions(): RouteShorthandOptions {
+  const megabytes = Number(process.env["TENURE_MAX_YANG_MB"] ?? DEFAULT_LIMIT_MB);
+  if (!Number.isInteger(megabytes) || megabytes < 1)
+    throw new RangeError("TENURE_MAX_YANG_MB must be a positive whole number");
+  return {
+    bodyLimit: megabytes * 1024 * 1024,
+    errorHandler: (error, _request, reply) => {
+      if (error.code !== "FST_ERR_CTP_BODY_TOO_LARGE") throw error;
+      // A client that is still sending would see a closed connection instead of this error.
+      reply.removeHeader("connection");
+      throw new RequestError(413, {
+        code: "bad-request",
+        message: `the YANG modules are too large: the limit is ${String(megabytes)} MB`,
+        remedy: "give the folder of one release, or raise TENURE_MAX_YANG_MB for the Tenure server",
+      });
+    },
+  };
+}

@@ -1,0 +1,98 @@
+/** The results of the runs that contact or read devices. */
+import { z } from "zod";
+import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
+import type { AddDeviceResult, AddDevicesResult } from "../../workflows/inventory.ts";
+import type { DriftOutcome, ImportOutcome } from "../../workflows/observation.ts";
+import { strings } from "../common.ts";
+import { type Output, schemaOf } from "../schema.ts";
+import { deviceError, deviceReference } from "./views.ts";
+
+const failure = deviceError.extend({ device: z.string() }).meta({ id: "DeviceFailure" });
+
+function outcome<Kind extends string, Shape extends z.ZodRawShape>(kind: Kind, id: string, shape: Shape) {
+  return z
+    .object({
+      kind: z.literal(kind),
+      device: z.string(),
+      ...shape,
+      unmanaged: z.int().optional().describe("The number of unmanaged nodes."),
+      scopeReport: z.string().optional().describe("The digest of the document that lists them."),
+    })
+    .meta({ id });
+}
+
+const failedRead = outcome("failed", "FailedRead", deviceError.shape);
+
+const importOutcome = schemaOf<ImportOutcome>()(
+  z.discriminatedUnion("kind", [
+    outcome("imported", "ImportedDevice", {
+      revision: z.int(),
+      items: z.int(),
+      changed: z.int(),
+      removed: z.int(),
+      retyped: z.int().describe("Nodes of which only the type changed."),
+      unfit: z.int().describe("Removed nodes that the device's new modules do not allow."),
+      affectedServices: strings,
+      evidence: z.int().describe("Nodes that a service requires and the device lacks or contradicts."),
+      report: z.string().describe("The digest of the document that lists all changes."),
+    }),
+    outcome("unchanged", "UnchangedDevice", { items: z.int() }),
+    failedRead,
+  ]),
+);
+
+const driftOutcome = schemaOf<DriftOutcome>()(
+  z.discriminatedUnion("kind", [
+    outcome("in-sync", "InSyncDevice", { revision: z.int() }),
+    outcome("drift", "DriftedDevice", {
+      revision: z.int(),
+      operations: z.int(),
+      undecided: z.int().optional().describe("Differences that need a decision, such as changed secrets."),
+      section: z.string().describe("The digest of the plan section that would correct the drift."),
+    }),
+    failedRead,
+  ]),
+);
+
+const resourceStatus = z
+  .object({
+    kind: z.enum(MONITORED_KINDS),
+    name: z.string().describe("An interface name or a peer address."),
+    vrf: z.string().optional(),
+    up: z.boolean(),
+    state: z.string().describe("`missing` for a declared resource that the device does not report."),
+    services: strings.describe("The services that declare it."),
+    expected: z.enum(["up", "down"]).optional(),
+  })
+  .meta({ id: "ResourceStatus" });
+export type ResourceStatusView = Output<typeof resourceStatus>;
+
+const deviceState = z
+  .object({
+    device: z.string(),
+    name: z.string(),
+    resources: z.array(resourceStatus),
+    unsupported: z.array(z.enum(MONITORED_KINDS)).describe("Kinds for which the device has no state model."),
+    values: z.array(z.object({ path: z.string(), value: z.unknown() })),
+    unreadable: strings,
+    error: deviceError.optional(),
+  })
+  .meta({ id: "DeviceState" });
+export type DeviceStateView = Output<typeof deviceState>;
+
+/** By the kind of run, which is the first part of its id. */
+export const runResults = {
+  device: schemaOf<AddDeviceResult>()(
+    z.object({ device: deviceReference, modules: z.int(), profile: z.string() }),
+  ).meta({ id: "ContactResult" }),
+  inventory: schemaOf<AddDevicesResult>()(z.object({ failures: z.array(failure) })).meta({ id: "InventoryResult" }),
+  probe: z
+    .object({ report: z.string().describe("The digest of the report that GET /v1/probes/{probe} returns.") })
+    .meta({ id: "ProbeResult" }),
+  import: z.object({ outcomes: z.array(importOutcome) }).meta({ id: "ImportResult" }),
+  drift: z.object({ outcomes: z.array(driftOutcome) }).meta({ id: "DriftResult" }),
+  state: z.object({ devices: z.array(deviceState) }).meta({ id: "StateResult" }),
+};
+export type RunKind = keyof typeof runResults;
+export type RunResult<Kind extends RunKind> = Output<(typeof runResults)[Kind]>;
+export type StateReport = RunResult<"state">;

@@ -1,0 +1,38 @@
+import type { DeviceDetail } from "../../contract/api/devices/views.ts";
+import type { DiscoveryDocument } from "../../contract/module-documents.ts";
+import { readFormat } from "../../graph/documents/typed-documents.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { conditionLine } from "../conditions.ts";
+import { plansOf } from "../plans/plan-document.ts";
+import { deviceView } from "./device-views.ts";
+import { findDevice } from "./find-device.ts";
+import { deviceScope } from "./import/device-scope.ts";
+
+export async function deviceDetail(store: GraphStore, idOrName: string): Promise<DeviceDetail> {
+  const device = await findDevice(store, idOrName);
+  const read = (digest: string): Promise<string> => store.documents.getText(digest);
+  const imported = (await store.moduleSets(device.id)).at(0)?.moduleSet;
+  return {
+    ...(await deviceView(store, device)),
+    ssh: device.ssh,
+    tls: device.tls,
+    providerOptions: device.providerOptions,
+    timeouts: device.timeouts,
+    site: device.site,
+    save: device.save,
+    commitClass: device.commitClass,
+    discovery:
+      device.discovery === undefined
+        ? undefined
+        : await readFormat<DiscoveryDocument>(read, device.discovery, "tenure-discovery/1"),
+    scope: await deviceScope(store, device.id),
+    needsImport: imported !== device.moduleSet,
+    conditions: (await store.conditions({ kind: "device", id: device.id })).map(conditionLine),
+    services: await servicesOf(store, device.id),
+    openPlans: await plansOf(store, device),
+  };
+}
+
+export async function servicesOf(store: GraphStore, device: string): Promise<readonly string[]> {
+  return (await store.services()).filter((service) => service.targets.includes(device)).map((service) => service.name);
+}

@@ -1,0 +1,49 @@
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import type { DeviceTestRequest } from "../../contract/api/devices/requests.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import { formatInstancePath } from "../../model/path.ts";
+import { chooseTestLeaf, leafRefusal } from "../../plan/device-test/test-leaf.ts";
+import { findManagementPath } from "../../plan/management-path.ts";
+import { parseDevicePath } from "../../services/edits/device-path.ts";
+import { storeEdit } from "../changes/edit.ts";
+import { startChange } from "../changes/start-change.ts";
+import { desiredOf, treeOf } from "../history/desired-configuration.ts";
+import type { RequestContext } from "../request-context.ts";
+import { badRequest, conflict } from "../request-error.ts";
+import { findDevice } from "./find-device.ts";
+
+export async function planDeviceTest(
+  context: RequestContext,
+  idOrName: string,
+  request: DeviceTestRequest,
+  actor: string,
+): Promise<StartedSubmission> {
+  const device = await findDevice(context.store, idOrName);
+  const { value, timerSeconds, title = `test device ${device.name}`, comment } = request;
+  const path = await testPath(context, device, request.path);
+  const document = await storeEdit(context.store, [device.id], { kind: "set", path, value });
+  const change = { mode: "plan", title, comment, test: { timerSeconds } } as const;
+  return startChange(context, { kind: "edit", document }, { change, actor });
+}
+
+/** The management path is only estimated here. Planning finds it in full, and refuses a leaf on it. */
+async function testPath(context: RequestContext, device: DeviceRecord, given: string | undefined): Promise<string> {
+  const desired = await desiredOf(context, device.id, {});
+  const tree = await treeOf(context, desired);
+  if (given !== undefined) {
+    const parsed = parseDevicePath(tree.schema, desired, given);
+    if (parsed.kind === "error") throw badRequest(parsed.diagnostics[0]?.message ?? "invalid path", parsed.diagnostics);
+    const refusal = leafRefusal(tree, parsed.value.path, parsed.value.schema);
+    if (refusal !== undefined) throw badRequest(`${refusal}; give another leaf with --path`);
+    return formatInstancePath(parsed.value.path);
+  }
+  const linked = new Set(desired.links.map(({ path }) => path));
+  const { paths } = findManagementPath(tree, { address: device.host, user: "" }, { userLeafs: [], softReferences: [] });
+  const chosen = chooseTestLeaf({ tree, managementPaths: paths, isOwned: (path) => linked.has(path) });
+  if (chosen !== undefined) return formatInstancePath(chosen);
+  throw conflict(
+    "no-test-leaf",
+    `${device.name} has no contact, location or interface description that is safe to change`,
+    `tenure device test ${device.name} --path PATH --value VALUE`,
+  );
+}
