@@ -2,8 +2,8 @@ import type { FastifyInstance } from "fastify";
 import type { WorkerSettings } from "../../contract/api/workers/views.ts";
 import { findDevice } from "../../server/devices/find-device.ts";
 import type { WatchService } from "../../server/devices/watch/watch-service.ts";
+import { requireWatches } from "../../server/devices/watch/watches.ts";
 import type { RequestContext } from "../../server/request-context.ts";
-import { notFound } from "../../server/request-error.ts";
 import { workerService } from "../../server/workers/worker-service.ts";
 import { settingsForWorkers } from "../../server/workers/worker-settings.ts";
 import { route } from "../http/route.ts";
@@ -20,10 +20,7 @@ const OCTETS = "application/octet-stream";
 export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, options: WorkerOptions): void {
   const { store } = context;
   const service = workerService(store);
-  const watches = (): WatchService => {
-    if (options.watches === undefined) throw notFound("unknown-watch", "this server runs no drift watches");
-    return options.watches;
-  };
+  const watches = (): WatchService => requireWatches(options.watches);
   app.addContentTypeParser(OCTETS, { parseAs: "buffer", bodyLimit: MAX_CIPHERTEXT_BYTES }, (_request, body, done) => {
     done(null, body);
   });

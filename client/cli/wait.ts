@@ -1,24 +1,39 @@
 import type { ApiErrorBody, RetriedStep } from "../../contract/api/common.ts";
 import type { PlanDetail } from "../../contract/api/plans/views.ts";
-import type { RunView } from "../../contract/api/system/runs.ts";
+import type { RunKind, RunResult } from "../../contract/api/devices/run-results.ts";
+import type { BackupView, PruneView } from "../../contract/api/history/maintenance.ts";
 import type { SubmissionView } from "../../contract/api/changes/views.ts";
+import type { RunView } from "../../contract/api/system/runs.ts";
 import { CliError } from "../cli-error.ts";
 import { remoteOrigin } from "../remote/server-access.ts";
 import type { Session } from "./session.ts";
 
 /** Short, so that a wait for a lock is reported promptly. */
 const WAIT_SECONDS = 2;
-/** How long the graph's owner may be away while something runs: a restart takes seconds, and the work goes on by itself. */
+/** How long the server may be unreachable during a wait. The work continues while it restarts. */
 const PATIENCE_MS = 60_000;
 const PAUSE_MS = 500;
 
-/** Waits for a run to end. Rejects with its failure. `run` is the id that starting it gave (`import/i-..`). */
-export async function waitForRun<T>(session: Session, run: string, what: string): Promise<T> {
+type RunResults = { [Kind in RunKind]: RunResult<Kind> } & { prune: PruneView; backup: BackupView };
+
+/** Waits for a run, such as `import/i-..`, to end. Rejects with its failure. */
+export async function waitForRun<Kind extends keyof RunResults>(
+  session: Session,
+  kind: Kind,
+  run: string,
+  what: string,
+): Promise<RunResults[Kind]> {
+  const query = { wait: WAIT_SECONDS };
+  const id = run.slice(run.indexOf("/") + 1);
+  const poll = () =>
+    kind === "prune" || kind === "backup"
+      ? session.api.call("GET /v1/runs/upkeep/:id", { params: { id }, query })
+      : session.api.call("GET /v1/runs/:kind/:id", { params: { kind, id }, query });
   session.progress.show(what);
   for (;;) {
-    const view = await patiently(session, () => session.api.get<RunView<T>>(`/runs/${run}`, { wait: WAIT_SECONDS }));
+    const view = await patiently<RunView<unknown>>(session, poll);
     if (view.kind === "failed") throw new CliError(view.error);
-    if (view.kind === "completed") return view.result;
+    if (view.kind === "completed") return view.result as RunResults[Kind];
     tellRetries(session, view.retrying);
     session.progress.show(runningText(what, view));
   }
@@ -55,7 +70,7 @@ export async function waitForPlan(session: Session, submission: string): Promise
   throw new CliError({ code: "bad-answer", message: `submission ${submission} gave no plan` });
 }
 
-/** What keeps a run from its end, so that nobody waits for it in the dark. */
+/** Shows the errors that delay a run. */
 export function tellRetries(session: Session, retrying: readonly RetriedStep[]): void {
   for (const { step, message } of retrying) session.progress.tell(`${step} failed, retrying: ${message}`);
 }
@@ -66,7 +81,7 @@ function isTransient({ code }: ApiErrorBody, { terminal }: Session): boolean {
   return code === "not-running" || code === "temporal-unavailable";
 }
 
-/** Repeats a read while nobody answers, for a while: whoever owns the graph may be starting again. */
+/** Retries a read while the server may be restarting. */
 export async function patiently<T>(session: Session, ask: () => Promise<T>): Promise<T> {
   const end = performance.now() + PATIENCE_MS;
   for (;;) {

@@ -23,7 +23,7 @@ export function Facts({ facts }: { readonly facts: Readonly<Record<string, React
 }
 
 export function Conditions({ conditions }: { readonly conditions: readonly ConditionLine[] }): ReactNode {
-  const current = conditions.filter(({ describes }) => describes === "current");
+  const current = conditions.filter(({ describes, internal }) => describes === "current" && !internal);
   if (current.length === 0) return null;
   return (
     <Card title="Conditions">

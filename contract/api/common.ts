@@ -116,6 +116,10 @@ export const conditionLine = z
     revision: z.int().optional().describe("The revision at which it was found."),
     describes: z.enum(["current", "earlier"]).describe("`earlier`: its subject has changed since `revision`."),
     time: z.string(),
+    internal: z
+      .literal(true)
+      .optional()
+      .describe("The server's own bookkeeping. The CLI's text and the console omit it."),
   })
   .meta({ id: "Condition" });
 export type ConditionLine = Output<typeof conditionLine>;

@@ -1,6 +1,7 @@
 /** Changes to the record of a device that need no contact. */
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
+import type { MetadataRequest } from "../../contract/api/devices/requests.ts";
 import type { DeviceView } from "../../contract/api/devices/views.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
@@ -82,11 +83,11 @@ async function recordState(
 /** Updates run one at a time, because each merges into the result of the previous one. */
 export function metadataUpdater(store: GraphStore) {
   const updates = createMutex();
-  return (selection: string, change: MetadataChange, actor: string): Promise<readonly DeviceView[]> =>
+  return (selection: string, change: MetadataRequest, actor: string): Promise<readonly DeviceView[]> =>
     updates.run(async () => {
       const updated: DeviceRecord[] = [];
       for (const device of await findDevices(store, [selection]))
-        updated.push(await updateMetadata(store, device, change, actor));
+        updated.push(await updateMetadata(store, device, change as MetadataChange, actor));
       return deviceViews(store, updated);
     });
 }

@@ -5,7 +5,7 @@ import type { Discovery } from "../../../contract/module-documents.ts";
 import { scopeLines } from "../../../plan/device/scope/scope-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { table } from "../output/table.ts";
-import { CONDITION_HEADS, conditionRow, hostKeyText, syncText } from "../output/value-text.ts";
+import { conditionsText, hostKeyText, syncText } from "../output/value-text.ts";
 import { formatLabels } from "../../../model/device-metadata.ts";
 import { linesText } from "../output/terminal-text.ts";
 
@@ -43,9 +43,7 @@ export function deviceText(detail: DeviceDetail): string {
     ["open plans", detail.openPlans.join(", ") || "none"],
   ]);
   const scope = detail.scope === undefined ? [] : scopeLines(detail.scope, Infinity);
-  const text = linesText([...facts, ...discoveryLines(detail.discovery), ...scope]);
-  if (detail.conditions.length === 0) return text;
-  return `${text}\n${table(CONDITION_HEADS, detail.conditions.map(conditionRow), "")}`;
+  return linesText([...facts, ...discoveryLines(detail.discovery), ...scope]) + conditionsText(detail.conditions);
 }
 
 export function metadataTable(devices: readonly DeviceView[]): string {

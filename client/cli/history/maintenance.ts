@@ -47,8 +47,9 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
         mode,
         key: options.key ?? randomUUID(),
       });
-      const report = await waitForRun<PruneView>(
+      const report = await waitForRun(
         session,
+        "prune",
         run,
         mode === "preview" ? "scanning history" : "pruning history",
       );
@@ -92,7 +93,7 @@ export function addBackup(program: Command, cli: CliRun): void {
         if (isRemote || !(error instanceof CliError) || error.body.code !== "not-running") throw error;
         return runOnJournal(session, "write-backup", [folder, ...jsonFlag(options)]);
       }
-      const view = await waitForRun<BackupView>(session, run, "copying");
+      const view = await waitForRun(session, "backup", run, "copying");
       session.result(view, () => backupText(view));
       return ExitCode.ok;
     },

@@ -7,6 +7,7 @@ import type { Item } from "../../../model/item.ts";
 import { type Value, displayValue } from "../../../model/value.ts";
 import type { Setter } from "../../../services/desired-state.ts";
 import { setterText } from "../../../services/ownership/setter-text.ts";
+import { table } from "./table.ts";
 
 const MAX_OPAQUE = 60;
 
@@ -73,13 +74,18 @@ function uncheckedText({ desired, last }: Extract<SyncState, { readonly kind: "u
   return `not known for revision ${desired} (${was} at revision ${last.revision})`;
 }
 
-/** The rows of conditions, with the revision that each was found on. */
-export function conditionRow(condition: ConditionLine): readonly string[] {
-  const { type, status, reason, message, revision, describes, time } = condition;
-  const of = revision === undefined ? "" : describes === "current" ? String(revision) : `${revision}, changed since`;
-  return [type, status, reason, message, of, timeText(time)];
+/** A table after a blank line, or nothing. */
+export function conditionsText(conditions: readonly ConditionLine[]): string {
+  const rows = conditions
+    .filter(({ internal }) => !internal)
+    .map(({ type, status, reason, message, revision, describes, time }) => {
+      const of =
+        revision === undefined ? "" : describes === "current" ? String(revision) : `${revision}, changed since`;
+      return [type, status, reason, message, of, timeText(time)];
+    });
+  const head = ["condition", "status", "reason", "message", "revision", "since"];
+  return rows.length === 0 ? "" : `\n${table(head, rows, "")}`;
 }
-export const CONDITION_HEADS = ["condition", "status", "reason", "message", "revision", "since"] as const;
 
 export function hostKeyText(policy: HostKeyPolicy): string {
   switch (policy.kind) {

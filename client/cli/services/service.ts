@@ -6,7 +6,7 @@ import { ExitCode } from "../exit-code.ts";
 import { addServiceCompile } from "../offline/service-compile.ts";
 import { table } from "../output/table.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, option } from "../command.ts";
-import { CONDITION_HEADS, conditionRow, valueText } from "../output/value-text.ts";
+import { conditionsText, valueText } from "../output/value-text.ts";
 import { type DirectoryOptions, readServiceFiles } from "./service-files.ts";
 import { reportWarnings } from "../offline/findings.ts";
 import { requirementText } from "../../../services/ownership/draft/list-order.ts";
@@ -130,8 +130,6 @@ function serviceText(detail: ServiceDetail): string {
       ? detail.status.because.map((each) => `  ${inconsistencyText(each)}`)
       : []),
   ];
-  const conditions =
-    detail.conditions.length === 0 ? "" : `\n${table(CONDITION_HEADS, detail.conditions.map(conditionRow), "")}`;
   const rows = detail.links.map((link) => [
     link.device,
     link.relation,
@@ -139,7 +137,7 @@ function serviceText(detail: ServiceDetail): string {
     requirementText(link) ?? valueText(link.value),
     link.scope,
   ]);
-  return `${linesText(head)}\n${table(["device", "relation", "path", "required", "scope"], rows, "no items")}${conditions}`;
+  return `${linesText(head)}\n${table(["device", "relation", "path", "required", "scope"], rows, "no items")}${conditionsText(detail.conditions)}`;
 }
 
 function inconsistencyText(inconsistency: Inconsistency): string {

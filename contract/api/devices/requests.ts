@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { LABEL_KEY, LABEL_VALUE, VARIABLE_NAME, type Variable } from "../../../model/device-metadata.ts";
+import { LABEL_KEY, LABEL_VALUE, VARIABLE_NAME } from "../../../model/device-metadata.ts";
 import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { writeRules } from "../../../plan/device/profile/write-rules.ts";
 import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
@@ -87,7 +87,7 @@ const settings = z.strictObject({
   moduleSelection: moduleSelection.optional(),
 });
 
-const variable: z.ZodType<Variable> = z.lazy(() =>
+const variable: z.ZodType = z.lazy(() =>
   z.union(
     [z.string(), z.int(), z.boolean(), z.array(variable), z.record(z.string(), variable)],
     "a string, an integer, a boolean, or a list or map of these; put a fraction in quotes",
@@ -142,6 +142,7 @@ export const metadataRequest = z.strictObject({
   removeLabels: strings.optional(),
   removeVariables: strings.optional(),
 });
+export type MetadataRequest = Output<typeof metadataRequest>;
 
 export const inventoryDevice = settings
   .omit({ modules: true })

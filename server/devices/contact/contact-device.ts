@@ -7,6 +7,7 @@ import { workflowId } from "../../../contract/workflows.ts";
 import type { AddDeviceInput } from "../../../contract/workflows/inventory.ts";
 import { deviceAt } from "../../../graph/catalog/device-at.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import type { DeviceMetadata } from "../../../model/device-metadata.ts";
 import { isDeviceId, newRunId } from "../../new-id.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { type RequestError, badRequest, conflict, notFound } from "../../request-error.ts";
@@ -25,7 +26,10 @@ export async function addDevice(
     throw conflict("name-taken", `device ${name} already exists`, `change it with: tenure device set ${name}`);
   const contact = await newDeviceRequest(context, name, settings);
   await refuseTakenAddress(context.store, contact);
-  return startContact(context, actor, { ...contact, metadata: { labels, variables, providerConfigRef } });
+  return startContact(context, actor, {
+    ...contact,
+    metadata: { labels, variables, providerConfigRef } as DeviceMetadata,
+  });
 }
 
 export async function setDevice(

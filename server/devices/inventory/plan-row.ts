@@ -9,7 +9,7 @@ import type { InventoryRow } from "../../../contract/api/devices/views.ts";
 import { formatAddress } from "../../../contract/device-reference.ts";
 import { addressIdentity } from "../../../graph/catalog/device-at.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
-import { type MetadataChange, changedMetadata } from "../../../model/device-metadata.ts";
+import { type DeviceMetadata, type MetadataChange, changedMetadata } from "../../../model/device-metadata.ts";
 import { badRequest, conflict } from "../../request-error.ts";
 import { type ContactContext, changedDeviceRequest, newDeviceRequest } from "../contact/contact-request.ts";
 import { refuseIdAsName, refuseTakenAddress } from "../contact/contact-device.ts";
@@ -53,7 +53,11 @@ export async function planRow(context: RowContext, given: unknown): Promise<Plan
   const settings = forTransport(all, record);
   const connection = await (record === undefined ? added(context, name, settings) : updated(context, record, settings));
   await claim(context, connection.contact);
-  const metadata = withRemovals({ labels, variables, providerConfigRef }, record ?? {}, context.replace);
+  const metadata = withRemovals(
+    { labels, variables, providerConfigRef } as DeviceMetadata,
+    record ?? {},
+    context.replace,
+  );
   const changes = [...connection.changes, ...metadataChanges(record ?? {}, changedMetadata(record ?? {}, metadata))];
   const contact = connection.changes.length === 0 ? undefined : connection.contact;
   const action = record === undefined ? "add" : changes.length === 0 ? "unchanged" : "update";
