@@ -186,7 +186,12 @@ describe("submissions", () => {
     ]);
     const waited = api.get<RunView<unknown>>(`/v1/runs/${body.run}?wait=20`);
     api.temporal.states.set(body.run, { kind: "completed", result: { outcomes: [] } });
-    expect((await waited).body).toEqual({ kind: "completed", run: body.run, result: { outcomes: [] } });
+    expect((await waited).body).toEqual({
+      kind: "completed",
+      run: body.run,
+      runKind: "import",
+      result: { outcomes: [] },
+    });
     expect((await api.get("/v1/runs/import/i-zzzzzzzz")).status).toBe(404);
     expect((await api.get("/v1/runs/plan/p-zzzzzzzz")).status).toBe(404);
   });
