@@ -4,7 +4,7 @@ import type { IssuedToken, TokenView } from "../../contract/api/identity/views.t
 import type { TokenRecord, UserDirectory } from "../../graph/access/user-directory.ts";
 import { badRequest, conflict, notFound } from "../../server/request-error.ts";
 import { legacyRoute } from "../http/route.ts";
-import { durationField } from "../../server/plans/plan-times.ts";
+import { durationField } from "../../contract/api/common.ts";
 import { type Caller, LOCAL_NAME, callerOf, requireRole } from "./caller.ts";
 import { issueToken, tokenView } from "../../server/identity/tokens.ts";
 import { findUser, userName } from "../../server/identity/users.ts";

@@ -1,6 +1,7 @@
 /** Schemas that the routes of several nouns share. A schema with an `id` is a named component in OpenAPI. */
 import { z } from "zod";
 import type { Diagnostic } from "../../model/diagnostic.ts";
+import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
 import type { Item } from "../../model/item.ts";
 import { BUILT_IN_TYPES, type Value } from "../../model/value.ts";
 import { RESOURCE_ERRORS } from "../../resources/mapping/mapping.ts";
@@ -142,6 +143,12 @@ export const deviceSelection = z
   .array(z.string().min(1))
   .optional()
   .describe("Names, ids or selectors. The default is all managed devices.");
+
+/** A duration such as `15m`, parsed to milliseconds. */
+export const durationField = z
+  .string()
+  .transform(parseDuration)
+  .pipe(z.number({ error: `expected ${DURATION_FORM}` }));
 
 export const waitQuery = z.object({
   wait: z.coerce.number<number>().min(0).max(MAX_WAIT_SECONDS).default(0).describe("Seconds to wait for a result."),

@@ -1,10 +1,24 @@
+import type { PlanWatch } from "../../contract/api/plans/requests.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import { askUntil } from "../long-poll.ts";
+import type { RequestContext } from "../request-context.ts";
 import { notFound } from "../request-error.ts";
 
-/** Error 404 `unknown-plan`. */
 export async function findPlan(store: GraphStore, id: string): Promise<PlanView> {
   const plan = await store.plan(id);
   if (plan === undefined) throw notFound("unknown-plan", `there is no plan ${id}`, "tenure plan list shows the plans");
   return plan;
+}
+
+export function watchPlan(
+  { store, closing }: RequestContext,
+  id: string,
+  { wait, after }: PlanWatch,
+): Promise<PlanView> {
+  return askUntil(() => findPlan(store, id), {
+    done: ({ state }) => state !== after,
+    waitSeconds: wait,
+    signal: closing,
+  });
 }

@@ -6,9 +6,9 @@ import { type PlannedWrites, pausedReasons } from "../transactions/paused-writes
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { type SectionCounts, planRemarks } from "../../plan/text/plan-remarks.ts";
-import { isLarge, reviewOf } from "./review-cache.ts";
+import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
-import { planApproval, planOutcomes, planSummary } from "./plan-views.ts";
+import { isUndecided, planApproval, planOutcomes, planSummary } from "./plan-views.ts";
 import { planContents, planWindow } from "./stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { nextCommands } from "./follow-ups/next-commands.ts";
@@ -16,13 +16,10 @@ import { knownStaleness } from "./staleness/plan-staleness.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 
-/** States in which somebody can still do something about it. */
-const UNDECIDED: ReadonlySet<PlanState> = new Set([PlanState.waiting, PlanState.held]);
-
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
   const summary = await planSummary(context.store, view);
-  const staleBecause = UNDECIDED.has(view.state) ? await knownStaleness(context, view).catch(damageReason) : [];
+  const staleBecause = isUndecided(view) ? await knownStaleness(context, view).catch(damageReason) : [];
   return staleBecause.length === 0 ? summary : { ...summary, staleBecause };
 }
 
@@ -42,11 +39,10 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const [at, until] = [window.at, window.until].map((time) =>
     time === undefined ? undefined : new Date(time).toISOString(),
   );
-  const isUndecided = UNDECIDED.has(view.state);
-  const { risks, cautions } = isUndecided
+  const { risks, cautions } = isUndecided(view)
     ? await remarksOn(store, view, Object.values(sections))
     : { risks: [], cautions: [] };
-  if (isUndecided && isLarge(view.plan)) await reviewOf(store, digest);
+  if (isUndecided(view) && isLarge(view.plan)) await reviewOf(store, digest);
   return {
     ...line,
     remarks: [
@@ -63,6 +59,12 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     window: (at ?? until) === undefined ? undefined : { at, until },
     next: await nextCommands(store, view, { ...line, outcomes, allowUnrelated, isTest: test !== undefined }),
   };
+}
+
+/** Fills the caches after a restart. A damaged plan reports its error when it is opened. */
+export async function prepareLargePlans(context: RequestContext): Promise<void> {
+  for (const view of await context.store.plans())
+    if (view.state === PlanState.waiting && isLarge(view.plan)) await planDetail(context, view).catch(() => null);
 }
 
 function workflowUrl({ temporal: { ui, namespace }, scope }: RequestContext, plan: string): string | undefined {
@@ -82,7 +84,7 @@ async function remarksOn(
   digests: readonly string[],
 ): Promise<Record<"risks" | "cautions", readonly string[]>> {
   const sections: SectionCounts[] = [];
-  // One after another: together they may be larger than what there is room for.
+  // One at a time: all sections together may not fit in memory.
   for (const digest of digests) sections.push(await sectionFacts(store, digest));
   const written = sections.flatMap(({ device, operations }, index) =>
     operations === 0 ? [] : [{ device, section: digests[index] ?? "" }],

@@ -33,7 +33,7 @@ export async function planSummary(store: GraphStore, view: PlanView): Promise<Pl
   };
 }
 
-/** What somebody has to do so that the plan goes on, in words; undefined where nobody has to. */
+/** The missing approvals, or the start of a held plan. */
 export async function waitsFor(store: GraphStore, { plan, state }: PlanView): Promise<string | undefined> {
   if (state === PlanState.held) return heldText(await planWindow(store, plan.plan));
   if (state !== PlanState.waiting) return undefined;
@@ -44,6 +44,10 @@ export async function waitsFor(store: GraphStore, { plan, state }: PlanView): Pr
 
 export function isOpen(view: PlanView): boolean {
   return !FINAL_PLAN_STATES.has(view.state);
+}
+
+export function isUndecided({ state }: PlanView): boolean {
+  return state === PlanState.waiting || state === PlanState.held;
 }
 
 export function planApproval(view: ApprovalView): PlanApproval {

@@ -1,9 +1,35 @@
 import type { StartedSubmission } from "../../contract/api/common.ts";
-import { type PlanAndApplyInput, sizeRefusal, workflowId } from "../../contract/workflows.ts";
+import type { CreatePlanRequest } from "../../contract/api/plans/requests.ts";
+import type { List } from "../../contract/list.ts";
+import type { PlanDirection } from "../../contract/plan-state.ts";
+import { type PlanAndApplyInput, type PlanSource, sizeRefusal, workflowId } from "../../contract/workflows.ts";
+import { storeList } from "../../graph/documents/stored-list.ts";
+import { permissionsOf } from "../changes/start-change.ts";
+import { findDevices } from "../devices/find-device.ts";
 import type { RequestContext } from "../request-context.ts";
 import { newSubmission } from "../new-id.ts";
 import { badRequest } from "../request-error.ts";
 import { checkRollout } from "../changes/rollout-request.ts";
+
+export async function startDriftPlan(
+  context: RequestContext,
+  request: CreatePlanRequest,
+  actor: string,
+): Promise<StartedSubmission> {
+  const { direction, policy, paths = [] } = request;
+  if (direction === "accept" && policy === "per-device")
+    throw badRequest("--direction accept cannot be combined with --policy per-device");
+  const ids = (await findDevices(context.store, request.devices)).map(({ id }) => id);
+  return startPlan(context, {
+    actor,
+    source: driftSource(direction, await storeList(context.store, ids), [...paths].sort()),
+    options: { policy: policy ?? "per-device", includeDrift: "leave", ...permissionsOf(request) },
+  });
+}
+
+export function driftSource(direction: PlanDirection, devices: List<string>, paths: readonly string[]): PlanSource {
+  return { kind: "drift", direction: direction === "accept" ? "accept" : "enforce", devices, paths };
+}
 
 /** Starts a plan that needs no proposal: against drift, or for a host. */
 export async function startPlan(

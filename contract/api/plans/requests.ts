@@ -1,30 +1,63 @@
-import type { TransactionPolicy } from "../../plan-state.ts";
-import type { DevicesRequest } from "../common.ts";
-import type { PlanPermissions } from "../changes/requests.ts";
+import { z } from "zod";
+import { PlanState } from "../../plan-state.ts";
+import { changeOptionsShape, permissionsShape } from "../changes/requests.ts";
+import { deviceSelection, durationField, pageQuery, waitQuery } from "../common.ts";
+import type { Input, Output } from "../schema.ts";
 
-export interface CreatePlanRequest extends DevicesRequest, PlanPermissions {
-  readonly direction: "enforce" | "accept";
-  readonly paths?: readonly string[] | undefined;
-  readonly policy?: TransactionPolicy | undefined;
-}
+export const planFilter = z.object({
+  state: z.enum(["open", ...Object.values(PlanState)]).optional(),
+  author: z.string().optional(),
+  device: z.string().min(1).optional().describe("A name or selector."),
+  service: z.string().optional(),
+  limit: z.coerce.number<number>().int().min(1).optional().describe("Only this many of the newest."),
+});
+export type PlanFilter = Output<typeof planFilter>;
 
-export interface ApplyPlanRequest {
-  /** A duration such as `15m`. */
-  readonly waitForDevices?: string | undefined;
-}
+export const planWatch = waitQuery.extend({
+  after: z.string().optional().describe("With `wait`: reply when the plan has left this state."),
+});
+export type PlanWatch = Output<typeof planWatch>;
 
-/** Without devices: all that failed. */
-export interface RetryPlanRequest extends ApplyPlanRequest, DevicesRequest {}
+export const reviewQuery = pageQuery.extend({
+  find: z.string().max(500).default("").describe("A device name, or text in a line."),
+});
+export type ReviewQuery = Output<typeof reviewQuery>;
 
-export interface ApprovePlanRequest extends ApplyPlanRequest {
-  /** Maintenance window: times with an offset, or durations from now such as `+2h`. */
-  readonly at?: string | undefined;
-  readonly until?: string | undefined;
-  readonly digest: string;
-  readonly comment?: string | undefined;
-  readonly hold?: "hold" | "start" | undefined;
-}
+export const createRequest = z.strictObject({
+  devices: deviceSelection,
+  direction: z.enum(["enforce", "accept"]),
+  paths: z.array(z.string().startsWith("/", "an instance path")).optional(),
+  policy: z.enum(["all-or-nothing", "per-device"]).optional(),
+  ...permissionsShape,
+});
+export type CreatePlanRequest = Output<typeof createRequest>;
 
-export interface DecidePlanRequest {
-  readonly comment?: string | undefined;
-}
+const comment = z.string().max(4000).optional();
+const waitForDevices = durationField.optional().describe("How long to wait for paused or unreachable devices.");
+const windowTime = z.string().optional().describe("Maintenance window: a time with an offset, or `+2h` from now.");
+
+export const approveRequest = z.strictObject({
+  digest: z
+    .string()
+    .toLowerCase()
+    .regex(/^[0-9a-f]{64}$/, "all 64 hexadecimal digits of the plan's digest"),
+  comment,
+  hold: z.enum(["hold", "start"]).default("start"),
+  at: windowTime,
+  until: windowTime,
+  waitForDevices,
+});
+export type ApprovePlanRequest = Input<typeof approveRequest>;
+
+export const applyRequest = z.strictObject({ comment, waitForDevices });
+export const commentRequest = z.strictObject({ comment });
+export const rejectRequest = z.strictObject({
+  comment: z.string().trim().min(1, "a rejection requires a comment").max(4000),
+});
+
+export const retryRequest = z.strictObject({
+  devices: z.array(z.string().min(1)).default([]).describe("The default is all devices that failed."),
+  waitForDevices,
+});
+export const refreshRequest = z.strictObject(permissionsShape);
+export const revertRequest = z.strictObject({ ...changeOptionsShape, mode: changeOptionsShape.mode.default("plan") });

@@ -1,3 +1,76 @@
+import { z } from "zod";
+import { startedSubmission } from "../common.ts";
 import type { RouteTable } from "../route.ts";
+import {
+  applyRequest,
+  approveRequest,
+  commentRequest,
+  createRequest,
+  planFilter,
+  planWatch,
+  refreshRequest,
+  rejectRequest,
+  retryRequest,
+  revertRequest,
+  reviewQuery,
+} from "./requests.ts";
+import { decisionReply, deviceRequests, planDetail, planProgress, planReviewPage, planSummary } from "./views.ts";
 
-export const planRoutes = {} as const satisfies RouteTable;
+const planning = { role: "operator", status: 202, reply: startedSubmission } as const;
+const decision = { role: ["operator", "approver"], reply: decisionReply } as const;
+
+export const planRoutes = {
+  "GET /v1/plans": { role: "viewer", summary: "List plans", query: planFilter, reply: z.array(planSummary) },
+  "GET /v1/inbox": {
+    role: "approver",
+    summary: "List the plans that need the caller's approval",
+    reply: z.array(planSummary),
+  },
+  "GET /v1/plans/:plan": {
+    role: "viewer",
+    summary: "Get a plan, or wait for its next state",
+    query: planWatch,
+    reply: planDetail,
+  },
+  "GET /v1/plans/:plan/progress": {
+    role: "viewer",
+    summary: "Get the progress of a plan by device",
+    query: planWatch,
+    reply: planProgress,
+  },
+  "GET /v1/plans/:plan/review": {
+    role: "viewer",
+    summary: "Get one page of a plan's nested diff, with its warnings and totals",
+    query: reviewQuery,
+    reply: planReviewPage,
+  },
+  "GET /v1/plans/:plan/as/:form": {
+    role: "viewer",
+    summary: "Render a plan as NETCONF, RESTCONF or gNMI requests",
+    description: "`form` is `netconf`, `restconf` or `gnmi`.",
+    reply: z.array(deviceRequests),
+  },
+  "GET /v1/plans/:plan/observations/:device": {
+    role: "viewer",
+    summary: "Get the running configuration that a plan is based on",
+    media: ["application/json"],
+  },
+  "POST /v1/plans": {
+    ...planning,
+    summary: "Create a plan that enforces desired state or accepts drift",
+    body: createRequest,
+  },
+  "POST /v1/plans/:plan/refresh": { ...planning, summary: "Plan the same request again", body: refreshRequest },
+  "POST /v1/plans/:plan/revert": { ...planning, summary: "Plan the inverse of an applied plan", body: revertRequest },
+  "POST /v1/plans/:plan/approve": {
+    ...decision,
+    role: "approver",
+    summary: "Approve a plan by its digest",
+    body: approveRequest,
+  },
+  "POST /v1/plans/:plan/reject": { ...decision, role: "approver", summary: "Reject a plan", body: rejectRequest },
+  "POST /v1/plans/:plan/withdraw": { ...decision, role: "operator", summary: "Withdraw a plan", body: commentRequest },
+  "POST /v1/plans/:plan/apply": { ...decision, summary: "Start a held plan", body: applyRequest },
+  "POST /v1/plans/:plan/cancel": { ...decision, summary: "Cancel a running plan", body: commentRequest },
+  "POST /v1/plans/:plan/retry": { ...decision, summary: "Retry a plan under its approval", body: retryRequest },
+} as const satisfies RouteTable;

@@ -1,11 +1,15 @@
 /** Reviews by plan digest, so that a page of a large plan costs no more than a small plan. */
 import { LRUCache } from "lru-cache";
+import type { ReviewQuery } from "../../contract/api/plans/requests.ts";
+import type { PlanReviewPage } from "../../contract/api/plans/views.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { reviewPlan } from "../../plan/review/review-plan.ts";
-import { type ReviewRow, reviewRows } from "../../plan/review/review-rows.ts";
+import { type ReviewRow, findRows, parentsOf, reviewRows } from "../../plan/review/review-rows.ts";
 import type { PlanReview } from "../../plan/review/review.ts";
+import { pageOf } from "../page.ts";
+import { findPlan } from "./find-plan.ts";
 import { readHeader, readSection } from "./plan-document.ts";
 
 interface PreparedReview extends PlanReview {
@@ -13,16 +17,23 @@ interface PreparedReview extends PlanReview {
   readonly moreWarnings: number;
 }
 
-const MOST_WARNINGS = 20;
-const MOST_ROWS = 1_000_000;
+const MAX_WARNINGS = 20;
+const MAX_ROWS = 1_000_000;
 
 const reviews = new LRUCache<string, PreparedReview, GraphStore>({
   max: 200,
-  maxSize: MOST_ROWS,
-  sizeCalculation: ({ rows }) => Math.min(rows.length + 1, MOST_ROWS),
+  maxSize: MAX_ROWS,
+  sizeCalculation: ({ rows }) => Math.min(rows.length + 1, MAX_ROWS),
   ignoreFetchAbort: true,
   fetchMethod: (digest, _stale, { context }) => prepare(context, digest),
 });
+
+export async function reviewPage(store: GraphStore, plan: string, query: ReviewQuery): Promise<PlanReviewPage> {
+  const { digest } = (await findPlan(store, plan)).plan;
+  const { blocks, rows: all, ...review } = await reviewOf(store, digest);
+  const rows = query.find === "" ? all : findRows(blocks, query.find);
+  return { ...review, ...pageOf(rows, query), digest, above: parentsOf(rows, query.offset) };
+}
 
 export function reviewOf(store: GraphStore, digest: string): Promise<PreparedReview> {
   return reviews.forceFetch(digest, { context: store });
@@ -38,7 +49,7 @@ async function prepare(store: GraphStore, digest: string): Promise<PreparedRevie
   const sections: PlanSection[] = [];
   for (const section of Object.values(header.sections)) sections.push(await readSection(store, section));
   const review = reviewPlan(header, sections);
-  const [warnings, notes] = [review.warnings.slice(-MOST_WARNINGS), review.warnings.slice(0, -MOST_WARNINGS)];
+  const [warnings, notes] = [review.warnings.slice(-MAX_WARNINGS), review.warnings.slice(0, -MAX_WARNINGS)];
   const blocks = review.blocks.concat(
     notes.length === 0 ? [] : { title: "More warnings", devices: [], lines: [], notes },
   );

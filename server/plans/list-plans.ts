@@ -1,24 +1,16 @@
-import { z } from "zod";
-import { PlanState } from "../../contract/plan-state.ts";
+import type { PlanFilter } from "../../contract/api/plans/requests.ts";
+import type { PlanSummary } from "../../contract/api/plans/views.ts";
 import type { PlanView } from "../../graph/reads.ts";
-import type { GraphStore } from "../../graph/store.ts";
 import { findDevices } from "../devices/find-device.ts";
-import { isOpen } from "./plan-views.ts";
+import type { RequestContext } from "../request-context.ts";
+import { planLine } from "./plan-detail.ts";
 import { planSubject } from "./plan-subject.ts";
-
-export const planFilterSchema = z.object({
-  state: z.enum(["open", ...Object.values(PlanState)]).optional(),
-  author: z.string().optional(),
-  device: z.string().min(1).optional().describe("A name or selector"),
-  service: z.string().optional(),
-  limit: z.coerce.number().int().min(1).optional().describe("Only this many of the newest"),
-});
+import { isOpen } from "./plan-views.ts";
 
 /** Oldest first. */
-export async function filterPlans(
-  store: GraphStore,
-  { state, author, device, service, limit = Infinity }: z.infer<typeof planFilterSchema>,
-): Promise<readonly PlanView[]> {
+export async function listPlans(context: RequestContext, filter: PlanFilter): Promise<readonly PlanSummary[]> {
+  const { store } = context;
+  const { state, author, device, service, limit = Infinity } = filter;
   const names =
     device === undefined ? undefined : new Set((await findDevices(store, [device])).map(({ name }) => name));
   const found: PlanView[] = [];
@@ -29,5 +21,5 @@ export async function filterPlans(
     if (names !== undefined && !devices.some((name) => names.has(name))) continue;
     if (service === undefined || services.includes(service)) found.push(view);
   }
-  return found.slice(-limit);
+  return Promise.all(found.slice(-limit).map((view) => planLine(context, view)));
 }

@@ -1,0 +1,55 @@
+import type { FastifyInstance } from "fastify";
+import { approvePlan, decide } from "../../server/plans/decisions/decide.ts";
+import { inbox } from "../../server/plans/decisions/inbox.ts";
+import { watchPlan } from "../../server/plans/find-plan.ts";
+import { refreshPlan } from "../../server/plans/follow-ups/refresh-plan.ts";
+import { retryPlan } from "../../server/plans/follow-ups/retry-plan.ts";
+import { revertPlan } from "../../server/plans/follow-ups/revert-plan.ts";
+import { listPlans } from "../../server/plans/list-plans.ts";
+import { planDetail, prepareLargePlans } from "../../server/plans/plan-detail.ts";
+import { progressOf } from "../../server/plans/plan-progress.ts";
+import { reviewPage } from "../../server/plans/plan-review.ts";
+import { plannedObservation, renderPlan } from "../../server/plans/render-plan.ts";
+import { startDriftPlan } from "../../server/plans/start-plan.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import { route } from "../http/route.ts";
+import { callerOf } from "../identity/caller.ts";
+
+export function addPlanRoutes(app: FastifyInstance, context: RequestContext): void {
+  const { store } = context;
+  app.addHook("onListen", () => prepareLargePlans(context));
+
+  route(app, "GET /v1/plans", ({ query }) => listPlans(context, query));
+  route(app, "GET /v1/inbox", ({ actor, request }) =>
+    inbox(context, { approver: actor, isUser: ["token", "oidc"].includes(callerOf(request).credential.kind) }),
+  );
+  route(app, "GET /v1/plans/:plan", async ({ params, query }) =>
+    planDetail(context, await watchPlan(context, params.plan, query)),
+  );
+  route(app, "GET /v1/plans/:plan/progress", async ({ params, query }) =>
+    progressOf(context, await watchPlan(context, params.plan, query)),
+  );
+  route(app, "GET /v1/plans/:plan/review", ({ params, query }) => reviewPage(store, params.plan, query));
+  route(app, "GET /v1/plans/:plan/as/:form", ({ params }) => renderPlan(context, params.plan, params.form));
+  route(app, "GET /v1/plans/:plan/observations/:device", ({ params }) =>
+    plannedObservation(store, params.plan, params.device),
+  );
+
+  route(app, "POST /v1/plans", ({ body, actor }) => startDriftPlan(context, body, actor));
+  route(app, "POST /v1/plans/:plan/refresh", ({ params, body, actor }) =>
+    refreshPlan(context, params.plan, body, actor),
+  );
+  route(app, "POST /v1/plans/:plan/revert", ({ params, body, actor }) => revertPlan(context, params.plan, body, actor));
+  route(app, "POST /v1/plans/:plan/retry", ({ params, body, actor }) => retryPlan(context, params.plan, body, actor));
+
+  route(app, "POST /v1/plans/:plan/approve", ({ params, body, actor }) =>
+    approvePlan(context, params.plan, body, actor),
+  );
+  route(app, "POST /v1/plans/:plan/apply", ({ params, body: { comment, waitForDevices }, actor }) =>
+    decide(context, params.plan, { name: "apply", args: { actor, comment, waitForDevicesMs: waitForDevices } }),
+  );
+  for (const name of ["reject", "withdraw", "cancel"] as const)
+    route(app, `POST /v1/plans/:plan/${name}`, ({ params, body: { comment }, actor }) =>
+      decide(context, params.plan, { name, args: { actor, comment } }),
+    );
+}

@@ -1,0 +1,111 @@
+/** A decision about a plan is an update of its workflow. A refusal is recorded and fails with 409. */
+import type { approveRequest } from "../../../contract/api/plans/requests.ts";
+import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
+import type { Output } from "../../../contract/api/schema.ts";
+import { type ApplyArgs, type ApproveArgs, Message } from "../../../contract/messages.ts";
+import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
+import { workflowId } from "../../../contract/workflows.ts";
+import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { DURATION_FORM, MAX_DURATION_MS, parseDuration } from "../../../model/duration.ts";
+import { LATEST_TIME } from "../../../plan/approval/approval-window.ts";
+import { readInstant } from "../../history/revision-query.ts";
+import type { RequestContext } from "../../request-context.ts";
+import { RequestError, badRequest, conflict } from "../../request-error.ts";
+import { findPlan } from "../find-plan.ts";
+import { waitsFor } from "../plan-views.ts";
+import { endOrphan, orphanText } from "./orphans.ts";
+
+type Decision =
+  | { readonly name: "approve"; readonly args: ApproveArgs }
+  | { readonly name: "reject" | "withdraw" | "apply" | "cancel"; readonly args: ApplyArgs };
+
+export async function approvePlan(
+  context: RequestContext,
+  plan: string,
+  { digest, comment, hold, at, until, waitForDevices }: Output<typeof approveRequest>,
+  approver: string,
+): Promise<DecisionAnswer> {
+  const window = { at: windowTime(at), until: windowTime(until) };
+  const args = { digest, approver, comment, hold, ...window, waitForDevicesMs: waitForDevices };
+  const reply = await decide(context, plan, { name: Message.approve, args });
+  // A repeated approval gets the first reply, so the current state comes from the journal.
+  const view = await findPlan(context.store, plan);
+  const { approval } = view.plan;
+  const state = reply.state === PlanState.waiting ? view.state : reply.state;
+  return {
+    plan,
+    state,
+    waitsFor: await waitsFor(context.store, { ...view, state }),
+    notice:
+      approval?.author === "may-approve" ? `policy ${approval.policy} lets authors approve their own plans` : undefined,
+  };
+}
+
+export async function decide(
+  { store, temporal }: RequestContext,
+  plan: string,
+  decision: Decision,
+): Promise<DecisionAnswer> {
+  const { name, args } = decision;
+  const actor = decision.name === Message.approve ? decision.args.approver : decision.args.actor;
+  const { state } = await findPlan(store, plan);
+  const updateId = await updateIdOf(store, plan, decision);
+  const refuse = async (code: string, message: string): Promise<never> => {
+    await store.recordRefusal({ plan, what: name, actor, code, message, key: `${plan}/${updateId}` });
+    throw conflict(code, message, remedyOf(code, plan));
+  };
+  if (FINAL_PLAN_STATES.has(state))
+    return refuse(state === PlanState.stale ? "stale" : "wrong-state", `plan ${plan} is ${state}`);
+  const update = await temporal.update({ id: workflowId.planAndApply(plan), name, updateId, args });
+  switch (update.kind) {
+    case "answered": {
+      const { answer: reply } = update;
+      if (reply.kind === "accepted") return { plan, state: reply.state };
+      // The workflow records refused approvals itself.
+      if (name === Message.approve) throw conflict(reply.code, reply.message, remedyOf(reply.code, plan));
+      return refuse(reply.code, reply.message);
+    }
+    case "rejected":
+      return refuse(update.code, update.message);
+    case "closed": {
+      const view = await findPlan(store, plan);
+      const ended = await endOrphan(store, view, name, { actor, comment: args.comment });
+      return ended === undefined ? refuse("wrong-state", orphanText(store, view)) : { plan, state: ended };
+    }
+    case "unanswered":
+      throw new RequestError(503, {
+        code: "unanswered",
+        message: `the decision on plan ${plan} timed out waiting for a worker; it may still be recorded`,
+        remedy: "check that a worker is running (tenure status), then repeat the command; it counts only once",
+      });
+  }
+}
+
+/**
+ * A repeat after a lost reply must be the same update, so the id derives from the content. It also counts the refusals,
+ * because Temporal gives the same reply to an update id for ever.
+ */
+async function updateIdOf(store: GraphStore, plan: string, { name, args }: Decision): Promise<string> {
+  const earlier = (await store.approvals(plan)).filter(
+    (entry) => entry.kind === "refusal" && entry.what === name,
+  ).length;
+  const digest = digestOf(canonicalJson({ plan, name, args }));
+  return `${name}-${digest.slice(0, 32)}-${earlier}`;
+}
+
+function remedyOf(code: string, plan: string): string | undefined {
+  if (code === "wrong-digest") return `review the plan and its digest: tenure plan show ${plan}`;
+  return code === "stale" ? `tenure plan refresh ${plan}` : undefined;
+}
+
+/** Epoch milliseconds of a time with an offset, or of `+DURATION` from now. */
+function windowTime(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const now = Date.now();
+  const ahead = text.startsWith("+") ? parseDuration(text.slice(1)) : readInstant(text).getTime() - now;
+  if (ahead === undefined) throw badRequest(`${text}: expected + and ${DURATION_FORM}`);
+  if (ahead < -MAX_DURATION_MS) throw badRequest(`${text} is in the past`);
+  if (now + ahead >= LATEST_TIME) throw badRequest(`${text} is too far in the future`);
+  return now + ahead;
+}

@@ -1,0 +1,95 @@
+import type { PlanPermissions } from "../../../contract/api/changes/requests.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { storeList } from "../../../graph/documents/stored-list.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { permissionsOf, startChange } from "../../changes/start-change.ts";
+import type { RequestContext } from "../../request-context.ts";
+import { conflict } from "../../request-error.ts";
+import { findPlan } from "../find-plan.ts";
+import { readHeader, readSection } from "../plan-document.ts";
+import { driftSource, startPlan } from "../start-plan.ts";
+import { type PlanContents, appliedDevices, committedRevision, planContents } from "../stored-plan.ts";
+
+/** Paths travel in workflow payloads. */
+const MAX_PATHS = 200;
+
+/** Plans the same request against the current state. */
+export async function refreshPlan(
+  context: RequestContext,
+  plan: string,
+  permissions: PlanPermissions,
+  actor: string,
+): Promise<StartedSubmission> {
+  const { store } = context;
+  const view = await findPlan(store, plan);
+  if (view.state === PlanState.applying || view.state === PlanState.applied)
+    throw conflict("wrong-state", `plan ${plan} is ${view.state} and cannot be refreshed`);
+  const { direction, digest } = view.plan;
+  const follows = { kind: "refresh", plan } as const;
+  const { scope, proposal, policy } = await readHeader(store, digest);
+  if (scope.kind === "host" && proposal !== undefined) {
+    const source = { kind: "host", host: scope.host, goal: proposal, devices: [] } as const;
+    return startPlan(context, {
+      actor,
+      follows,
+      source,
+      options: { policy, includeDrift: "leave", unrelated: "refuse" },
+    });
+  }
+  const contents = await planContents(store, view.plan);
+  const rollout =
+    permissions.rollout === undefined
+      ? contents.options.rollout
+      : { ...contents.options.rollout, ...permissions.rollout };
+  const options = { ...contents.options, ...permissionsOf({ ...contents.options, ...permissions, rollout }) };
+  if (direction === "change" && (await committedRevision(store, view)) === undefined) {
+    if (contents.submission !== undefined)
+      return startChange(context, contents.submission, { change: { ...options, mode: "plan" }, actor, follows });
+    throw conflict(
+      "wrong-state",
+      `plan ${plan} was made by an earlier version of Tenure, which did not store the request`,
+      "repeat the command that made it: tenure service put, service remove or rollback",
+    );
+  }
+  // Desired state has the change already, or there was none: plan what the remaining devices lack.
+  const devices = await remainingDevices(store, plan, contents);
+  const paths = direction === "change" ? await touchedPaths(store, contents, devices) : contents.paths;
+  return startPlan(context, {
+    actor,
+    follows,
+    options: { ...options, completes: proposal ?? options.completes },
+    source: driftSource(direction, await storeList(store, devices), paths),
+  });
+}
+
+async function remainingDevices(
+  store: GraphStore,
+  plan: string,
+  { sections, unreachable }: PlanContents,
+): Promise<readonly string[]> {
+  const applied = await appliedDevices(store, plan);
+  const managed = new Set((await store.devices()).map(({ id }) => id));
+  const devices = [...sections, ...unreachable]
+    .map(({ device }) => device)
+    .filter((id) => managed.has(id) && !applied.has(id));
+  if (devices.length === 0) throw conflict("wrong-state", `plan ${plan} has no devices left to plan for`);
+  return devices;
+}
+
+/** None, which means whole devices, unless one short list of paths is valid on all of them. */
+async function touchedPaths(
+  store: GraphStore,
+  contents: PlanContents,
+  devices: readonly string[],
+): Promise<readonly string[]> {
+  const sections = contents.sections.filter(({ device }) => devices.includes(device));
+  if (sections.length < devices.length) return [];
+  const [paths, moduleSets] = [new Set<string>(), new Set<string>()];
+  for (const { section } of sections) {
+    const { operations, moduleSet } = await readSection(store, section);
+    moduleSets.add(moduleSet);
+    for (const { path } of operations) paths.add(path);
+  }
+  return moduleSets.size === 1 && paths.size <= MAX_PATHS ? [...paths].sort() : [];
+}

@@ -1,0 +1,31 @@
+import type { ChangeOptions } from "../../../contract/api/changes/requests.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { startChange } from "../../changes/start-change.ts";
+import type { RequestContext } from "../../request-context.ts";
+import { conflict } from "../../request-error.ts";
+import { findPlan } from "../find-plan.ts";
+
+export async function revertPlan(
+  context: RequestContext,
+  plan: string,
+  change: ChangeOptions,
+  actor: string,
+): Promise<StartedSubmission> {
+  const { plan: record, state } = await findPlan(context.store, plan);
+  const { direction, policy } = record;
+  if (direction === "export")
+    throw conflict(
+      "wrong-state",
+      `plan ${plan} exported a host's goal file`,
+      "tenure site put, with the earlier site model",
+    );
+  if (state !== PlanState.applied && state !== PlanState.partial)
+    throw conflict("wrong-state", `plan ${plan} is ${state}; only an applied or partial plan can be reverted`);
+  const link = { kind: "revert", plan } as const;
+  return startChange(context, link, {
+    change: { policy: change.rollout === undefined ? policy : "per-device", ...change },
+    actor,
+    follows: link,
+  });
+}
