@@ -1,3 +1,4 @@
+import type { PlanWatch } from "../../../contract/api/plans/requests.ts";
 import type { PlanDetail, PlanProgressView } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import { decisionText, exitCodeOfState, nextLines, outcomeLines, resultLines } from "./plan-text.ts";
@@ -9,17 +10,16 @@ import { countsText } from "../../../plan/rollout/rollout-text.ts";
 import { distinctWait } from "../../../plan/review/redundant-status.ts";
 
 const WAIT_SECONDS = 20;
-/** While it is applied the phases of its devices are shown, so it is looked at more often. */
+/** Shorter, to show the phases of the devices. */
 const APPLYING_WAIT_SECONDS = 1;
 
-/** Watches a plan until nothing can change it any more, prints how each device came out, and says it by the exit code. */
+/** Waits for the plan's final state and prints the outcome of each device. */
 export async function followPlan(session: Session, plan: string): Promise<ExitCode> {
-  const path = `/plans/${encodeURIComponent(plan)}`;
   // The plan itself lists every device, so it is fetched only at the end.
   let ended: PlanDetail;
   do {
-    await followProgress(session, `${path}/progress`);
-    ended = await patiently(session, () => session.api.get<PlanDetail>(path));
+    await followProgress(session, plan);
+    ended = await patiently(session, () => session.api.call("GET /v1/plans/:plan", { params: { plan } }));
   } while (!FINAL_PLAN_STATES.has(ended.state));
   session.result(ended, () => [
     decisionText(ended),
@@ -31,14 +31,16 @@ export async function followPlan(session: Session, plan: string): Promise<ExitCo
   return ended.state === PlanState.applied ? ExitCode.ok : exitCodeOfState(ended.state);
 }
 
-async function followProgress(session: Session, path: string): Promise<void> {
-  let progress = await patiently(session, () => session.api.get<PlanProgressView>(path));
+async function followProgress(session: Session, plan: string): Promise<void> {
+  const read = (query: Partial<PlanWatch>): Promise<PlanProgressView> =>
+    patiently(session, () => session.api.call("GET /v1/plans/:plan/progress", { params: { plan }, query }));
+  let progress = await read({});
   while (!FINAL_PLAN_STATES.has(progress.state)) {
-    const { plan, state, retrying } = progress;
+    const { state, retrying } = progress;
     tellRetries(session, retrying);
     session.progress.show(`plan ${plan} is ${state}${progressText(progress)}`);
     const wait = state === PlanState.applying && session.form === "text" ? APPLYING_WAIT_SECONDS : WAIT_SECONDS;
-    progress = await patiently(session, () => session.api.get<PlanProgressView>(path, { after: state, wait }));
+    progress = await read({ after: state, wait });
   }
 }
 

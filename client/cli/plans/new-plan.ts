@@ -29,8 +29,8 @@ export async function presentPlan(
   session.result(plan, () => (documents === undefined ? [] : displayLines(planDisplay(plan, documents), as)));
   if (apply !== true || plan.state !== PlanState.waiting) return exitCodeOfState(plan.state);
   if (!canApprove(plan)) return ExitCode.stale;
-  const reply = await session.terminal.ask?.("\nApprove and apply this plan? [y/N] ");
-  if (!/^y(es)?$/iu.test(reply?.trim() ?? "")) {
+  const typed = await session.terminal.ask?.("\nApprove and apply this plan? [y/N] ");
+  if (!/^y(es)?$/iu.test(typed?.trim() ?? "")) {
     session.remark(`Not approved. The plan stays open; to discard it: tenure plan withdraw ${plan.plan}`);
     return ExitCode.failed;
   }
@@ -43,12 +43,12 @@ export async function approvePlan(
   plan: string,
   { request, wait }: { readonly request: ApprovePlanRequest; readonly wait: boolean },
 ): Promise<ExitCode> {
-  const answer = await session.api.post<DecisionAnswer>(`/plans/${encodeURIComponent(plan)}/approve`, request);
-  if (answer.notice !== undefined) session.remark(answer.notice);
-  return wait && answer.state === PlanState.applying ? followPlan(session, plan) : printDecision(session, answer);
+  const reply = await session.api.call("POST /v1/plans/:plan/approve", { params: { plan }, body: request });
+  if (reply.notice !== undefined) session.remark(reply.notice);
+  return wait && reply.state === PlanState.applying ? followPlan(session, plan) : printDecision(session, reply);
 }
 
-export function printDecision(session: Session, answer: DecisionAnswer): ExitCode {
-  session.result(answer, () => [decisionText(answer)]);
+export function printDecision(session: Session, reply: DecisionAnswer): ExitCode {
+  session.result(reply, () => [decisionText(reply)]);
   return ExitCode.ok;
 }

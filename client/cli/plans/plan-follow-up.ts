@@ -1,8 +1,5 @@
 /** `plan retry`, `plan refresh` and `plan revert`. */
 import type { Command } from "commander";
-import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
-import type { RetryPlanRequest } from "../../../contract/api/plans/requests.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
@@ -16,14 +13,13 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     examples: ["tenure plan retry p-abcdefgh", "tenure plan retry p-abcdefgh r2 --wait-for-devices 15m"],
     options: [waitForDevices(), noWait()],
     run: async ({ session, args, options }) => {
-      const request: RetryPlanRequest = { devices: args.slice(1), waitForDevices: options.waitForDevices };
-      const answer = await session.api.post<DecisionAnswer>(route(args, "retry"), request);
-      if (answer.notice !== undefined) session.remark(answer.notice);
-      if (options.wait) return followPlan(session, answer.plan);
-      session.result(
-        answer,
-        () => `plan ${answer.plan} is ${answer.state}; watch it: tenure plan watch ${answer.plan}`,
-      );
+      const reply = await session.api.call("POST /v1/plans/:plan/retry", {
+        params: { plan: argument(args, 0) },
+        body: { devices: args.slice(1), waitForDevices: options.waitForDevices },
+      });
+      if (reply.notice !== undefined) session.remark(reply.notice);
+      if (options.wait) return followPlan(session, reply.plan);
+      session.result(reply, () => `plan ${reply.plan} is ${reply.state}; watch it: tenure plan watch ${reply.plan}`);
       return ExitCode.ok;
     },
   });
@@ -34,7 +30,10 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     examples: ["tenure plan refresh p-abcdefgh", "tenure plan refresh p-abcdefgh --allow-unrelated"],
     options: [...permissionFlags(), noWait()],
     run: async ({ session, args, options }) => {
-      const started = await session.api.post<StartedSubmission>(route(args, "refresh"), permissions(options));
+      const started = await session.api.call("POST /v1/plans/:plan/refresh", {
+        params: { plan: argument(args, 0) },
+        body: permissions(options),
+      });
       return followChange(session, started, options);
     },
   });
@@ -45,12 +44,11 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     examples: ["tenure plan revert p-abcdefgh", "tenure plan revert p-abcdefgh --preview"],
     options: changeFlags("that of the reverted plan"),
     run: async ({ session, args, options }) => {
-      const started = await session.api.post<StartedSubmission>(route(args, "revert"), changeOptions(options));
+      const started = await session.api.call("POST /v1/plans/:plan/revert", {
+        params: { plan: argument(args, 0) },
+        body: changeOptions(options),
+      });
       return followChange(session, started, options);
     },
   });
-}
-
-function route(args: readonly string[], action: string): string {
-  return `/plans/${encodeURIComponent(argument(args, 0))}/${action}`;
 }

@@ -1,7 +1,5 @@
 import type { Command } from "commander";
-import type { ApprovePlanRequest, CreatePlanRequest, DecidePlanRequest } from "../../../contract/api/plans/requests.ts";
 import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
@@ -89,18 +87,11 @@ export function addPlan(program: Command, cli: CliRun): void {
       waitForDevices(),
       noWait(),
     ],
-    run: async ({ session, args, options }) => {
-      const id = argument(args, 0);
-      const request: ApprovePlanRequest = {
-        digest: options.digest,
-        hold: options.hold === true ? "hold" : "start",
-        at: options.at,
-        until: options.until,
-        waitForDevices: options.waitForDevices,
-        ...(options.comment === undefined ? {} : { comment: options.comment }),
-      };
-      return approvePlan(session, id, { request, wait: options.wait });
-    },
+    run: ({ session, args, options: { digest, comment, hold, at, until, waitForDevices, wait } }) =>
+      approvePlan(session, argument(args, 0), {
+        request: { digest, comment, hold: hold === true ? "hold" : "start", at, until, waitForDevices },
+        wait,
+      }),
   });
 
   addCommand<StartFlags>(plan, cli, {
@@ -110,45 +101,44 @@ export function addPlan(program: Command, cli: CliRun): void {
     options: [waitForDevices(), noWait()],
     run: async ({ session, args, options }) => {
       const id = argument(args, 0);
-      const answer = await session.api.post<DecisionAnswer>(`/plans/${encodeURIComponent(id)}/apply`, {
-        waitForDevices: options.waitForDevices,
+      const reply = await session.api.call("POST /v1/plans/:plan/apply", {
+        params: { plan: id },
+        body: { waitForDevices: options.waitForDevices },
       });
-      return options.wait ? followPlan(session, id) : printDecision(session, answer);
+      return options.wait ? followPlan(session, id) : printDecision(session, reply);
     },
   });
 
   addPlanFollowUps(plan, cli);
 
-  for (const [verb, summary, mandatory] of [
-    ["reject", "Reject a plan (requires --comment).", "mandatory"],
-    ["withdraw", "Withdraw a plan that has not started.", "optional"],
-    [
-      "cancel",
-      "Cancel a plan and roll back its unconfirmed changes. Refused once Tenure has decided to confirm.",
-      "optional",
-    ],
+  for (const [name, summary] of [
+    ["reject", "Reject a plan (requires --comment)."],
+    ["withdraw", "Withdraw a plan that has not started."],
+    ["cancel", "Cancel a plan and roll back its unconfirmed changes. Refused once Tenure has decided to confirm."],
   ] as const) {
-    const comment = option("--comment <text>", "the reason, recorded with the plan");
     addCommand<{ readonly comment?: string }>(plan, cli, {
-      usage: `${verb} <plan>`,
+      usage: `${name} <plan>`,
       summary,
-      examples: [`tenure plan ${verb} p-abcdefgh --comment "wrong VLAN"`],
-      options: [mandatory === "mandatory" ? comment.makeOptionMandatory() : comment],
+      examples: [`tenure plan ${name} p-abcdefgh --comment "wrong VLAN"`],
+      options: [
+        option("--comment <text>", "the reason, recorded with the plan").makeOptionMandatory(name === "reject"),
+      ],
       run: async ({ session, args, options }) => {
-        const request: DecidePlanRequest = options.comment === undefined ? {} : { comment: options.comment };
-        const path = `/plans/${encodeURIComponent(argument(args, 0))}/${verb}`;
-        const answer = await session.api.post<DecisionAnswer>(path, request);
-        return verb === "cancel" ? cancelled(session, answer) : printDecision(session, answer);
+        const reply = await session.api.call(`POST /v1/plans/:plan/${name}`, {
+          params: { plan: argument(args, 0) },
+          body: { comment: options.comment },
+        });
+        return name === "cancel" ? cancelled(session, reply) : printDecision(session, reply);
       },
     });
   }
 }
 
-/** The answer to a cancel has the state in which it was taken; what that state leaves behind is put away after it. */
-function cancelled(session: Session, answer: DecisionAnswer): ExitCode {
+/** The reply has the state before the cancel; the rollback follows. */
+function cancelled(session: Session, reply: DecisionAnswer): ExitCode {
   session.result(
-    answer,
-    () => `Cancelling plan ${answer.plan}, which was ${answer.state}. To follow it: tenure plan watch ${answer.plan}`,
+    reply,
+    () => `Cancelling plan ${reply.plan}, which was ${reply.state}. To follow it: tenure plan watch ${reply.plan}`,
   );
   return ExitCode.ok;
 }
@@ -156,14 +146,10 @@ function cancelled(session: Session, answer: DecisionAnswer): ExitCode {
 async function create(session: Session, options: CreateOptions): Promise<ExitCode> {
   if (!options.wait && options.out !== undefined)
     throw usageError("--out cannot be used with --no-wait. Save the plan later: tenure plan show PLAN --out FILE");
-  const request: CreatePlanRequest = {
-    direction: options.direction,
-    ...permissions(options),
-    ...(options.device === undefined ? {} : { devices: options.device }),
-    ...(options.path === undefined ? {} : { paths: options.path }),
-    ...(options.policy === undefined ? {} : { policy: options.policy }),
-  };
-  const started = await session.api.post<StartedSubmission>("/plans", request);
+  const { direction, device: devices, path: paths, policy } = options;
+  const started = await session.api.call("POST /v1/plans", {
+    body: { direction, devices, paths, policy, ...permissions(options) },
+  });
   if (!options.wait) return printStarted(session, started);
   const plan = await waitForPlan(session, started.submission);
   // Shown first: a file that cannot be written does not undo the plan.

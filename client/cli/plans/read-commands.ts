@@ -1,7 +1,7 @@
 /** `plan list` and `plan show`. */
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
-import type { DeviceRequests, PlanDetail, PlanSummary } from "../../../contract/api/plans/views.ts";
+import type { PlanFilter } from "../../../contract/api/plans/requests.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { PROTOCOL_FORMS, type ProtocolForm } from "../../../plan/render/protocol-form.ts";
 import { CliError } from "../../cli-error.ts";
@@ -13,7 +13,7 @@ import type { Session } from "../session.ts";
 import { type CliRun, addCommand, argument, choice, option } from "../command.ts";
 import { type DisplayForm, displayLines, planDisplay, savedPlanDisplay } from "./plan-display.ts";
 
-type ListOptions = Readonly<Partial<Record<"state" | "author" | "device" | "service" | "limit", string>>>;
+type ListOptions = Omit<PlanFilter, "limit"> & { readonly limit?: string };
 
 interface ShowOptions {
   readonly as: DisplayForm | "json" | ProtocolForm;
@@ -35,7 +35,8 @@ export function addPlanReads(plan: Command, cli: CliRun): void {
       option("--limit <n>", "only the newest n"),
     ],
     run: async ({ session, options: { state, author, device, service, limit } }) => {
-      const plans = await session.api.get<readonly PlanSummary[]>("/plans", { state, author, device, service, limit });
+      const query = { state, author, device, service, limit: limit === undefined ? undefined : Number(limit) };
+      const plans = await session.api.call("GET /v1/plans", { query });
       session.result(plans, () => planTable(plans, "no plans"));
       return ExitCode.ok;
     },
@@ -85,15 +86,21 @@ async function showFile(session: Session, file: string, { as, observation }: Sho
 
 async function showPlan(session: Session, name: string, { as, observation, out }: ShowOptions): Promise<ExitCode> {
   if (/[./\\]/u.test(name)) throw new CliError({ code: "no-file", message: `there is no plan file ${name}` });
-  const path = `/plans/${encodeURIComponent(name)}`;
   if (observation !== undefined) {
-    const content = await session.api.get<object>(`${path}/observations/${encodeURIComponent(observation)}`);
+    const params = { plan: name, device: observation };
+    const content = JSON.parse(
+      await session.api.text("GET /v1/plans/:plan/observations/:device", { params }),
+    ) as object;
     session.result(content, () => indented(content));
     return ExitCode.ok;
   }
   if (isProtocol(as))
-    return printRequests(session, as, await session.api.get<readonly DeviceRequests[]>(`${path}/as/${as}`));
-  const detail = await session.api.get<PlanDetail>(path);
+    return printRequests(
+      session,
+      as,
+      await session.api.call("GET /v1/plans/:plan/as/:form", { params: { plan: name, form: as } }),
+    );
+  const detail = await session.api.call("GET /v1/plans/:plan", { params: { plan: name } });
   const documents = await fetchPlan(session, detail.plan, detail.digest);
   if (out !== undefined) await savePlan(session, detail, out);
   const value = { ...detail, ...documentFields(documents) };
