@@ -9,7 +9,6 @@ import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
-import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
 import { parseSectionDocument } from "../../plan/documents/plan-document.ts";
 import { type ScopeReport, isEmptyReport, scopeReport } from "../../plan/device/scope/scope-report.ts";
 import { withoutReserved } from "../../plan/device/without-nodes.ts";
@@ -19,17 +18,10 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 import { type DeviceKnowledge, readKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
-import {
-  SchemaCache,
-  canonicalText,
-  contentText,
-  must,
-  readObservation,
-  treeOfContent,
-} from "../../graph/documents/typed-documents.ts";
+import { SchemaCache, canonicalText, contentText, must } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { RefusedError } from "../../server/refused-error.ts";
-import type { SectionBase } from "../../server/transactions/section-base.ts";
+import { type SectionBase, loadSectionBase } from "../../server/transactions/section-base.ts";
 
 /** A read of a device as it was kept. */
 export interface KeptObservation {
@@ -127,22 +119,7 @@ export class DeviceDocuments {
   async section(digest: string): Promise<SectionBase> {
     const bytes = await this.#owner.getDocument(digest);
     const section = must("plan section", parseSectionDocument(bytes, { expected: digest, actual: digestOf(bytes) }));
-    const schema = await this.#schemas.get(section.moduleSet);
-    const observation = await readObservation((each) => this.#owner.getDocument(each), section.observation);
-    const [planned, expected, knowledge] = await Promise.all([
-      this.#owner.getDocument(observation.content),
-      this.#owner.getDocument(section.expectedState),
-      readKnowledge((each) => this.#owner.getDocument(each), section.profile),
-    ]);
-    return {
-      ...knowledge,
-      section,
-      schema,
-      operations: must("operations", operationsFromDocuments(schema, section.operations)),
-      planned: treeOfContent(schema, planned),
-      expected: treeOfContent(schema, expected),
-      plannedContent: observation.content,
-    };
+    return loadSectionBase((each) => this.get(each), await this.#schemas.get(section.moduleSet), section);
   }
 
   async put(content: string): Promise<string> {

@@ -33,6 +33,10 @@ export function describeNeeds({ approvals, groups = {} }: Needs): string {
   return of.length === 0 ? people : `${people}: ${of.join(", ")}`;
 }
 
+export function approvalWaitText(digest: string, progress?: string): string {
+  return `approval of digest ${digest}${progress === undefined ? "" : `, ${progress}`}`;
+}
+
 /** Before the first one what is needed; then `1 of 2 approvals (anna); still needed: 1 of group core`. */
 export function describeProgress(needs: Needs, given: readonly GivenApproval[]): string {
   if (given.length === 0) return describeNeeds(needs);

@@ -1,6 +1,6 @@
 import type { PlanDirection, PlanSection } from "../../plan/documents/plan-document.ts";
 import type { ServerContext } from "../server-context.ts";
-import { hasMovedGoal } from "./staleness/changed-goals.ts";
+import { hasChangedGoal } from "./staleness/changed-goals.ts";
 import { recordCondition } from "../devices/record-condition.ts";
 
 /**
@@ -19,7 +19,7 @@ export async function recordDriftAtPlanning(
   const known = await store.condition({ kind: "device", id: device }, "InSync");
   if (known?.status !== "true" || known.describes !== "current") return;
   const revision = await store.currentRevision();
-  if (await hasMovedGoal(context, { device, goalAfter: goalBefore, revision })) return;
+  if (await hasChangedGoal(context, { device, goalAfter: goalBefore, revision })) return;
   await recordCondition(store, {
     id: device,
     type: "InSync",

@@ -7,11 +7,12 @@ import { workflowId } from "../../contract/workflows.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { RequestContext } from "../request-context.ts";
 import { planLockWait } from "./lock-waits.ts";
+import { approvalWaitText } from "../../plan/approval/approvals.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { RolloutProgress } from "../../contract/workflows/fleet.ts";
 import { countsText } from "../../plan/rollout/rollout-text.ts";
 
-/** Phases come from the running transactions; a workflow that does not answer is left out. */
+/** Phases come from the running transactions; a workflow that does not reply is left out. */
 export async function progressOf({ store, temporal }: RequestContext, view: PlanView): Promise<PlanProgressView> {
   const { plan } = view.plan;
   if (FINAL_PLAN_STATES.has(view.state))
@@ -24,19 +25,19 @@ export async function progressOf({ store, temporal }: RequestContext, view: Plan
       ? undefined
       : ((await temporal.query({ id: progress.rollout, name: Message.progress })) as RolloutProgress | undefined);
   const transactions = view.state === PlanState.applying ? (progress?.transactions ?? []) : [];
-  const answers = await Promise.all(
+  const replies = await Promise.all(
     transactions.map((transaction) =>
       temporal.query({ id: workflowId.applyTransaction(transaction), name: Message.progress }),
     ),
   );
-  const running = answers.flatMap((answer) => (answer as TransactionProgress | undefined)?.devices ?? []);
+  const running = replies.flatMap((reply) => (reply as TransactionProgress | undefined)?.devices ?? []);
   const done =
     view.state === PlanState.applying ? (progress?.devices ?? []).filter(({ phase }) => phase === "done") : [];
   const devices = rollout?.devices ?? [...running, ...done];
   const named = await Promise.all(
     devices.map(async (each) => ({ ...each, name: (await store.device(each.device))?.name ?? each.device })),
   );
-  const asked = named.flatMap(({ name, phase, trouble }): readonly RetriedStep[] =>
+  const failing = named.flatMap(({ name, phase, trouble }): readonly RetriedStep[] =>
     trouble === undefined ? [] : [{ step: `${phase} ${name}`, message: trouble }],
   );
   const steps = await temporal.retrying(workflowId.planAndApply(plan));
@@ -49,13 +50,13 @@ export async function progressOf({ store, temporal }: RequestContext, view: Plan
       ...{ device, name, phase },
       ...(outcome === undefined ? {} : { outcome: outcome.kind }),
     })),
-    retrying: [...asked, ...steps],
+    retrying: [...failing, ...steps],
   };
 }
 
-/** For a workflow that does not answer in time, as after a restart. */
+/** For a workflow that does not reply in time, as after a restart. */
 function storedWait({ state, plan }: PlanView): Pick<PlanProgress, "waitingFor"> | undefined {
-  return state === PlanState.waiting ? { waitingFor: `approval of digest ${plan.digest}` } : undefined;
+  return state === PlanState.waiting ? { waitingFor: approvalWaitText(plan.digest) } : undefined;
 }
 
 /** What a plan that is being applied waits for, in one line. */

@@ -1,8 +1,10 @@
+import { type ReadDocument, must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
+import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { Operation } from "../../plan/operation.ts";
-import type { DeviceKnowledge } from "../devices/behaviour/device-knowledge.ts";
+import { type DeviceKnowledge, readKnowledge } from "../devices/behaviour/device-knowledge.ts";
 
 /** A plan section with its documents loaded, and what was known of the device when the plan was made. */
 export interface SectionBase extends DeviceKnowledge {
@@ -13,4 +15,22 @@ export interface SectionBase extends DeviceKnowledge {
   readonly expected: DataTree;
   /** Content digest of the observation that the plan was made on. */
   readonly plannedContent: string;
+}
+
+export async function loadSectionBase(read: ReadDocument, schema: Schema, section: PlanSection): Promise<SectionBase> {
+  const observation = await readObservation(read, section.observation);
+  const [planned, expected, knowledge] = await Promise.all([
+    read(observation.content),
+    read(section.expectedState),
+    readKnowledge(read, section.profile),
+  ]);
+  return {
+    ...knowledge,
+    section,
+    schema,
+    operations: must("operations", operationsFromDocuments(schema, section.operations)),
+    planned: treeOfContent(schema, planned),
+    expected: treeOfContent(schema, expected),
+    plannedContent: observation.content,
+  };
 }

@@ -11,7 +11,7 @@ import { readKnowledge } from "../devices/behaviour/device-knowledge.ts";
 import { must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
 import { comparableGoal } from "../devices/comparable-goal.ts";
 import type { ServerContext } from "../server-context.ts";
-import { hasMovedGoal } from "../plans/staleness/changed-goals.ts";
+import { hasChangedGoal } from "../plans/staleness/changed-goals.ts";
 import type { DeviceCondition } from "../devices/record-condition.ts";
 
 export type SyncAfterPlan = Pick<DeviceCondition, "status" | "reason" | "message">;
@@ -57,7 +57,7 @@ async function isAsPlanned(
   const { operations, findings, goalAfter } = JSON.parse(await context.read(section)) as PlanSection;
   // After a write, a message reports a difference from the expected state.
   if ((operations.length > 0 && outcome.message !== undefined) || findings.some(isLeftDrift)) return false;
-  return !(await hasMovedGoal(context, { device: outcome.device, goalAfter, revision }));
+  return !(await hasChangedGoal(context, { device: outcome.device, goalAfter, revision }));
 }
 
 function isLeftDrift(finding: Finding): boolean {

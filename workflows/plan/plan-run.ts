@@ -7,6 +7,7 @@ import { type PlanAndApplyInput, type PlanResult, workflowId, attemptId } from "
 import { graph } from "../activity-proxies.ts";
 import type { applyTransaction } from "../transaction/apply-transaction.ts";
 import { ANY_TIME, type ApprovalWindow, heldText, utcText, windowText } from "../../plan/approval/approval-window.ts";
+import { approvalWaitText } from "../../plan/approval/approvals.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { headOf } from "../../contract/list.ts";
@@ -136,7 +137,7 @@ export function progressOf(run: PlanRun): PlanProgress {
 function waitingFor(run: PlanRun): string | undefined {
   switch (run.state) {
     case PlanState.waiting:
-      return `approval of digest ${run.stored?.digest ?? ""}${run.approvals === undefined ? "" : `, ${run.approvals}`}`;
+      return approvalWaitText(run.stored?.digest ?? "", run.approvals);
     case PlanState.held:
       return heldText(run.window);
     case PlanState.applying: {

@@ -67,7 +67,7 @@ async function testDevice({ session, args, options }: CommandCall<TestFlags>): P
 }
 
 async function requireTestOf(session: Session, plan: string, name: string): Promise<void> {
-  const { digest } = await session.api.get<{ digest: string }>(`/plans/${encodeURIComponent(plan)}`);
+  const { digest } = await session.api.call("GET /v1/plans/:plan", { params: { plan } });
   const { header, sections } = await fetchPlan(session, plan, digest);
   if (header.test === undefined || !sections.some((each) => each.name === name || each.device === name))
     throw usageError(`plan ${plan} is not a test of ${name}. Run: tenure plan list --device ${name}`);

@@ -1,20 +1,15 @@
 import { z } from "zod";
 import { LABEL_KEY, LABEL_VALUE, VARIABLE_NAME } from "../../../model/device-metadata.ts";
-import { DURATION_FORM, parseDuration } from "../../../model/duration.ts";
 import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { writeRules } from "../../../plan/device/profile/write-rules.ts";
 import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
 import { SITE_NAME, SITE_NAME_FORM } from "../../temporal/task-queue.ts";
 import { permissionsShape } from "../changes/requests.ts";
-import { deviceSelection, strings } from "../common.ts";
+import { deviceSelection, durationField, strings } from "../common.ts";
 import { INVENTORY_BATCH } from "../protocol.ts";
 import type { Input, Output } from "../schema.ts";
 
 const text = z.string().min(1);
-const durationField = z
-  .string()
-  .transform(parseDuration)
-  .pipe(z.number({ error: `expected ${DURATION_FORM}` }));
 
 const name = z
   .string()

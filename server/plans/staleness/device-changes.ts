@@ -1,4 +1,4 @@
-/** Does a device still stand where the plan saw it? Reasons for people, one line each; none while it does. */
+/** Has a device's running configuration changed since the plan was made? */
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import type { DataTree } from "../../../model/tree.ts";
@@ -12,10 +12,7 @@ const SHOWN_PATHS = 5;
 const SHOWN_REASONS = 20;
 const REASON_CHARACTERS = 300;
 
-/**
- * As many as a payload and a journal line have room for, whatever thousands of items have to say: the first ones and how
- * many more there are.
- */
+/** Cut to what fits in a workflow payload and a journal line. */
 export function fewReasons(reasons: readonly string[]): readonly string[] {
   const shown = reasons
     .slice(0, SHOWN_REASONS)
@@ -26,8 +23,8 @@ export function fewReasons(reasons: readonly string[]): readonly string[] {
 
 export interface LiveDevice {
   readonly base: SectionBase;
-  readonly device: DeviceReference;
-  /** What it shows now, secrets as fingerprints. */
+  readonly device: Pick<DeviceReference, "moduleSet">;
+  /** Its running configuration, with secrets as fingerprints. */
   readonly tree: DataTree;
   readonly basicMode: ConfigRead["basicMode"];
   readonly unrelated: "refuse" | "allow";

@@ -1,54 +1,75 @@
-/** What the server already knows that would make a plan stale. No device is contacted; preflight has the last word. */
+/** `staleBecause`: the staleness rules applied to stored data. No device is contacted, so preflight may find more. */
 import { LRUCache } from "lru-cache";
-import { treeFromItems } from "../../../codec/items.ts";
 import { renderGoal } from "../../../goal/device-goal.ts";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
-import { must, readFormat, readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
-import { assertedBody, movedBasis } from "./changed-basis.ts";
+import { readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
 import type { PlanView } from "../../../graph/reads.ts";
-import { rekeyStaleness } from "../../secrets/last-rotation.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import type { DeviceMemory } from "../../../plan/device/device-memory.ts";
-import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import { operationsFromDocuments } from "../../../plan/documents/operation-json.ts";
 import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
-import { checkStale } from "../../../plan/stale.ts";
-import type { RequestContext } from "../../request-context.ts";
-import { readHeader, readSection, sectionFacts } from "../plan-document.ts";
-import { IN_SYNC } from "../../devices/device-views.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
+import { readKnowledge } from "../../devices/behaviour/device-knowledge.ts";
+import { IN_SYNC } from "../../devices/device-views.ts";
+import type { RequestContext } from "../../request-context.ts";
+import { loadSectionBase } from "../../transactions/section-base.ts";
+import { readHeader, readSection, sectionFacts } from "../plan-document.ts";
+import { type GoalContext, desiredTree } from "./changed-goals.ts";
+import { staleReasons } from "./device-changes.ts";
+import { type Causes, type StaleCause, staleCauses } from "./stale-rules.ts";
 
-const MOST_REASONS = 3;
+const MAX_REASONS = 3;
 
-/** Clients poll, and these answers take whole configurations to compute. Keys name every input. */
-const answers = new LRUCache<string, readonly string[]>({ max: 10_000 });
+/** Clients poll, and these results take whole configurations to compute. A key names every input. */
+const results = new LRUCache<string, readonly StaleCause[]>({ max: 10_000 });
 
-async function cached(key: readonly unknown[], compute: () => Promise<readonly string[]>): Promise<readonly string[]> {
+async function cached(key: readonly unknown[], compute: () => Causes): Causes {
   const id = JSON.stringify(key);
-  const answer = answers.get(id) ?? (await compute());
-  answers.set(id, answer);
-  return answer;
+  const causes = results.get(id) ?? (await compute()).slice(0, MAX_REASONS);
+  results.set(id, causes);
+  return causes;
 }
 
-/** The first few reasons; none if the plan may still apply. */
-export async function knownStaleness(context: RequestContext, view: PlanView): Promise<readonly string[]> {
-  const { store } = context;
-  const header = await readHeader(store, view.plan.digest);
-  const [first] = Object.values(header.sections);
-  const rekeyed =
-    first === undefined ? [] : await rekeyStaleness(store, view.opened, (await sectionFacts(store, first)).device);
-  if (rekeyed.length > 0) return rekeyed;
+/** The first few reasons, at most one for a device. */
+export async function knownStaleness({ store, schemas }: RequestContext, view: PlanView): Promise<readonly string[]> {
+  const { plan, digest, body } = view.plan;
+  const context: GoalContext = {
+    store,
+    read: (document) => store.documents.getText(document),
+    schemaOf: (moduleSet) => schemas.get(moduleSet),
+    // Unlike planning, reading a plan stores no goal.
+    desiredGoal: async (desired) => digestOf(renderGoal(desiredTree(await schemas.get(desired.moduleSet), desired))),
+  };
+  const header = await readHeader(store, digest);
+  const sections: { device: string; section: string; name: string }[] = [];
+  for (const [name, section] of Object.entries(header.sections))
+    sections.push({ device: (await sectionFacts(store, section)).device, section, name });
+  const causes = staleCauses(context, {
+    view,
+    sections,
+    body,
+    checkRead: (section) => lastReadChanges(context, { view, header, section }),
+    reuse: async (id, compute) => {
+      const revision = await (id === undefined
+        ? store.currentRevision()
+        : store.newestRevision({ kind: "device", id }));
+      return cached([store.paths.folder, plan, digest, id, revision], compute);
+    },
+  });
   const reasons: string[] = [];
-  for (const section of Object.values(header.sections)) {
-    if (reasons.length >= MOST_REASONS) break;
-    reasons.push(...(await deviceStaleness(context, { view, header, section })));
+  let previous: string | undefined;
+  for await (const cause of causes) {
+    if (cause.device !== undefined && cause.device === previous) continue;
+    previous = cause.device;
+    reasons.push(briefText(cause, sections.find(({ device }) => device === cause.device)?.name ?? ""));
+    if (cause.kind === "key-rotated" || reasons.length === MAX_REASONS) break;
   }
-  const body = view.plan.body ?? (await assertedBody(store, view.plan));
-  if (body !== undefined) {
-    const key = [store.paths.folder, body, await store.currentRevision()];
-    reasons.push(...(await cached(key, async () => (await movedBasis(store, body)).slice(0, MOST_REASONS))));
-  }
-  return reasons.slice(0, MOST_REASONS);
+  return reasons;
+}
+
+function briefText(cause: StaleCause, name: string): string {
+  if ("text" in cause) return cause.text;
+  return cause.kind === "goal"
+    ? `the desired configuration of ${name} changed`
+    : `the last import of ${name} failed (run: tenure import ${name})`;
 }
 
 interface PlannedDevice {
@@ -57,75 +78,36 @@ interface PlannedDevice {
   readonly section: string;
 }
 
-async function deviceStaleness(context: RequestContext, planned: PlannedDevice): Promise<readonly string[]> {
+async function lastReadChanges(context: GoalContext, planned: PlannedDevice): Causes {
   const { store } = context;
-  const { view, header, section } = planned;
-  const { device: id, name, moduleSet } = await sectionFacts(store, section);
-  const subject = { kind: "device", id } as const;
-  if ((await store.condition(subject, "Imported"))?.status === "false")
-    return [`the last import of ${name} failed (run: tenure import ${name})`];
-  if ((await store.device(id))?.moduleSet !== moduleSet) return [`the YANG modules of ${name} changed`];
+  const { view, section } = planned;
+  const { device, name, moduleSet } = await sectionFacts(store, section);
+  const changed = (text: string): readonly StaleCause[] => [{ kind: "device-changed", device, text }];
+  if ((await store.device(device))?.moduleSet !== moduleSet) return changed(`the YANG modules of ${name} changed`);
+  const subject = { kind: "device", id: device } as const;
   const { observation, time = "" } = (await store.condition(subject, IN_SYNC)) ?? {};
-  const key = [view.plan.plan, section, observation, await store.newestRevision(subject)];
-  return cached(key, async () => {
-    if (observation !== undefined && time > view.opened && (await hasChanged(context, planned, observation)))
-      return [`${name} was changed ${await changedBy(store, view, id)}`];
-    const isOutdated = header.direction === "enforce" && (await hasOtherGoal(context, section));
-    return isOutdated ? [`the desired configuration of ${name} changed`] : [];
-  });
+  if (observation === undefined || time <= view.opened) return [];
+  return cached([view.plan.plan, section, observation, await store.newestRevision(subject)], async () =>
+    (await hasChanged(context, planned, observation))
+      ? changed(`${name} was changed ${await changedBy(store, view, device)}`)
+      : [],
+  );
 }
 
-interface Knowledge {
-  readonly format: "tenure-device-knowledge/1";
-  readonly profile: DeviceProfile;
-  readonly memory: DeviceMemory;
-}
-
-/** Preflight's comparison, on a stored read. */
 async function hasChanged(
-  { store, schemas }: RequestContext,
+  { store, read, schemaOf }: GoalContext,
   planned: PlannedDevice,
   observation: string,
 ): Promise<boolean> {
-  const read = (digest: string): Promise<string> => store.documents.getText(digest);
   const section = await readSection(store, planned.section);
   const [then, now] = [await readObservation(read, section.observation), await readObservation(read, observation)];
   if (then.content === now.content || now.knowledge === undefined || then.moduleSet !== now.moduleSet) return false;
-  const knowledge = (digest: string): Promise<Knowledge> =>
-    readFormat<Knowledge>(read, digest, "tenure-device-knowledge/1");
-  const { profile, memory } = await knowledge(section.profile);
+  const base = await loadSectionBase(read, await schemaOf(section.moduleSet), section);
   // Another profile may read the same configuration differently.
-  if (canonicalJson(profile) !== canonicalJson((await knowledge(now.knowledge)).profile)) return false;
-  const { moduleSet } = section;
-  const schema = await schemas.get(moduleSet);
-  const verdict = checkStale({
-    planned: {
-      observationDigest: then.content,
-      moduleSet,
-      observed: treeOfContent(schema, await read(then.content)),
-      expected: treeOfContent(schema, await read(section.expectedState)),
-      operations: must("plan section", operationsFromDocuments(schema, section.operations)),
-    },
-    live: {
-      observationDigest: now.content,
-      moduleSet,
-      completeness: "complete",
-      tree: treeOfContent(schema, await read(now.content)),
-    },
-    unrelated: planned.header.allowUnrelated ? "allow" : "refuse",
-    compare: { defaultsMode: now.basicMode, device: { quirks: profile.quirks, memory } },
-    softReferences: profile.quirks.softReferences,
-  });
-  return verdict.kind === "stale";
-}
-
-async function hasOtherGoal({ store, schemas }: RequestContext, section: string): Promise<boolean> {
-  const { device, goalAfter } = await readSection(store, section);
-  const desired = await store.desiredDevice(device);
-  if (desired === undefined) return true;
-  const items = [...desired.items.values()].map(({ item }) => item);
-  const goal = must("desired state", treeFromItems(await schemas.get(desired.moduleSet), items));
-  return digestOf(renderGoal(goal)) !== goalAfter;
+  if (canonicalJson(base.profile) !== canonicalJson((await readKnowledge(read, now.knowledge)).profile)) return false;
+  const tree = treeOfContent(base.schema, await read(now.content));
+  const unrelated = planned.header.allowUnrelated ? "allow" : "refuse";
+  return staleReasons({ base, device: section, tree, basicMode: now.basicMode, unrelated }).length > 0;
 }
 
 async function changedBy(store: GraphStore, { opened, state, latest: own }: PlanView, device: string): Promise<string> {

@@ -5,7 +5,9 @@ import { compilePut } from "../../../server/changes/put.ts";
 import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
-import { canonicalJson } from "../../../graph/canonical-json.ts";
+import { renderGoal } from "../../../goal/device-goal.ts";
+import { desiredTree } from "../../../server/plans/staleness/changed-goals.ts";
+import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { createRegistry } from "../../../worker/providers.ts";
@@ -167,6 +169,37 @@ test("a put of what desired state has already is stale too when that is another 
   expect(await base()).toEqual({ kind: "valid" });
   await importOf("r1", shows("other"));
   expect(await base()).toMatchObject({ kind: "stale" });
+});
+
+test("an enforcing plan is stale only on the devices whose goal changed or whose import failed", async () => {
+  const sections = [];
+  for (const device of ["d-r1", "d-r2"]) {
+    const desired = await store.desiredDevice(device);
+    const goalAfter = desired && digestOf(renderGoal(desiredTree(labSchema, desired)));
+    sections.push({ device, section: await store.documents.put(canonicalJson({ device, goalAfter, operations: [] })) });
+  }
+  const contents = await store.documents.put(canonicalJson({ format: "tenure-plan-contents/1", sections }));
+  const record = planRecord("p-1", { direction: "enforce", contents });
+  await store.documents.putAll(PLAN_DOCUMENTS);
+  await store.putPlan({ plan: record, state: "waiting" });
+  const base = (...devices: string[]) =>
+    run(store, (graph) =>
+      graph.checkBase({ plan: "p-1", digest: record.digest, body: undefined, devices, writes: [] }),
+    );
+  expect(await base("d-r1", "d-r2")).toEqual({ kind: "valid" });
+  await importOf("r2", shows("other"));
+  expect(await base("d-r1")).toEqual({ kind: "valid" });
+  await store.recordCondition({
+    ...{ subject: { kind: "device", id: "d-r1" }, type: "Imported", status: "false", reason: "Failed", message: "" },
+    ...{ path: undefined, revision: undefined, observation: undefined },
+  });
+  expect(await base("d-r1", "d-r2")).toEqual({
+    kind: "stale",
+    reasons: [
+      "the desired configuration of r2 has changed since the plan was made",
+      "r1: the last import failed, so the desired configuration may be out of date. Run: tenure import r1",
+    ],
+  });
 });
 
 test("a change reads the instances of the whole fleet once, however many rules look at them", async () => {
