@@ -11,7 +11,7 @@ import { hostGoalSteps } from "../../server/hosts/host-goals.ts";
 import { listSteps } from "../../server/list-steps.ts";
 import { approvalSteps } from "../../server/plans/decisions/approvals.ts";
 import { retrySteps } from "../../server/plans/follow-ups/retries.ts";
-import { planSteps } from "../../server/plans/plan-records.ts";
+import { planSteps } from "../../server/plans/planning/plan-records.ts";
 import { ServerContext, type ServerOptions } from "../../server/server-context.ts";
 import type { StepRuntime } from "../../server/step-runtime.ts";
 import { type LockOptions, lockSteps } from "../../server/transactions/locks.ts";

@@ -14,7 +14,7 @@ import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { PlanningInput } from "../../plan/section/planning-input.ts";
 import type { DeviceKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
 import { canonicalText, contentText, readFormat, treeOfContent } from "../../graph/documents/typed-documents.ts";
-import { tellOwners } from "../../server/plans/missing-owners.ts";
+import { withOwners } from "../../server/plans/planning/missing-owners.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../../server/validation-policy.ts";
 import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
@@ -134,7 +134,7 @@ async function storeSection(
     plan.operations.length === 0
       ? undefined
       : await optional<OwnersDocument>(documents, target.owners, "tenure-owners/1");
-  const operations = owners === undefined ? plan.operations : tellOwners(plan.operations, owners);
+  const operations = owners === undefined ? plan.operations : withOwners(plan.operations, owners);
   const assigned = await optional<ChecksDocument>(documents, target.checks, "tenure-checks/1");
   const section = planSection({
     device: target.device.id,

@@ -12,7 +12,7 @@ import type { PlainJsonObject } from "../../plan/documents/plain-json.ts";
 import { type PlanHeader, headerDocument, planHeader } from "../../plan/documents/plan-document.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { ServerContext } from "../server-context.ts";
-import { storedPlan } from "../plans/plan-header.ts";
+import { storedPlan } from "../plans/stored-plan.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { hostName } from "../../goal/site/input-forms.ts";

@@ -11,7 +11,7 @@ import { FINAL_PLAN_STATES } from "../../contract/plan-state.ts";
 import { LRUCache } from "lru-cache";
 import { type SectionCounts, countSection } from "../../plan/text/plan-remarks.ts";
 
-/** The header whose digest the plan's is. The document store proves digests at each read. */
+/** The document store has verified the digest. */
 export async function readHeader(store: GraphStore, digest: string): Promise<PlanHeader> {
   const text = await store.documents.getText(digest);
   return must("plan header", parseHeaderDocument(text, { expected: digest, actual: digest }));

@@ -59,7 +59,7 @@ function storedWait({ state, plan }: PlanView): Pick<PlanProgress, "waitingFor">
   return state === PlanState.waiting ? { waitingFor: approvalWaitText(plan.digest) } : undefined;
 }
 
-/** What a plan that is being applied waits for, in one line. */
+/** The progress of a running plan in one line. */
 export function progressText({ devices, retrying, waitingFor, counts }: PlanProgressView): string | undefined {
   if (counts !== undefined)
     return waitingFor === undefined ? countsText(counts) : `${waitingFor} (${countsText(counts)})`;

@@ -1,4 +1,4 @@
-/** What a plan is about. It is derived from the plan's documents, so plans of every release have it. */
+/** A plan's title, devices and services. They derive from its documents, so plans of every release have them. */
 import { LRUCache } from "lru-cache";
 import type { RevisionCause } from "../../contract/activities/transaction.ts";
 import type { Submission } from "../../contract/workflows.ts";

@@ -41,7 +41,7 @@ function staleWarnings(plan: PlanDetail): readonly string[] {
   return plan.staleBecause?.map((reason) => `the plan is stale and will be refused${where}: ${reason}`) ?? [];
 }
 
-/** A file does not know what became of its plan. */
+/** A plan file holds no state or outcomes. */
 export function savedPlanDisplay(saved: SavedPlan): PlanDisplay {
   const review = reviewPlan(saved.header, saved.sections);
   return {

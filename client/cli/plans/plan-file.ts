@@ -1,4 +1,4 @@
-/** A plan's documents: fetched by digest and proven, or kept in a file that can be read and checked elsewhere. */
+/** A plan's documents, fetched by digest and verified, or saved to a file. */
 import { createHash } from "node:crypto";
 import type { ApiErrorBody } from "../../../contract/api/common.ts";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
@@ -16,7 +16,7 @@ import type { Session } from "../session.ts";
 
 export interface PlanDocuments {
   readonly plan: string;
-  /** Of the header: what an approval binds. */
+  /** Of the header. An approval names it. */
   readonly digest: string;
   readonly header: PlanHeader;
   readonly sections: readonly PlanSection[];
@@ -26,23 +26,20 @@ const PARALLEL_READS = 16;
 
 type ReadText = (digest: string) => Promise<string>;
 
-/**
- * What the digest stands for, proven here: what is shown is what an approval of this digest approves, whatever the
- * other side or the file says. Error `document-digest` and the other codes of plan documents.
- */
+/** Verifies each digest locally, so the plan shown is the plan approved, whatever the server or the file holds. */
 async function readDocuments(plan: string, digest: string, read: ReadText): Promise<PlanDocuments> {
-  const header = proven(parseHeaderDocument, digest, await read(digest));
+  const header = verified(parseHeaderDocument, digest, await read(digest));
   const sections: PlanSection[] = [];
   for (const unread = Object.values(header.sections); unread.length > 0; ) {
     const batch = unread.splice(0, PARALLEL_READS);
     sections.push(
-      ...(await Promise.all(batch.map(async (each) => proven(parseSectionDocument, each, await read(each))))),
+      ...(await Promise.all(batch.map(async (each) => verified(parseSectionDocument, each, await read(each))))),
     );
   }
   return { plan, digest, header, sections };
 }
 
-function proven<T>(
+function verified<T>(
   parse: (text: string, check: { readonly expected: string; readonly actual: string }) => Result<T>,
   digest: string,
   text: string,
@@ -71,13 +68,13 @@ export async function savePlan(session: Session, plan: PlanSummary, file: string
   session.remark(`saved to ${file}`);
 }
 
-/** The text of a plan file; `documents` are those that the plan's digest stands for, by their own. */
+/** `documents` holds the header and the sections by digest. */
 export function planFileText(
   { plan, digest, author, opened }: Pick<PlanSummary, "plan" | "digest" | "author" | "opened">,
   documents: PlanFile["documents"],
 ): string {
-  const proven = { format: planFileFormat, plan, digest, author, opened, documents } as const;
-  return `${JSON.stringify({ ...proven, sha256: sha256(provenPart(proven)) } satisfies PlanFile, undefined, 2)}\n`;
+  const covered = { format: planFileFormat, plan, digest, author, opened, documents } as const;
+  return `${JSON.stringify({ ...covered, sha256: sha256(provenPart(covered)) } satisfies PlanFile, undefined, 2)}\n`;
 }
 
 export interface SavedPlan extends PlanDocuments {
@@ -89,11 +86,7 @@ export async function loadPlan(file: string): Promise<SavedPlan> {
   return readPlanFile((await readTextFile(file)).text, file);
 }
 
-/**
- * The plan that a file's text holds. Refused is every text that differs from what was written in more than white space
- * between its members: `document-digest` names what has other bytes than its digest says, the other codes of plan
- * documents what cannot be read at all.
- */
+/** Refuses any change to the file other than white space between its members. */
 export async function readPlanFile(content: string, name: string): Promise<SavedPlan> {
   const refused = (error: ApiErrorBody): CliError =>
     new CliError({
@@ -104,7 +97,7 @@ export async function readPlanFile(content: string, name: string): Promise<Saved
   const parsed = parsePlanFile(content);
   if (parsed.kind === "error") {
     const code = parsed.diagnostics[0]?.code ?? "document-form";
-    // Of another kind of file it would be a list of everything that it is not.
+    // For another kind of file, the diagnostics would list every missing field.
     if (!content.includes('"tenure-plan-file/')) throw refused({ code, message: "not a plan file" });
     const message = "invalid plan file, or one from a newer version";
     throw refused({ code, message, diagnostics: parsed.diagnostics });
@@ -117,10 +110,10 @@ export async function readPlanFile(content: string, name: string): Promise<Saved
     if (text !== undefined) return Promise.resolve(text);
     return Promise.reject(new CliError({ code: "document-missing", message: `it lacks document ${each}` }));
   };
-  const proved = await readDocuments(plan, digest, read).catch((error: unknown) => {
+  const loaded = await readDocuments(plan, digest, read).catch((error: unknown) => {
     throw error instanceof CliError ? refused(error.body) : error;
   });
-  return { ...proved, author, opened };
+  return { ...loaded, author, opened };
 }
 
 function sha256(text: string): string {

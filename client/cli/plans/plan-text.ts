@@ -106,12 +106,12 @@ function deviceStateText(kind: keyof typeof DEVICE_STATES, differs: boolean): st
 }
 
 /** Beyond this many, devices with the same outcome share their lines. */
-const MOST_REPEATS = 5;
+const MAX_REPEATS = 5;
 
 export function outcomeLines(outcomes: readonly PlanOutcome[]): readonly string[] {
   const sorted = [...outcomes].sort((a, b) => compareNames(a.name, b.name));
   return groupBy(sorted, (each) => deviceLines("", each).join("\n")).flatMap((group) =>
-    group.length > MOST_REPEATS
+    group.length > MAX_REPEATS
       ? deviceLines(`devices ${deviceRanges(group.map(({ name }) => name))}`, group[0])
       : group.flatMap((each) => deviceLines(`device ${each.name}`, each)),
   );
@@ -133,7 +133,7 @@ function deviceLines(
   ];
 }
 
-const BAD: ReadonlySet<PlanState> = new Set([
+const FAILED_STATES: ReadonlySet<PlanState> = new Set([
   PlanState.failed,
   PlanState.aborted,
   PlanState.partial,
@@ -143,8 +143,8 @@ const BAD: ReadonlySet<PlanState> = new Set([
   PlanState.cancelled,
 ]);
 
-/** For whoever wanted the plan made: open or applied is well. */
+/** An open or applied plan is a success. */
 export function exitCodeOfState(state: PlanState): ExitCode {
   if (state === PlanState.stale) return ExitCode.stale;
-  return BAD.has(state) ? ExitCode.failed : ExitCode.ok;
+  return FAILED_STATES.has(state) ? ExitCode.failed : ExitCode.ok;
 }

@@ -1,4 +1,3 @@
-/** Requests of a protocol as people read them. */
 import type { DeviceRequests } from "../../../contract/api/plans/views.ts";
 import type { ProtocolForm, ProtocolText } from "../../../plan/render/protocol-form.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -11,10 +10,7 @@ export const PROTOCOL_NAMES: Readonly<Record<ProtocolForm, string>> = {
   gnmi: "gNMI",
 };
 
-/**
- * The requests of every device on standard output, each naming its device in a way that leaves it a document of its format; remarks on standard
- * error. Exit code 1 where the protocol cannot say the plan for one of them.
- */
+/** Requests go to standard output and stay valid in their format; remarks go to standard error. */
 export function printRequests(session: Session, form: ProtocolForm, devices: readonly DeviceRequests[]): ExitCode {
   const protocol = PROTOCOL_NAMES[form];
   session.remark(
@@ -32,7 +28,6 @@ export function printRequests(session: Session, form: ProtocolForm, devices: rea
   return devices.some(({ problems }) => problems.length > 0) ? ExitCode.failed : ExitCode.ok;
 }
 
-/** What a reader has to know of a list that is sent whole. */
 export function wholeListLines({ wholeLists }: Pick<ProtocolText, "wholeLists">): readonly string[] {
   return wholeLists.map((path) => `${path} is set as a whole: gNMI cannot address a part of it`);
 }

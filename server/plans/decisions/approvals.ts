@@ -6,12 +6,11 @@ import { type StoreErrorCode, isStoreError } from "../../../graph/store-error.ts
 import { groupsOf } from "../../../plan/approval/approval-policy.ts";
 import { describeProgress } from "../../../plan/approval/approvals.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { planWindow } from "../stored-plan.ts";
+import { firstAuthor, planWindow } from "../stored-plan.ts";
 import { type TimedApproval, timedApproval, windowRefusal } from "../../../plan/approval/approval-window.ts";
 import { type ApproveArgs, Message } from "../../../contract/messages.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import { UNVERIFIED, unsignedRefusal } from "../../identity/access-control.ts";
-import { firstAuthor } from "../stored-plan.ts";
 import type { StepRuntime } from "../../step-runtime.ts";
 
 export function approvalSteps(

@@ -2,14 +2,13 @@
 import type { PlanControl } from "../../../contract/activities/plan.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { retryScope } from "./retry-scope.ts";
-import { committedRevision, planContents, planWindow } from "../stored-plan.ts";
+import { committedRevision, planContents, planWindow, storedPlan } from "../stored-plan.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import { readFormat } from "../../../graph/documents/typed-documents.ts";
 import { RefusedError } from "../../refused-error.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { storedPlan } from "../plan-header.ts";
 import { loadList, storeList } from "../../../graph/documents/stored-list.ts";
 import { attemptDevices } from "../../transactions/rollout/rollouts.ts";
 

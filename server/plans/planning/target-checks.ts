@@ -1,17 +1,22 @@
 /** The server's part in planning health checks. */
-import type { PlanTarget } from "../../contract/activities/observation.ts";
-import type { StorePlanRequest } from "../../contract/activities/plan.ts";
-import type { ChecksDocument, ProposalDocument } from "../../contract/documents.ts";
-import type { PlanOptions } from "../../contract/workflows.ts";
-import { sharedDocument } from "../../graph/documents/shared-documents.ts";
-import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import { isSelector, selectDevices } from "../../model/device-selector.ts";
-import type { DesiredDevice, RevisionBody, ServiceState } from "../../services/desired-state.ts";
-import { type CheckOptions, assignChecks, monitoredResources, selects } from "../../services/health/assign-checks.ts";
-import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
-import { RefusedError } from "../refused-error.ts";
-import { orRefuse } from "../changes/compile-context.ts";
-import type { ServerContext } from "../server-context.ts";
+import type { PlanTarget } from "../../../contract/activities/observation.ts";
+import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
+import type { ChecksDocument, ProposalDocument } from "../../../contract/documents.ts";
+import type { PlanOptions } from "../../../contract/workflows.ts";
+import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
+import { isSelector, selectDevices } from "../../../model/device-selector.ts";
+import type { DesiredDevice, RevisionBody, ServiceState } from "../../../services/desired-state.ts";
+import {
+  type CheckOptions,
+  assignChecks,
+  monitoredResources,
+  selects,
+} from "../../../services/health/assign-checks.ts";
+import { canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
+import { RefusedError } from "../../refused-error.ts";
+import { orRefuse } from "../../changes/compile-context.ts";
+import type { ServerContext } from "../../server-context.ts";
 
 interface CheckedServices extends Pick<ChecksDocument, "ifWritten"> {
   readonly services: readonly Pick<ServiceState, "name" | "details">[];

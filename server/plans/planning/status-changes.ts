@@ -1,16 +1,13 @@
-/** The services that a plan makes another status, as its reviewer reads them. */
-import { compareText } from "../../model/compare-text.ts";
-import { valueToJson } from "../../plan/documents/node-json.ts";
-import type { AffectedService, UnmetRequirement } from "../../plan/documents/plan-document.ts";
-import type { Inconsistency, RevisionBody } from "../../services/desired-state.ts";
+/** The services whose status a plan changes, for review. */
+import { compareText } from "../../../model/compare-text.ts";
+import { valueToJson } from "../../../plan/documents/node-json.ts";
+import type { AffectedService, UnmetRequirement } from "../../../plan/documents/plan-document.ts";
+import type { Inconsistency, RevisionBody } from "../../../services/desired-state.ts";
 
 /** A service may own thousands of items of one device. */
 const SHOWN_REASONS = 100;
 
-/**
- * Says what the revision says: its statuses, each whole, by service; so the same body is the same bytes. `names` gives
- * the names of devices by id.
- */
+/** Sorted, so that the same body gives the same bytes. `names` holds device names by id. */
 export function statusChanges(
   { statuses }: Pick<RevisionBody, "statuses">,
   names: ReadonlyMap<string, string>,

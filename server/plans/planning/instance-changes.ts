@@ -1,19 +1,19 @@
-/** What a plan makes of service instances, as its reviewer reads it. */
-import { grouped } from "../../model/grouped.ts";
-import { namesOf } from "../../services/compile/device-results.ts";
-import { waitingConditions } from "../../services/resources/conditions.ts";
-import { parseShortPath } from "../../codec/path/short-path.ts";
-import { redactParameters } from "../../services/compile/secret-parameters.ts";
-import type { ServerContext } from "../server-context.ts";
-import { storedDefinition } from "../services/definitions.ts";
-import { compareText } from "../../model/compare-text.ts";
-import type { PlainJson } from "../../plan/documents/plain-json.ts";
-import type { InstanceText, PlannedInstance } from "../../plan/documents/plan-document.ts";
-import type { RevisionBody, ServiceState } from "../../services/desired-state.ts";
-import { type InstanceContent, instanceDifferences } from "../../services/ownership/instance-differences.ts";
-import type { Rule } from "../../services/documents/document-types.ts";
+/** A plan's changes to service instances, for review. */
+import { grouped } from "../../../model/grouped.ts";
+import { namesOf } from "../../../services/compile/device-results.ts";
+import { waitingConditions } from "../../../services/resources/conditions.ts";
+import { parseShortPath } from "../../../codec/path/short-path.ts";
+import { redactParameters } from "../../../services/compile/secret-parameters.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { storedDefinition } from "../../services/definitions.ts";
+import { compareText } from "../../../model/compare-text.ts";
+import type { PlainJson } from "../../../plan/documents/plain-json.ts";
+import type { InstanceText, PlannedInstance } from "../../../plan/documents/plan-document.ts";
+import type { RevisionBody, ServiceState } from "../../../services/desired-state.ts";
+import { type InstanceContent, instanceDifferences } from "../../../services/ownership/instance-differences.ts";
+import type { Rule } from "../../../services/documents/document-types.ts";
 
-/** `present` are the instances as they stand, `names` the names of devices by id. One that is put as it stands is not among the changes. */
+/** `names` holds device names by id. An instance that is put unchanged is left out. */
 export function instanceChanges(
   { services }: Pick<RevisionBody, "services">,
   present: ReadonlyMap<string, ServiceState>,

@@ -1,7 +1,7 @@
-import type { PlanDirection, PlanSection } from "../../plan/documents/plan-document.ts";
-import type { ServerContext } from "../server-context.ts";
-import { hasChangedGoal } from "./staleness/changed-goals.ts";
-import { recordCondition } from "../devices/record-condition.ts";
+import type { PlanDirection, PlanSection } from "../../../plan/documents/plan-document.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { hasChangedGoal } from "../staleness/changed-goals.ts";
+import { recordCondition } from "../../devices/record-condition.ts";
 
 /**
  * Ends a device's `in sync` when planning finds drift. Planning reads without a lock, so it never sets `in sync`, and

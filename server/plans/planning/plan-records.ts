@@ -1,40 +1,40 @@
-/** Plans in the journal: stored with their digest, approved once, followed to their end. */
-import type { GraphActivities } from "../../contract/activities.ts";
-import type { StorePlanRequest, StoredPlan } from "../../contract/activities/plan.ts";
-import type { ProposalDocument } from "../../contract/documents.ts";
-import { PlanState } from "../../contract/plan-state.ts";
-import type { PlanRecord } from "../../graph/journal/plan-record.ts";
-import { requirementOf } from "../../plan/approval/approval-policy.ts";
-import { IMPACT_CLASSES } from "../../plan/operation.ts";
+/** The workflow steps that store a plan and record its state. */
+import type { GraphActivities } from "../../../contract/activities.ts";
+import type { StorePlanRequest, StoredPlan } from "../../../contract/activities/plan.ts";
+import type { ProposalDocument } from "../../../contract/documents.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
+import { requirementOf } from "../../../plan/approval/approval-policy.ts";
+import { IMPACT_CLASSES } from "../../../plan/operation.ts";
 import {
   type PlanHeader,
   type PlanSection,
   headerDocument,
   planHeader,
   sectionFormat,
-} from "../../plan/documents/plan-document.ts";
-import type { RevisionBody } from "../../services/desired-state.ts";
+} from "../../../plan/documents/plan-document.ts";
+import type { RevisionBody } from "../../../services/desired-state.ts";
 import { statusChanges } from "./status-changes.ts";
-import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
-import type { ServerContext } from "../server-context.ts";
+import { canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
+import type { ServerContext } from "../../server-context.ts";
 import { redactedInstanceChanges } from "./instance-changes.ts";
 import { refuseUnusedChecks } from "./target-checks.ts";
-import { recordOutcomes } from "../transactions/record-outcomes.ts";
-import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
-import { storedPlan } from "./plan-header.ts";
-import { type SectionRisk, unguardedManagementRefusal } from "../../plan/text/write-text.ts";
-import { RefusedError } from "../refused-error.ts";
+import { recordOutcomes } from "../../transactions/record-outcomes.ts";
+import { refuseRetiredKeys } from "../../secrets/retired-keys.ts";
+import { storedPlan } from "../stored-plan.ts";
+import { type SectionRisk, unguardedManagementRefusal } from "../../../plan/text/write-text.ts";
+import { RefusedError } from "../../refused-error.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
-import { loadList } from "../../graph/documents/stored-list.ts";
-import { rolloutTerms } from "../transactions/rollout/rollout-terms.ts";
-import { testRefusal } from "../../plan/device-test/terms.ts";
+import { loadList } from "../../../graph/documents/stored-list.ts";
+import { rolloutTerms } from "../../transactions/rollout/rollout-terms.ts";
+import { testRefusal } from "../../../plan/device-test/terms.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
     async storePlan(listed): Promise<StoredPlan> {
       const sections = await loadList(context.store, listed.sections);
       const request = { ...listed, sections, unreachable: await loadList(context.store, listed.unreachable) };
-      // A repeat is told what stands: the approval policy may be another one by now.
+      // A repeat gets the stored plan, because the approval policy may have changed since.
       const present = await context.store.plan(request.plan);
       if (present !== undefined) return storedPlan(present.plan, { unreachable: request.unreachable.length });
       const named = await Promise.all(
@@ -107,14 +107,14 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         followsAs: request.follows?.kind,
       };
       const stored = storedPlan(plan, { unreachable: request.unreachable.length });
-      // It can be approved from here on: a decision that comes before the workflow got this far waits there.
+      // It can be approved from here on. A decision that arrives early waits in the workflow.
       const ended = stored.unreachable === 0 ? PlanState.applied : PlanState.partial;
       await context.store.putPlan({ plan, state: stored.nothingToDo ? ended : PlanState.waiting });
       return stored;
     },
 
     async recordPlanState({ plan, state, decision, revision, outcomes, reason, retry }) {
-      // A plan that failed before it stood has no record; its workflow tells the client.
+      // A plan that failed during planning has no record; its workflow reports the error.
       const view = await context.store.plan(plan);
       if (view === undefined) return;
       // A transaction journals its own outcomes, and recovery may have newer ones.
@@ -157,7 +157,7 @@ async function reviewSections(
   return risks;
 }
 
-/** What the plan makes of service instances and of the status of services; nothing where desired state does not change. */
+/** The plan's changes to service instances and their status. */
 async function effectsOf(
   context: ServerContext,
   { body: digest }: StorePlanRequest,

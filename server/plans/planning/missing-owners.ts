@@ -1,10 +1,10 @@
-/** Which services want what a device lacks: said in plans against drift, where no proposal names them. */
-import type { OwnersDocument } from "../../contract/documents.ts";
-import { type Operation, operationPath } from "../../plan/operation.ts";
-import type { DesiredDevice } from "../../services/desired-state.ts";
-import { SortedPaths } from "../../services/ownership/sorted-paths.ts";
+/** Names the services that own what a device lacks. Drift plans have no proposal that would name them. */
+import type { OwnersDocument } from "../../../contract/documents.ts";
+import { type Operation, operationPath } from "../../../plan/operation.ts";
+import type { DesiredDevice } from "../../../services/desired-state.ts";
+import { SortedPaths } from "../../../services/ownership/sorted-paths.ts";
 
-/** The owners of a device's items; undefined where nobody owns any. */
+/** Undefined if no service owns any node of the device. */
 export function ownersOf({ links }: DesiredDevice): OwnersDocument | undefined {
   const owners = new Map<string, string[]>();
   for (const { relation, path, service } of links) {
@@ -18,8 +18,8 @@ export function ownersOf({ links }: DesiredDevice): OwnersDocument | undefined {
   return { format: "tenure-owners/1", owners: Object.fromEntries(sorted) };
 }
 
-/** The operations with the owners of what each brings back beside the cause that it is drift, or was recorded. */
-export function tellOwners(operations: readonly Operation[], document: OwnersDocument): readonly Operation[] {
+/** Adds the owners of the nodes that each operation restores to its `drift` and `recorded` causes. */
+export function withOwners(operations: readonly Operation[], document: OwnersDocument): readonly Operation[] {
   const owners = new Map(Object.entries(document.owners));
   const paths = SortedPaths.of(owners);
   return operations.map((operation) => {
