@@ -1,15 +1,13 @@
 import type { GraphStore } from "../../graph/store.ts";
 
-/** What a change is compiled from. */
 export type DesiredNow = Pick<
   GraphStore,
   "documents" | "devices" | "services" | "definitions" | "desiredDevice" | "desiredState" | "linksOf"
 >;
 
 /**
- * Desired state as it stands, for several reads that have to fit together: what is committed between them is not seen,
- * and makes what is compiled from them stale. Devices and their names belong to no revision; they are as they are.
- * Lists that grow with the fleet are read once, however many rules look at them.
+ * A consistent view of desired state at the current revision. A later commit is not visible, and makes the compiled
+ * change stale. Device records have no revision and are read live. Fleet-sized lists are read once.
  */
 export async function desiredNow(store: DesiredNow & Pick<GraphStore, "currentRevision">): Promise<DesiredNow> {
   const at = { revision: await store.currentRevision() };
@@ -25,6 +23,6 @@ export async function desiredNow(store: DesiredNow & Pick<GraphStore, "currentRe
 }
 
 function once<T>(read: () => Promise<T>): () => Promise<T> {
-  let answer: Promise<T> | undefined;
-  return () => (answer ??= read());
+  let result: Promise<T> | undefined;
+  return () => (result ??= read());
 }

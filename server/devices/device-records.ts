@@ -1,4 +1,4 @@
-/** Activities that keep the record of a device. */
+/** Records a device after a contact. */
 import type { InventoryControl } from "../../contract/activities/inventory.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { type MetadataChange, changedMetadata } from "../../model/device-metadata.ts";

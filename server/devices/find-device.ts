@@ -70,7 +70,6 @@ export async function findDevices(
   return [...new Set(found)];
 }
 
-/** All devices, or those of the query's `selector`. */
 export function listDevices(
   store: GraphStore,
   { selector }: { readonly selector?: string | undefined },

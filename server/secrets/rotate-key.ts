@@ -1,5 +1,5 @@
 /** Rotates the secrets key. Each step can be repeated and old keys are retired last, so a second run completes an interrupted one. */
-import { readMemory, recordLesson } from "../devices/behaviour/stored-behaviour.ts";
+import { readMemory, recordBehaviour } from "../devices/behaviour/stored-behaviour.ts";
 import { fingerprintOfName } from "../../graph/documents/sealed-documents.ts";
 import { recordRekeyed } from "./last-rotation.ts";
 import { StoreError } from "../../graph/store-error.ts";
@@ -98,7 +98,7 @@ async function rekeyMemory(store: GraphStore, rekeyer: Rekeyer, device: string):
       shown: await rekeyer.fingerprint(place, shown),
     });
   }
-  if (secrets.length > 0) await recordLesson(store, device, { secrets });
+  if (secrets.length > 0) await recordBehaviour(store, device, { secrets });
 }
 
 /** What was known of a device's sync state stays true, so it is carried over to the new revision. */

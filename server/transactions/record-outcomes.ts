@@ -41,7 +41,7 @@ export async function recordOutcomes(
     if (sync === undefined) return;
     await recordCondition(store, {
       ...sync,
-      ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation, mode: "record" },
+      ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation },
     });
     if (sync.status === "true") await recordSeen(store, device, verified);
   });

@@ -2,7 +2,7 @@
 import type { GraphStore } from "../../graph/store.ts";
 import { type ServerClient, ServerError } from "../../runtime/api/server-client.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
-import { recordLesson } from "../devices/behaviour/stored-behaviour.ts";
+import { recordBehaviour } from "../devices/behaviour/stored-behaviour.ts";
 import { errorAnswer } from "../request-error.ts";
 import { askFence, reportFacts } from "../transactions/fence.ts";
 
@@ -18,7 +18,7 @@ export function workerService(store: GraphStore, fail?: (error: unknown) => neve
     claim: ({ transaction, device }) => transactions.claim(transaction, device).catch(fail),
     fence: (question) => askFence(store, question).catch(fail),
     report: (claim, facts) => reportFacts(store, claim, facts).catch(fail),
-    recordBehaviour: (device, learned) => recordLesson(store, device, learned).catch(fail),
+    recordBehaviour: (device, learned) => recordBehaviour(store, device, learned).catch(fail),
     putCiphertext: (name, ciphertext) => sealedDocuments.put({ ...name, ...SEALED }, ciphertext).catch(fail),
     getCiphertext: (name) => sealedDocuments.get({ ...name, ...SEALED }).catch(fail),
   };

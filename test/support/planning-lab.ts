@@ -11,7 +11,7 @@ import type { DeviceActivities, GraphActivities } from "../../contract/activitie
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { PlanOptions, Submission } from "../../contract/workflows.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
-import { recordLesson } from "../../server/devices/behaviour/stored-behaviour.ts";
+import { recordBehaviour } from "../../server/devices/behaviour/stored-behaviour.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import { outlineModule } from "../../model/module-outline.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -177,7 +177,7 @@ export class PlanningLab {
 
   /** What the device taught when something was written to it. */
   teach(lesson: Lesson): Promise<void> {
-    return recordLesson(this.store, DEVICE, lesson);
+    return recordBehaviour(this.store, DEVICE, lesson);
   }
 
   /** Desired state takes the services; the device is told nothing. */

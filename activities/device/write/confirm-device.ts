@@ -2,7 +2,7 @@
 import type { FinalVerdict } from "../../../plan/apply/judge-outcome.ts";
 import { isLesson } from "../../../plan/device/device-memory.ts";
 import type { ProviderError } from "../../../providers/error.ts";
-import { lessonOfWrite } from "../../../server/devices/behaviour/learned-behaviour.ts";
+import { learnedFromWrite } from "../../../server/devices/behaviour/learned-behaviour.ts";
 import { foreignEdits } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { verdictOn } from "./evidence.ts";
@@ -65,7 +65,7 @@ async function finishApplied(session: WriteSession, running: Snapshot, verdict: 
   }
   if (saving.kind !== "saved") attempt.warn(saving.message);
   await attempt.report({ state: "confirmed", saving });
-  const lesson = lessonOfWrite(attempt.base, running.tree);
+  const lesson = learnedFromWrite(attempt.base, running.tree);
   if (isLesson(lesson)) await attempt.services.owner.recordBehaviour(attempt.device.id, lesson);
   await finish(attempt, { ...verdict, running });
 }

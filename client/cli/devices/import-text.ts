@@ -1,11 +1,11 @@
-/** What an import changes and whom it affects, as people read it. */
+/** Terminal text of an import report. */
 import type { Evidence } from "../../../services/desired-state.ts";
 import type { ImportChange, ImportReport } from "../../../services/ownership/import-report.ts";
 import { itemText, valueText } from "../output/value-text.ts";
 
 const SHOWN_LINES = 40;
 
-/** `every-change` for a preview; of a recorded import what is gone, contradicts or no longer fits. */
+/** A preview shows `every-change`. A recorded import shows only deleted, contradicted and invalid nodes. */
 export function importReportLines(
   name: string,
   report: ImportReport,

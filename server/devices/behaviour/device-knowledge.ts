@@ -1,6 +1,6 @@
 /**
- * What is known of a device, as one document: the profile in use, in full, and what this device taught. The owner of the graph writes it, and
- * device workers, who have neither its files nor its journal, work by it. A plan names it, so that it is applied as it was made.
+ * One document with the profile and the learned behaviour of a device. The server writes it for the device workers,
+ * which have neither profile files nor journal. A plan names it, so that it is applied as it was planned.
  */
 import { LRUCache } from "lru-cache";
 import type { KnownDevice } from "../../../plan/device/device-words.ts";
@@ -18,7 +18,6 @@ export interface DeviceKnowledge {
   /** Digest of the document. */
   readonly knowledge: string;
   readonly profile: DeviceProfile;
-  /** For comparisons. */
   readonly device: KnownDevice;
 }
 
@@ -38,7 +37,7 @@ export async function readKnowledge(read: ReadDocument, knowledge: string): Prom
   return result;
 }
 
-/** Profiles that the owner of the graph was given as files, by the name of their provider. */
+/** The server's profile files, by provider. */
 export type GivenProfiles = Readonly<Record<string, readonly DeviceProfile[]>>;
 
 interface ProfilesDocument {

@@ -1,7 +1,4 @@
-/**
- * What devices teach: how they show the secrets that they were given, which decides whether a later text is a change, and what they refuse to
- * delete. Each lesson is read off where it shows; the owner of the graph keeps it (`server/devices/behaviour/stored-behaviour.ts`).
- */
+/** Learns how a device encodes the secrets that it was sent, and which nodes it refuses to delete. */
 import { isAtOrBelow, type InstancePath, formatInstancePath } from "../../../model/path.ts";
 import { parseInstanceIdentifier, parseInstancePath } from "../../../model/paths/parse-path.ts";
 import type { Schema } from "../../../model/schema.ts";
@@ -16,8 +13,8 @@ import type { DeviceReport } from "../../../providers/error.ts";
 import type { DeviceWrites, Setter } from "../../../services/desired-state.ts";
 import type { SectionBase } from "../../transactions/section-base.ts";
 
-/** A confirmed plan: the device has these secrets, and `tree` is how it shows them. */
-export function lessonOfWrite(base: SectionBase, tree: DataTree): Lesson {
+/** `tree` is the running configuration after a confirmed plan. */
+export function learnedFromWrite(base: SectionBase, tree: DataTree): Lesson {
   const { quirks, memory } = base.device;
   const secrets = [...writtenSecrets(base.operations)].flatMap(({ sealed, schema, at, path }): SecretReading[] => {
     const returned = secretReturnOf(quirks.secrets, schema);
@@ -31,8 +28,8 @@ export function lessonOfWrite(base: SectionBase, tree: DataTree): Lesson {
   return { secrets, gone: deleted.filter((above) => known.some((path) => isAtOrBelow(path, above))) };
 }
 
-/** Secrets that desired state took from the device: that is how it shows them. */
-export function lessonOfTaking(writes: DeviceWrites, schema: Schema, { secrets: rules }: DeviceQuirks): Lesson {
+/** An imported or accepted secret is already in the encoding of the device. */
+export function learnedFromImport(writes: DeviceWrites, schema: Schema, { secrets: rules }: DeviceQuirks): Lesson {
   const secrets = takenSecrets(writes).flatMap(({ path, value }): SecretReading[] => {
     const place = parseInstancePath(schema, path);
     const leaf = place.kind === "ok" ? place.value.schema : undefined;
@@ -62,14 +59,14 @@ function fingerprintOf({ keyId, hmac }: SecretReading["shown"]): SecretReading["
   return { keyId, hmac };
 }
 
-/** How much of a device's words is kept. Cut after secrets are concealed in them: half a secret would not be found. */
+/** Cut a device's error text only after redaction, which would miss half a secret. */
 export const MESSAGE_CHARACTERS = 300;
-/** Who may delete, and whether it can be done now, says nothing of the node. */
-const OF_THE_MOMENT: ReadonlySet<string> = new Set(["access-denied", "in-use", "lock-denied", "resource-denied"]);
+/** These errors depend on the user or the moment, not on the node. */
+const TRANSIENT_TAGS: ReadonlySet<string> = new Set(["access-denied", "in-use", "lock-denied", "resource-denied"]);
 
 /**
- * The deletes of the plan that the device's errors are about: each names a node that exactly one of them takes away. Errors that name none, or
- * nodes that the plan makes or changes, are about something else.
+ * The deletes that the device's errors refer to. An error counts only if exactly one delete covers the node that it
+ * names.
  */
 export function refusedDeletes(
   { schema, operations }: Pick<SectionBase, "schema" | "operations">,
@@ -77,7 +74,7 @@ export function refusedDeletes(
 ): readonly RefusedDelete[] {
   const deletes = operations.filter(({ op }) => op === "delete").map(operationPath);
   return reports.flatMap((report): RefusedDelete[] => {
-    if (report.severity !== "error" || OF_THE_MOMENT.has(report.tag)) return [];
+    if (report.severity !== "error" || TRANSIENT_TAGS.has(report.tag)) return [];
     const blamed = blamedPaths(schema, report);
     const [only, ...more] = deletes.filter((path) => blamed.some((each) => isAtOrBelow(each, path)));
     if (only === undefined || more.length > 0) return [];
@@ -85,7 +82,7 @@ export function refusedDeletes(
   });
 }
 
-/** Servers that take RFC 6241 by the letter begin with the request itself. */
+/** Servers that follow RFC 6241 literally start an error-path at the request. */
 const REQUEST = /^\/(?:[\w.-]+:)?rpc\/(?:[\w.-]+:)?edit-config\/(?:[\w.-]+:)?config(?=\/)/u;
 
 /** The node of the error's path, and the child of it that `bad-element` names (RFC 6241, appendix A). */

@@ -2,7 +2,7 @@ import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { Provider } from "../../../providers/capability.ts";
 import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
 
-/** The profile of that name, given ones first; without a name the provider's general one. Throws InvalidArgument naming the known ones. */
+/** The user's profiles take precedence. Without a name, returns the provider's generic profile. */
 export function profileOf(
   provider: Provider,
   given: readonly DeviceProfile[],

@@ -1,6 +1,6 @@
 /**
- * What devices taught, as a condition each: journalled when it changes, kept by snapshots and backups, of no revision. The condition names the
- * document with all of it, and says in words what a person has to know.
+ * Learned device behaviour is stored as a condition, so snapshots and backups keep it. The condition names its
+ * document.
  */
 import { type DeviceMemory, type Lesson, emptyMemory, remember } from "../../../plan/device/device-memory.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
@@ -9,7 +9,6 @@ import type { GraphStore } from "../../../graph/store.ts";
 
 type Store = Pick<GraphStore, "condition" | "recordCondition" | "documents">;
 
-/** Type of the condition. */
 const TAUGHT = "Taught";
 
 interface MemoryDocument extends DeviceMemory {
@@ -23,14 +22,14 @@ export async function readMemory(store: Store, device: string): Promise<DeviceMe
   return { secrets, refusedDeletes };
 }
 
-/** Durable when it returns; the same lesson twice is one. Whoever teaches holds the device's lock, so lessons do not cross. */
-export async function recordLesson(store: Store, device: string, lesson: Lesson): Promise<void> {
-  const memory = remember(await readMemory(store, device), lesson);
+/** Durable and idempotent. The caller holds the device's lock, so updates do not race. */
+export async function recordBehaviour(store: Store, device: string, learned: Lesson): Promise<void> {
+  const memory = remember(await readMemory(store, device), learned);
   const document: MemoryDocument = { format: "tenure-device-memory/1", ...memory };
   await store.recordCondition({
     subject: { kind: "device", id: device },
     type: TAUGHT,
-    ...wordsOf(memory),
+    ...summaryOf(memory),
     path: undefined,
     revision: undefined,
     observation: await store.documents.put(canonicalJson(document)),
@@ -39,7 +38,7 @@ export async function recordLesson(store: Store, device: string, lesson: Lesson)
 
 const SHOWN_PATHS = 3;
 
-function wordsOf({ secrets, refusedDeletes }: DeviceMemory): Pick<ConditionEntry, "status" | "reason" | "message"> {
+function summaryOf({ secrets, refusedDeletes }: DeviceMemory): Pick<ConditionEntry, "status" | "reason" | "message"> {
   const paths = refusedDeletes.slice(0, SHOWN_PATHS).map(({ path }) => path);
   const more = refusedDeletes.length - paths.length;
   const parts = [

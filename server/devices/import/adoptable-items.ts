@@ -6,9 +6,9 @@ import { isUserOrdered } from "../../../model/tree.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
 
 /**
- * What desired state, which has items at these paths, can take of what a device made by itself. Left out, and drift from then on: a node in an
- * entry or presence container that is not desired, and an entry that joins an order which others stand in, since desired state says nothing of
- * its place there. With either, desired state would be no configuration any more.
+ * The device-created items that desired state, with items at these paths, can adopt and stay valid. The rest remains
+ * drift: nodes in an entry or presence container that is not desired, and new entries of an ordered list that has
+ * other entries.
  */
 export function adoptableItems(schema: Schema, desired: ReadonlySet<string>, made: readonly Item[]): readonly Item[] {
   const there = new Set(desired);

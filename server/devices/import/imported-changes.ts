@@ -1,7 +1,7 @@
-/** What desired state takes from devices: what differs, not what a device only says otherwise. */
+/** Selects what an import stores: real differences, not other spellings of the desired values. */
 import { treeFromItems } from "../../../codec/items.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
-import { recordLesson } from "../behaviour/stored-behaviour.ts";
+import { recordBehaviour } from "../behaviour/stored-behaviour.ts";
 import { type InstancePath, formatInstancePath, isWithin } from "../../../model/path.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { DataNode, DataTree } from "../../../model/tree.ts";
@@ -19,7 +19,7 @@ import { retypeItem } from "../../../services/ownership/retype.ts";
 import { readKnowledge } from "../behaviour/device-knowledge.ts";
 import { comparableGoal } from "../comparable-goal.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { lessonOfTaking, takenSecrets } from "../behaviour/learned-behaviour.ts";
+import { learnedFromImport, takenSecrets } from "../behaviour/learned-behaviour.ts";
 
 export interface TakenConfiguration {
   readonly tree: DataTree;
@@ -51,8 +51,8 @@ export async function configurationToImport(
   const isDropped = (node: UnmanagedNode | undefined): boolean =>
     (node?.reason === "other-model" || node?.reason === "secret-key") && !usedByServices.has(node);
   const staysClear = await clearValueTest(context, desired, profile);
-  const worded = inWordsOf(stored.value, shown, known, { kind: "desired" }).tree;
-  const taken = withStoredNodes(worded, stored.value, (node, other, path) => {
+  const respelled = inWordsOf(stored.value, shown, known, { kind: "desired" }).tree;
+  const taken = withStoredNodes(respelled, stored.value, (node, other, path) => {
     if (other !== undefined) return staysClear(node, other, path);
     const covering = index.covering(formatInstancePath(path));
     return covering !== undefined && !isDropped(covering);
@@ -108,13 +108,13 @@ export async function redacted<T extends { readonly device: string; readonly pat
   });
 }
 
-/** Keeps how devices show the secrets that the revision took from them. The same revision twice teaches once. */
+/** Records how devices encode the secrets that the revision took from them. Idempotent. */
 export async function learnFromRevision(context: ServerContext, body: RevisionBody): Promise<void> {
   for (const writes of body.devices) {
     if (takenSecrets(writes).length === 0) continue;
     const device = await context.device(writes.device);
     const schema = await context.schemaOf(writes.moduleSet ?? device.moduleSet ?? "");
-    const lesson = lessonOfTaking(writes, schema, context.quirksOf(device));
-    if (isLesson(lesson)) await recordLesson(context.store, device.id, lesson);
+    const learned = learnedFromImport(writes, schema, context.quirksOf(device));
+    if (isLesson(learned)) await recordBehaviour(context.store, device.id, learned);
   }
 }

@@ -1,4 +1,4 @@
-/** What observations become: imports, accepted drift, the sync state of a device. */
+/** Turns running configurations into imports, accepted drift and sync status. */
 import { itemsOf } from "../../../codec/items.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
 import type { WishDocument } from "../../../contract/documents.ts";
@@ -14,7 +14,7 @@ import type { DesiredDevice, DesiredState, RevisionBody, Setter } from "../../..
 import { affectedServices, importReport } from "../../../services/ownership/import-report.ts";
 import { type ObservedDevice, observeChange } from "../../../services/ownership/observe-change.ts";
 import { schemasFor } from "../../changes/compile-context.ts";
-import { stateFor } from "../../changes/narrow-state.ts";
+import { narrowState, stateFor } from "../../changes/narrow-state.ts";
 import { canonicalText, readFormat, readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../current-desired.ts";
 import type { ServerContext } from "../../server-context.ts";
@@ -25,7 +25,6 @@ import { loadList } from "../../../graph/documents/stored-list.ts";
 import { createMutex } from "../../../graph/mutex.ts";
 import { type UnsentLinks, withUnsentStatuses } from "../../../services/ownership/unsent-nodes.ts";
 import { deviceChange } from "../../changes/unsent-nodes.ts";
-import { narrowState } from "../../changes/narrow-state.ts";
 import type { AcceptedSection } from "../../../contract/planned-devices.ts";
 
 export function observationSteps(
@@ -53,9 +52,11 @@ export function observationSteps(
           : await recordedChange(context, observed, { key, actor, cause: { kind: "import", submission, observation } });
       const unchanged = changesNothing(body);
       const revision = recorded ?? (await context.store.currentRevision());
-      if (mode === "record") await learnFromRevision(context, body);
-      if (mode === "record") await recordImport(context.store, { device, observation, revision, unchanged });
-      if (mode === "record") await recordScope(context.store, device, scope.scopeReport);
+      if (mode === "record") {
+        await learnFromRevision(context, body);
+        await recordImport(context.store, { device, observation, revision, unchanged });
+        await recordScope(context.store, device, scope.scopeReport);
+      }
       if (unchanged) return { kind: "unchanged", device, items: observed.items.length, ...scope };
       const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
       const report = importReport(before, schema, body);
@@ -106,9 +107,6 @@ export function observationSteps(
         status: "false",
         reason: "ImportFailed",
         message,
-        revision: undefined,
-        observation: undefined,
-        mode: "record",
       });
     },
 
@@ -119,9 +117,6 @@ export function observationSteps(
         status: failure === undefined ? "true" : "false",
         reason: failure?.code ?? "Answered",
         message: failure?.message ?? "the last read succeeded",
-        revision: undefined,
-        observation: undefined,
-        mode: "record",
       });
     },
 
@@ -138,7 +133,6 @@ export function observationSteps(
             : "the device differs from its desired configuration",
         revision,
         observation,
-        mode: "record",
       });
       if (inSync === "yes") await recordSeen(context.store, device, revision);
     },
@@ -152,7 +146,7 @@ interface RecordedImport {
   readonly unchanged: boolean;
 }
 
-/** An import that finds what is known leaves the conditions that say so as they are. */
+/** An unchanged import keeps a current `InSync` condition. */
 async function recordImport(store: GraphStore, { device, observation, revision, unchanged }: RecordedImport) {
   const condition = await store.condition({ kind: "device", id: device }, "InSync");
   if (!unchanged || condition?.status !== "true" || condition.describes !== "current") {
@@ -164,7 +158,6 @@ async function recordImport(store: GraphStore, { device, observation, revision, 
       message: "as observed",
       revision,
       observation,
-      mode: "record",
     });
   }
   await recordCondition(store, {
@@ -173,11 +166,8 @@ async function recordImport(store: GraphStore, { device, observation, revision, 
     status: "true",
     reason: "Imported",
     message: "the last import succeeded",
-    revision: undefined,
-    observation: undefined,
-    mode: "record",
   });
-  // To have all of the revision that wrote a device last is to have all of the later ones.
+  // Revisions after the last one that changed this device are the same for it.
   const seen = unchanged ? await store.newestRevision({ kind: "device", id: device }) : revision;
   await recordSeen(store, device, seen);
 }
@@ -185,7 +175,7 @@ async function recordImport(store: GraphStore, { device, observation, revision, 
 interface ImportChange {
   readonly before: DesiredDevice;
   readonly body: RevisionBody;
-  /** The revision that it is; undefined where it is none (yet). */
+  /** Undefined if no revision was recorded. */
   readonly recorded: number | undefined;
   /** The revision that it was computed from. */
   readonly base?: number;
@@ -200,7 +190,7 @@ const ATTEMPTS = 50;
 /** Retries take turns: imports that change the status of one service would otherwise keep making each other stale. */
 const staleImports = createMutex();
 
-/** What an import changes, recorded unless that is nothing. It is computed again if a status that it changes has moved. */
+/** Records the changes of an import, if any. They are computed again if a service status changed meanwhile. */
 async function recordedChange(
   context: ServerContext,
   observed: TypedObservation,
@@ -221,21 +211,18 @@ async function recordedChange(
   }
 }
 
-/**
- * What an import makes of the device as it stands; or what it made of it, where it was recorded and the answer lost:
- * compared with that, the device would seem unchanged.
- */
+/** A retry of a recorded import returns the recorded changes. Comparing again would report the device as unchanged. */
 async function changeOfImport(context: ServerContext, key: string, observed: TypedObservation): Promise<ImportChange> {
   const { store, read } = context;
   const { device } = observed;
-  const answered = Number((await store.answerTo("revision", key)) ?? 0);
-  const recorded = answered === 0 ? undefined : await store.revision(answered);
+  const earlier = Number((await store.answerTo("revision", key)) ?? 0);
+  const recorded = earlier === 0 ? undefined : await store.revision(earlier);
   if (recorded !== undefined) {
-    const before = answered === 1 ? undefined : await store.desiredDevice(device, { revision: answered - 1 });
+    const before = earlier === 1 ? undefined : await store.desiredDevice(device, { revision: earlier - 1 });
     return {
       before: before ?? (await emptyDevice(context, device)),
       body: JSON.parse(await read(recorded.body)) as RevisionBody,
-      recorded: answered,
+      recorded: earlier,
     };
   }
   const state = await stateWith(context, [observed]);
@@ -247,7 +234,6 @@ async function changeOfImport(context: ServerContext, key: string, observed: Typ
   };
 }
 
-/** An observation and what it is typed against. */
 type TypedObservation = ObservedDevice &
   Pick<TakenConfiguration, "isExcluded"> & {
     readonly moduleSet: string;
@@ -280,8 +266,8 @@ async function observedDevice(
 }
 
 /**
- * Desired state as it becomes by an accepting plan, as if all of it had been observed. Refused where the device is wanted
- * otherwise by now than its section says: nobody would have read what is then taken over.
+ * The desired configuration after a plan accepts drift. Refused if it changed since the section was planned, because
+ * nobody would have reviewed the result.
  */
 async function acceptedDevice(
   context: ServerContext,

@@ -4,6 +4,6 @@ import type { TemporalPort } from "../../../runtime/temporal/temporal-port.ts";
 
 /** Undefined unless the run or plan has enough devices for a child workflow to read them. */
 export async function readProgress(temporal: TemporalPort, kind: string, id: string): Promise<DevicesRead | undefined> {
-  const answer = await temporal.query({ id: workflowId.readDevices(kind, id), name: DEVICES_READ_QUERY });
-  return answer as DevicesRead | undefined;
+  const reply = await temporal.query({ id: workflowId.readDevices(kind, id), name: DEVICES_READ_QUERY });
+  return reply as DevicesRead | undefined;
 }

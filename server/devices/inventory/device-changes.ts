@@ -1,4 +1,4 @@
-/** What an inventory changes of a recorded device. Loading the same inventory again changes nothing. */
+/** Compares an inventory entry with a recorded device. Loading the same inventory again changes nothing. */
 import type { SetDeviceRequest, InventoryRequest } from "../../../contract/api/devices/requests.ts";
 import { GROUP_LABEL } from "../../../contract/api/protocol.ts";
 import { parseAddress } from "../contact/parse-settings.ts";

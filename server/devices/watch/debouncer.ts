@@ -1,4 +1,4 @@
-/** A device that keeps changing is due after this many debounce times all the same. */
+/** A device that keeps changing is checked after this many debounce times at the latest. */
 const MAX_DELAY_FACTOR = 6;
 
 /** Devices that wait for a check until their notifications have paused. */

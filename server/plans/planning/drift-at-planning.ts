@@ -28,6 +28,5 @@ export async function recordDriftAtPlanning(
     message: "the device differs from its desired configuration",
     revision,
     observation,
-    mode: "record",
   });
 }

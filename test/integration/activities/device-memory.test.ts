@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
-import { readMemory, recordLesson } from "../../../server/devices/behaviour/stored-behaviour.ts";
+import { readMemory, recordBehaviour } from "../../../server/devices/behaviour/stored-behaviour.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
 import type { Lesson } from "../../../plan/device/device-memory.ts";
@@ -23,7 +23,7 @@ test("it is kept when its record and old documents go, and in a copy", async () 
   const clock = testClock();
   let store = await openAged(folder, clock);
   onTestFinished(() => store.close());
-  await recordLesson(store, "d1", taught);
+  await recordBehaviour(store, "d1", taught);
   await fillAged(store, clock);
   ageDocuments(folder, 0);
   clock.to(200);

@@ -94,6 +94,29 @@ describe("devices", () => {
     });
   });
 
+  test.each([
+    ["device", "r1", { kind: "device", id: R1.id }, ["FullyManaged", "Rekeyed", "Seen", "Taught"]],
+    ["service", "mtu", { kind: "service", name: "mtu" }, ["Retried"]],
+  ] as const)("%s show lists internal conditions only with --json", async (noun, name, subject, internal) => {
+    const api = await openTestApi();
+    await importDevice(api.store, R1);
+    await putMtuService(api.store, R1.id);
+    const record = (type: string) =>
+      api.store.recordCondition({ subject, type, status: "true", reason: "Test", message: "test" });
+    for (const type of internal) await record(type);
+    expect((await api.cli(noun, "show", name)).out).not.toContain("CONDITION");
+
+    await record("Reachable");
+    expect((await api.cli(noun, "show", name)).out).toMatch(/\nCONDITION .*\nReachable .*\n$/);
+    const { conditions } = json(await api.cli(noun, "show", name, "--json"));
+    expect(
+      conditions
+        .filter((each) => each.internal)
+        .map(({ type }) => type)
+        .sort(),
+    ).toEqual(internal);
+  });
+
   test("list, show, status, pause and remove", async () => {
     const api = await openTestApi();
     await importDevice(api.store, R1);

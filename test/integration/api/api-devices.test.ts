@@ -104,6 +104,26 @@ describe("adding", () => {
     expect(api.temporal.started).toEqual([]);
   });
 
+  test.each(["/v1/devices", "/v1/devices/d1/settings", "/v1/probes", "/v1/inventory"])(
+    "%s validates TLS values and puts a pin in canonical form",
+    async (path) => {
+      const api = await openTestApi();
+      await api.store.putDevice({ device: deviceRecord("d1"), actor: "ada", key: "add" });
+      const send = (tls: object) => {
+        const name = path.endsWith("settings") ? undefined : "r1";
+        const device = { name, address: "r1.example", credentials: "env:R1", tls };
+        return api.post(path, path === "/v1/inventory" ? { devices: [device] } : device);
+      };
+      expect(JSON.stringify((await send({ ca: "text" })).body)).toContain("invalid tls.ca: not a certificate in PEM");
+      await send({ pin: `SHA256:${"A".repeat(43)}`, serverName: "r1" });
+      const [{ input }] = api.temporal.started;
+      expect((input.contacts?.[0] ?? input).device.tls).toMatchObject({
+        pin: `sha256:${"0".repeat(64)}`,
+        serverName: "r1",
+      });
+    },
+  );
+
   test("a taken name is refused; that of a removed device is free", async () => {
     const api = await openTestApi();
     const add = () => api.post("/v1/devices", { name: "r1", address: "r1.example", credentials: "env:R1" });
@@ -199,6 +219,17 @@ describe("removal", () => {
     expect(await api.delete("/v1/devices/r1")).toMatchObject({ status: 200, body: { state: "removed" } });
     expect(await api.get("/v1/devices/r1")).toMatchObject({ status: 404 });
     expect(await api.store.desiredDevice(R1.id)).toBeDefined();
+  });
+
+  test("names both a service and a plan that use the device", async () => {
+    const api = await openTestApi();
+    const moduleSet = await importDevice(api.store, R1);
+    await putMtuService(api.store, R1.id);
+    await putPlan(api.store, { id: "p-bbbbbbbb", device: R1, moduleSet, state: PlanState.waiting });
+    expect((await api.delete("/v1/devices/r1")).body).toMatchObject({
+      message: "device r1 is targeted by mtu and in open plan p-bbbbbbbb",
+      remedy: "first remove it from the targets of these services, and finish or withdraw these plans",
+    });
   });
 
   test("is refused while a plan is open for it, naming it, also under another name", async () => {

@@ -138,6 +138,10 @@ describePeer("console", missingChromium, () => {
       expect(await page.locator("img, b").count()).toBe(0);
     };
     await page.goto("devices/border1");
+    await expectText(card("Conditions"), "Imported");
+    const { conditions } = await site.api.get("/devices/border1");
+    expect(conditions).toContainEqual(expect.objectContaining({ type: "Seen", describes: "current", internal: true }));
+    expect(await card("Conditions").innerText()).not.toContain("Seen");
     await button("Check for drift").click();
     await expectLiteral(page.locator(".diff .delete"));
     await expectAccessible("drift");

@@ -1,7 +1,7 @@
 /** What a device teaches, and what a plan's two states are on a device that shows secrets in its own words. */
 import { describe, expect, it } from "vitest";
 import type { SectionBase } from "../../../server/transactions/section-base.ts";
-import { lessonOfWrite, refusedDeletes } from "../../../server/devices/behaviour/learned-behaviour.ts";
+import { learnedFromWrite, refusedDeletes } from "../../../server/devices/behaviour/learned-behaviour.ts";
 import { heldState, verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { compareGoal } from "../../../plan/device/compare-device.ts";
@@ -35,7 +35,7 @@ describe("case 63: after a write", () => {
   it("whatever the device shows is the secret that it was given, and is kept", () => {
     const shown = box(user({ password: sealed("2") }));
     expect(verifyExpected(base, { tree: shown, basicMode: "explicit" })).toEqual({ mismatches: [], adopted: [] });
-    expect(lessonOfWrite(base, shown)).toEqual({
+    expect(learnedFromWrite(base, shown)).toEqual({
       secrets: [{ path: PASSWORD, desired: sealed("b"), shown: sealed("2") }],
       gone: [],
     });
