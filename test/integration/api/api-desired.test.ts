@@ -218,6 +218,11 @@ test("services, definitions, revisions and check", async () => {
     parameters: { mtu: 9000 },
     links: [{ device: "r1", path: MTU_PATH, relation: "owns" }],
   });
+  expect((await api.get("/v1/services/mtu/graph")).body).toEqual({
+    offset: 0,
+    total: 1,
+    rows: [{ path: MTU_PATH, relation: "owns", devices: ["r1"], sharedWith: [] }],
+  });
   expect((await api.get("/v1/services?revision=1")).body).toEqual([]);
   expect((await api.get("/v1/services/mtu?revision=1")).status).toBe(404);
   expect((await api.get("/v1/definitions/port-mtu")).body).toMatchObject({ content: { name: "port-mtu" } });
