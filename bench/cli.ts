@@ -5,6 +5,8 @@ import { withTenure } from "./fleet/lab.ts";
 import { inTurn, runProgram } from "./measure.ts";
 
 const GOAL = 4;
+/** Each loads the code of another group of commands. */
+const API_COMMANDS = ["history", "device list", "plan list"];
 
 export const cliBench: Bench = {
   name: "cli",
@@ -12,16 +14,20 @@ export const cliBench: Bench = {
   sizes: {},
   parts: {
     help: ({ runs }) => startUp(["--help"], runs),
-    api: ({ runs }) => withTenure(() => startUp(["device", "list"], runs)),
+    api: ({ runs }) => withTenure(() => startUp(API_COMMANDS, runs)),
   },
 };
 
-async function startUp(args: readonly string[], runs: number): Promise<readonly Figure[]> {
+async function startUp(commands: readonly string[], runs: number): Promise<readonly Figure[]> {
   // With this variable every Node process first parses certificates, which would flatter the ratio.
   delete process.env["NODE_EXTRA_CA_CERTS"];
-  const samples = await inTurn({ ours: () => node(launcher, ...args), peer: () => node("--eval", "") }, { runs });
   const note = "the whole process; the peer is node with an empty script";
-  return [comparedFigure({ name: `tenure ${args.join(" ")}`, ...samples, atMost: GOAL, note })];
+  const figures: Figure[] = [];
+  for (const command of commands) {
+    const sides = { ours: () => node(launcher, ...command.split(" ")), peer: () => node("--eval", "") };
+    figures.push(comparedFigure({ name: `tenure ${command}`, ...(await inTurn(sides, { runs })), atMost: GOAL, note }));
+  }
+  return figures;
 }
 
 async function node(...args: readonly string[]): Promise<Sample> {
