@@ -59,7 +59,7 @@ function operation(method: string, url: string, declaration: RouteDeclaration): 
   const { role, summary, description, body, query, reply, media, status = 200 } = declaration;
   const content = (types: readonly string[], schema: z.ZodType) =>
     Object.fromEntries(types.map((type) => [type, { schema }]));
-  const text = media && content(media, z.unknown());
+  const success = reply ? content(["application/json"], reply) : media && content(media, z.unknown());
   return {
     operationId: operationId(method, url),
     summary,
@@ -69,7 +69,7 @@ function operation(method: string, url: string, declaration: RouteDeclaration): 
     ...(query && { querystring: query }),
     ...(body && { body }),
     response: {
-      [status]: { description: "Success", content: reply ? content(["application/json"], reply) : (text ?? {}) },
+      [status]: success ? { description: "Success", content: success } : z.undefined().describe("No content"),
       default: { description: "Error", content: content(["application/json"], errorBody) },
     },
   };

@@ -6,7 +6,7 @@ import { type Declaration, type Endpoint, type Reply, routes } from "../../contr
 import type { Output } from "../../contract/api/schema.ts";
 import { readInput } from "../../server/read-input.ts";
 import { badRequest } from "../../server/request-error.ts";
-import { actorOf } from "../identity/actor.ts";
+import { actorOf } from "../identity/caller.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {

@@ -1,12 +1,12 @@
-/** Records write requests and refused requests in the audit log, before they are answered. */
+/** Records write requests and refused requests in the audit log, before the reply is sent. */
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { LRUCache } from "lru-cache";
 import type { Logger } from "pino";
 import type { AuditEvent } from "../../contract/api/identity/views.ts";
 import type { AuditLog } from "../../graph/audit/audit-log.ts";
 import { errorAnswer } from "../../server/request-error.ts";
-import { AuthenticationError } from "./caller.ts";
-import { actorOf } from "./actor.ts";
+import { AuthenticationError } from "../../server/identity/caller.ts";
+import { actorOf } from "./caller.ts";
 
 declare module "fastify" {
   interface FastifyRequest {
@@ -83,8 +83,8 @@ function requestEvent(request: FastifyRequest, status: number, error: unknown): 
 /** `POST /v1/devices/:device/pause` is `device.pause`, and `POST /v1/plans` is `plan.create`. */
 function actionOf({ method, routeOptions: { url = "" } }: FastifyRequest): string {
   const [collection = "", ...rest] = url.split("/").filter((part) => /^[a-z-]+$/u.test(part));
-  const verb = method === "POST" ? (rest.length === 0 ? ["create"] : []) : [method.toLowerCase()];
-  return [collection.replace(/(?<!u)s$/u, ""), ...rest, ...verb].join(".");
+  const operation = method === "POST" ? (rest.length === 0 ? ["create"] : []) : [method.toLowerCase()];
+  return [collection.replace(/(?<!u)s$/u, ""), ...rest, ...operation].join(".");
 }
 
 /** A request that adds or edits one device names it in its body. */

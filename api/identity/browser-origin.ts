@@ -12,6 +12,11 @@ export function requestOrigin({ protocol, host, headers }: FastifyRequest, { pub
   return new URL(`${protocol}://${host}`);
 }
 
+/** The origin for links and redirects. */
+export function publicOrigin(request: FastifyRequest, settings: AuthSettings): string {
+  return settings.publicUrl ?? requestOrigin(request, settings).origin;
+}
+
 /** Rebinding needs a host name, and cannot pass a certificate check. */
 export function refuseUnknownHost(request: FastifyRequest, settings: AuthSettings): void {
   const { protocol, hostname } = requestOrigin(request, settings);

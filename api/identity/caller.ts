@@ -1,27 +1,7 @@
-/** Who sent a request, and which roles they have. */
 import type { FastifyRequest } from "fastify";
-import { ROLES, type Role } from "../../contract/api/protocol.ts";
-import { RequestError } from "../../server/request-error.ts";
-
-/** What a caller proved. Roles are looked up at each request, so that a revocation takes effect at once. */
-export type Credential =
-  /** The token in the data directory. */
-  | { readonly kind: "local" }
-  | { readonly kind: "worker" }
-  | { readonly kind: "token"; readonly id: string }
-  | { readonly kind: "oidc"; readonly account: string; readonly expires: number }
-  /** A sign-in link made with the local token. */
-  | { readonly kind: "local-link"; readonly name: string };
-
-export interface Caller {
-  readonly credential: Credential;
-  /** Undefined for the local token while there are no users: the request then states a name. */
-  readonly name: string | undefined;
-  readonly roles: readonly (Role | "worker")[];
-}
-
-/** No user name has parentheses. */
-export const LOCAL_NAME = "(local)";
+import { ACTOR_HEADER } from "../../contract/api/protocol.ts";
+import { badRequest } from "../../server/request-error.ts";
+import { type Caller, unauthorized } from "../../server/identity/caller.ts";
 
 declare module "fastify" {
   interface FastifyRequest {
@@ -29,42 +9,26 @@ declare module "fastify" {
   }
 }
 
-export function withImpliedRoles(roles: readonly Role[]): readonly Role[] {
-  if (roles.length === 0) return [];
-  return ROLES.filter((role) => role === "viewer" || roles.includes(role) || roles.includes("admin"));
-}
-
-export class AuthenticationError extends RequestError {
-  /** The owner of an expired or revoked token. */
-  readonly user: string | undefined;
-
-  constructor(code: string, message: string, user?: string) {
-    super(401, { code, message, remedy: "sign in with tenure login, or set TENURE_TOKEN to a valid token" });
-    this.user = user;
-  }
-}
-
-export function unauthorized(): AuthenticationError {
-  return new AuthenticationError("unauthorized", "the request carries no valid token");
-}
-
-export function forbidden(message: string, remedy?: string): RequestError {
-  return new RequestError(403, { code: "forbidden", message, ...(remedy === undefined ? {} : { remedy }) });
-}
+const CONTROL = /\p{Cc}/u;
 
 export function callerOf({ caller }: FastifyRequest): Caller {
   if (caller === undefined) throw unauthorized();
   return caller;
 }
 
-/** Error 403 unless the caller has one of the roles. */
-export function requireRole({ name, roles, credential }: Caller, needed: Caller["roles"], what = "this request"): void {
-  if (needed.some((role) => roles.includes(role))) return;
-  const message = `${what} needs the role ${needed.join(" or ")}`;
-  if (credential.kind === "local")
-    throw forbidden(
-      `users are configured, and ${message}`,
-      "run tenure login, or set TENURE_TOKEN to a personal token",
-    );
-  throw forbidden(`${message}; ${name ?? "the caller"} has ${roles.join(", ") || "no role"}`);
+/** The authenticated name or, while there are no users, the one that the request states. Error 400 if that is unusable. */
+export function actorOf(request: FastifyRequest): string {
+  const { name } = callerOf(request);
+  if (name !== undefined) return name;
+  const header = request.headers[ACTOR_HEADER];
+  let actor: string;
+  try {
+    actor = decodeURIComponent(typeof header === "string" ? header : "").trim();
+  } catch {
+    throw badRequest(`${ACTOR_HEADER} is not percent-encoded UTF-8`);
+  }
+  if (actor === "" || actor.length > 128 || CONTROL.test(actor)) {
+    throw badRequest(`${ACTOR_HEADER} must be a user name of 1 to 128 characters without control characters`);
+  }
+  return actor;
 }

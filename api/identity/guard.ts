@@ -1,11 +1,32 @@
-/** Authenticates and authorizes each request before its body is read. */
-import type { FastifyRequest } from "fastify";
+/** Authenticates and authorizes each request. */
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
+import type { Authenticator } from "../../server/identity/authenticator.ts";
+import { AuthenticationError, type Caller, type Credential, requireRole } from "../../server/identity/caller.ts";
+import { checkRestrictedFields } from "../../server/identity/restricted-fields.ts";
 import { refuseCrossSite, refuseUnknownHost } from "./browser-origin.ts";
-import { AuthenticationError, type Caller, callerOf, requireRole } from "./caller.ts";
-import type { IdentityContext } from "./identity-context.ts";
+import { callerOf } from "./caller.ts";
+import type { CookieStore } from "./cookie-store.ts";
 
-/** Sets `request.caller`. Errors: 401, 403. */
-export function guardRequest(request: FastifyRequest, context: IdentityContext): void {
+export interface IdentityContext {
+  readonly settings: AuthSettings;
+  readonly authenticator: Authenticator;
+  readonly sessions: CookieStore<Credential>;
+}
+
+export function guardRequests(app: FastifyInstance, context: IdentityContext): void {
+  app.addHook("onRequest", (request, _reply, done) => {
+    guardRequest(request, context);
+    done();
+  });
+  app.addHook("preHandler", ({ body, caller }, _reply, done) => {
+    if (caller !== undefined) checkRestrictedFields(body, caller, context.settings);
+    done();
+  });
+}
+
+/** Sets `request.caller`, before the body is read. Errors: 401, 403. */
+function guardRequest(request: FastifyRequest, context: IdentityContext): void {
   const { url = "", config } = request.routeOptions;
   const role = config.declaration?.role;
   // Static files and health probes are the same for every caller.

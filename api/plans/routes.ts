@@ -13,6 +13,7 @@ import { plannedObservation, renderPlan } from "../../server/plans/render-plan.t
 import { startDriftPlan } from "../../server/plans/start-plan.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { route } from "../http/route.ts";
+import { isUser } from "../../server/identity/caller.ts";
 import { callerOf } from "../identity/caller.ts";
 
 export function addPlanRoutes(app: FastifyInstance, context: RequestContext): void {
@@ -21,7 +22,7 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext): vo
 
   route(app, "GET /v1/plans", ({ query }) => listPlans(context, query));
   route(app, "GET /v1/inbox", ({ actor, request }) =>
-    inbox(context, { approver: actor, isUser: ["token", "oidc"].includes(callerOf(request).credential.kind) }),
+    inbox(context, { approver: actor, isUser: isUser(callerOf(request)) }),
   );
   route(app, "GET /v1/plans/:plan", async ({ params, query }) =>
     planDetail(context, await watchPlan(context, params.plan, query)),

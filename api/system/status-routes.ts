@@ -1,5 +1,4 @@
 import type { FastifyInstance } from "fastify";
-import type { CheckView } from "../../contract/api/history/maintenance.ts";
 import type { HealthView, LockLine, StatusView } from "../../contract/api/system/views.ts";
 import type { PlanSummary } from "../../contract/api/plans/views.ts";
 import type { LockEntry } from "../../graph/locks/lock-table.ts";
@@ -41,12 +40,6 @@ export function addStatusRoutes(app: FastifyInstance, context: RequestContext): 
         waiters: waiters.map(lockLine),
       };
     },
-  });
-
-  legacyRoute(app, "GET /v1/check", {
-    role: ["operator", "admin"],
-    summary: "Check the consistency of stored data",
-    handle: async (): Promise<CheckView> => ({ findings: await store.check() }),
   });
 }
 

@@ -27,7 +27,7 @@ export async function waitForRun<Kind extends keyof RunResults>(
   const id = run.slice(run.indexOf("/") + 1);
   const poll = () =>
     kind === "prune" || kind === "backup"
-      ? session.api.get<RunView<unknown>>(`/runs/${run}`, query)
+      ? session.api.call("GET /v1/runs/upkeep/:id", { params: { id }, query })
       : session.api.call("GET /v1/runs/:kind/:id", { params: { kind, id }, query });
   session.progress.show(what);
   for (;;) {

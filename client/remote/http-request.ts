@@ -9,7 +9,7 @@ export interface HttpResponse {
   readonly text: () => Promise<string>;
 }
 
-/** A command may ask for one document for each device of a fleet. */
+/** A command may request one document for each device of a fleet. */
 const MAX_CONNECTIONS = 16;
 
 /** Follows no redirect. */

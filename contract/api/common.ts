@@ -3,6 +3,7 @@ import { z } from "zod";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
 import type { Item } from "../../model/item.ts";
+import type { PathDiagnostic } from "../../model/paths/path-diagnostic.ts";
 import { BUILT_IN_TYPES, type Value } from "../../model/value.ts";
 import { RESOURCE_ERRORS } from "../../resources/mapping/mapping.ts";
 import type { ResourceCondition } from "../../services/resources/conditions.ts";
@@ -12,7 +13,7 @@ import { type Output, schemaOf } from "./schema.ts";
 
 export const strings = z.array(z.string());
 
-export const diagnostic = schemaOf<Diagnostic>()(
+export const diagnostic = schemaOf<Diagnostic & Pick<PathDiagnostic, "offset">>()(
   z.object({
     code: z.string(),
     severity: z.enum(["error", "warning"]),
@@ -30,6 +31,7 @@ export const diagnostic = schemaOf<Diagnostic>()(
     expected: z.string().optional(),
     remedy: z.string().optional(),
     errorAppTag: z.string().optional(),
+    offset: z.int().optional().describe("The position of the error in a path, in UTF-16 units from 0."),
   }),
 ).meta({ id: "Diagnostic" });
 

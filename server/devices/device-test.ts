@@ -7,7 +7,7 @@ import { findManagementPath } from "../../plan/management-path.ts";
 import { parseDevicePath } from "../../services/edits/device-path.ts";
 import { storeEdit } from "../changes/edit.ts";
 import { startChange } from "../changes/start-change.ts";
-import { desiredOf, treeOf } from "../../api/history/desired-routes.ts";
+import { desiredOf, treeOf } from "../history/desired-configuration.ts";
 import type { RequestContext } from "../request-context.ts";
 import { badRequest, conflict } from "../request-error.ts";
 import { findDevice } from "./find-device.ts";

@@ -1,6 +1,5 @@
 /** The children of one node of a device's desired configuration. */
-import type { BlameLine } from "../../contract/api/history/views.ts";
-import type { ConfigurationNode } from "../../contract/api/history/views.ts";
+import type { BlameLine, ConfigurationNode } from "../../contract/api/history/views.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
 import { pathSegments, siblingNames, stepOf, stepWords } from "../../plan/review/path-words.ts";
 
@@ -21,8 +20,8 @@ export function configurationLevel(lines: readonly BlameLine[], parent: string):
   }
   const nodes = [...children].map(([segment, child]) => {
     const step = stepOf(segment);
-    const words = stepWords(step);
-    return { step, child, sortKey: `${step.name} ${String(positions.get(words) ?? words)}` };
+    const label = stepWords(step);
+    return { step, child, sortKey: `${step.name} ${String(positions.get(label) ?? label)}` };
   });
   const shorten = siblingNames(nodes.map(({ step }) => step.name));
   return nodes

@@ -1,4 +1,4 @@
-import type { DiffView, InstanceForm } from "../../contract/api/history/views.ts";
+import type { DiffView, InstanceForm } from "../../contract/api/history/diff.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { itemsEqual } from "../../model/item.ts";
@@ -8,17 +8,16 @@ import { linkText } from "../../services/ownership/link-index.ts";
 import { deviceNames } from "../devices/device-views.ts";
 import { statusView } from "../services/service-views.ts";
 import { instanceDifferences } from "../../services/ownership/instance-differences.ts";
+import { revisionOf } from "./revision-query.ts";
 
 interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/**
- * All that differs between two revisions, in the direction asked for. Only devices that a revision in between wrote are
- * read. Needs: both revisions exist (0 is the empty state). Errors: `pruned`.
- */
+/** Revision 0 is the empty state. Only the devices that changed in between are read. */
 export async function diffRevisions(store: GraphStore, { from, to }: Span): Promise<DiffView> {
+  await revisionOf(store, { revision: Math.max(from, to) });
   const names = await deviceNames(store);
   const name = (id: string): string => names.get(id) ?? id;
   const [before, after] = [await servicesAt(store, from), await servicesAt(store, to)];
@@ -116,7 +115,7 @@ function instanceForm(service: ServiceState | undefined, name: (id: string) => s
   return { definition, parameters: JSON.parse(parameters) as unknown, targets: targets.map(name).sort() };
 }
 
-/** A put again in between leaves an instance as it was, but not always its status. */
+/** The status of an unchanged instance may differ too. */
 function diffStatuses(before: Services, after: Services, names: ReadonlyMap<string, string>): DiffView["statuses"] {
   const view = (of: ServiceState | undefined) => (of === undefined ? undefined : statusView(of.status, names));
   return keysOf(before, after).flatMap((service) => {

@@ -1,10 +1,7 @@
 import { type InstancePath, segmentKey } from "../../model/path.ts";
 import { type Children, type DataNode, type DataTree, hasChildren } from "../../model/tree.ts";
 
-/**
- * The tree with only what stands at or below the path, and the entries and containers on the way. A path that ends at a
- * list or leaf-list without saying which entry keeps all of them. Undefined where the tree has nothing there.
- */
+/** Keeps the subtree at the path, and its ancestors. A path to a list keeps all entries. Undefined if nothing is there. */
 export function pruneTree(tree: DataTree, path: InstancePath): DataTree | undefined {
   const roots = pruneChildren(tree.roots, path);
   return roots === undefined ? undefined : { ...tree, roots };

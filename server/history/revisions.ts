@@ -1,4 +1,4 @@
-/** Revisions: a body becomes desired state, with what devices made themselves. */
+/** Commits a revision body, together with the nodes that devices created themselves. */
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { CommitRequest, CommitResult } from "../../contract/activities/transaction.ts";
 import type { AdoptedDocument } from "../../contract/documents.ts";
@@ -44,7 +44,7 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
   }
 }
 
-/** Adopting must never leave a device without a goal. */
+/** Adopted nodes must not make the desired configuration invalid. */
 async function fittingPart(
   context: ServerContext,
   body: RevisionBody,
@@ -70,7 +70,7 @@ export const emptyBody: RevisionBody = {
   basis: { devices: [], services: [], definitions: [] },
 };
 
-/** The body with the nodes that devices made themselves, unowned; what the body puts or removes itself stands. */
+/** Adopted nodes have no owner. The body's own writes take precedence. */
 function withAdopted(body: RevisionBody, adopted: readonly AdoptedDocument[], setBy: Setter): RevisionBody {
   if (adopted.length === 0) return body;
   const devices = new Map(body.devices.map((writes) => [writes.device, writes]));
@@ -84,7 +84,7 @@ function withAdopted(body: RevisionBody, adopted: readonly AdoptedDocument[], se
       removeLinks: [],
     };
     const own = new Set(writes.put.map((put) => put.item.path));
-    // What the body removes and the device made again is drift, and so is all below it.
+    // A subtree that the body removes and the device created again is drift.
     const isOpen = ({ path }: Item): boolean =>
       !own.has(path) && !writes.remove.some((removed) => isAtOrBelow(path, removed));
     const put = items.filter(isOpen).map((item) => ({ item, setBy, retained: false }));

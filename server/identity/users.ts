@@ -1,22 +1,58 @@
 /** Rules for changes to the user directory. */
-import { z } from "zod";
+import type { UserView } from "../../contract/api/identity/views.ts";
 import type { UserDirectory, UserEvent, UserRecord, UserTable } from "../../graph/access/user-directory.ts";
+import { compareText } from "../../model/compare-text.ts";
 import { conflict, notFound } from "../request-error.ts";
+import type { Caller } from "./caller.ts";
 
-export const userName = z
-  .string()
-  .regex(
-    /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._@+'#\\-]{0,127}$/u,
-    "a login name or e-mail address of at most 128 characters",
-  );
+type LocalUser = Omit<UserRecord, "account">;
+
+export function listUsers({ table }: UserDirectory): readonly UserView[] {
+  return table.users.map(userView).sort((a, b) => compareText(a.name, b.name));
+}
+
+export async function addUser(users: UserDirectory, user: LocalUser): Promise<UserView> {
+  await changeUsers(users, (table) => {
+    refuseTakenName(table, user.name);
+    return { kind: "put-user", user };
+  });
+  return userView(user);
+}
+
+export async function setRoles(users: UserDirectory, user: LocalUser): Promise<UserView> {
+  await changeUsers(users, (table) => {
+    if (findUser(table, user.name).account !== undefined)
+      throw conflict("oidc-user", `the roles of ${user.name} come from the identity provider`);
+    return { kind: "put-user", user };
+  });
+  return userView(user);
+}
+
+export async function removeUser(users: UserDirectory, caller: Caller, name: string): Promise<UserView> {
+  const user = findUser(users.table, name);
+  await changeUsers(users, (table) => {
+    if (table.users.length === 1 && caller.credential.kind !== "local")
+      throw conflict(
+        "last-user",
+        `${name} is the last user; without users, names are not verified`,
+        "run this command on the server, without a personal token",
+      );
+    return { kind: "remove-user", name };
+  });
+  return userView(user);
+}
+
+function userView({ name, roles, account }: UserRecord): UserView {
+  return { name, roles, source: account === undefined ? "local" : "oidc" };
+}
 
 /** Checks and writes in one step. If `decide` throws, nothing is written. */
 export async function changeUsers(
   users: UserDirectory,
   decide: (table: UserTable) => UserEvent | undefined,
-): Promise<UserTable> {
+): Promise<void> {
   const errors: unknown[] = [];
-  const after = await users.record((table) => {
+  await users.record((table) => {
     try {
       return decide(table);
     } catch (error) {
@@ -25,7 +61,6 @@ export async function changeUsers(
     }
   });
   if (errors.length > 0) throw errors[0];
-  return after;
 }
 
 export function findUser({ users }: UserTable, name: string): UserRecord {

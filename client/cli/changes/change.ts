@@ -66,7 +66,7 @@ export async function followChange(
 }
 
 async function fetchProposal(session: Session, digest: string): Promise<ProposalDocument> {
-  return JSON.parse(await session.api.getText(`/documents/${digest}`)) as ProposalDocument;
+  return JSON.parse(await session.api.text("GET /v1/documents/:digest", { params: { digest } })) as ProposalDocument;
 }
 
 function warnOfSkipped(session: Session, proposal: ProposalDocument): void {

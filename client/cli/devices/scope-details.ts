@@ -9,7 +9,7 @@ import { groupBy } from "../../../plan/review/group-by.ts";
 
 /** Undefined on any error: an outcome is reported even if its details cannot be fetched. */
 export function fetchDetails<Document>(session: Session, digest: string): Promise<Document | undefined> {
-  return session.api.getText(`/documents/${digest}`).then(
+  return session.api.text("GET /v1/documents/:digest", { params: { digest } }).then(
     (text) => JSON.parse(text) as Document,
     () => undefined,
   );

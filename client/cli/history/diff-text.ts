@@ -1,5 +1,5 @@
-/** The difference of two revisions as people read it: `+` comes, `-` goes, `~` changes. */
-import type { DiffView } from "../../../contract/api/history/views.ts";
+/** The difference between two revisions as text: `+` created, `-` deleted, `~` changed. */
+import type { DiffView } from "../../../contract/api/history/diff.ts";
 import { linkVerb } from "../../../plan/review/link-verb.ts";
 import type { Inconsistency, ServiceStatus } from "../../../services/desired-state.ts";
 import { itemText, valueText } from "../output/value-text.ts";
@@ -71,7 +71,7 @@ function linkLine({
   }
 }
 
-/** That a service which comes or goes is or was consistent goes without saying. */
+/** The status of a created or deleted service is shown only if it is inconsistent. */
 function statusLines({ service, before, after }: DiffView["statuses"][number]): readonly string[] {
   const isPlain = (before === undefined || after === undefined) && (before ?? after)?.kind === "consistent";
   return isPlain ? [] : [`~ status of ${service}: ${status(before)} -> ${status(after)}`];

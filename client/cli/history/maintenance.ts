@@ -1,9 +1,8 @@
-/** What is done to the whole store while it runs: dropping old history, and copying everything into a backup. */
+/** Prune, backup and restore. */
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import type { Command } from "commander";
 import type { BackupView, PruneView } from "../../../contract/api/history/maintenance.ts";
-import type { StartedRun } from "../../../contract/api/common.ts";
 import { CliError } from "../../cli-error.ts";
 import { refuseRemote, remoteOrigin } from "../../remote/server-access.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -18,11 +17,11 @@ interface PruneOptions {
   readonly key?: string;
 }
 
-/** Adds `prune` below `history`, which is a verb of its own. Needs: `history` was added. */
+/** `history` is a command too, and must be added first. */
 export function addHistoryPrune(program: Command, cli: CliRun): void {
   const history = program.commands.find((command) => command.name() === "history");
   if (history === undefined) throw new Error("`history` is added before `history prune`");
-  // Both take --json: what stands behind `prune` is for `prune`.
+  // Both take --json: options after `prune` belong to it.
   program.enablePositionalOptions();
   history.enablePositionalOptions();
   addCommand<PruneOptions>(history, cli, {
@@ -42,11 +41,8 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
     ],
     run: async ({ session, options }) => {
       const mode = options.preview === true ? "preview" : "prune";
-      const { run } = await session.api.post<StartedRun>("/history/prune", {
-        before: options.before,
-        mode,
-        key: options.key ?? randomUUID(),
-      });
+      const { before, key = randomUUID() } = options;
+      const { run } = await session.api.call("POST /v1/history/prune", { body: { before, mode, key } });
       const report = await waitForRun(
         session,
         "prune",
@@ -61,16 +57,16 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
 
 function pruneText({ alreadyThere, dropped, prunedAt, oldestKept, documents }: PruneView, mode: "prune" | "preview") {
   const lines: string[] = [];
-  const verb = mode === "preview" ? "would be deleted" : "deleted";
+  const outcome = mode === "preview" ? "would be deleted" : "deleted";
   if (alreadyThere) lines.push("already pruned with this key");
   if (dropped === undefined) {
     lines.push("no part of the journal is old enough");
   } else {
     const { first, last, revisions, bytes } = dropped;
-    lines.push(`records ${first} to ${last} ${verb}: ${revisions} revisions, ${bytes} bytes`);
+    lines.push(`records ${first} to ${last} ${outcome}: ${revisions} revisions, ${bytes} bytes`);
   }
   if (oldestKept !== undefined) lines.push(`the oldest remaining segment ends ${timeText(oldestKept)}`);
-  lines.push(`${documents.count} unreferenced documents, ${documents.bytes} bytes, ${verb}`);
+  lines.push(`${documents.count} unreferenced documents, ${documents.bytes} bytes, ${outcome}`);
   if (prunedAt !== undefined)
     lines.push(`history begins with revision ${prunedAt.revision} (${timeText(prunedAt.time)})`);
   return lines.join("\n");
@@ -87,9 +83,9 @@ export function addBackup(program: Command, cli: CliRun): void {
       const folder = isRemote ? argument(args, 0) : resolve(argument(args, 0));
       let run: string;
       try {
-        ({ run } = await session.api.post<StartedRun>("/backups", { folder }));
+        ({ run } = await session.api.call("POST /v1/backups", { body: { folder } }));
       } catch (error) {
-        // Nobody owns the folder, so a program may for as long as the copy takes.
+        // No server holds the data directory, so the backup program can open it.
         if (isRemote || !(error instanceof CliError) || error.body.code !== "not-running") throw error;
         return runOnJournal(session, "write-backup", [folder, ...jsonFlag(options)]);
       }

@@ -1,6 +1,5 @@
 import type { Command } from "commander";
-import type { BlameLine, DiffView, HistoryLine, RevisionLine } from "../../../contract/api/history/views.ts";
-import type { CheckView } from "../../../contract/api/history/maintenance.ts";
+import type { HistoryLine } from "../../../contract/api/history/views.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { addHistoryPrune } from "./maintenance.ts";
@@ -31,7 +30,7 @@ export function addRead(program: Command, cli: CliRun): void {
     run: async ({ session, args, options }) => {
       const device = argument(args, 0);
       const query = { path: args[1], as: options.as, revision: options.revision, at: options.at };
-      const text = await session.api.getText(`/devices/${encodeURIComponent(device)}/config`, query);
+      const text = await session.api.text("GET /v1/devices/:device/config", { params: { device }, query });
       if (options.as !== "goal" && FINGERPRINT.test(text)) {
         session.remark("Secrets are redacted and shown as fingerprints. Do not load this output onto a device.");
       }
@@ -56,7 +55,7 @@ export function addRead(program: Command, cli: CliRun): void {
     run: async ({ session, args }) => {
       const [device, path] = args;
       if (device === undefined) {
-        const revisions = await session.api.get<readonly RevisionLine[]>("/revisions");
+        const revisions = await session.api.call("GET /v1/revisions");
         const rows = revisions.map((each) => [
           String(each.revision),
           instantText(each.time),
@@ -71,9 +70,7 @@ export function addRead(program: Command, cli: CliRun): void {
         throw usageError(
           `the history of a node needs DEVICE and PATH; for the last change of each node, run: tenure blame ${device}`,
         );
-      const lines = await session.api.get<readonly HistoryLine[]>(`/devices/${encodeURIComponent(device)}/history`, {
-        path,
-      });
+      const lines = await session.api.call("GET /v1/devices/:device/history", { params: { device }, query: { path } });
       const rows = lines.map(historyRow);
       session.result(lines, () =>
         table(["revision", "time", "actor", "value", "set by", "why"], rows, "no history at this path"),
@@ -91,10 +88,8 @@ export function addRead(program: Command, cli: CliRun): void {
     options: atRevision(),
     run: async ({ session, args, options }) => {
       const query = { path: args[1], revision: options.revision, at: options.at };
-      const lines = await session.api.get<readonly BlameLine[]>(
-        `/devices/${encodeURIComponent(argument(args, 0))}/blame`,
-        query,
-      );
+      const params = { device: argument(args, 0) };
+      const lines = await session.api.call("GET /v1/devices/:device/blame", { params, query });
       const rows = lines.map((each) => [
         each.path,
         `${itemText(each.item)}${each.absent === true ? " (must be absent)" : ""}`,
@@ -115,7 +110,9 @@ export function addRead(program: Command, cli: CliRun): void {
     summary: "Compare desired state between two revisions: configuration, ownership, services and definitions.",
     examples: ["tenure diff 3 7", "tenure diff 7 3"],
     run: async ({ session, args }) => {
-      const diff = await session.api.get<DiffView>("/diff", { from: revision(args, 0), to: revision(args, 1) });
+      const diff = await session.api.call("GET /v1/diff", {
+        query: { from: revision(args, 0), to: revision(args, 1) },
+      });
       session.result(diff, () => diffText(diff));
       return ExitCode.ok;
     },
@@ -126,14 +123,9 @@ export function addRead(program: Command, cli: CliRun): void {
     summary: "Check the graph's invariants and compare it with the journal.",
     examples: ["tenure check"],
     run: async ({ session }) => {
-      const { findings } = await session.api.get<CheckView>("/check");
-      session.result({ findings }, () =>
-        table(
-          ["finding", "place"],
-          findings.map((each) => [each.code, each.place]),
-          "all invariants hold",
-        ),
-      );
+      const { findings } = await session.api.call("GET /v1/check");
+      const rows = findings.map(({ code, place }) => [code, place]);
+      session.result({ findings }, () => table(["finding", "place"], rows, "all invariants hold"));
       if (findings.length === 0) return ExitCode.ok;
       throw new CliError({
         code: "check-failed",
@@ -146,10 +138,10 @@ export function addRead(program: Command, cli: CliRun): void {
   });
 }
 
-function revision(args: readonly string[], index: number): string {
+function revision(args: readonly string[], index: number): number {
   const text = argument(args, index);
   if (!/^[0-9]+$/.test(text)) throw usageError(`${text} is not a revision number`);
-  return text;
+  return Number(text);
 }
 
 function historyRow(line: HistoryLine): readonly string[] {

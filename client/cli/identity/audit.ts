@@ -1,14 +1,17 @@
 import type { Command } from "commander";
+import type { AuditQuery } from "../../../contract/api/identity/requests.ts";
 import type { AuditEntry } from "../../../contract/api/identity/views.ts";
-import type { ApiClient, Query } from "../../api-client.ts";
+import type { ApiClient } from "../../api-client.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
 import { type CliRun, addCommand, choice, option } from "../command.ts";
 import { timeText } from "../output/value-text.ts";
 
-interface AuditOptions
-  extends Partial<Record<"actor" | "subject" | "plan" | "action" | "result" | "since" | "until", string>> {
+type Filter = Omit<AuditQuery, "before" | "limit">;
+
+interface AuditOptions extends Filter {
+  readonly plan?: string;
   readonly limit: string;
   readonly all?: true;
 }
@@ -50,11 +53,11 @@ export function addAudit(program: Command, cli: CliRun): void {
   });
 }
 
-async function newestEntries(api: ApiClient, filter: Query, count: number): Promise<readonly AuditEntry[]> {
+async function newestEntries(api: ApiClient, filter: Filter, count: number): Promise<readonly AuditEntry[]> {
   const entries: AuditEntry[] = [];
   while (entries.length < count) {
     const limit = Math.min(PAGE, count - entries.length);
-    const page = await api.get<readonly AuditEntry[]>("/audit", { ...filter, limit, before: entries.at(-1)?.id });
+    const page = await api.call("GET /v1/audit", { query: { ...filter, limit, before: entries.at(-1)?.id } });
     entries.push(...page);
     if (page.length < limit) break;
   }

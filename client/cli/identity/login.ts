@@ -1,6 +1,6 @@
 import { createInterface } from "node:readline";
 import type { Command } from "commander";
-import type { SessionView, SignInLink } from "../../../contract/api/identity/views.ts";
+import type { SessionView } from "../../../contract/api/identity/views.ts";
 import { createApiClient } from "../../api-client.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { type ServerChoice, environmentToken, savedToken, serverAccess } from "../../remote/server-access.ts";
@@ -14,7 +14,7 @@ export function addLogin(program: Command, cli: CliRun): void {
     summary: "Print a sign-in link for the web console. It works once, within 15 minutes.",
     examples: ["tenure console"],
     run: async ({ session }) => {
-      const link = await session.api.post<SignInLink>("/session/codes");
+      const link = await session.api.call("POST /v1/session/codes");
       session.result(link, () => link.url);
       return ExitCode.ok;
     },
@@ -47,7 +47,7 @@ export function addLogin(program: Command, cli: CliRun): void {
     usage: "whoami",
     summary: "Show your name and roles.",
     examples: ["tenure whoami"],
-    run: async ({ session }) => showUser(session, await session.api.get<SessionView>("/session")),
+    run: async ({ session }) => showUser(session, await session.api.call("GET /v1/session")),
   });
 }
 
@@ -56,7 +56,7 @@ function serverOf({ dataFolder, terminal }: Session): ServerChoice {
 }
 
 function sessionWith(session: Session, token: string): Promise<SessionView> {
-  return createApiClient({ ...serverOf(session), actor: session.actor, token }).get<SessionView>("/session");
+  return createApiClient({ ...serverOf(session), actor: session.actor, token }).call("GET /v1/session");
 }
 
 function showUser(session: Session, { user, mode }: SessionView): ExitCode {

@@ -1,5 +1,4 @@
 import type { Command } from "commander";
-import type { IssuedToken, TokenView } from "../../../contract/api/identity/views.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
@@ -18,7 +17,7 @@ export function addToken(program: Command, cli: CliRun): void {
       option("--expires <duration>", "its lifetime, up to 365d (default: 90d)"),
     ],
     run: async ({ session, options: { user, label, expires } }) => {
-      const issued = await session.api.post<IssuedToken>("/tokens", { user, label, expires });
+      const issued = await session.api.call("POST /v1/tokens", { body: { user, label, expires } });
       session.remark(`Created token ${issued.id} for ${issued.user}. It expires ${timeText(issued.expires)}.`);
       session.result(issued, () => issued.token);
       return ExitCode.ok;
@@ -30,7 +29,7 @@ export function addToken(program: Command, cli: CliRun): void {
     summary: "List your tokens. An admin sees all tokens.",
     examples: ["tenure token list"],
     run: async ({ session }) => {
-      const tokens = await session.api.get<readonly TokenView[]>("/tokens");
+      const tokens = await session.api.call("GET /v1/tokens");
       const rows = tokens.map(({ id, user, state, expires, label }) => [id, user, state, timeText(expires), label]);
       session.result(tokens, () => table(["id", "user", "state", "expires", "label"], rows, "No tokens."));
       return ExitCode.ok;
@@ -42,7 +41,7 @@ export function addToken(program: Command, cli: CliRun): void {
     summary: "Revoke a token and end the console sessions that were started with it.",
     examples: ["tenure token revoke t-3f9c0a71d2e4"],
     run: async ({ session, args }) => {
-      const revoked = await session.api.delete<TokenView>(`/tokens/${encodeURIComponent(argument(args, 0))}`);
+      const revoked = await session.api.call("DELETE /v1/tokens/:id", { params: { id: argument(args, 0) } });
       session.result(revoked, () => `Revoked token ${revoked.id} of ${revoked.user}.`);
       return ExitCode.ok;
     },

@@ -1,6 +1,5 @@
 import type { Command, Option } from "commander";
-import { ROLES } from "../../../contract/api/protocol.ts";
-import type { UserView } from "../../../contract/api/identity/views.ts";
+import { ROLES, type Role } from "../../../contract/api/protocol.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
@@ -19,7 +18,8 @@ export function addUser(program: Command, cli: CliRun): void {
     examples: ["tenure user add admin1 --role admin", "tenure user add engineer1 --role operator --role approver"],
     options: [roleOption()],
     run: async ({ session, args, options }) => {
-      const added = await session.api.post<UserView>("/users", { name: argument(args, 0), roles: rolesOf(options) });
+      const body = { name: argument(args, 0), roles: rolesOf(options) };
+      const added = await session.api.call("POST /v1/users", { body });
       session.result(added, () => `Added user ${added.name}: ${added.roles.join(", ")}`);
       session.remark(`Next: tenure token create --user ${added.name}`);
       return ExitCode.ok;
@@ -32,7 +32,8 @@ export function addUser(program: Command, cli: CliRun): void {
     examples: ["tenure user set engineer1 --role viewer"],
     options: [roleOption()],
     run: async ({ session, args, options }) => {
-      const changed = await session.api.post<UserView>(`${userPath(args)}/roles`, { roles: rolesOf(options) });
+      const input = { params: { user: argument(args, 0) }, body: { roles: rolesOf(options) } };
+      const changed = await session.api.call("POST /v1/users/:user/roles", input);
       session.result(changed, () => `${changed.name}: ${changed.roles.join(", ")}`);
       return ExitCode.ok;
     },
@@ -43,7 +44,7 @@ export function addUser(program: Command, cli: CliRun): void {
     summary: "List users and their roles.",
     examples: ["tenure user list"],
     run: async ({ session }) => {
-      const users = await session.api.get<readonly UserView[]>("/users");
+      const users = await session.api.call("GET /v1/users");
       const rows = users.map(({ name, roles, source }) => [name, roles.join(", "), source]);
       session.result(users, () => table(["name", "roles", "source"], rows, "No users."));
       return ExitCode.ok;
@@ -55,7 +56,7 @@ export function addUser(program: Command, cli: CliRun): void {
     summary: "Remove a user, revoke their tokens and end their sessions.",
     examples: ["tenure user remove engineer1"],
     run: async ({ session, args }) => {
-      const removed = await session.api.delete<UserView>(userPath(args));
+      const removed = await session.api.call("DELETE /v1/users/:user", { params: { user: argument(args, 0) } });
       session.result(removed, () => `Removed user ${removed.name}.`);
       if (removed.source === "oidc")
         session.remark("They can sign in again while the identity provider gives them a role.");
@@ -64,17 +65,15 @@ export function addUser(program: Command, cli: CliRun): void {
   });
 }
 
-function userPath(args: readonly string[]): string {
-  return `/users/${encodeURIComponent(argument(args, 0))}`;
-}
-
 function roleOption(): Option {
   return repeated("--role <role>", `${ROLES.join(", ")}; repeatable`).makeOptionMandatory();
 }
 
-function rolesOf({ role }: RoleOptions): readonly string[] {
-  const roles = role.flatMap((each) => each.split(",")).map((each) => each.trim());
-  const unknown = roles.find((each) => !ROLES.some((known) => known === each));
-  if (unknown !== undefined) throw usageError(`unknown role "${unknown}"; the roles are ${ROLES.join(", ")}`);
-  return roles;
+function rolesOf({ role }: RoleOptions): readonly Role[] {
+  const names = role.flatMap((each) => each.split(","));
+  return names.map((name) => {
+    const known = ROLES.find((each) => each === name.trim());
+    if (known === undefined) throw usageError(`unknown role "${name.trim()}"; the roles are ${ROLES.join(", ")}`);
+    return known;
+  });
 }

@@ -55,7 +55,9 @@ function verified<T>(
 }
 
 export async function fetchPlan(session: Session, plan: string, digest: string): Promise<PlanDocuments> {
-  return readDocuments(plan, digest, (each) => session.api.getText(`/documents/${each}`));
+  return readDocuments(plan, digest, (each) =>
+    session.api.text("GET /v1/documents/:digest", { params: { digest: each } }),
+  );
 }
 
 /** Writes the plan with all its documents, never over an existing file. */
@@ -63,7 +65,7 @@ export async function savePlan(session: Session, plan: PlanSummary, file: string
   const { header } = await fetchPlan(session, plan.plan, plan.digest);
   const documents: Record<string, string> = {};
   for (const digest of [plan.digest, ...Object.values(header.sections)])
-    documents[digest] = await session.api.getText(`/documents/${digest}`);
+    documents[digest] = await session.api.text("GET /v1/documents/:digest", { params: { digest } });
   await writeTextFile(file, planFileText(plan, documents), "new");
   session.remark(`saved to ${file}`);
 }

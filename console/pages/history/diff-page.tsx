@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { useSearchParams } from "react-router";
-import type { DiffView } from "../../../contract/api/history/views.ts";
+import type { DiffView } from "../../../contract/api/history/diff.ts";
 import { reviewRows } from "../../../plan/review/review-rows.ts";
 import { useGet } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";

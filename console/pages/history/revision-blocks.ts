@@ -1,5 +1,5 @@
 /** The difference between two revisions, in the form of a plan's review. */
-import type { DiffView, InstanceForm } from "../../../contract/api/history/views.ts";
+import type { DiffView, InstanceForm } from "../../../contract/api/history/diff.ts";
 import type { Item } from "../../../model/item.ts";
 import { valueToJson } from "../../../plan/documents/node-json.ts";
 import type { PlainJson } from "../../../plan/documents/plain-json.ts";
@@ -48,7 +48,7 @@ function servicesBlock({ definitions, services, statuses }: DiffView): ReviewBlo
 }
 
 function bothSides<From, To>(
-  { before, after }: { readonly before: From | undefined; readonly after: From | undefined },
+  { before, after }: { readonly before?: From | undefined; readonly after?: From | undefined },
   convert: (side: From) => To,
 ): { readonly before?: To; readonly after?: To } {
   return {

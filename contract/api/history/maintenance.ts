@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { Output } from "../schema.ts";
+import { runView } from "../system/runs.ts";
 
 export const checkView = z
   .object({ findings: z.array(z.object({ code: z.string(), place: z.string() })) })
@@ -9,7 +10,7 @@ export type CheckView = Output<typeof checkView>;
 const records = z.object({ first: z.int(), last: z.int() });
 const documents = z.object({ count: z.int(), bytes: z.int() });
 
-export const pruneView = z
+const pruneView = z
   .object({
     alreadyThere: z.boolean().describe("A prune with this key has already run."),
     dropped: records
@@ -23,7 +24,7 @@ export const pruneView = z
   .meta({ id: "Prune" });
 export type PruneView = Output<typeof pruneView>;
 
-export const backupView = z
+const backupView = z
   .object({
     folder: z.string(),
     time: z.string(),
@@ -34,3 +35,5 @@ export const backupView = z
   })
   .meta({ id: "Backup" });
 export type BackupView = Output<typeof backupView>;
+
+export const maintenanceRun = runView(z.union([pruneView, backupView])).meta({ id: "MaintenanceRun" });

@@ -1,14 +1,12 @@
 import { z } from "zod";
-import type { Item } from "../../../model/item.ts";
-import type { Value } from "../../../model/value.ts";
-import type { LinkRelation, ServiceStatus, Setter } from "../../../services/desired-state.ts";
+import type { Setter } from "../../../services/desired-state.ts";
 import type { RevisionCause } from "../../activities/transaction.ts";
 import { item, strings, value } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
 
 const plan = z.string();
 
-export const setter = schemaOf<Setter>()(
+const setter = schemaOf<Setter>()(
   z.discriminatedUnion("kind", [
     z.object({ kind: z.literal("import") }),
     z.object({ kind: z.literal("service"), service: z.string() }),
@@ -95,60 +93,3 @@ export const configurationNode = z
   })
   .meta({ id: "ConfigurationNode" });
 export type ConfigurationNode = Output<typeof configurationNode>;
-
-/** What an instance is, beside its links and status. */
-export interface InstanceForm {
-  readonly definition: { readonly name: string; readonly version: string; readonly document: string };
-  readonly parameters: unknown;
-  readonly targets: readonly string[];
-}
-
-/** From `from` to `to`, in that direction; `from` may be the later one. Devices by name. */
-export interface DiffView {
-  readonly from: number;
-  readonly to: number;
-  /** Devices that have (another) configuration model. */
-  readonly moduleSets: readonly {
-    readonly device: string;
-    readonly before: string | undefined;
-    readonly after: string | undefined;
-  }[];
-  readonly items: readonly {
-    readonly device: string;
-    readonly path: string;
-    readonly before: Item | undefined;
-    readonly after: Item | undefined;
-  }[];
-  /** Owners and dependants. */
-  readonly links: readonly {
-    readonly device: string;
-    readonly path: string;
-    readonly service: string;
-    readonly relation: LinkRelation;
-    readonly change: "added" | "removed" | "changed";
-    /** The service requires the node to be absent. */
-    readonly absent?: true;
-    /** What was and is required of the item. */
-    readonly before: Value | undefined;
-    readonly after: Value | undefined;
-  }[];
-  readonly services: readonly {
-    readonly service: string;
-    readonly change: "added" | "removed" | "changed";
-    /** What differs, where it is there before and after. */
-    readonly differs: readonly ("definition" | "parameters" | "targets")[];
-    readonly before: InstanceForm | undefined;
-    readonly after: InstanceForm | undefined;
-  }[];
-  /** Undefined where the instance is not there. Devices by name. */
-  readonly statuses: readonly {
-    readonly service: string;
-    readonly before: ServiceStatus | undefined;
-    readonly after: ServiceStatus | undefined;
-  }[];
-  readonly definitions: readonly {
-    readonly definition: string;
-    readonly before: { readonly version: string; readonly document: string } | undefined;
-    readonly after: { readonly version: string; readonly document: string } | undefined;
-  }[];
-}

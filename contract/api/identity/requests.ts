@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { durationField } from "../common.ts";
 import { ROLES } from "../protocol.ts";
 import type { Output } from "../schema.ts";
 import { auditEntry } from "./views.ts";
@@ -29,6 +30,16 @@ export const userRoles = z
   .array(z.enum(ROLES))
   .min(1)
   .transform((given) => ROLES.filter((role) => given.includes(role)));
+
+export const tokenRequest = z.strictObject({
+  user: userName.optional(),
+  label: z
+    .string()
+    .regex(/^\P{C}{0,100}$/u, "at most 100 printable characters")
+    .default(""),
+  expires: durationField.prefault("90d"),
+});
+export type TokenRequest = Output<typeof tokenRequest>;
 
 const time = z.string().describe("A time with an offset, or a duration before now such as 24h").optional();
 

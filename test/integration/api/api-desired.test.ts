@@ -1,7 +1,8 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { BlameLine, DiffView, HistoryLine, RevisionLine } from "../../../contract/api/history/views.ts";
+import type { DiffView } from "../../../contract/api/history/diff.ts";
+import type { BlameLine, HistoryLine, RevisionLine } from "../../../contract/api/history/views.ts";
 import type { CheckView } from "../../../contract/api/history/maintenance.ts";
 import type { ServiceDetail } from "../../../contract/api/services/views.ts";
 import { parseGoal, renderGoal } from "../../../goal/device-goal.ts";

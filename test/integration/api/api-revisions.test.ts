@@ -1,6 +1,7 @@
 /** Desired state through time, as API and command line tell it: what was, what went, what is not known of now. */
 import { describe, expect, test } from "vitest";
-import type { BlameLine, DiffView, HistoryLine } from "../../../contract/api/history/views.ts";
+import type { DiffView } from "../../../contract/api/history/diff.ts";
+import type { BlameLine, HistoryLine } from "../../../contract/api/history/views.ts";
 import type { DefinitionView, ServiceDetail } from "../../../contract/api/services/views.ts";
 import type { StatusView } from "../../../contract/api/system/views.ts";
 import type { DeviceDetail } from "../../../contract/api/devices/views.ts";

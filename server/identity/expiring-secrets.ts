@@ -3,17 +3,17 @@ import { newApiToken } from "../../runtime/api/api-access.ts";
 
 /** Values in memory, each found by a random secret until it expires. */
 export class ExpiringSecrets<Value> {
-  readonly lifetimeMs: number;
+  readonly #lifetimeMs: number;
   /** Expiry follows the wall clock, which also runs while the machine is suspended. */
   readonly #entries = new LRUCache<string, { readonly value: Value; readonly expires: number }>({ max: 10_000 });
 
   constructor(lifetimeMs: number) {
-    this.lifetimeMs = lifetimeMs;
+    this.#lifetimeMs = lifetimeMs;
   }
 
   add(value: Value): string {
     const secret = newApiToken();
-    this.#entries.set(secret, { value, expires: Date.now() + this.lifetimeMs });
+    this.#entries.set(secret, { value, expires: Date.now() + this.#lifetimeMs });
     return secret;
   }
 

@@ -1,11 +1,11 @@
 /** The OIDC authorization code flow with PKCE. */
 import * as openid from "openid-client";
-import { errorMessage } from "../../../runtime/error-message.ts";
-import type { OidcSettings } from "../../../runtime/api/auth-settings.ts";
-import { isPrivateTransport } from "../../../runtime/api/private-transport.ts";
-import { resolveSecret } from "../../../runtime/secrets/secret-reference.ts";
-import { RequestError } from "../../../server/request-error.ts";
-import { type Claims, claimOf } from "./oidc-user.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
+import type { OidcSettings } from "../../runtime/api/auth-settings.ts";
+import { isPrivateTransport } from "../../runtime/api/private-transport.ts";
+import { resolveSecret } from "../../runtime/secrets/secret-reference.ts";
+import { RequestError } from "../../server/request-error.ts";
+import { type Claims, claimOf } from "../../server/identity/oidc-user.ts";
 
 export interface LoginAttempt {
   readonly redirectUri: string;

@@ -1,9 +1,10 @@
 /** Maps the claims of an OIDC account to a user. */
-import { ROLES } from "../../../contract/api/protocol.ts";
-import type { UserDirectory } from "../../../graph/access/user-directory.ts";
-import type { OidcSettings } from "../../../runtime/api/auth-settings.ts";
-import { forbidden } from "../caller.ts";
-import { changeUsers, refuseTakenName, userName } from "../../../server/identity/users.ts";
+import { userName } from "../../contract/api/identity/requests.ts";
+import { ROLES } from "../../contract/api/protocol.ts";
+import type { UserDirectory } from "../../graph/access/user-directory.ts";
+import type { OidcSettings } from "../../runtime/api/auth-settings.ts";
+import { forbidden } from "./caller.ts";
+import { changeUsers, refuseTakenName } from "./users.ts";
 
 export interface Claims extends Readonly<Record<string, unknown>> {
   readonly iss: string;

@@ -1,0 +1,32 @@
+import type { FastifyInstance } from "fastify";
+import type { Logger } from "pino";
+import { blame, childNodes } from "../../server/history/blame.ts";
+import { configurationText } from "../../server/history/desired-configuration.ts";
+import { diffRevisions } from "../../server/history/diff-revisions.ts";
+import { listRevisions, nodeHistory } from "../../server/history/list-history.ts";
+import { MaintenanceRuns } from "../../server/history/maintenance.ts";
+import { pageOf } from "../../server/page.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import { route } from "../http/route.ts";
+
+export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, logger: Logger): void {
+  const { store } = context;
+  const maintenance = new MaintenanceRuns(context, logger);
+
+  route(app, "GET /v1/devices/:device/config", ({ params, query, reply }) => {
+    if (query.as === "xml") reply.type("application/xml; charset=utf-8");
+    return configurationText(context, params.device, query);
+  });
+  route(app, "GET /v1/devices/:device/blame", ({ params, query }) => blame(context, params.device, query));
+  route(app, "GET /v1/devices/:device/history", ({ params, query }) => nodeHistory(context, params.device, query.path));
+  route(app, "GET /v1/devices/:device/tree", async ({ params, query }) =>
+    pageOf(await childNodes(context, params.device, query.path), query),
+  );
+  route(app, "GET /v1/revisions", ({ query }) => listRevisions(store, query));
+  route(app, "GET /v1/diff", ({ query }) => diffRevisions(store, query));
+  route(app, "GET /v1/documents/:digest", ({ params }) => store.documents.getText(params.digest));
+  route(app, "GET /v1/check", async () => ({ findings: await store.check() }));
+  route(app, "POST /v1/history/prune", ({ body, actor }) => maintenance.prune(body, actor));
+  route(app, "POST /v1/backups", ({ body }) => maintenance.backup(body.folder));
+  route(app, "GET /v1/runs/upkeep/:id", ({ params, query }) => maintenance.view(params.id, query.wait));
+}

@@ -1,0 +1,58 @@
+import type { SubtreeQuery } from "../../contract/api/history/requests.ts";
+import type { BlameLine, ConfigurationNode } from "../../contract/api/history/views.ts";
+import { compareText } from "../../model/compare-text.ts";
+import { formatInstancePath, isInSubtree } from "../../model/path.ts";
+import type { DesiredDevice } from "../../services/desired-state.ts";
+import { parseDevicePath } from "../../services/edits/device-path.ts";
+import type { RequestContext } from "../request-context.ts";
+import { configurationLevel } from "./configuration-level.ts";
+import { desiredOf, validPath } from "./desired-configuration.ts";
+
+export async function blame(
+  context: RequestContext,
+  device: string,
+  query: SubtreeQuery,
+): Promise<readonly BlameLine[]> {
+  const desired = await desiredOf(context, device, query);
+  if (query.path === undefined) return blameLines(desired, "/");
+  const { path } = validPath(parseDevicePath(await context.schemas.get(desired.moduleSet), desired, query.path));
+  return blameLines(desired, formatInstancePath(path));
+}
+
+export async function childNodes(
+  context: RequestContext,
+  device: string,
+  path: string,
+): Promise<readonly ConfigurationNode[]> {
+  return configurationLevel(blameLines(await desiredOf(context, device, {}), path), path);
+}
+
+/** Includes nodes that a service owns or depends on but that do not exist. */
+function blameLines(desired: DesiredDevice, path: string): readonly BlameLine[] {
+  const linksAt = new Map<string, DesiredDevice["links"][number][]>();
+  for (const link of desired.links) {
+    const at = linksAt.get(link.path);
+    if (at === undefined) linksAt.set(link.path, [link]);
+    else at.push(link);
+  }
+  const absent = [...linksAt.keys()].filter((each) => !desired.items.has(each));
+  return [...desired.items.keys(), ...absent]
+    .filter((each) => isInSubtree(each, path))
+    .sort(compareText)
+    .map((each) => {
+      const { item, setBy, since, retained = false } = desired.items.get(each) ?? {};
+      const links = linksAt.get(each) ?? [];
+      return {
+        path: each,
+        item,
+        setBy,
+        since,
+        retained,
+        ...(links.some((link) => link.absent) ? { absent: true } : {}),
+        owners: links.filter((link) => link.relation === "owns").map((link) => link.service),
+        dependants: links
+          .filter((link) => link.relation === "depends")
+          .map(({ service, value }) => ({ service, value })),
+      };
+    });
+}

@@ -1,0 +1,33 @@
+import type { AuditQuery } from "../../contract/api/identity/requests.ts";
+import type { AuditEntry } from "../../contract/api/identity/views.ts";
+import type { AuditLog } from "../../graph/audit/audit-log.ts";
+import { parseDuration } from "../../model/duration.ts";
+import { readInstant } from "../history/revision-query.ts";
+
+/** Newest first. */
+export async function queryAudit(audit: AuditLog, query: AuditQuery): Promise<readonly AuditEntry[]> {
+  const matches = filterOf(query);
+  const found: AuditEntry[] = [];
+  for await (const entry of audit.before(query.before)) {
+    if (matches(entry)) found.push(entry);
+    if (found.length === query.limit) break;
+  }
+  return found;
+}
+
+function filterOf(query: AuditQuery): (entry: AuditEntry) => boolean {
+  const [since, until] = [query.since, query.until].map(pastTime);
+  return (entry) =>
+    (["actor", "subject", "result"] as const).every(
+      (field) => query[field] === undefined || query[field] === entry[field],
+    ) &&
+    entry.action.startsWith(query.action ?? "") &&
+    (since === undefined || entry.time >= since) &&
+    (until === undefined || entry.time <= until);
+}
+
+function pastTime(text: string | undefined): string | undefined {
+  if (text === undefined) return undefined;
+  const ago = parseDuration(text);
+  return (ago === undefined ? readInstant(text) : new Date(Date.now() - ago)).toISOString();
+}
