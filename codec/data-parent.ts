@@ -4,6 +4,7 @@ import { type DataSchemaNode, type ParentSchemaNode, type Schema, childSchemas }
 import { type DataNode, pathText, segmentOf } from "../model/tree.ts";
 import type { Value } from "../model/value.ts";
 import type { DataPlace } from "./data-findings.ts";
+import { appendTo } from "../model/grouped.ts";
 
 /**
  * Where a node stands: the reader's own measure of the text, such as an offset, put into line and column only when
@@ -89,11 +90,7 @@ function namesBelow(schema: Schema, parent: ParentSchemaNode | undefined): NameI
   const known = indexes.get(parent ?? schema);
   if (known !== undefined) return known;
   const index = new Map<string, DataSchemaNode[]>();
-  for (const child of childSchemas(schema, parent).values()) {
-    const same = index.get(child.name);
-    if (same === undefined) index.set(child.name, [child]);
-    else same.push(child);
-  }
+  for (const child of childSchemas(schema, parent).values()) appendTo(index, child.name, child);
   indexes.set(parent ?? schema, index);
   return index;
 }

@@ -19,6 +19,7 @@ import {
   segmentOf,
 } from "../model/tree.ts";
 import { type BuiltInType, type Value, plainValue } from "../model/value.ts";
+import { appendTo } from "../model/grouped.ts";
 
 export type ItemDiagnosticCode =
   | "item-path"
@@ -43,9 +44,7 @@ function collect(children: Children, above: string, parentModule: string | undef
   const orders = new Map<DataSchemaNode, string[]>();
   for (const [key, node] of children) {
     if (!isUserOrdered(node.schema)) continue;
-    const order = orders.get(node.schema);
-    if (order === undefined) orders.set(node.schema, [key]);
-    else order.push(key);
+    appendTo(orders, node.schema, key);
   }
   for (const [schema, order] of orders) {
     const segment: PathSegment = { kind: "node", module: schema.module, name: schema.name };

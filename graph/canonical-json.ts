@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { StoreError } from "./store-error.ts";
+import { byKey } from "../model/compare-text.ts";
 
 /** SHA-256 as 64 lower-case hex digits. */
 export type Digest = string;
@@ -51,7 +52,7 @@ async function textInTurns(value: object, depth: number): Promise<string> {
     return `[${parts.join(",")}]`;
   }
   const members: string[] = [];
-  for (const [name, member] of Object.entries(value as Readonly<Record<string, unknown>>).sort(byName)) {
+  for (const [name, member] of Object.entries(value as Readonly<Record<string, unknown>>).sort(byKey)) {
     if (member !== undefined) members.push(`${JSON.stringify(name)}:${await partInTurns(member, depth)}`);
   }
   return `{${members.join(",")}}`;
@@ -60,10 +61,6 @@ async function textInTurns(value: object, depth: number): Promise<string> {
 async function partInTurns(part: unknown, depth: number): Promise<string> {
   if (typeof part === "object" && part !== null) return textInTurns(part, depth - 1);
   return canonicalJson([part]).slice(1, -1);
-}
-
-function byName([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
 
 /** The digest of bytes, or of a text's UTF-8 bytes. */

@@ -78,3 +78,14 @@ export function formatDiagnostic(diagnostic: Diagnostic): string {
   const remedy = diagnostic.remedy === undefined ? [] : [`  try: ${diagnostic.remedy}`];
   return [head, ...expected, ...remedy].map(visibleText).join("\n");
 }
+
+/** An error at one position in a source text. */
+export function sourceError<Code extends string>(
+  code: Code,
+  message: string,
+  position: SourcePosition,
+  expected?: string,
+): Diagnostic<Code> {
+  const places = [{ kind: "source", position }] as const;
+  return { code, severity: "error", message, places, ...(expected === undefined ? {} : { expected }) };
+}

@@ -4,12 +4,7 @@ export function grouped<Value>(
   keyOf: (value: Value) => string,
 ): ReadonlyMap<string, readonly Value[]> {
   const groups = new Map<string, Value[]>();
-  for (const value of values) {
-    const key = keyOf(value);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [value]);
-    else group.push(value);
-  }
+  for (const value of values) appendTo(groups, keyOf(value), value);
   return groups;
 }
 
@@ -19,4 +14,21 @@ export function shared<Value>(
   keyOf: (value: Value) => string,
 ): readonly (readonly [string, readonly Value[]])[] {
   return [...grouped(values, keyOf)].filter(([, group]) => group.length > 1);
+}
+
+export function appendTo<Key, Value>(groups: Map<Key, Value[]>, key: Key, value: NoInfer<Value>): void {
+  const group = groups.get(key);
+  if (group === undefined) groups.set(key, [value]);
+  else group.push(value);
+}
+
+/** The value under `key` in a Map or WeakMap. `create` makes it on first use. */
+export function getOrCreate<Key, Value>(
+  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
+  key: Key,
+  create: () => NoInfer<Value>,
+): Value {
+  let value = map.get(key);
+  if (value === undefined) map.set(key, (value = create()));
+  return value;
 }

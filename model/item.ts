@@ -4,8 +4,6 @@
  */
 import type { BuiltInType, Value } from "./value.ts";
 
-export type ItemKind = "container" | "entry" | "leaf" | "leaf-list-entry" | "anydata" | "order";
-
 /**
  * `path` is the text of `formatInstancePath`; for `order` it is the list's path without predicate.
  * - leaf, leaf-list-entry: `value` set; `origin` only on leafs.

@@ -9,7 +9,6 @@
  * Operations (rpc, action) and notifications stand apart from the data: who walks `children` never meets them. Their
  * bodies hold data schema nodes, which look up no further than their body.
  */
-import type { BuiltInType } from "./value.ts";
 import type { SourcePosition } from "./diagnostic.ts";
 
 export interface SchemaModule {
@@ -348,9 +347,4 @@ export function childSchemas(
   parent: ParentSchemaNode | undefined,
 ): ReadonlyMap<string, DataSchemaNode> {
   return parent === undefined ? schema.roots : parent.children;
-}
-
-/** Built-in type that a resolved non-union value of this type has; unions depend on the value. */
-export function builtInTypeOf(type: Exclude<TypeSchema, UnionType>): BuiltInType | "leafref" {
-  return type.kind;
 }

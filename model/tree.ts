@@ -197,3 +197,12 @@ function* walkChildren(
 export function isUserOrdered(schema: DataSchemaNode): boolean {
   return (schema.kind === "list" || schema.kind === "leaf-list") && schema.orderedBy === "user";
 }
+
+const NO_CHILDREN: Children = new Map();
+
+/** Empty if the path names nothing or a leaf. */
+export function childrenAt(tree: DataTree, path: InstancePath): Children {
+  if (path.length === 0) return tree.roots;
+  const node = findNode(tree, path);
+  return node !== undefined && hasChildren(node) ? node.children : NO_CHILDREN;
+}

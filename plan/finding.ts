@@ -1,6 +1,7 @@
 import type { ReadWarning, UnmanagedNode } from "../model/unmanaged.ts";
 import type { InsertJson } from "./documents/operation-json.ts";
 import type { PlainJson } from "./documents/plain-json.ts";
+import { compareText } from "../model/compare-text.ts";
 
 export const UNMANAGED_EFFECTS = ["differs", "unverified", "deleted"] as const;
 
@@ -156,5 +157,5 @@ function sortKeyOf(finding: Finding): string {
 /** Findings in the order of documents: by kind, then by path, so that the order of reading a device leaves no trace. */
 export function sortFindings(findings: readonly Finding[]): readonly Finding[] {
   const keyed = findings.map((finding) => ({ key: sortKeyOf(finding), finding }));
-  return keyed.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0)).map(({ finding }) => finding);
+  return keyed.sort((a, b) => compareText(a.key, b.key)).map(({ finding }) => finding);
 }

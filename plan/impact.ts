@@ -16,8 +16,6 @@ export interface ImpactRules {
   readonly wholeDevice: ReadonlySet<string>;
 }
 
-export const noImpactRules: ImpactRules = { managementPaths: [], sessionReset: new Set(), wholeDevice: new Set() };
-
 /**
  * The operations with their classes. Guarantees the strongest that applies: `management-path` where the operation, or what goes by itself with
  * it, is at, below or above such a path; `whole-device` and `session-reset` where its node, an ancestor or anything it brings or takes is of

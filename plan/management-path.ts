@@ -11,6 +11,7 @@ import { typedefCanonicaliser } from "../model/values/canonical-address.ts";
 import { leafInstances } from "./order/leaf-instances.ts";
 import { schemaAlong } from "./schema-along.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "./order/schema-references.ts";
+import { appendTo } from "../model/grouped.ts";
 
 /** How the session came in. Kept in memory only: a plan shows neither of them beyond what the configuration has anyway. */
 export interface ManagementAccess {
@@ -174,11 +175,7 @@ class Surroundings {
     let values = this.#values.get(leaf);
     if (values === undefined) {
       const found = new Map<string, InstancePath[]>();
-      for (const { path, text: value } of leafInstances(this.#tree, leaf)) {
-        const holders = found.get(value);
-        if (holders === undefined) found.set(value, [holderOf(path)]);
-        else holders.push(holderOf(path));
-      }
+      for (const { path, text: value } of leafInstances(this.#tree, leaf)) appendTo(found, value, holderOf(path));
       this.#values.set(leaf, (values = found));
     }
     return values.get(text) ?? [];

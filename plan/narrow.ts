@@ -14,6 +14,7 @@ import {
   type DataNode,
   type DataTree,
   type ParentNode,
+  childrenAt,
   findNode,
   hasChildren,
   instancesOf,
@@ -31,6 +32,7 @@ import { schemaAlong } from "./schema-along.ts";
 import { type ActiveCases, activeCases, isSet, setSubtree } from "./compare/set-content.ts";
 import { isDemanded, smallestNode } from "./compare/smallest-node.ts";
 import { TreeDraft } from "./compare/tree-draft.ts";
+import { appendTo } from "../model/grouped.ts";
 
 export interface NarrowRequest {
   /** The side that gives way. */
@@ -357,11 +359,7 @@ function referencesOf(
   const made = new Map<string, InstancePath[]>();
   const released = new Map<string, InstancePath[]>();
   const add = (index: Map<string, InstancePath[]>, things: Iterable<string>, path: InstancePath): void => {
-    for (const thing of things) {
-      const known = index.get(thing);
-      if (known === undefined) index.set(thing, [path]);
-      else known.push(path);
-    }
+    for (const thing of things) appendTo(index, thing, path);
   };
   for (const path of differing) {
     const next = findNode(to, path);
@@ -384,12 +382,6 @@ function readNode(
 }
 
 const NONE: Children = new Map();
-
-function childrenAt(tree: DataTree, parent: InstancePath): Children {
-  if (parent.length === 0) return tree.roots;
-  const node = findNode(tree, parent);
-  return node !== undefined && hasChildren(node) ? node.children : NONE;
-}
 
 function sortPaths(paths: readonly InstancePath[]): readonly InstancePath[] {
   return paths

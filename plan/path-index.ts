@@ -1,4 +1,5 @@
 import { type InstancePath, segmentKey } from "../model/path.ts";
+import { getOrCreate } from "../model/grouped.ts";
 
 /** Values kept at instance paths, found by path, below a path, and above a path: each in the time of the path's length and the answer. */
 export class PathIndex<T> {
@@ -8,11 +9,7 @@ export class PathIndex<T> {
     let at = this.#root;
     for (const segment of path) {
       const key = segmentKey(segment);
-      let next = at.branches.get(key);
-      if (next === undefined) {
-        next = { values: [], branches: new Map() };
-        at.branches.set(key, next);
-      }
+      const next = getOrCreate(at.branches, key, () => ({ values: [], branches: new Map() }));
       at = next;
     }
     at.values.push(value);

@@ -13,6 +13,7 @@ import type { PlainJson } from "./documents/plain-json.ts";
 import { ReferenceReader } from "./order/references.ts";
 import { schemaAlong } from "./schema-along.ts";
 import type { SoftReference } from "./order/schema-references.ts";
+import { compareText } from "../model/compare-text.ts";
 
 export interface StaleInput {
   /** What the plan section names. */
@@ -196,5 +197,5 @@ function changedPath(difference: Operation): ChangedPath {
 }
 
 function sortPaths(paths: readonly ChangedPath[]): readonly ChangedPath[] {
-  return [...paths].sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
+  return [...paths].sort((a, b) => compareText(a.path, b.path));
 }

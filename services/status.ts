@@ -10,6 +10,9 @@ import { listPathText, subtreeRoots } from "../model/path.ts";
 import { sameText } from "../model/value.ts";
 import { isDefaultInEffect, requiresDefault } from "./ownership/draft/default-in-effect.ts";
 import { isPlaced } from "./ownership/draft/list-order.ts";
+import { linkedNode } from "./ownership/link-index.ts";
+import { byKey } from "../model/compare-text.ts";
+import { appendTo } from "../model/grouped.ts";
 
 export type StatusCause =
   /** `writers` gives the service that last wrote a path, or ended its case, in the submission. */
@@ -49,11 +52,7 @@ export function statusesEqual(a: ServiceStatus, b: ServiceStatus): boolean {
 }
 
 function reasonKey(place: Pick<ServiceLink, "device" | "path">, required: ServiceLink["value"]): string {
-  return `${placeOf(place)} ${JSON.stringify([required])}`;
-}
-
-function byKey(a: readonly [string, unknown], b: readonly [string, unknown]): number {
-  return a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0;
+  return `${linkedNode(place)} ${JSON.stringify([required])}`;
 }
 
 /** Services with a link to an item that changes: they are judged anew. */
@@ -112,16 +111,9 @@ export function unmetRequirement(
 
 function wordsByPlace(status: ServiceStatus): ReadonlyMap<string, readonly Inconsistency[]> {
   const byPlace = new Map<string, Inconsistency[]>();
-  for (const words of status.kind === "consistent" ? [] : status.because) {
-    const same = byPlace.get(placeOf(words));
-    if (same === undefined) byPlace.set(placeOf(words), [words]);
-    else same.push(words);
-  }
+  for (const reason of status.kind === "consistent" ? [] : status.because)
+    appendTo(byPlace, linkedNode(reason), reason);
   return byPlace;
-}
-
-function placeOf({ device, path }: Pick<ServiceLink, "device" | "path">): string {
-  return `${device} ${path}`;
 }
 
 function earlierWords(
@@ -130,7 +122,7 @@ function earlierWords(
   problem: Unmet,
 ): Inconsistency | undefined {
   return said
-    .get(placeOf(link))
+    .get(linkedNode(link))
     ?.find(
       (each) =>
         each.absent === link.absent &&

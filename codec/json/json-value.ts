@@ -3,6 +3,7 @@
  * tree and writes it. Numbers stay the text that stood in the source, so no digit is lost; members stay a sequence, so
  * no name is special and the order of writing is the writer's choice.
  */
+import { compareText } from "../../model/compare-text.ts";
 
 export interface JsonMember {
   readonly name: string;
@@ -116,5 +117,5 @@ class JsonWriter {
 
 /** By UTF-16 code units (RFC 8785 section 3.2.3), which is what comparing JavaScript strings does. */
 function sortedMembers(members: readonly JsonMember[]): readonly JsonMember[] {
-  return [...members].sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+  return [...members].sort((a, b) => compareText(a.name, b.name));
 }

@@ -3,6 +3,7 @@
  * wire only the structure is ever sent. No schema is needed here, and selections with wildcards are legal paths here.
  */
 import { type PathResult, pathOk, readProblem, syntaxProblem } from "../../model/paths/path-diagnostic.ts";
+import { compareText } from "../../model/compare-text.ts";
 
 export interface GnmiPathElem {
   readonly name: string;
@@ -55,7 +56,7 @@ export function formatGnmiPath(path: Pick<GnmiPath, "origin" | "elem">): string 
 }
 
 export function formatGnmiElem({ name, key }: GnmiPathElem): string {
-  const keys = [...key].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+  const keys = [...key].sort(([a], [b]) => compareText(a, b));
   return name + keys.map(([each, value]) => `[${each}=${value.replace(/[\]\\]/g, "\\$&")}]`).join("");
 }
 

@@ -216,25 +216,6 @@ function aloneIdentity(schema: Schema, leaf: LeafSchema | LeafListSchema, value:
   return read.kind === "ok" && read.value.type === "identityref" && read.value.text === value.text ? alone : value.text;
 }
 
-/**
- * The path that a prefix and a path of one message mean together. Error: `path-origin` where both name an origin and
- * these differ, or both name a target.
- */
-export function joinGnmiPaths(prefix: GnmiPath, path: GnmiPath): PathResult<GnmiPath> {
-  const joined = {
-    origin: prefix.origin === "" ? path.origin : prefix.origin,
-    target: prefix.target === "" ? path.target : prefix.target,
-    elem: [...prefix.elem, ...path.elem],
-  };
-  const differ =
-    (path.origin !== "" && path.origin !== joined.origin) || (path.target !== "" && path.target !== joined.target);
-  if (!differ) return pathOk(joined);
-  return writeProblem(formatGnmiPath(joined), {
-    code: "path-origin",
-    message: "prefix and path name different origins or targets",
-  });
-}
-
 /** No origin and `openconfig` mean the same (mixed-schema of the OpenConfig reference). */
 export function isSameGnmiOrigin(a: string, b: string): boolean {
   return (a === "" ? "openconfig" : a) === (b === "" ? "openconfig" : b);

@@ -1,9 +1,5 @@
 /** Instance-identifiers: the XPath subset in which YANG names instances (RFC 7950 section 9.13, RFC 7951 section 6.11). */
-import {
-  type InstanceIdentifierNames,
-  parseInstanceIdentifier as parseSpelled,
-  parseInstancePath,
-} from "../../model/paths/parse-path.ts";
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { type PathProblem, type PathResult, pathOk, writeProblem } from "../../model/paths/path-diagnostic.ts";
 import { type ResolvedPath, resolvePath } from "../../model/paths/resolve-path.ts";
@@ -19,30 +15,9 @@ export type WrittenNames =
   | { readonly kind: "prefixes"; readonly prefixOf: (module: string) => string | undefined }
   | { readonly kind: "modules" };
 
-export interface InstanceIdentifierOptions {
-  /** `/`, the whole device: XPath has it, an instance-identifier has not. `take` where left out. */
-  readonly root?: "refuse" | "take";
-}
-
-/**
- * Reads an instance-identifier. Guarantees: one instance of the schema, all keys there (in any order, RFC 7950 section
- * 9.13) and canonical; identities and instance-identifiers inside key values are read by the same names.
- * Entries of lists without keys stand by their position. Refused, with the offset: everything that the grammar of
- * RFC 7950 section 14 does not have, among it functions such as concat() and wildcards, and positions of what has keys
- * or a value.
- */
-export function parseInstanceIdentifier(
-  schema: Schema,
-  text: string,
-  names: InstanceIdentifierNames,
-  options: InstanceIdentifierOptions = {},
-): PathResult<ResolvedPath> {
-  return parseSpelled(schema, text, names, { root: "take", ...options, read: keyReader(schema, names) });
-}
-
 /**
  * Reads what people write: names with the modules' own prefixes (`schemaPrefixes`) or with module names, and names
- * without either where the module is the parent's. Else as `parseInstanceIdentifier`.
+ * without either where the module is the parent's. Keys may come in any order (RFC 7950 section 9.13).
  */
 export function parseAnyInstanceIdentifier(schema: Schema, text: string): PathResult<ResolvedPath> {
   const spelled = scanPath(text, "xpath");
@@ -68,16 +43,9 @@ export function parseAnyInstanceIdentifier(schema: Schema, text: string): PathRe
  * them. Errors: `path-not-expressible` for a key value with both kinds of quotes, which no XPath 1.0 literal can hold
  * (RFC 7950 section 14 has no other way); name such an entry by the elements of an edit or of a subtree filter instead.
  */
-export function formatInstanceIdentifier(
-  schema: Schema,
-  path: InstancePath,
-  names: WrittenNames,
-  options: InstanceIdentifierOptions = {},
-): PathResult<string> {
+export function formatInstanceIdentifier(schema: Schema, path: InstancePath, names: WrittenNames): PathResult<string> {
   const steps = pathSteps(schema, path, { whole: "refuse" });
   if (steps.kind === "error") return steps;
-  if (steps.value.length === 0 && options.root === "refuse")
-    return writeProblem("/", { code: "path-not-expressible", message: "an instance-identifier cannot name the root" });
   const text = new IdentifierWriter(schema, names).path(steps.value);
   return typeof text === "string" ? pathOk(text) : writeProblem(formatInstancePath(path), text);
 }

@@ -93,22 +93,6 @@ export function attributeValue(element: XmlElement, namespace: string, name: str
   return element.attributes.find((attribute) => attribute.name === name && attribute.namespace === namespace)?.value;
 }
 
-/**
- * Resolves a QName value such as an identityref in the scope of its element (RFC 7950, 9.10.3). Without a prefix it
- * is in the default namespace, `""` where none is declared. Undefined: the prefix is not declared, or the text is
- * no QName. Blanks around it are ignored.
- */
-export function resolveQName(element: XmlElement, text: string): XmlName | undefined {
-  const match = /^\s*(?:([^\s:]+):)?([^\s:]+)\s*$/u.exec(text);
-  const name = match?.[2];
-  if (name === undefined) {
-    return undefined;
-  }
-  const prefix = match?.[1] ?? "";
-  const namespace = element.scope.get(prefix) ?? (prefix === "" ? "" : undefined);
-  return namespace === undefined ? undefined : { namespace, name };
-}
-
 export interface XmlElementInput {
   readonly namespace: string;
   readonly name: string;

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import type { Item } from "../../model/item.ts";
-import type { DefinitionState, ServiceLink, ServiceState, Setter } from "../../services/desired-state.ts";
+import type { DefinitionState, ServiceState, Setter } from "../../services/desired-state.ts";
 import type { JournalEntry, JournalKind, Subject } from "../journal/record.ts";
 
 /** What the `form` of a present version holds. */
@@ -22,7 +22,6 @@ export interface WholeDeviceForm {
 /** `paused` is a condition, not part of the instance. */
 export type ServiceForm = Omit<ServiceState, "name" | "paused">;
 export type DefinitionForm = DefinitionState;
-export type LinkForm = ServiceLink;
 
 /** Path of the item that stands for the whole device. */
 export const WHOLE_DEVICE = "/";

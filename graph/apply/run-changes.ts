@@ -2,6 +2,7 @@ import { type Run, batches } from "../database/ladybug.ts";
 import { type BatchStatement, batchesOf } from "../statements/batch-statement.ts";
 import { CLOSE, CONNECT, CREATE_NODES, UPDATE_NODES } from "../statements/writes.ts";
 import { type Change, EDGE_COLUMNS, type EdgeEnd, NODE_COLUMNS, UPDATE_COLUMNS } from "./change.ts";
+import { appendTo } from "../../model/grouped.ts";
 
 /**
  * Runs a write set inside a transaction that the caller holds. Throws when a statement met fewer rows than it was given:
@@ -45,9 +46,7 @@ async function closeSpans(run: Run, statement: string, ends: readonly EdgeEnd[])
   const byService = new Map<string, EdgeEnd[]>();
   for (const end of ends) {
     const key = `${end.valid_to} ${end.from}`;
-    const same = byService.get(key);
-    if (same === undefined) byService.set(key, [end]);
-    else same.push(end);
+    appendTo(byService, key, end);
   }
   for (const [first, ...rest] of byService.values()) {
     if (first === undefined) continue;

@@ -2,6 +2,7 @@ import type { Parameters, ResultRow, Run } from "../database/ladybug.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import * as statements from "../statements/checks.ts";
 import { type CheckCode, type CheckFinding, MAX_FINDINGS } from "./finding.ts";
+import { appendTo } from "../../model/grouped.ts";
 
 /** One rule that the graph must keep, whatever the journal says. */
 export interface Invariant {
@@ -87,9 +88,7 @@ function spansBy(rows: readonly ResultRow[], keyOf: (row: ResultRow) => string):
   const spans = new Map<string, Span[]>();
   for (const row of rows) {
     const key = keyOf(row);
-    const known = spans.get(key);
-    if (known === undefined) spans.set(key, [spanOf(row)]);
-    else known.push(spanOf(row));
+    appendTo(spans, key, spanOf(row));
   }
   for (const known of spans.values()) known.sort((a, b) => a.since - b.since);
   return spans;

@@ -1,6 +1,7 @@
 /** Documents that describe a whole fleet and that each of its devices needs: parsed once, and indexed by device. */
 import { LRUCache } from "lru-cache";
 import type { ReadDocument } from "./typed-documents.ts";
+import { grouped } from "../../model/grouped.ts";
 
 /** Smaller documents are read and verified each time. */
 const MIN_CHARACTERS = 8 * 1024;
@@ -40,17 +41,7 @@ const indexes = new WeakMap<readonly OfDevice[], ReadonlyMap<string, readonly Of
 
 /** The entries about these devices. Only the first call for a list reads all of it. */
 export function entriesFor<T extends OfDevice>(list: readonly T[], devices: readonly string[]): readonly T[] {
-  const index = indexes.get(list) ?? indexByDevice(list);
+  const index = indexes.get(list) ?? grouped(list, ({ device }) => device);
   indexes.set(list, index);
   return devices.flatMap((device) => index.get(device) ?? []) as T[];
-}
-
-function indexByDevice(list: readonly OfDevice[]): ReadonlyMap<string, readonly OfDevice[]> {
-  const index = new Map<string, OfDevice[]>();
-  for (const entry of list) {
-    const entries = index.get(entry.device) ?? [];
-    entries.push(entry);
-    index.set(entry.device, entries);
-  }
-  return index;
 }

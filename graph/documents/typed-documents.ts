@@ -12,7 +12,6 @@ import type { ModuleSetDocument } from "../../contract/module-documents.ts";
 import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
-import { compileYang } from "../../model/yang/compile-yang.ts";
 import type { CompileJob } from "../../runtime/schema/compile-thread.ts";
 import { schemaLoader } from "../../runtime/schema/schema-loader.ts";
 import { digestOf } from "../canonical-json.ts";
@@ -115,12 +114,6 @@ export class SchemaCache {
 export function loadModuleSet(document: ModuleSetDocument, texts: readonly string[]): Promise<Result<Schema>> {
   const modules = document.modules.map((module, index) => ({ ...module, text: digestOf(texts[index] ?? "") }));
   return schemaLoader.load(digestOf(canonicalText({ ...document, modules })), () => compileJobOf(document, texts));
-}
-
-/** Needs the texts in the order of the document's modules. */
-export function compileModuleSet(document: ModuleSetDocument, texts: readonly string[]): Result<Schema> {
-  const { sources, options } = compileJobOf(document, texts);
-  return compileYang(sources, options);
 }
 
 function compileJobOf(document: ModuleSetDocument, texts: readonly string[]): CompileJob {

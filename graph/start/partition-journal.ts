@@ -11,6 +11,7 @@ import type { JournalRecord } from "../journal/record.ts";
 import { type GraphImage, createImage } from "./image.ts";
 import { bodyOf, writeSetOfBody } from "./replay.ts";
 import type { SpillFile } from "./spill-file.ts";
+import { grouped } from "../../model/grouped.ts";
 
 export const DEVICE_NODES: readonly NodeName[] = ["Item", "Version"];
 export const DEVICE_EDGES: readonly EdgeName[] = ["deviceVersion", "owns", "dependsOn"];
@@ -97,14 +98,8 @@ function* deviceParts(record: RevisionRecord, body: RevisionBody): Iterable<read
   }
 }
 
-function byDevice<Entry extends { readonly device: string }>(entries: readonly Entry[]): ReadonlyMap<string, Entry[]> {
-  const groups = new Map<string, Entry[]>();
-  for (const entry of entries) {
-    const group = groups.get(entry.device) ?? [];
-    group.push(entry);
-    groups.set(entry.device, group);
-  }
-  return groups;
+function byDevice<T extends { readonly device: string }>(entries: readonly T[]): ReadonlyMap<string, readonly T[]> {
+  return grouped(entries, ({ device }) => device);
 }
 
 async function* deviceImages(histories: Iterable<DeviceHistory>, documents: DocumentStore): AsyncIterable<GraphImage> {

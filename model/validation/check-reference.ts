@@ -23,6 +23,7 @@ import type { Findings } from "./finding.ts";
 import { type PlainLeafrefPath, plainLeafrefPath } from "./leafref-path.ts";
 import { type Place, dataPlace, impliedPlace, rootPlace, textOf } from "./place.ts";
 import type { LevelRules, NodeRules, ReferenceRule } from "./schema-rules.ts";
+import { getOrCreate } from "../grouped.ts";
 
 type ReferenceVerdict = "found" | "missing" | "unknown";
 
@@ -112,8 +113,7 @@ export class References {
   #valuesBelow(start: Place, path: PlainLeafrefPath): ReadonlySet<string> {
     // All implied places share one empty map of children, which says nothing about them.
     const mayKeep = start.data !== undefined || start.schema === undefined;
-    let known = this.#targets.get(path.target);
-    if (known === undefined) this.#targets.set(path.target, (known = new WeakMap()));
+    const known = getOrCreate(this.#targets, path.target, () => new WeakMap());
     const standing = mayKeep ? known.get(start.children) : undefined;
     if (standing !== undefined) return standing;
     const values = new Set<string>();

@@ -3,6 +3,7 @@ import type { Diagnostic } from "../diagnostic.ts";
 import type { ChoiceSchema, DataSchemaNode, ParentSchemaNode, Schema, SchemaExpression } from "../schema.ts";
 import { childSchemas, isParentSchema } from "../schema.ts";
 import { compileXPath } from "../xpath/compile-xpath.ts";
+import { getOrCreate } from "../grouped.ts";
 
 /**
  * Warnings about every `must` and `when` of the data nodes: steps that no data can match, identities that do not exist.
@@ -48,8 +49,7 @@ class ExpressionUses {
   #add(expression: SchemaExpression, context: DataSchemaNode | undefined): void {
     const { source, line, column } = expression.position;
     const key = `${source}:${String(line)}:${String(column)}`;
-    let use = this.#uses.get(key);
-    if (use === undefined) this.#uses.set(key, (use = { count: 0, warned: new Map() }));
+    const use = getOrCreate(this.#uses, key, () => ({ count: 0, warned: new Map() }));
     use.count += 1;
     const compiled = compileXPath(expression, this.#schema, context);
     if (compiled.kind === "error") return;

@@ -48,11 +48,6 @@ export function compareSortKeys(a: readonly SortKey[], b: readonly SortKey[]): n
   return a.length - b.length;
 }
 
-/** The same for two single values. */
-export function compareValues(a: Value, b: Value): number {
-  return compareSortKeys([sortKeyOf(a)], [sortKeyOf(b)]);
-}
-
 function compare<T extends bigint | number | string>(a: T, b: T): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -43,7 +43,7 @@ function forbiddenCharacter(character: string): Result<never, ValueDiagnostic> {
 }
 
 /** Unicode characters, not UTF-16 units (RFC 7950 section 9.4.4). */
-function characterCount(text: string): number {
+export function characterCount(text: string): number {
   let count = 0;
   for (const _character of text) count += 1;
   return count;

@@ -14,7 +14,7 @@
  * [4]) and libyang refuses them: Cisco IOS-XE modules write `count(..[pce]) = 1`, and it can mean one thing only.
  */
 import type { Result } from "../diagnostic.ts";
-import type { DataSchemaNode, LeafListSchema, LeafSchema, LeafrefType, Schema, SchemaExpression } from "../schema.ts";
+import type { DataSchemaNode, Schema, SchemaExpression } from "../schema.ts";
 import { compileCall } from "./compile/compile-call.ts";
 import { compileComparison } from "./compile/compile-comparison.ts";
 import { compileFilter, compileUnion } from "./compile/compile-node-sets.ts";
@@ -22,7 +22,6 @@ import { compilePath } from "./compile/compile-path.ts";
 import type { ArithmeticOperator, XPathExpression } from "./expression.ts";
 import { evaluationDepth } from "./evaluate/evaluation-depth.ts";
 import { Frame } from "./evaluate/frame.ts";
-import { targetExpression } from "./leafref-targets.ts";
 import { ExpressionNames } from "./names.ts";
 import { type Operand, type ScalarOperand, booleanOperand, literalOperand, numberOperand } from "./compile/operand.ts";
 import { parseXPath } from "./parse-xpath.ts";
@@ -63,23 +62,6 @@ export function compileXPath(
   if (compiled.kind === "error" || parsed.warnings.length === 0) return compiled;
   const warnings = [...parsed.warnings.map((each) => placed(each, expression)), ...compiled.warnings];
   return { ...compiled, warnings };
-}
-
-/**
- * Compiles the path of a leafref: the result selects the instances that a value of `leaf` refers to, those with its
- * value, and `test` tells whether there is one (RFC 7950 section 9.9). A value among 100,000 is looked up, not searched.
- */
-export function compileLeafref(
-  type: LeafrefType,
-  leaf: LeafSchema | LeafListSchema,
-  schema: Schema,
-): Result<CompiledXPath, XPathDiagnostic> {
-  const expression = targetExpression(type);
-  if (expression !== undefined) return compileTree(expression, type.path, schema, leaf);
-  const compiled = compileXPath(type.path, schema, leaf);
-  if (compiled.kind === "error") return compiled;
-  const wrong = xpathDiagnostic("xpath-type", "a leafref needs a path", { offset: 0, expected: "a path to a leaf" });
-  return { kind: "error", diagnostics: [placed(wrong, type.path)] };
 }
 
 function placed(diagnostic: XPathDiagnostic, { position }: SchemaExpression): XPathDiagnostic {

@@ -63,7 +63,7 @@ function compileTargets(type: LeafrefType, leaf: LeafSchema | LeafListSchema, sc
 }
 
 /** The path with `[. = current()]` behind its last step; undefined for what is no path. */
-export function targetExpression({ path }: Pick<LeafrefType, "path">): XPathExpression | undefined {
+function targetExpression({ path }: Pick<LeafrefType, "path">): XPathExpression | undefined {
   const parsed = parseXPath(path.text, { prefixes: path.prefixes });
   const last = parsed.kind === "ok" && parsed.value.kind === "path" ? parsed.value.steps.at(-1) : undefined;
   if (parsed.kind !== "ok" || parsed.value.kind !== "path" || last === undefined) return undefined;

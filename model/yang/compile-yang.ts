@@ -26,13 +26,7 @@ import { FeatureSet, type FeatureSelection } from "./linking/feature-set.ts";
 import { finishDefaults } from "./types/finish-defaults.ts";
 import { type Implement, type ModuleSelector, linkModules } from "./linking/link-modules.ts";
 import { type LinkedModule, ScopeTable } from "./linking/linked-module.ts";
-import {
-  type MissingModule,
-  type ModuleCatalogue,
-  catalogueModules,
-  missingModules as missingInCatalogue,
-  setAsideUnusable,
-} from "./module-catalogue.ts";
+import { type ModuleCatalogue, catalogueModules, setAsideUnusable } from "./module-catalogue.ts";
 import { DEFAULT_MAX_NODES } from "./tree/node-budget.ts";
 import { moduleExtensions } from "./tree/node-properties.ts";
 import {
@@ -52,7 +46,6 @@ export { parseYangModule, readModuleHeader };
 export type {
   FeatureSelection,
   Implement,
-  MissingModule,
   ModuleHeader,
   ModuleReference,
   ModuleSelector,
@@ -74,25 +67,11 @@ export interface CompileOptions extends Tolerance {
   readonly maxNodes?: number;
 }
 
-/** What a device announces, in an order that does not depend on how it announced it. */
-export interface YangModuleSet {
-  readonly modules: readonly YangModuleSetEntry[];
-}
-
-export interface YangModuleSetEntry {
-  readonly name: string;
-  readonly revision: string | undefined;
-  readonly namespace: string;
-  readonly role: "implemented" | "imported";
-  readonly submodules: readonly { readonly name: string; readonly revision: string | undefined }[];
-  readonly features: readonly string[];
-}
-
 /**
  * Compiles module texts into a schema.
  *
- * Needs: `sources` hold every module that an implemented one imports and every submodule included (`missingModules`
- * tells which are not there); more texts do no harm, and one that nobody needs and cannot be read is a warning.
+ * Needs: `sources` hold every module that an implemented one imports and every submodule included;
+ * more texts do no harm, and one that nobody needs and cannot be read is a warning.
  * Guarantees of a value: every name is resolved, every leafref has its target, defaults are canonical, keys exist and
  * stand in schema order; equal input gives an equal schema. `modules` is by name; a second revision that is only
  * imported stands under `name@revision`.
@@ -104,42 +83,6 @@ export function compileYang(sources: readonly YangSource[], options: CompileOpti
   const modules = linkSources(sources, options, report);
   const unusable = report.hasFailed() || (modules.length === 0 && report.errorCount > 0);
   return report.result(unusable ? undefined : compileLinked(modules, options, report));
-}
-
-/**
- * (Sub)modules that the readable sources import or include and do not hold, sorted by name. A loader fetches them and
- * asks again until none is missing. The module of a submodule counts as needed.
- */
-export function missingModules(sources: readonly YangSource[]): readonly MissingModule[] {
-  return missingInCatalogue(catalogueModules(sources, new YangReport()));
-}
-
-/**
- * The module set that `compileYang` with the same arguments would compile, as plain data sorted by name and revision:
- * equal sets give equal data, so that a digest of its canonical JSON names the set. Errors as those of linking.
- */
-export function schemaModuleSet(
-  sources: readonly YangSource[],
-  options: CompileOptions,
-): Result<YangModuleSet, YangDiagnostic> {
-  const report = new YangReport(options);
-  const linked = linkSources(sources, options, report);
-  const features = new FeatureSet(options.features, report);
-  const modules = linked.map(
-    (module): YangModuleSetEntry => ({
-      name: module.name,
-      revision: module.revision,
-      namespace: module.namespace,
-      role: module.implemented ? "implemented" : "imported",
-      submodules: module.units
-        .slice(1)
-        .map(({ parsed }) => ({ name: parsed.name, revision: parsed.revision }))
-        .sort((a, b) => compareText(a.name, b.name)),
-      features: features.enabled(module),
-    }),
-  );
-  modules.sort((a, b) => compareText(a.name, b.name) || compareText(a.revision ?? "", b.revision ?? ""));
-  return report.result({ modules });
 }
 
 /** Of one name the implemented revision first, then the newest. */

@@ -1,6 +1,6 @@
 /** The texts at hand, by name and revision, and what is still missing among them. */
 import { formatPlace } from "../diagnostic.ts";
-import { type ModuleReference, type YangModule, parseYangModule, readModuleHeader } from "./parse-yang-module.ts";
+import { type YangModule, parseYangModule, readModuleHeader } from "./parse-yang-module.ts";
 import type { YangSource } from "./statement.ts";
 import type { YangDiagnostic, YangReport } from "./yang-report.ts";
 
@@ -17,15 +17,6 @@ export interface UnreadableSource {
   readonly name: string;
   readonly source: YangSource;
   readonly diagnostics: readonly YangDiagnostic[];
-}
-
-/** A (sub)module that others name and the sources do not hold; `revision` when one was asked for. */
-export interface MissingModule {
-  readonly kind: "module" | "submodule";
-  readonly name: string;
-  readonly revision: string | undefined;
-  /** Names of the (sub)modules that import or include it. */
-  readonly neededBy: readonly string[];
 }
 
 /**
@@ -97,37 +88,4 @@ export function findModule(
 ): YangModule | undefined {
   const revisions = catalogue.modules.get(name) ?? [];
   return revision === undefined ? revisions[0] : revisions.find((each) => each.revision === revision);
-}
-
-/**
- * What a loader has to find next: every import and include of the given texts that none of them satisfies. Call it
- * again with the texts found until it returns none; a text that cannot be read names nothing. Sorted by name.
- */
-export function missingModules(catalogue: ModuleCatalogue): readonly MissingModule[] {
-  const missing = new Map<string, { readonly module: Omit<MissingModule, "neededBy">; readonly by: Set<string> }>();
-  const need = (kind: MissingModule["kind"], wanted: ModuleReference, by: string): void => {
-    if (findModule(catalogue, wanted.name, wanted.revision) !== undefined) return;
-    const key = `${wanted.name}@${wanted.revision ?? ""}`;
-    const entry = missing.get(key) ?? {
-      module: { kind, name: wanted.name, revision: wanted.revision },
-      by: new Set<string>(),
-    };
-    entry.by.add(by);
-    missing.set(key, entry);
-  };
-  for (const revisions of catalogue.modules.values()) {
-    for (const module of revisions) {
-      for (const each of module.imports) need("module", each, module.name);
-      for (const each of module.includes) need("submodule", each, module.name);
-      if (module.belongsTo !== undefined && !catalogue.modules.has(module.belongsTo))
-        need(
-          "module",
-          { name: module.belongsTo, revision: undefined, prefix: undefined, position: module.statement.position },
-          module.name,
-        );
-    }
-  }
-  return [...missing.entries()]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, { module, by }]) => ({ ...module, neededBy: [...by].sort() }));
 }

@@ -17,6 +17,7 @@ import { NearestOperation } from "./nearest-operation.ts";
 import { type ImpliedDelete, type Operation, impliedDeletes, withImplied } from "../operation.ts";
 import { PathIndex } from "../path-index.ts";
 import { isSet, setSubtree } from "./set-content.ts";
+import { appendTo } from "../../model/grouped.ts";
 
 export class WhenRules {
   readonly #observed: DataTree;
@@ -60,9 +61,7 @@ export class WhenRules {
       const cause = nearest.find(path, namesIn(when.expression) ?? "any") ?? 0;
       // What depends on this node goes because of the same operation.
       nearest.add(path, cause);
-      const known = implied.get(cause);
-      if (known === undefined) implied.set(cause, [{ path, before: setSubtree(node) }]);
-      else known.push({ path, before: setSubtree(node) });
+      appendTo(implied, cause, { path, before: setSubtree(node) });
     }
     return operations.map((operation, index) => {
       const gone = implied.get(index);

@@ -32,6 +32,7 @@ import { type HealthCheck, healthChecksShape } from "./health-check.ts";
 import { type SectionWrite, sectionWriteShape } from "./section-write.ts";
 import { type Rollout, rolloutShape } from "../rollout/rollout.ts";
 import { type TestTerms, testTermsShape } from "../device-test/terms.ts";
+import { compareText } from "../../model/compare-text.ts";
 
 export const headerFormat = "tenure-plan/1";
 export const sectionFormat = "tenure-plan-section/1";
@@ -333,7 +334,7 @@ function refused(code: PlanDocumentCode, message: string, expected: string): Res
 function sortBy<T>(values: readonly T[], key: (value: T) => string = String): readonly T[] {
   return values
     .map((value) => ({ value, key: key(value) }))
-    .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
+    .sort((a, b) => compareText(a.key, b.key))
     .map(({ value }) => value);
 }
 

@@ -16,6 +16,7 @@ import { schemaAlong } from "../schema-along.ts";
 import type { SoftReference } from "./schema-references.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { stronglyConnected } from "./strongly-connected.ts";
+import { appendTo } from "../../model/grouped.ts";
 
 export interface OrderOptions {
   /** The tree that the operations are made for. Without it references that no operation touches are not known. */
@@ -183,11 +184,7 @@ function indexOf(
 ): ReadonlyMap<string, readonly number[]> {
   const found = new Map<string, number[]>();
   for (const [index, each] of references.entries()) {
-    for (const thing of select(each)) {
-      const list = found.get(thing);
-      if (list === undefined) found.set(thing, [index]);
-      else list.push(index);
-    }
+    for (const thing of select(each)) appendTo(found, thing, index);
   }
   return found;
 }

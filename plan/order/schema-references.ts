@@ -14,6 +14,7 @@ import type {
 import { hasReference } from "../../model/subtree-summary.ts";
 import { childSchemas, isParentSchema } from "../../model/schema.ts";
 import { type LeafrefName, type LeafrefPath, parseLeafrefPath } from "../../model/yang/types/leafref-path.ts";
+import { appendTo, getOrCreate } from "../../model/grouped.ts";
 
 /** A reference that only convention knows: values of the leaf `from` name values of the leaf `to`. Both are schema paths. */
 export interface SoftReference {
@@ -60,11 +61,8 @@ export class SchemaReferences {
 
   /** The same object for the same schema and the same list. */
   static of(schema: Schema, soft: readonly SoftReference[] = NO_SOFT): SchemaReferences {
-    let bySoft = known.get(schema);
-    if (bySoft === undefined) known.set(schema, (bySoft = new WeakMap()));
-    let found = bySoft.get(soft);
-    if (found === undefined) bySoft.set(soft, (found = new SchemaReferences(schema, soft)));
-    return found;
+    const bySoft = getOrCreate(known, schema, () => new WeakMap());
+    return getOrCreate(bySoft, soft, () => new SchemaReferences(schema, soft));
   }
 
   /** What a leaf refers to; undefined where it refers to nothing. */
@@ -79,13 +77,9 @@ export class SchemaReferences {
 
   /** The leafs at and below a node that refer to anything. */
   within(top: DataSchemaNode): readonly LeafReferences[] {
-    const known = this.#within.get(top);
-    if (known !== undefined) return known;
-    const found = [...this.#leafs.values()].filter(
-      ({ leaf }) => leaf === top || leaf.schemaPath.startsWith(`${top.schemaPath}/`),
+    return getOrCreate(this.#within, top, () =>
+      [...this.#leafs.values()].filter(({ leaf }) => leaf === top || leaf.schemaPath.startsWith(`${top.schemaPath}/`)),
     );
-    this.#within.set(top, found);
-    return found;
   }
 
   /** The leafs that say where this reference looks: `[name = current()/../interface]`, `deref(../interface)`. */
@@ -100,15 +94,13 @@ export class SchemaReferences {
 
   /** Children that, while they are absent, refer or are referred to by a default: such leafs, and containers around them. */
   defaultsBelow(parent: ParentSchemaNode): readonly DataSchemaNode[] {
-    const known = this.#defaults.get(parent);
-    if (known !== undefined) return known;
-    const found = [...parent.children.values()].filter((child) =>
-      child.kind === "leaf"
-        ? child.defaultText !== undefined && (this.#leafs.has(child) || this.#referrers.has(child.schemaPath))
-        : child.kind === "container" && !child.presence && this.defaultsBelow(child).length > 0,
+    return getOrCreate(this.#defaults, parent, () =>
+      [...parent.children.values()].filter((child) =>
+        child.kind === "leaf"
+          ? child.defaultText !== undefined && (this.#leafs.has(child) || this.#referrers.has(child.schemaPath))
+          : child.kind === "container" && !child.presence && this.defaultsBelow(child).length > 0,
+      ),
     );
-    this.#defaults.set(parent, found);
-    return found;
   }
 
   #read(node: DataSchemaNode, soft: ReadonlyMap<string, readonly string[]>): void {
@@ -123,11 +115,11 @@ export class SchemaReferences {
     if (targets.size === 0 && instances === undefined) return;
     const references: LeafReferences = { leaf: node, targets, ...(instances === undefined ? {} : { instances }) };
     this.#leafs.set(node, references);
-    for (const target of targets.keys()) append(this.#referrers, target, references);
+    for (const target of targets.keys()) appendTo(this.#referrers, target, references);
     for (const guide of new Set(leafrefs.flatMap((type) => this.#guidesAlong(node, type)))) {
       const shared = sharedAncestors(node, guide);
-      append(this.#guides, node, { leaf: guide, shared });
-      append(this.#guided, guide, { leaf: node, shared });
+      appendTo(this.#guides, node, { leaf: guide, shared });
+      appendTo(this.#guided, guide, { leaf: node, shared });
     }
   }
 
@@ -197,10 +189,4 @@ export function ancestorsOf(node: DataSchemaNode): readonly DataSchemaNode[] {
   const found: DataSchemaNode[] = [];
   for (let at = node.parent; at !== undefined; at = at.parent) found.push(at);
   return found;
-}
-
-function append<K, V>(map: Map<K, V[]>, key: K, value: V): void {
-  const list = map.get(key);
-  if (list === undefined) map.set(key, [value]);
-  else list.push(value);
 }

@@ -16,9 +16,9 @@ import {
 } from "../../model/path.ts";
 import type { LeafListSchema, ListSchema } from "../../model/schema.ts";
 import {
-  type Children,
   type DataNode,
   type DataTree,
+  childrenAt,
   findNode,
   hasChildren,
   instancesOf,
@@ -32,6 +32,7 @@ import { type Operation, impliedDeletes } from "../operation.ts";
 import { type SecretOptions, revealNode } from "./reveal.ts";
 import { schemaAlong } from "../schema-along.ts";
 import { setSubtree } from "../compare/set-content.ts";
+import { appendTo } from "../../model/grouped.ts";
 
 export interface GnmiUpdate {
   readonly path: GnmiPath;
@@ -98,9 +99,7 @@ export function renderGnmiSet(
     const depth = options.joinDepth?.(path);
     const isJoined = depth !== undefined && depth < path.length && renderer.isMerge(path);
     const key = isJoined ? formatInstancePath(path.slice(0, depth)) : name;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [path]);
-    else group.push(path);
+    appendTo(groups, key, path);
   }
   for (const paths of groups.values()) renderer.step(paths);
   return renderer.result();
@@ -279,9 +278,7 @@ function narrowed(node: DataNode, paths: readonly InstancePath[], depth: number)
       .slice(depth, depth + 1)
       .map(segmentKey)
       .join("");
-    const group = below.get(key);
-    if (group === undefined) below.set(key, [path]);
-    else group.push(path);
+    appendTo(below, key, path);
   }
   const children = [...node.children].flatMap(([key, child]): [string, DataNode][] => {
     const group = below.get(key);
@@ -289,12 +286,6 @@ function narrowed(node: DataNode, paths: readonly InstancePath[], depth: number)
     return child.kind === "leaf" && child.schema.isKey ? [[key, child]] : [];
   });
   return { ...node, children: new Map(children) };
-}
-
-function childrenAt(tree: DataTree, path: InstancePath): Children {
-  if (path.length === 0) return tree.roots;
-  const node = findNode(tree, path);
-  return node !== undefined && hasChildren(node) ? node.children : new Map<string, DataNode>();
 }
 
 /** A value is a JSON text of its own, and at the top of one every name has its module (RFC 7951, 4). */

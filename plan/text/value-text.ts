@@ -1,6 +1,7 @@
 /** Values as a person reads them before signing: nothing invisible, nothing that only looks like something else. */
 import { longestIncreasing } from "../compare/longest-increasing.ts";
 import type { PlainJson, PlainJsonObject } from "../documents/plain-json.ts";
+import { appendTo } from "../../model/grouped.ts";
 
 /** `1 operation`, `2 operations`. */
 export function counted(count: number, noun: string): string {
@@ -97,9 +98,7 @@ function commonLines(old: readonly string[], next: readonly string[]): readonly 
   // Backwards, so that of one old line no two new ones can be in an increasing run.
   for (let at = next.length - end - 1; at >= start; at -= 1) {
     const line = next[at] ?? "";
-    const known = places.get(line);
-    if (known === undefined) places.set(line, [at]);
-    else known.push(at);
+    appendTo(places, line, at);
   }
   const pairs: (readonly [number, number])[] = [];
   for (let at = start; at < old.length - end && pairs.length <= MAX_PAIRS; at += 1)

@@ -12,6 +12,7 @@ import { type Rounds, compileRounds } from "./rounds.ts";
 import { ruleProblem } from "./rule-problem.ts";
 import { resourceTemplates } from "../resources/expand-resources.ts";
 import type { DefinitionDocument, Rule } from "../documents/document-types.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 
 export interface CompiledRule {
   readonly rule: Rule;
@@ -26,11 +27,7 @@ const compiled = new WeakMap<DefinitionDocument, Result<readonly CompiledRule[]>
 
 /** Made once a definition. Errors of all rules at once: those of expressions, and the codes here and of parameters. */
 export function compileDefinition(definition: DefinitionDocument): Result<readonly CompiledRule[]> {
-  const known = compiled.get(definition);
-  if (known !== undefined) return known;
-  const made = compileRules(definition);
-  compiled.set(definition, made);
-  return made;
+  return getOrCreate(compiled, definition, () => compileRules(definition));
 }
 
 function compileRules(definition: DefinitionDocument): Result<readonly CompiledRule[]> {

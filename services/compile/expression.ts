@@ -4,7 +4,7 @@
  */
 import { UnsignedInt } from "@marcbachmann/cel-js/evaluator";
 import { usualSpelling } from "../../codec/yaml/positioned-value.ts";
-import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, type SourcePosition, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import { type CelProblem, type CelProgram, type KnownNames, readCel } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
@@ -192,10 +192,4 @@ function celProblem(
   };
 }
 
-function problem(
-  code: ExpressionDiagnosticCode,
-  message: string,
-  position: SourcePosition,
-): Diagnostic<ExpressionDiagnosticCode> {
-  return { code, severity: "error", message, places: [{ kind: "source", position }] };
-}
+const problem = sourceError<ExpressionDiagnosticCode>;

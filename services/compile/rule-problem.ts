@@ -1,4 +1,4 @@
-import { type Diagnostic, type Result, type SourcePosition, failure } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, type SourcePosition, failure, sourceError } from "../../model/diagnostic.ts";
 
 export type CompileDiagnosticCode =
   | "document-field"
@@ -17,20 +17,7 @@ export type CompileDiagnosticCode =
   | "rule-insert"
   | "rule-limit";
 
-export function ruleProblem(
-  code: CompileDiagnosticCode,
-  message: string,
-  position: SourcePosition,
-  expected?: string,
-): Diagnostic<CompileDiagnosticCode> {
-  return {
-    code,
-    severity: "error",
-    message,
-    places: [{ kind: "source", position }],
-    ...(expected === undefined ? {} : { expected }),
-  };
-}
+export const ruleProblem = sourceError<CompileDiagnosticCode>;
 
 /** The errors of a path or value parser, located at the rule. */
 export function atRule(

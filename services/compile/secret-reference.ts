@@ -1,5 +1,5 @@
 /** `{ secretRef: REF }` as the value of a rule, or as the parameter that the value names. */
-import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, type SourcePosition, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
 
 export type SecretDiagnosticCode = "rule-secret-reference";
@@ -29,7 +29,5 @@ export function referenceError(
   message: string,
   position: SourcePosition,
 ): Result<never, Diagnostic<SecretDiagnosticCode>> {
-  return failure([
-    { code: "rule-secret-reference", severity: "error", message, places: [{ kind: "source", position }] },
-  ]);
+  return failure([sourceError("rule-secret-reference", message, position)]);
 }

@@ -12,7 +12,15 @@ import {
   readYaml,
   roundedData,
 } from "../../codec/yaml/read-yaml.ts";
-import { type Diagnostic, type Result, type SourcePosition, allOk, failure, ok } from "../../model/diagnostic.ts";
+import {
+  type Diagnostic,
+  type Result,
+  type SourcePosition,
+  allOk,
+  failure,
+  ok,
+  sourceError,
+} from "../../model/diagnostic.ts";
 import { definitionSchema, instanceSchema, providerConfigSchema, resourceSchema } from "./document-schema.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { readTargets } from "./targets.ts";
@@ -143,20 +151,7 @@ function collect(documents: ServiceDocument[], errors: Diagnostic[], result: Res
   else errors.push(...result.diagnostics);
 }
 
-function problem(
-  code: DocumentDiagnosticCode,
-  message: string,
-  position: SourcePosition,
-  expected?: string,
-): Diagnostic {
-  return {
-    code,
-    severity: "error",
-    message,
-    places: [{ kind: "source", position }],
-    ...(expected === undefined ? {} : { expected }),
-  };
-}
+const problem = sourceError<DocumentDiagnosticCode>;
 
 /**
  * A document is stored as canonical JSON, which has no faithful form for nothing, fractions and torn characters; and

@@ -4,11 +4,12 @@ import { Ajv2020 } from "ajv/dist/2020.js";
 import { fieldOfSchemaError } from "../../codec/yaml/document-fields.ts";
 import { asTyped } from "../../codec/yaml/positioned-value.ts";
 import { plainData, roundedData } from "../../codec/yaml/read-yaml.ts";
-import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import { DEFAULT_AS_TYPED, withTypedDefaults } from "./default-spellings.ts";
 import { linearPattern } from "./linear-pattern.ts";
 import { parameterHint } from "./common-mistakes.ts";
 import type { DefinitionDocument, InstanceDocument } from "./document-types.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 
 export type ParameterDiagnosticCode = "parameter" | "definition-schema";
 
@@ -44,11 +45,7 @@ const validators = new WeakMap<DefinitionDocument, Result<ValidateFunction>>();
 
 /** Compiled once a definition. Error: `definition-schema`. */
 export function parameterSchema(definition: DefinitionDocument): Result<ValidateFunction> {
-  const known = validators.get(definition);
-  if (known !== undefined) return known;
-  const made = compileSchema(definition);
-  validators.set(definition, made);
-  return made;
+  return getOrCreate(validators, definition, () => compileSchema(definition));
 }
 
 /** Only asked whether a schema is one: to compile the schema of schemas takes far longer than any of these. */
@@ -148,6 +145,4 @@ function parameterProblem(error: ErrorObject, definition: DefinitionDocument, in
   };
 }
 
-function problem(code: ParameterDiagnosticCode, message: string, position: SourcePosition): Diagnostic {
-  return { code, severity: "error", message, places: [{ kind: "source", position }] };
-}
+const problem = sourceError<ParameterDiagnosticCode>;

@@ -5,6 +5,7 @@ import type { Judged } from "./judged.ts";
 import { SortedPaths } from "./sorted-paths.ts";
 import { type WatchedReference, referring, watchText } from "./checks/watched-references.ts";
 import { subtreeRoots } from "../../model/path.ts";
+import { appendTo } from "../../model/grouped.ts";
 
 /**
  * The state of one path as far as a change of it depends on it: its value (by the revision that gave it), who owns or
@@ -42,9 +43,7 @@ function linksByPathOf(device: DesiredDevice): ReadonlyMap<string, readonly stri
   const byPath = new Map<string, string[]>();
   for (const link of device.links) {
     const text = `${link.service} ${link.relation} ${link.path}`;
-    const same = byPath.get(link.path);
-    if (same === undefined) byPath.set(link.path, [text]);
-    else same.push(text);
+    appendTo(byPath, link.path, text);
   }
   linksOfDevice.set(device.links, byPath);
   return byPath;

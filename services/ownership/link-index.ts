@@ -1,6 +1,7 @@
 /** The links of one device under change, found by path, by what lies below a path, and by service. */
 import type { LinkKey, ServiceLink } from "../desired-state.ts";
 import { GrowingPaths, prefixBelow } from "./sorted-paths.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 
 export class LinkIndex {
   readonly #byPath = new Map<string, Map<string, ServiceLink>>();
@@ -43,14 +44,15 @@ export class LinkIndex {
 }
 
 function membersOf(index: Map<string, Map<string, ServiceLink>>, key: string): Map<string, ServiceLink> {
-  const known = index.get(key);
-  if (known !== undefined) return known;
-  const members = new Map<string, ServiceLink>();
-  index.set(key, members);
-  return members;
+  return getOrCreate(index, key, () => new Map<string, ServiceLink>());
 }
 
 /** Equal exactly for links of one service, relation and path. */
 export function linkText(link: LinkKey): string {
   return `${link.service}\n${link.relation}\n${link.path}`;
+}
+
+/** The device and path of a link, as a map key. */
+export function linkedNode({ device, path }: Pick<ServiceLink, "device" | "path">): string {
+  return `${device} ${path}`;
 }

@@ -2,6 +2,7 @@
  * Paths in order, so that what lies below a path is one range, found in the logarithm of their number: all at once
  * (`SortedPaths`), or while more are added (`GrowingPaths`).
  */
+import { getOrCreate } from "../../model/grouped.ts";
 
 export class SortedPaths {
   readonly #sorted: readonly string[];
@@ -12,11 +13,7 @@ export class SortedPaths {
 
   /** Of the keys of a map that does not change any more; made once for each map. */
   static of(map: ReadonlyMap<string, unknown>): SortedPaths {
-    const known = made.get(map);
-    if (known !== undefined) return known;
-    const paths = new SortedPaths(map.keys());
-    made.set(map, paths);
-    return paths;
+    return getOrCreate(made, map, () => new SortedPaths(map.keys()));
   }
 
   /** The paths strictly below; the cost follows their number. */

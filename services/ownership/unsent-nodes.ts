@@ -28,6 +28,7 @@ import type {
   ServiceStatus,
 } from "../desired-state.ts";
 import { statusesEqual } from "../status.ts";
+import { linkedNode } from "./link-index.ts";
 
 interface ChangeInput {
   readonly before: DesiredDevice;
@@ -181,10 +182,10 @@ export function withUnsentStatuses(
   const unsent = new Map<string, Map<string, Inconsistency>>();
   for (const [name, reasons] of earlier) {
     const elsewhere = reasons.filter(({ device }) => !links.has(device));
-    if (reasons.length > 0) unsent.set(name, new Map(elsewhere.map((each) => [placeOf(each), each])));
+    if (reasons.length > 0) unsent.set(name, new Map(elsewhere.map((each) => [linkedNode(each), each])));
   }
   for (const { link, when, isNew } of [...links.values()].flat()) {
-    const known = earlier.get(link.service)?.find((each) => placeOf(each) === placeOf(link));
+    const known = earlier.get(link.service)?.find((each) => linkedNode(each) === linkedNode(link));
     if (known === undefined && (!isNew || mode === "end-only")) continue;
     const { device, path, value: required } = link;
     const reason = known ?? {
@@ -197,7 +198,10 @@ export function withUnsentStatuses(
       when,
       revision: 0,
     };
-    unsent.set(link.service, (unsent.get(link.service) ?? new Map<string, Inconsistency>()).set(placeOf(link), reason));
+    unsent.set(
+      link.service,
+      (unsent.get(link.service) ?? new Map<string, Inconsistency>()).set(linkedNode(link), reason),
+    );
   }
   for (const { kind, name } of body.services) if (kind === "remove") unsent.delete(name);
   return unsent.size === 0 ? body : withReasons(state, body, unsent);
@@ -213,8 +217,8 @@ function withReasons(
   for (const [name, reasons] of unsent) {
     const before = state.services.get(name);
     const others = reasonsOf(statuses.get(name) ?? before?.status).filter((each) => !isUnsent(each));
-    const places = new Set(others.map(placeOf));
-    const because = [...others, ...[...reasons.values()].filter((each) => !places.has(placeOf(each)))];
+    const places = new Set(others.map(linkedNode));
+    const because = [...others, ...[...reasons.values()].filter((each) => !places.has(linkedNode(each)))];
     const status: ServiceStatus = because.length === 0 ? { kind: "consistent" } : { kind: "inconsistent", because };
     const isPut = body.services.some((each) => each.name === name);
     if (before !== undefined && !isPut && statusesEqual(status, before.status)) statuses.delete(name);
@@ -236,8 +240,4 @@ function reasonsOf(status: ServiceStatus | undefined): readonly Inconsistency[] 
 
 function isUnsent({ when }: Inconsistency): boolean {
   return when !== undefined;
-}
-
-function placeOf({ device, path }: Pick<ServiceLink, "device" | "path">): string {
-  return `${device} ${path}`;
 }

@@ -13,7 +13,7 @@ import { parseXml } from "../../codec/xml/read-xml.ts";
 import { childElements } from "../../codec/xml/xml-element.ts";
 import { attributeOperations } from "../../plan/attribute.ts";
 import { compare } from "../../plan/compare/compare.ts";
-import { classifyOperations, noImpactRules } from "../../plan/impact.ts";
+import { classifyOperations } from "../../plan/impact.ts";
 import { orderOperations } from "../../plan/order/order.ts";
 import type { OperationCause } from "../../plan/operation.ts";
 import { type PlanSection, planHeader, planSection } from "../../plan/documents/plan-document.ts";
@@ -22,6 +22,7 @@ import { planText } from "../support/plan-text.ts";
 import { GoldenFolder } from "../support/golden-folder.ts";
 import { valueOf } from "../support/results.ts";
 import { schema } from "../unit/plan/plan-model.ts";
+import { noImpactRules } from "../support/no-impact-rules.ts";
 
 const root = join(import.meta.dirname, "plan");
 const none = "0".repeat(64);

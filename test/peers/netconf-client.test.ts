@@ -1,11 +1,10 @@
 /** The product's own NETCONF client against a server that nobody here wrote. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import {
+  type XmlElement,
   childElements,
   findChild,
-  resolveQName,
   textOf,
-  type XmlElement,
   xmlElement,
   xmlQNameElement,
   xmlTextElement,
@@ -32,6 +31,7 @@ import { describeNetconfd } from "../support/netconfd-suite.ts";
 import { type NetconfdPeer, startNetconfd } from "../support/netconfd.ts";
 import { netconfProvider } from "../../providers/netconf/netconf-provider.ts";
 import type { WatchConfig } from "../../providers/subscribe.ts";
+import { resolveQName } from "../support/codec-helpers.ts";
 
 const base = "urn:ietf:params:xml:ns:netconf:base:1.0";
 const interfacesNamespace = "urn:ietf:params:xml:ns:yang:ietf-interfaces";

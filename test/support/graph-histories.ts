@@ -3,7 +3,7 @@
  * clock is the test's, and after each step all that can be shown is remembered, to be asked for again later.
  */
 import { rmSync } from "node:fs";
-import { removeAt, setItem } from "../../codec/edit-tree.ts";
+import { removeAt, setItem } from "./edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
 import { compileRollback } from "../../server/changes/rollback.ts";
 import { type CompileContext } from "../../server/changes/compile-context.ts";

@@ -5,7 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import { expect } from "vitest";
-import { removeAt, setItem } from "../../codec/edit-tree.ts";
+import { removeAt, setItem } from "./edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import { checkBody } from "../../graph/journal/check-body.ts";

@@ -31,7 +31,7 @@ import { explanationText } from "../changes/proposal-text.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
 import { fitting, formatOfFile } from "./data-file.ts";
-import { findingLine, plural, reportWarnings } from "./findings.ts";
+import { findingLine, reportWarnings } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
@@ -46,6 +46,7 @@ import { providerConfigsOf } from "../../../services/resources/resource-document
 import { linesText } from "../output/terminal-text.ts";
 import type { InstanceDocument } from "../../../services/documents/document-types.ts";
 import { type KnownDefinition, prepareInstances } from "../../../services/compile/prepare-instances.ts";
+import { counted } from "../../../plan/text/value-text.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
 
@@ -150,7 +151,7 @@ function accepted<T>(result: Result<T>): T {
 function refusal(diagnostics: readonly Diagnostic[]): CliError {
   return new CliError({
     code: "refused",
-    message: `the submission is refused: ${plural(diagnostics.length, "error")}`,
+    message: `the submission is refused: ${counted(diagnostics.length, "error")}`,
     diagnostics,
   });
 }

@@ -26,7 +26,3 @@ export function findingLine(finding: Diagnostic): string {
 export function reportWarnings(session: Session, warnings: readonly Diagnostic[]): void {
   for (const each of warnings) session.remark(findingLine(each));
 }
-
-export function plural(count: number, noun: string): string {
-  return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;
-}

@@ -15,9 +15,10 @@ import { maxSchemaNodes } from "../../../runtime/schema/settings.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readYangFolder } from "../../yang-folder.ts";
 import type { Session } from "../session.ts";
-import { plural, reportWarnings } from "./findings.ts";
+import { reportWarnings } from "./findings.ts";
 import { readAdvertisedSet } from "./schema-capabilities.ts";
 import type { ModuleOptions, SchemaOptions } from "./schema-options.ts";
+import { counted } from "../../../plan/text/value-text.ts";
 
 export interface LoadedYang {
   readonly sources: readonly YangSource[];
@@ -67,7 +68,7 @@ export async function loadSchema(session: Session, options: SchemaOptions): Prom
   requireNamedModules(options.yang, schema, options);
   if (warnings.length > 0)
     session.remark(
-      `${plural(warnings.length, "warning")} about the modules: tenure yang check ${options.yang} --tolerant`,
+      `${counted(warnings.length, "warning")} about the modules: tenure yang check ${options.yang} --tolerant`,
     );
   return schema;
 }

@@ -14,7 +14,7 @@ import { validateTree } from "../../../model/validation/validate-tree.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, argument, choice, option } from "../command.ts";
 import { DATA_FORMATS, type DataFormat, formatOfFile } from "./data-file.ts";
-import { findingLine, plural } from "./findings.ts";
+import { findingLine } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
 import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
 import {
@@ -28,6 +28,7 @@ import {
 import { loadSchema } from "./schema.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
 import { linesText } from "../output/terminal-text.ts";
+import { counted } from "../../../plan/text/value-text.ts";
 
 interface ValidateOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;
@@ -82,7 +83,7 @@ export function addValidate(program: Command, cli: CliRun): void {
 function reportText(name: string, { findings, exempted, ignored, unused, constraints }: Judgement): string {
   const errors = findings.filter((each) => each.severity === "error").length;
   const counts = [
-    findings.length === 0 ? "valid" : `${plural(errors, "error")}, ${plural(findings.length - errors, "warning")}`,
+    findings.length === 0 ? "valid" : `${counted(errors, "error")}, ${counted(findings.length - errors, "warning")}`,
     ...(exempted.length === 0 ? [] : [`${String(exempted.length)} exempted`]),
     ...(ignored === 0 ? [] : [`${String(ignored)} ignored`]),
     ...(constraints === "checked" ? [] : ["constraints not checked"]),

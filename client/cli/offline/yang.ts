@@ -7,10 +7,12 @@ import { checkProfilePaths } from "../../../plan/device/profile/profile-file.ts"
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
-import { plural, reportWarnings } from "./findings.ts";
+import { reportWarnings } from "./findings.ts";
 import { loadProfileFile } from "./profile-file.ts";
 import { type ModuleOptions, capabilitiesOption, featuresOption, moduleOption } from "./schema-options.ts";
 import { invalidYang, loadYang, moduleSelector, requireNamedModules } from "./schema.ts";
+import { compareText } from "../../../model/compare-text.ts";
+import { counted } from "../../../plan/text/value-text.ts";
 
 interface CheckOptions extends ModuleOptions {
   readonly profile?: string;
@@ -51,7 +53,7 @@ export function addYang(program: Command, cli: CliRun): void {
       ];
       session.result({ modules, nodes, warnings }, () => {
         const rows = modules.map((each) => [each.name, each.revision ?? "", each.role, each.features.join(" ")]);
-        const total = `${plural(modules.length, "module")}, ${plural(nodes, "data node")}, no error`;
+        const total = `${counted(modules.length, "module")}, ${counted(nodes, "data node")}, no error`;
         return `${table(["module", "revision", "role", "features"], rows, "no modules")}\n${total}\n`;
       });
       reportWarnings(session, warnings);
@@ -95,7 +97,7 @@ function modulesOf(schema: Schema): readonly ModuleLine[] {
         features,
       }),
     )
-    .sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+    .sort((a, b) => compareText(a.name, b.name));
 }
 
 function countNodes(within: Schema | ParentSchemaNode): number {

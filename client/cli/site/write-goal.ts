@@ -2,11 +2,11 @@ import { type SitePlatform, compileSite } from "../../../goal/site/compile-site.
 import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";
-import { plural } from "../offline/findings.ts";
 import type { Session } from "../session.ts";
 import { readContract } from "./read-contract.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { projectGoal } from "./projector.ts";
+import { counted } from "../../../plan/text/value-text.ts";
 
 export interface CompileOptions {
   readonly services: string;
@@ -57,6 +57,6 @@ function contractDirectory({ terminal }: Session, { tendcf }: CompileOptions): s
 }
 
 function refusal(host: string, diagnostics: readonly Diagnostic[]): CliError {
-  const message = `no goal for host ${host}: ${plural(diagnostics.length, "error")}`;
+  const message = `no goal for host ${host}: ${counted(diagnostics.length, "error")}`;
   return new CliError({ code: "refused", message, diagnostics });
 }

@@ -18,6 +18,7 @@ import type { Scope } from "./scope.ts";
 import { compileYangCall } from "./compile-yang-call.ts";
 import { roundNumber } from "../xpath-value.ts";
 import type { XPathNode } from "../data-document.ts";
+import { characterCount } from "../../values/texts.ts";
 
 export function compileCall(call: XPathCall, scope: Scope): Operand {
   const given = call.arguments.map((each) => scope.compile(each, scope));
@@ -160,13 +161,6 @@ function nameOf(kind: "local-name" | "namespace-uri" | "name", operand: Operand,
         return scope.names.qualifiedName(node.schema);
     }
   });
-}
-
-/** Section 3.6: a character is a Unicode one, not a UTF-16 unit. */
-function characterCount(text: string): number {
-  let count = 0;
-  for (const _character of text) count += 1;
-  return count;
 }
 
 function normaliseSpace(text: string): string {

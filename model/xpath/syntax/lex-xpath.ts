@@ -1,4 +1,5 @@
 /** Tokens of XPath 1.0 (section 3.7), with the rules that tell `*` from `*` and `div` from `div`. */
+import { matchAt } from "../../paths/spelled-path.ts";
 
 export type XPathTokenKind =
   | "symbol"
@@ -45,21 +46,16 @@ const OPENING: ReadonlySet<string> = new Set([
   "$",
 ]);
 
-function scan(pattern: RegExp, text: string, at: number): string | undefined {
-  pattern.lastIndex = at;
-  return pattern.exec(text)?.[0];
-}
-
 /** All tokens up to the first that is wrong; the last is of kind `end` or `wrong`. */
 export function lexXPath(text: string): readonly XPathToken[] {
   const tokens: XPathToken[] = [];
-  let at = scan(BLANKS, text, 0)?.length ?? 0;
+  let at = matchAt(BLANKS, text, 0)?.length ?? 0;
   while (at < text.length) {
     const token = readToken(text, at, tokens.at(-1));
     tokens.push(token);
     if (token.kind === "wrong") return tokens;
     at += token.kind === "literal" ? token.text.length + 2 : token.text.length;
-    at += scan(BLANKS, text, at)?.length ?? 0;
+    at += matchAt(BLANKS, text, at)?.length ?? 0;
   }
   tokens.push({ kind: "end", text: "", offset: text.length });
   return tokens;
@@ -73,14 +69,14 @@ function readToken(text: string, offset: number, before: XPathToken | undefined)
       ? { kind: "wrong", text: text.slice(offset), offset }
       : { kind: "literal", text: text.slice(offset + 1, close), offset };
   }
-  const number = scan(NUMBER, text, offset);
+  const number = matchAt(NUMBER, text, offset);
   if (number !== undefined) return { kind: "number", text: number, offset };
   const endsOperand =
     before !== undefined && before.kind !== "operator" && !(before.kind === "symbol" && OPENING.has(before.text));
-  const name = scan(NAME, text, offset);
+  const name = matchAt(NAME, text, offset);
   if (name !== undefined)
     return { kind: endsOperand && OPERATOR_NAMES.has(name) ? "operator" : "name", text: name, offset };
-  const symbol = scan(SYMBOL, text, offset);
+  const symbol = matchAt(SYMBOL, text, offset);
   if (symbol === undefined) return { kind: "wrong", text: first, offset };
   return { kind: symbol === "*" && endsOperand ? "operator" : "symbol", text: symbol, offset };
 }

@@ -296,7 +296,7 @@ function collectTargets(type: TypeSchema, into: Set<LeafSchema | LeafListSchema>
   }
 }
 
-function holdsLeafref(type: TypeSchema): boolean {
+export function holdsLeafref(type: TypeSchema): boolean {
   return type.kind === "leafref" || (type.kind === "union" && type.members.some(holdsLeafref));
 }
 

@@ -10,6 +10,7 @@ import type { Definition, LinkedModule } from "../linking/linked-module.ts";
 import type { TypeResolver } from "./resolve-type.ts";
 import { type YangStatement, argumentOf, describe, findChild, splitName } from "../statement.ts";
 import type { YangReport } from "../yang-report.ts";
+import { holdsLeafref } from "./bind-leafrefs.ts";
 
 export interface DefaultSurroundings {
   readonly schema: Schema;
@@ -109,8 +110,4 @@ function findConditional(type: TypeSchema, text: string, around: DefaultSurround
   const { prefix, name } = splitName(text);
   const identity = around.modules.find((each) => each.name === prefix)?.definitions.identity.get(name);
   return identity && findChild(identity.statement, "if-feature") && identity.statement;
-}
-
-function holdsLeafref(type: TypeSchema): boolean {
-  return type.kind === "leafref" || (type.kind === "union" && type.members.some(holdsLeafref));
 }

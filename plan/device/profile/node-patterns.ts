@@ -5,6 +5,7 @@
 import type { InstancePath } from "../../../model/path.ts";
 import { type PathResult, pathOk, readProblem } from "../../../model/paths/path-diagnostic.ts";
 import { scanPath } from "../../../model/paths/spelled-path.ts";
+import { appendTo } from "../../../model/grouped.ts";
 
 export interface NodePattern {
   /** Fully qualified, `/module:name/module:name`. */
@@ -50,9 +51,7 @@ export class NodePatterns {
       const parsed = parseNodePattern(text);
       if (parsed.kind === "error") throw new RangeError(`invalid node pattern ${text}`);
       const { schemaPath } = parsed.value;
-      const known = this.#patterns.get(schemaPath);
-      if (known === undefined) this.#patterns.set(schemaPath, [parsed.value]);
-      else known.push(parsed.value);
+      appendTo(this.#patterns, schemaPath, parsed.value);
       addWay(this.#ways, schemaPath);
     }
   }

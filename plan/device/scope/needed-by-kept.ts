@@ -7,6 +7,7 @@ import { applyOperations } from "../../compare/apply-operations.ts";
 import { type DeleteOperation, type Operation, operationPath } from "../../operation.ts";
 import { ReferenceReader } from "../../order/references.ts";
 import type { SoftReference } from "../../order/schema-references.ts";
+import { appendTo } from "../../../model/grouped.ts";
 
 export interface NeededRequest {
   readonly observed: DataTree;
@@ -34,11 +35,7 @@ export function neededByKept({
   const takers = new Map<string, DeleteOperation[]>();
   for (const operation of sent) {
     if (operation.op !== "delete") continue;
-    for (const thing of reader.read(operation).removes) {
-      const known = takers.get(thing);
-      if (known === undefined) takers.set(thing, [operation]);
-      else known.push(operation);
-    }
+    for (const thing of reader.read(operation).removes) appendTo(takers, thing, operation);
   }
   let left: ReadonlySet<string> | undefined;
   // It grows while it is worked off.

@@ -2,6 +2,7 @@
 import type { ReadWarning } from "../../../model/unmanaged.ts";
 import type { ScopeReport } from "./scope-report.ts";
 import { visibleText } from "../../../model/visible-text.ts";
+import { counted } from "../../text/value-text.ts";
 
 const SHOWN_NODES = 20;
 const SHOWN_MODULES = 3;
@@ -41,8 +42,4 @@ export function warningText({ message, path, count }: ReadWarning): string {
 /** Quotes a path as one shell word, whatever its keys contain. */
 export function shellWord(text: string): string {
   return /["$`\\!]/.test(text) ? `'${text.replaceAll("'", `'\\''`)}'` : `"${text}"`;
-}
-
-export function counted(count: number, noun: string): string {
-  return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;
 }

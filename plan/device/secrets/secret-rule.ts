@@ -4,6 +4,7 @@
  */
 import type { DataSchemaNode, LeafListSchema, LeafSchema, TypeSchema } from "../../../model/schema.ts";
 import { matchesWildcard } from "../../../model/wildcard.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
 
 /**
  * - `stable`: as it was written. Fingerprints compare.
@@ -48,8 +49,7 @@ export function acceptsLiteral(rules: readonly SecretRule[], node: DataSchemaNod
 
 function firstMatch(rules: readonly SecretRule[], node: DataSchemaNode): SecretReturn | undefined {
   if (node.kind !== "leaf" && node.kind !== "leaf-list") return undefined;
-  let known = verdicts.get(rules);
-  if (known === undefined) verdicts.set(rules, (known = new WeakMap()));
+  const known = getOrCreate(verdicts, rules, () => new WeakMap());
   if (!known.has(node)) known.set(node, rules.find((rule) => applies(rule, node))?.returned);
   return known.get(node);
 }

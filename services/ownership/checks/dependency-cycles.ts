@@ -8,6 +8,8 @@
  */
 import type { Diagnostic, DiagnosticPlace, SourcePosition } from "../../../model/diagnostic.ts";
 import type { DeviceId, ServiceLink } from "../../desired-state.ts";
+import { linkedNode } from "../link-index.ts";
+import { appendTo, getOrCreate } from "../../../model/grouped.ts";
 
 /** An instance that is put, with the places of its `depends` rules. */
 export interface SubmittedDependencies {
@@ -65,26 +67,26 @@ function waitingServices(links: readonly ServiceLink[]): ReadonlyMap<string, Wai
   const items = new Map<string, string[]>();
   for (const link of links) {
     if (link.relation !== "owns") continue;
-    const item = itemOf(link);
-    membersOf(owners, item, () => new Set<string>()).add(link.service);
-    membersOf(items, link.service, () => [] as string[]).push(item);
+    const item = linkedNode(link);
+    getOrCreate(owners, item, () => new Set<string>()).add(link.service);
+    appendTo(items, link.service, item);
     if (link.existedBefore !== undefined) existed.add(item);
   }
   const waits = new Map<string, Map<string, Wait>>();
   const waiters = new Map<string, string[]>();
   for (const link of links) {
-    const item = itemOf(link);
+    const item = linkedNode(link);
     const holders = owners.get(item);
     if (link.relation !== "depends" || holders === undefined || holders.has(link.service) || existed.has(item))
       continue;
     const { service, device, path } = link;
-    membersOf(waits, service, () => new Map<string, Wait>()).set(item, {
+    getOrCreate(waits, service, () => new Map<string, Wait>()).set(item, {
       service,
       device,
       path,
       owners: [...holders].sort(),
     });
-    membersOf(waiters, item, () => [] as string[]).push(service);
+    appendTo(waiters, item, service);
   }
   const firm = [...items.keys()].filter((service) => !waits.has(service));
   for (let service = firm.pop(); service !== undefined; service = firm.pop()) {
@@ -104,18 +106,6 @@ function waitingServices(links: readonly ServiceLink[]): ReadonlyMap<string, Wai
     if (wait !== undefined) first.set(service, wait[1]);
   }
   return first;
-}
-
-function itemOf({ device, path }: Pick<ServiceLink, "device" | "path">): string {
-  return `${device} ${path}`;
-}
-
-function membersOf<M>(map: Map<string, M>, key: string, empty: () => M): M {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const made = empty();
-  map.set(key, made);
-  return made;
 }
 
 /** From one wait to the owner's, until a service comes again; the last step leads back to it. */
@@ -139,7 +129,7 @@ function diagnosticOf(trail: readonly Wait[], { name, places, instance }: Tellin
   const steps = trail.map((wait) => `${wait.service} -> ${name(wait.device)} ${wait.path}`);
   const last = trail.at(-1);
   const back = last?.owners[0] ?? "";
-  const said = trail.flatMap((wait) => places.get(`${wait.service} ${itemOf(wait)}`) ?? []);
+  const said = trail.flatMap((wait) => places.get(`${wait.service} ${linkedNode(wait)}`) ?? []);
   return {
     code: "dependency-cycle" satisfies DependencyDiagnosticCode,
     severity: "error",
@@ -153,7 +143,9 @@ function diagnosticOf(trail: readonly Wait[], { name, places, instance }: Tellin
 function placesOf(submitted: readonly SubmittedDependencies[]): ReadonlyMap<string, DiagnosticPlace> {
   return new Map(
     submitted.flatMap(({ name, depends }) =>
-      depends.map((each) => [`${name} ${itemOf(each)}`, { kind: "source", position: each.writer } as const] as const),
+      depends.map(
+        (each) => [`${name} ${linkedNode(each)}`, { kind: "source", position: each.writer } as const] as const,
+      ),
     ),
   );
 }

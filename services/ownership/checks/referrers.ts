@@ -17,6 +17,7 @@ import type { Value } from "../../../model/value.ts";
 import { itemValue } from "../draft/assert-yields.ts";
 import type { DeviceDraft } from "../draft/device-draft.ts";
 import type { WatchedReference } from "./watched-references.ts";
+import { appendTo, getOrCreate } from "../../../model/grouped.ts";
 
 type LeafLike = LeafSchema | LeafListSchema;
 
@@ -86,11 +87,7 @@ export class Referrers {
 
   /** Paths of the items that point at `path`: at a leaf's value, or at a key of an entry. */
   of(path: string): readonly string[] {
-    const known = this.#known.get(path);
-    if (known !== undefined) return known;
-    const found = this.#find(path);
-    this.#known.set(path, found);
-    return found;
+    return getOrCreate(this.#known, path, () => this.#find(path));
   }
 
   /** What would point at `path` if it stood: a leaf or leaf-list of the schema with the value. */
@@ -140,9 +137,7 @@ export class Referrers {
         for (const target of leafs.get(leaf.schema) ?? []) {
           const key = referenceKey(target.schema, leaf.text);
           const within = target.up === undefined ? "/" : formatInstancePath(leaf.path.slice(0, -target.up));
-          const same = references.get(key);
-          if (same === undefined) references.set(key, [{ from: path, within }]);
-          else same.push({ from: path, within });
+          appendTo(references, key, { from: path, within });
         }
       }
     }

@@ -2,7 +2,7 @@
  * A device's desired state under change: the state as it stands plus what a submission puts and removes so far. Rules
  * read through it and write into it; at the end it says what differs.
  */
-import { compareText } from "../../../model/compare-text.ts";
+import { byKey, compareText } from "../../../model/compare-text.ts";
 import { type Item, itemsEqual } from "../../../model/item.ts";
 import { type InstancePath, formatInstancePath, segmentKey } from "../../../model/path.ts";
 import type { Schema } from "../../../model/schema.ts";
@@ -256,10 +256,6 @@ export function draftsOf(
 export function writtenPaths(draft: DeviceDraft): readonly string[] {
   const { putLinks, removeLinks } = draft.writes();
   return [...draft.touched(), ...putLinks.map((link) => link.path), ...removeLinks.map((link) => link.path)];
-}
-
-function byKey(a: readonly [string, unknown], b: readonly [string, unknown]): number {
-  return a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0;
 }
 
 function differs(before: DesiredItem | undefined, after: DesiredItem | undefined): boolean {

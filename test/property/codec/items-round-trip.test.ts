@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { removeAt, setItem, setNode } from "../../../codec/edit-tree.ts";
+import { removeAt, setItem, setNode } from "../../support/edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { formatInstancePath } from "../../../model/path.ts";
 import { parseInstancePath } from "../../../model/paths/parse-path.ts";

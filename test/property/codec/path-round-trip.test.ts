@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { type GnmiPath, formatGnmiPath, parseGnmiPath } from "../../../codec/path/gnmi-path-text.ts";
 import { readGnmiPath, writeGnmiPath } from "../../../codec/path/gnmi-path.ts";
-import { formatInstanceIdentifier, parseInstanceIdentifier } from "../../../codec/path/instance-identifier.ts";
+import { formatInstanceIdentifier } from "../../../codec/path/instance-identifier.ts";
 import { PATH_FORMS, type PathForm, formatPath, parsePath } from "../../../codec/path/path-codec.ts";
 import { keyReader } from "../../../codec/path/key-text.ts";
 import { type InstancePath, type KeyValue, type PathSegment, formatInstancePath } from "../../../model/path.ts";
@@ -12,6 +12,7 @@ import { arbitraryData } from "../../support/arbitrary-data.ts";
 import { pathSchema } from "../../support/path-schema.ts";
 import { valueOf } from "../../support/results.ts";
 import { runCount } from "../../support/seed.ts";
+import { parseInstanceIdentifier } from "../../support/codec-helpers.ts";
 
 interface Sample {
   readonly schema: Schema;

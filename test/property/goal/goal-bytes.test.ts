@@ -1,5 +1,5 @@
 /** Equal desired state gives equal bytes, however it came together; and every goal has the published form. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -10,7 +10,6 @@ import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { dataFromXml } from "../../../codec/xml/data-from-xml.ts";
 import { dataToXml } from "../../../codec/xml/data-to-xml.ts";
 import { parseGoal, renderGoal } from "../../../goal/device-goal.ts";
-import { goalJsonSchema } from "../../../goal/goal-schema.ts";
 import {
   type Children,
   type DataNode,
@@ -88,12 +87,10 @@ describe("a goal file", () => {
 
 describe("the published schema of goal files", () => {
   const file = new URL("../../../docs/schemas/device-goal.schema.json", import.meta.url);
-  if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(file, `${JSON.stringify(goalJsonSchema, null, 2)}\n`);
   const published = JSON.parse(readFileSync(file, "utf8")) as object;
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(published);
 
-  it("is that of the code, and takes every goal", () => {
-    expect(published).toEqual(goalJsonSchema);
+  it("accepts every goal", () => {
     fc.assert(
       fc.property(arbitraryData({ origins: ["set"], opaque: "xml" }), (tree) => {
         const goal = JSON.parse(renderGoal(tree)) as object;

@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { compareValues } from "../../../model/values/canonical-order.ts";
 import { parseValue } from "../../../model/values/canonical-value.ts";
 import type { TypeSchema } from "../../../model/schema.ts";
 import {
@@ -12,6 +11,7 @@ import {
   valuesEqual,
 } from "../../../model/value.ts";
 import { buildSchema, types } from "../../support/schema-builder.ts";
+import { compareValues } from "../../support/codec-helpers.ts";
 
 const schema = buildSchema([
   {

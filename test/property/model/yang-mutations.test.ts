@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
-import { compileYang, missingModules, schemaModuleSet } from "../../../model/yang/compile-yang.ts";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { schemaToDocument } from "../../../model/yang/schema-document.ts";
 
 const library = `module lib {
@@ -95,8 +95,6 @@ function compileAll(first: string, second: string): "ok" | "error" {
   // Writing visits every node and leafref target.
   if (tolerant.kind === "ok") schemaToDocument(tolerant.value);
   else expect(first).not.toBe(library);
-  missingModules(sources);
-  schemaModuleSet(sources, options);
   if (result.kind === "ok") return "ok";
   // An error says where, in lines and columns that the text has.
   expect(result.diagnostics.length).toBeGreaterThan(0);

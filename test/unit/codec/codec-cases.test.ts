@@ -8,7 +8,7 @@ import { dataFromXmlText } from "../../../codec/xml/data-from-xml-text.ts";
 import { dataToXml, keysToXml } from "../../../codec/xml/data-to-xml.ts";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
 import type { XmlLimits } from "../../../codec/xml/read-xml.ts";
-import { removeAt } from "../../../codec/edit-tree.ts";
+import { removeAt } from "../../support/edit-tree.ts";
 import { formatInstancePath } from "../../../model/path.ts";
 import { parseCanonicalPath } from "../../../model/values/canonical-value.ts";
 import type { Result } from "../../../model/diagnostic.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type SetItemOptions, removeAt, setItem, setNode } from "../../../codec/edit-tree.ts";
+import { type SetItemOptions, removeAt, setItem, setNode } from "../../support/edit-tree.ts";
 import { itemsOf } from "../../../codec/items.ts";
 import { parseCanonicalPath } from "../../../model/values/canonical-value.ts";
 import type { InstancePath } from "../../../model/path.ts";

@@ -1,12 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type GnmiPath, formatGnmiPath, parseGnmiPath } from "../../../codec/path/gnmi-path-text.ts";
-import {
-  type WriteGnmiOptions,
-  isSameGnmiOrigin,
-  joinGnmiPaths,
-  readGnmiPath,
-  writeGnmiPath,
-} from "../../../codec/path/gnmi-path.ts";
+import { type WriteGnmiOptions, isSameGnmiOrigin, readGnmiPath, writeGnmiPath } from "../../../codec/path/gnmi-path.ts";
 import { parsePath } from "../../../codec/path/path-codec.ts";
 import { dataFromXmlText } from "../../../codec/xml/data-from-xml-text.ts";
 import { formatInstancePath } from "../../../model/path.ts";
@@ -133,12 +127,7 @@ describe("case 41: the root is no element", () => {
   ])("%j", (text, elements) => {
     expect(names(text)).toEqual(elements);
   });
-  test("prefix and path together", () => {
-    const joined = (a: string, b: string): readonly string[] =>
-      valueOf(joinGnmiPaths(gnmi(a), gnmi(b))).elem.map((each) => each.name);
-    expect(joined("/a", "/")).toEqual(["a"]);
-    expect(joined("/", "b")).toEqual(["b"]);
-    expect(joined("/a", "b/c")).toEqual(["a", "b", "c"]);
+  test("reads the root", () => {
     expect(read("/")).toBe("/");
   });
 });
@@ -160,11 +149,6 @@ describe("case 42: an origin is a field of its own", () => {
     expect(isSameGnmiOrigin("", "openconfig")).toBe(true);
     expect(isSameGnmiOrigin("", "")).toBe(true);
     expect(isSameGnmiOrigin("", "rfc7951")).toBe(false);
-  });
-  test("prefix and path cannot name two origins or targets", () => {
-    expect(refusal(joinGnmiPaths(gnmi("openconfig:/a"), gnmi("cli:/b")))).toBe("path-origin");
-    expect(refusal(joinGnmiPaths({ ...gnmi("/a"), target: "x" }, { ...gnmi("/b"), target: "y" }))).toBe("path-origin");
-    expect(valueOf(joinGnmiPaths(gnmi("/a"), gnmi("cli:/b"))).origin).toBe("cli");
   });
   test("origin cli holds commands", () => {
     expect(refused("cli:/net")).toBe("path-origin 0");

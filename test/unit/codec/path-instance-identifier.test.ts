@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { formatInstanceIdentifier, parseInstanceIdentifier } from "../../../codec/path/instance-identifier.ts";
+import { formatInstanceIdentifier } from "../../../codec/path/instance-identifier.ts";
 import { formatPath, parsePath } from "../../../codec/path/path-codec.ts";
 import { schemaPrefixes } from "../../../codec/path/prefix-table.ts";
 import { formatInstancePath, type InstancePath } from "../../../model/path.ts";
@@ -7,6 +7,7 @@ import type { PathResult } from "../../../model/paths/path-diagnostic.ts";
 import { parseInstancePath } from "../../../model/paths/parse-path.ts";
 import { pathSchema as schema } from "../../support/path-schema.ts";
 import { valueOf } from "../../support/results.ts";
+import { parseInstanceIdentifier } from "../../support/codec-helpers.ts";
 
 const modules = { kind: "modules" } as const;
 const prefixes = { kind: "prefixes", moduleOf: schemaPrefixes(schema).moduleOf } as const;
@@ -143,7 +144,6 @@ test("an entry of a list without keys has its position; a repeated value has one
 test("the whole device is XPath, but names no instance", () => {
   expect(read("/")).toBe("/");
   expect(refusal(parseInstanceIdentifier(schema, "/", prefixes, { root: "refuse" }))).toBe("path-not-expressible 0");
-  expect(refusal(formatInstanceIdentifier(schema, [], modules, { root: "refuse" }))).toBe("path-not-expressible");
 });
 
 test("people may mix the modules' prefixes, module names, and names without either", () => {

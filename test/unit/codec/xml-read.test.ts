@@ -1,14 +1,8 @@
 import { describe, expect, it } from "vitest";
-import {
-  attributeValue,
-  childElements,
-  findChild,
-  resolveQName,
-  textOf,
-  type XmlElement,
-} from "../../../codec/xml/xml-element.ts";
+import { type XmlElement, attributeValue, childElements, findChild, textOf } from "../../../codec/xml/xml-element.ts";
 import { decodeUtf8, parseXml, readXml, type ReadXmlOptions } from "../../../codec/xml/read-xml.ts";
 import type { XmlError } from "../../../codec/xml/xml-result.ts";
+import { resolveQName } from "../../support/codec-helpers.ts";
 
 function parsed(text: string, options: ReadXmlOptions = {}): XmlElement {
   const result = parseXml(text, options);

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { parseCanonicalPath, parseValue, type ValueForm } from "../../../model/values/canonical-value.ts";
-import { compareValues } from "../../../model/values/canonical-order.ts";
 import { formatInstancePath } from "../../../model/path.ts";
 import type { TypeSchema } from "../../../model/schema.ts";
 import { plainValue, valuesEqual } from "../../../model/value.ts";
@@ -8,6 +7,7 @@ import { benchLimit } from "../../support/cpu-time.ts";
 import { buildSchema, types } from "../../support/schema-builder.ts";
 import { problemsOf, valueOf, warningsOf } from "../../support/results.ts";
 import { compiled, leafAt, yangModule } from "./yang-fixture.ts";
+import { compareValues } from "../../support/codec-helpers.ts";
 
 const schema = buildSchema([
   {

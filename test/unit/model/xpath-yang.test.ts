@@ -1,6 +1,6 @@
 /** What RFC 7950 adds to XPath 1.0: the accessible tree (6.4.1), its functions (10), values without canonical form. */
 import { describe, expect, it } from "vitest";
-import { compileLeafref, compileXPath } from "../../../model/xpath/compile-xpath.ts";
+import { compileXPath } from "../../../model/xpath/compile-xpath.ts";
 import { DataDocument, type DataDocumentOptions, type XPathNode } from "../../../model/xpath/data-document.ts";
 import { type DataNode, childrenOf } from "../../../model/tree.ts";
 import { plainValue } from "../../../model/value.ts";
@@ -246,7 +246,7 @@ describe("the target of a leafref (section 9.9)", () => {
   ] as const)("%s of %s has %i", (name, entry, count) => {
     const leaf = leafAt(schema, `/m:c/m:item/m:${name}`);
     if (leaf.type.kind !== "leafref") throw new Error("no leafref");
-    const target = valueOf(compileLeafref(leaf.type, leaf, schema));
+    const target = valueOf(compileXPath({ ...leaf.type.path, text: "deref(.)" }, schema, leaf));
     const node = nodeAt(document, `${entry}/${name}`);
     expect(target.nodes(node)).toHaveLength(count);
     expect(target.test(node)).toBe(true);

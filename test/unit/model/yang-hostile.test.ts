@@ -1,6 +1,6 @@
 /** Texts that want to break the compiler get an error with a place, or simply compile; always soon and without a throw. */
 import { describe, expect, it } from "vitest";
-import { compileYang, missingModules } from "../../../model/yang/compile-yang.ts";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { schemaFromDocument, schemaToDocument } from "../../../model/yang/schema-document.ts";
 import { expectGrowth } from "../../support/cpu-time.ts";
 import { valueOf } from "../../support/results.ts";
@@ -29,7 +29,6 @@ describe("truncated texts", () => {
       const line = text.split("\n")[place.position.line - 1];
       expect(line).toBeDefined();
       expect(place.position.column).toBeLessThanOrEqual((line ?? "").length + 1);
-      missingModules([{ name: "m.yang", text }]);
     }
     expect(compileYang([{ name: "m.yang", text: rich }], EVERYTHING).kind).toBe("ok");
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { compileYang, missingModules, schemaModuleSet } from "../../../model/yang/compile-yang.ts";
-import { valueOf, warningsOf } from "../../support/results.ts";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
+import { warningsOf } from "../../support/results.ts";
 import { EVERYTHING, compiled, findings, leafAt, paths, yangModule } from "./yang-fixture.ts";
 
 const base = yangModule("base", "identity kind; typedef name { type string; } container top { leaf a { type name; } }");
@@ -93,18 +93,6 @@ describe("submodules (RFC 7950 section 5.1)", () => {
   });
 });
 
-it("tells a loader what else is needed", () => {
-  const a = yangModule("a", "import b { prefix b; revision-date 2020-01-01; } import c { prefix c; } include s;");
-  const d = yangModule("d", "import c { prefix c; }");
-  const e = { name: "e", text: "submodule e { belongs-to f { prefix f; } }" };
-  expect(missingModules([a, d, e, { name: "junk", text: "junk" }])).toEqual([
-    { kind: "module", name: "b", revision: "2020-01-01", neededBy: ["a"] },
-    { kind: "module", name: "c", revision: undefined, neededBy: ["a", "d"] },
-    { kind: "module", name: "f", revision: undefined, neededBy: ["e"] },
-    { kind: "submodule", name: "s", revision: undefined, neededBy: ["a"] },
-  ]);
-});
-
 it("loses no set for a text that nobody needs", () => {
   const broken = { name: "broken.yang", text: "module broken { leaf }" };
   const only = { implement: [{ name: "base" }], features: "all" } as const;
@@ -114,24 +102,6 @@ it("loses no set for a text that nobody needs", () => {
   const needs = yangModule("needs", "import broken { prefix b; }");
   const [first] = findings([needs, broken], { implement: [{ name: "needs" }], features: "all" });
   expect(first).toMatch(/ broken\.yang:1:/);
-});
-
-it("describes a module set the same way whatever the order of sources", () => {
-  const user = yangModule("user", "import base { prefix b; } feature f; feature g;");
-  const options = { implement: [{ name: "user" }], features: new Map([["user", new Set(["g"])]]) };
-  const set = valueOf(schemaModuleSet([base, user], options));
-  expect(set).toEqual(valueOf(schemaModuleSet([user, base], options)));
-  expect(set.modules).toEqual([
-    { name: "base", revision: undefined, namespace: "urn:t:base", role: "imported", submodules: [], features: [] },
-    {
-      name: "user",
-      revision: undefined,
-      namespace: "urn:t:user",
-      role: "implemented",
-      submodules: [],
-      features: ["g"],
-    },
-  ]);
 });
 
 describe("features (RFC 7950 section 7.20)", () => {

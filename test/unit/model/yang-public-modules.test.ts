@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { type YangSource, missingModules } from "../../../model/yang/compile-yang.ts";
+import type { YangSource } from "../../../model/yang/compile-yang.ts";
 import { describePeer } from "../../support/peer-suite.ts";
 import { compiled, leafAt, leafListAt, listAt, nodeAt, paths } from "./yang-fixture.ts";
 
@@ -31,8 +31,7 @@ const lacking = WANTED.filter((_, index) => found[index] === undefined);
 const missing = lacking.length === 0 ? undefined : `not on this machine: ${lacking.join(", ")}`;
 
 describePeer("the public interface modules", missing, () => {
-  it("need nothing else and compile without a warning", () => {
-    expect(missingModules(sources)).toEqual([]);
+  it("compile without a warning", () => {
     expect(paths(compiled(sources)).length).toBeGreaterThanOrEqual(87);
   });
 

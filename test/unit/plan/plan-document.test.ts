@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { attributeOperations } from "../../../plan/attribute.ts";
 import { compare } from "../../../plan/compare/compare.ts";
-import { classifyOperations, noImpactRules } from "../../../plan/impact.ts";
+import { classifyOperations } from "../../../plan/impact.ts";
 import { operationToDocument, operationsFromDocuments } from "../../../plan/documents/operation-json.ts";
 import { withImplied } from "../../../plan/operation.ts";
 import { orderOperations } from "../../../plan/order/order.ts";
@@ -20,6 +20,7 @@ import {
 import { planText } from "../../support/plan-text.ts";
 import { problemsOf, valueOf } from "../../support/results.ts";
 import { explicit, net, operationsFor, schema } from "./plan-model.ts";
+import { noImpactRules } from "../../support/no-impact-rules.ts";
 
 const digestOf = (letter: string): string => letter.repeat(64);
 const same = { expected: digestOf("a"), actual: digestOf("a") };

@@ -4,12 +4,13 @@ import { parseInstancePath } from "../../../model/paths/parse-path.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { attributeOperations, causeText } from "../../../plan/attribute.ts";
 import { compare } from "../../../plan/compare/compare.ts";
-import { type ImpactRules, classifyOperations, countImpact, noImpactRules } from "../../../plan/impact.ts";
+import { type ImpactRules, classifyOperations, countImpact } from "../../../plan/impact.ts";
 import type { OperationCause } from "../../../plan/operation.ts";
 import { emptyTree } from "../../../model/tree.ts";
 import { jsonTree } from "../../support/json-tree.ts";
 import { valueOf } from "../../support/results.ts";
 import { explicit, net, operationsFor, schema } from "./plan-model.ts";
+import { noImpactRules } from "../../support/no-impact-rules.ts";
 
 const at = (path: string): InstancePath => valueOf(parseInstancePath(schema, `/plan-net:net/${path}`)).path;
 

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { readShape } from "../../../plan/documents/document-shape.ts";
 import { planFileFormat, planFileShape } from "../../../plan/documents/plan-file.ts";
 import { headerFormat, headerShape, sectionFormat, sectionShape } from "../../../plan/documents/plan-document.ts";
-import { planJsonSchemas } from "../../../plan/documents/plan-schemas.ts";
+import { planJsonSchemas } from "../../support/schemas/plan-schemas.ts";
 import { type Fields, type Json, changedJson } from "../../support/changed-json.ts";
 
 const schemaFile = (name: string): URL => new URL(`../../../docs/schemas/${name}.schema.json`, import.meta.url);

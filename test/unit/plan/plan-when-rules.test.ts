@@ -7,11 +7,12 @@ import type { DataTree } from "../../../model/tree.ts";
 import type { ValidationPolicy } from "../../../model/validation/policy.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { compare } from "../../../plan/compare/compare.ts";
-import { classifyOperations, noImpactRules } from "../../../plan/impact.ts";
+import { classifyOperations } from "../../../plan/impact.ts";
 import { operationToDocument } from "../../../plan/documents/operation-json.ts";
 import { WhenRules } from "../../../plan/compare/when-rules.ts";
 import { valueOf } from "../../support/results.ts";
 import { compiled, yangModule } from "../model/yang-fixture.ts";
+import { noImpactRules } from "../../support/no-impact-rules.ts";
 
 const schema = compiled([
   yangModule(

@@ -7,7 +7,7 @@ import { z } from "zod";
 import { FAMILIES, KINDS, capabilitiesOf } from "../../../resources/families.ts";
 import type { Capability } from "../../../resources/family.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
-import { resourceJsonSchema } from "../../../services/resources/resource-schema.ts";
+import { resourceJsonSchema } from "../../support/schemas/resource-schema.ts";
 import { resource } from "../../support/resources/lab.ts";
 import { samplesFor } from "../../support/resources/samples.ts";
 import { valueOf } from "../../support/results.ts";

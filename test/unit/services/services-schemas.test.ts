@@ -4,10 +4,10 @@ import { Ajv2020, type ValidateFunction } from "ajv/dist/2020.js";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { jsonData, readYaml } from "../../../codec/yaml/read-yaml.ts";
-import { serviceJsonSchemas } from "../../../services/documents/document-schema.ts";
 import { readServiceDocuments } from "../../../services/documents/documents.ts";
 import { type Fields, type Json, changedJson } from "../../support/changed-json.ts";
 import { valueOf } from "../../support/results.ts";
+import { serviceJsonSchemas } from "../../support/schemas/service-schemas.ts";
 
 const root = new URL("../../../", import.meta.url);
 const schemaFile = (kind: string): URL => new URL(`docs/schemas/service-${kind}.schema.json`, root);

@@ -1,6 +1,6 @@
-import type { JsonSchema } from "./document-shape.ts";
-import { planFileFormat, planFileShape } from "./plan-file.ts";
-import { headerFormat, headerShape, sectionFormat, sectionShape } from "./plan-document.ts";
+import type { JsonSchema } from "../../../plan/documents/document-shape.ts";
+import { planFileFormat, planFileShape } from "../../../plan/documents/plan-file.ts";
+import { headerFormat, headerShape, sectionFormat, sectionShape } from "../../../plan/documents/plan-document.ts";
 
 const dialect = "https://json-schema.org/draft/2020-12/schema";
 

@@ -1,7 +1,7 @@
 /** The JSON Schema of resource and providerConfig documents, for editors. */
 import { z } from "zod";
-import { FAMILIES, KINDS } from "../../resources/families.ts";
-import { providerConfigSchema, resourceSchema } from "../documents/document-schema.ts";
+import { FAMILIES, KINDS } from "../../../resources/families.ts";
+import { providerConfigSchema, resourceSchema } from "../../../services/documents/document-schema.ts";
 
 const EXPRESSION = { type: "string", pattern: "\\$\\{" };
 

@@ -1,0 +1,36 @@
+/** Generates the JSON Schemas of service documents in docs/schemas. */
+import { z } from "zod";
+import { SERVICE_LIMITS } from "../../../services/limits.ts";
+import { definitionSchema, instanceSchema } from "../../../services/documents/document-schema.ts";
+
+/** What a document holds besides its own fields: canonical JSON has no form for nothing and for fractions. */
+function dataSchema(integers: object): object {
+  return {
+    description: "No null and no fractions: put a number with a fraction in quotes.",
+    anyOf: [
+      { type: "string", maxLength: SERVICE_LIMITS.textLength },
+      { type: "boolean" },
+      { type: "integer", ...integers },
+      { type: "array", maxItems: SERVICE_LIMITS.listLength, items: { $ref: "#/$defs/data" } },
+      { type: "object", additionalProperties: { $ref: "#/$defs/data" } },
+    ],
+  };
+}
+
+function published(schema: z.ZodType, integers: object): unknown {
+  const json = z.toJSONSchema(schema, {
+    io: "input",
+    unrepresentable: "any",
+    override: ({ zodSchema, jsonSchema }) => {
+      if (zodSchema._zod.def.type === "bigint") jsonSchema.type = "integer";
+      if (zodSchema._zod.def.type === "unknown") jsonSchema.$ref = "#/$defs/data";
+    },
+  });
+  return { ...json, $defs: { data: dataSchema(integers) } };
+}
+
+/** JSON Schemas (2020-12) of the two kinds of documents. */
+export function serviceJsonSchemas(): { readonly definition: unknown; readonly instance: unknown } {
+  const exact = { minimum: Number.MIN_SAFE_INTEGER, maximum: Number.MAX_SAFE_INTEGER };
+  return { definition: published(definitionSchema, exact), instance: published(instanceSchema, {}) };
+}
