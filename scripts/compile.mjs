@@ -4,6 +4,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build } from "esbuild";
+import { sourceDigest } from "./lib/build-id.mjs";
 import { root } from "./lib/setup.mjs";
 
 const RELATIVE_IMPORT = /(\b(?:from |import |import\()"\.\.?\/[^"\n]+)\.ts"/g;
@@ -34,6 +35,7 @@ const builds = await Promise.all([
 rmSync(join(root, "dist", "cli"), { recursive: true, force: true });
 // The worker's bundle replaces its module.
 const files = new Map(builds.flatMap(({ outputFiles }) => outputFiles).map(({ path, text }) => [path, text]));
+files.set(join(root, "dist", "build-id"), sourceDigest(root));
 for (const [path, text] of files) {
   const content = path.endsWith(".js") ? text.replace(RELATIVE_IMPORT, '$1.js"') : text;
   // A running process may be loading an unchanged module.

@@ -20,7 +20,7 @@ import { createMonitor, serveMonitor } from "./monitoring/monitor.ts";
 import { createRegistry } from "./providers.ts";
 import { deviceWorkers } from "./roles/devices.ts";
 import type { Closer, RoleContext } from "./roles/role-context.ts";
-import { type ServerLink, joinServer, localLink, remoteLink } from "./roles/server-link.ts";
+import { type ServerLink, checkBuild, joinServer, localLink, remoteLink, watchBuild } from "./roles/server-link.ts";
 import { startServer } from "./roles/server.ts";
 import { workflowWorker } from "./roles/workflows.ts";
 import { dataPaths } from "../runtime/paths.ts";
@@ -73,7 +73,7 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
     context.logger.info({ role, api: server?.api, temporal: options.temporal.address, queues }, "worker runs");
     return {
       api: server?.api,
-      ended: runAll(workers).finally(() => closeAll(closers)),
+      ended: runAll(workers, server === undefined ? link : undefined).finally(() => closeAll(closers)),
       shutdown: () => {
         for (const worker of workers) if (worker.getState() === "RUNNING") worker.shutdown();
       },
@@ -116,17 +116,24 @@ async function serverSettings(
 ): Promise<Pick<WorkerSettings, "scope"> | WorkerSettings> {
   // Workflow code touches no data, so a worker that knows of no server can safely run the plain queue.
   const isStandalone = role === "workflows" && !existsSync(dataPaths(context.dataFolder).journal);
-  if (!link.isRemote && (isStandalone || context.temporal.shared !== true)) return { scope: "" };
+  if (!link.isRemote && (isStandalone || context.temporal.shared !== true)) {
+    if (isStandalone) context.logger.warn("TENURE_URL is not set, so this worker cannot check the server's version");
+    await checkBuild(link);
+    return { scope: "" };
+  }
   const settings = await joinServer(context, link);
   context.registry.enableOnly(settings.providers ?? context.config.providers);
   return settings;
 }
 
-async function runAll(workers: readonly Worker[]): Promise<void> {
+/** `link`: to the server, if it is another process. The workers stop when it becomes another build. */
+async function runAll(workers: readonly Worker[], link: ServerLink | undefined): Promise<void> {
+  const stopped = new AbortController();
   const runs = workers.map((worker) => worker.run());
   try {
-    await Promise.all(runs);
+    await Promise.race([Promise.all(runs), ...(link === undefined ? [] : [watchBuild(link, stopped.signal)])]);
   } finally {
+    stopped.abort();
     for (const worker of workers) if (worker.getState() === "RUNNING") worker.shutdown();
     await Promise.allSettled(runs);
   }

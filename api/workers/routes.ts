@@ -1,11 +1,12 @@
 import type { FastifyInstance } from "fastify";
+import { BUILD_HEADER } from "../../contract/api/protocol.ts";
 import type { WorkerSettings } from "../../contract/api/workers/views.ts";
 import { findDevice } from "../../server/devices/find-device.ts";
 import type { WatchService } from "../../server/devices/watch/watch-service.ts";
 import { requireWatches } from "../../server/devices/watch/watches.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { workerService } from "../../server/workers/worker-service.ts";
-import { settingsForWorkers } from "../../server/workers/worker-settings.ts";
+import { buildRefusal, settingsForWorkers } from "../../server/workers/worker-settings.ts";
 import { route } from "../http/route.ts";
 
 export interface WorkerOptions extends Pick<WorkerSettings, "providers"> {
@@ -23,6 +24,11 @@ export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, o
   const watches = (): WatchService => requireWatches(options.watches);
   app.addContentTypeParser(OCTETS, { parseAs: "buffer", bodyLimit: MAX_CIPHERTEXT_BYTES }, (_request, body, done) => {
     done(null, body);
+  });
+  // The settings stay open to every build: a worker reads them to say how it differs from the server.
+  app.addHook("onRequest", ({ routeOptions: { url, config }, headers }, _reply, done) => {
+    const isChecked = config.declaration?.role === "worker" && url !== "/internal/v1/worker-settings";
+    done(isChecked ? buildRefusal(headers[BUILD_HEADER]) : undefined);
   });
 
   route(app, "GET /internal/v1/worker-settings", () => settingsForWorkers(context, options.providers));

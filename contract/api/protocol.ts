@@ -14,3 +14,6 @@ export const INVENTORY_BATCH = 100;
 
 /** Membership of an Ansible or Nornir group is the label `group/NAME=true`. */
 export const GROUP_LABEL = "group/";
+
+/** A worker's build id. The server refuses the requests of any other build than its own. */
+export const BUILD_HEADER = "x-tenure-build";

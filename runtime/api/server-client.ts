@@ -1,11 +1,13 @@
 /** A device worker's client of the Tenure server. The two share no disk. */
 import { type ApiRequest, apiClient, apiRequest } from "../../contract/api/client.ts";
+import { BUILD_HEADER } from "../../contract/api/protocol.ts";
 import type { Endpoint } from "../../contract/api/routes.ts";
 import type { WorkerReport } from "../../contract/api/workers/requests.ts";
 import type { Assignment } from "../../contract/api/workers/views.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { Lesson } from "../../contract/documents.ts";
 import type { Claim, DeviceFacts, FenceQuestion, JobAnswer } from "../../contract/transaction-record.ts";
+import { THIS_BUILD } from "../build-id.ts";
 import type { ApiAccess } from "./api-access.ts";
 
 type SealedName = Readonly<Record<"keyId" | "hmac", string>>;
@@ -56,7 +58,11 @@ export function serverClient(access: () => Promise<ApiAccess | undefined>): Serv
     try {
       response = await fetch(server.address + path, {
         method,
-        headers: { authorization: `Bearer ${server.token}`, ...(body !== undefined && { "content-type": type }) },
+        headers: {
+          authorization: `Bearer ${server.token}`,
+          [BUILD_HEADER]: THIS_BUILD.build,
+          ...(body !== undefined && { "content-type": type }),
+        },
         body: body ?? null,
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });

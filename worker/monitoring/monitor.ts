@@ -3,7 +3,7 @@ import type { Logger } from "pino";
 import { Gauge, Registry, collectDefaultMetrics } from "prom-client";
 import { type Monitor, addMonitoringRoutes } from "../../api/system/monitoring-routes.ts";
 import { portVariable, variable } from "../../runtime/environment.ts";
-import { packageVersion } from "../../runtime/package-version.ts";
+import { THIS_BUILD } from "../../runtime/build-id.ts";
 import type { Closer } from "../roles/role-context.ts";
 
 export function createMonitor(role: string): Monitor {
@@ -14,7 +14,7 @@ export function createMonitor(role: string): Monitor {
     help: "Version and role of this process.",
     labelNames: ["version", "role"],
     registers: [metrics],
-  }).set({ version: packageVersion(), role }, 1);
+  }).set({ version: THIS_BUILD.version, role }, 1);
   return { metrics, checks: new Map() };
 }
 

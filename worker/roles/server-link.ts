@@ -1,11 +1,12 @@
 /** How a worker reaches the Tenure server: by TENURE_URL, or through the data directory on the same machine. */
 import { setTimeout } from "node:timers/promises";
+import { apiClient } from "../../contract/api/client.ts";
 import type { WorkerSettings } from "../../contract/api/workers/views.ts";
 import { type ApiAccess, readApiAccess } from "../../runtime/api/api-access.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { ServerError } from "../../runtime/api/server-client.ts";
-import { packageVersion } from "../../runtime/package-version.ts";
+import { THIS_BUILD } from "../../runtime/build-id.ts";
 import type { RoleContext } from "./role-context.ts";
 
 export interface ServerLink {
@@ -15,6 +16,7 @@ export interface ServerLink {
 
 const TIMEOUT_MS = 5000;
 const RETRY_MS = 1000;
+const WATCH_MS = 2000;
 
 /** The secret that the server and its remote workers share. */
 export function workerToken(): string | undefined {
@@ -43,15 +45,33 @@ export function remoteLink(): ServerLink | undefined {
 export async function joinServer(context: RoleContext, link: ServerLink): Promise<WorkerSettings> {
   const { namespace = "default" } = context.temporal;
   const settings = await awaitSettings(context, link);
+  requireSameBuild(settings);
   if (settings.namespace !== namespace)
     throw new Error(`the Tenure server uses namespace ${settings.namespace}, not ${namespace}. Set TEMPORAL_NAMESPACE`);
-  if (settings.version !== packageVersion())
-    throw new Error(`the Tenure server has version ${settings.version}, this worker ${packageVersion()}. Upgrade both`);
   context.monitor.checks.set("server", async () => {
     if (JSON.stringify(await fetchSettings(link)) !== JSON.stringify(settings))
       throw new Error("the settings of the Tenure server changed; restart this worker");
   });
   return settings;
+}
+
+/** Rejects if the server is another build. An unreachable server passes: it may be restarting. */
+export async function checkBuild(link: ServerLink): Promise<void> {
+  await fetchSettings(link).then(requireSameBuild, () => undefined);
+}
+
+/** Rejects when the server is replaced by another build. Resolves after `signal`. */
+export async function watchBuild(link: ServerLink, signal: AbortSignal, everyMs = WATCH_MS): Promise<void> {
+  while (await setTimeout(everyMs, true, { signal }).catch(() => false)) await checkBuild(link);
+}
+
+function requireSameBuild(server: WorkerSettings): void {
+  if (server.version === THIS_BUILD.version && server.build === THIS_BUILD.build) return;
+  const name = ({ version, build }: Pick<WorkerSettings, "version" | "build">): string =>
+    `${version} (${build === undefined ? "no build id" : `build ${build}`})`;
+  throw new Error(
+    `the Tenure server has version ${name(server)}, this worker ${name(THIS_BUILD)}. Install the same release on the server and all workers, then restart them`,
+  );
 }
 
 async function awaitSettings({ logger }: RoleContext, link: ServerLink): Promise<WorkerSettings> {
@@ -71,13 +91,17 @@ async function awaitSettings({ logger }: RoleContext, link: ServerLink): Promise
 async function fetchSettings(link: ServerLink): Promise<WorkerSettings> {
   const access = await link.access();
   if (access === undefined) throw new Error("no server uses this data directory, and TENURE_URL is not set");
-  const response = await fetch(`${access.address}/internal/v1/worker-settings`, {
-    headers: { authorization: `Bearer ${access.token}` },
-    signal: AbortSignal.timeout(TIMEOUT_MS),
+  const { call } = apiClient(async ({ path }) => {
+    const response = await fetch(access.address + path, {
+      headers: { authorization: `Bearer ${access.token}` },
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    });
+    if (response.ok) return response;
+    await response.body?.cancel();
+    throw new ServerError(
+      `${access.address} answered with HTTP ${response.status}. Check TENURE_URL and TENURE_WORKER_TOKEN`,
+      response.status,
+    );
   });
-  if (response.ok) return (await response.json()) as WorkerSettings;
-  throw new ServerError(
-    `${access.address} answered with HTTP ${String(response.status)}. Check TENURE_URL and TENURE_WORKER_TOKEN`,
-    response.status,
-  );
+  return call("GET /internal/v1/worker-settings");
 }

@@ -2,6 +2,8 @@
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { expect, onTestFinished, test } from "vitest";
 import { createApi } from "../../../api/create-api.ts";
+import { BUILD_HEADER } from "../../../contract/api/protocol.ts";
+import { THIS_BUILD } from "../../../runtime/build-id.ts";
 import { createLogger } from "../../../runtime/logging.ts";
 import { importDevice, putMtuService, putPlan } from "../../support/api-lab.ts";
 import { openApiWithUsers } from "../../support/identity/api-with-users.ts";
@@ -78,6 +80,7 @@ test("malformed and oversized requests get a 4xx with a code", async () => {
       authorization: `Bearer ${api.tokens[caller]}`,
       "content-type": "application/json",
       "content-length": "999999999",
+      [BUILD_HEADER]: THIS_BUILD.build,
     };
     const oversized = await app.inject({ method: method as "POST", url, headers, payload: "{}" });
     expect.soft([oversized.statusCode, oversized.json().code], route.name).toEqual([413, "bad-request"]);

@@ -1,8 +1,9 @@
 /** The test API with one user for each role, named `viewer1`, `operator1` and so on. */
 import { type Dispatcher, request } from "undici";
 import type { IssuedToken } from "../../../contract/api/identity/views.ts";
-import { ROLES } from "../../../contract/api/protocol.ts";
+import { BUILD_HEADER, ROLES } from "../../../contract/api/protocol.ts";
 import { authSchema } from "../../../runtime/api/auth-settings.ts";
+import { THIS_BUILD } from "../../../runtime/build-id.ts";
 import { openTestApi } from "../api-server.ts";
 import { runInProcess } from "../run-cli.ts";
 
@@ -21,6 +22,7 @@ export async function send(address: string, endpoint: string, { token, headers, 
     headers: {
       ...(token !== undefined && { authorization: `Bearer ${token}` }),
       ...(body !== undefined && { "content-type": "application/json" }),
+      [BUILD_HEADER]: THIS_BUILD.build,
       ...headers,
     },
     body: typeof body === "string" ? body : JSON.stringify(body),
