@@ -4,7 +4,6 @@
  * nothing depends on this process living on. It never writes desired state itself.
  */
 import Fastify, { type FastifyInstance } from "fastify";
-import type { Logger } from "pino";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { DEFAULT_TIMING, type TransactionTiming } from "../contract/workflows/transaction.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";
@@ -12,7 +11,7 @@ import type { GraphStore } from "../graph/store.ts";
 import type { TemporalPort } from "../runtime/temporal/temporal-port.ts";
 import { errorAnswer } from "../server/request-error.ts";
 import type { RequestContext } from "../server/request-context.ts";
-import { type DeploymentOptions, addDeploymentRoutes } from "./system/deployment-routes.ts";
+import { type SystemOptions, addSystemRoutes } from "./system/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
 import { addHostRoutes } from "./hosts/routes.ts";
@@ -20,7 +19,6 @@ import { addConsoleRoutes } from "./http/console-routes.ts";
 import { type WorkerOptions, addWorkerRoutes } from "./workers/routes.ts";
 import { addPlanRoutes } from "./plans/routes.ts";
 import { addServiceRoutes } from "./services/routes.ts";
-import { addStatusRoutes } from "./system/status-routes.ts";
 import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
 import type { AuthSettings } from "../runtime/api/auth-settings.ts";
 import { auditRequests } from "./identity/audit-requests.ts";
@@ -30,12 +28,9 @@ import { checkReplies } from "./http/check-replies.ts";
 import { requireDeclarations, route } from "./http/route.ts";
 import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/routes.ts";
-import type { WebhookQueue } from "../server/webhooks/webhook-queue.ts";
-import { addWebhookRoutes } from "./system/webhook-routes.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
-import type { WatchService } from "../server/devices/watch/watch-service.ts";
 
-export interface ApiOptions extends DeploymentOptions, WorkerOptions {
+export interface ApiOptions extends SystemOptions, WorkerOptions {
   readonly store: GraphStore;
   readonly temporal: TemporalPort;
   /** The local token, which clients read from the data directory. */
@@ -43,10 +38,8 @@ export interface ApiOptions extends DeploymentOptions, WorkerOptions {
   /** Accepted on the routes for workers only. */
   readonly workerToken?: string | undefined;
   readonly auth?: AuthSettings;
-  readonly webhooks?: readonly WebhookQueue[];
-  readonly watches?: WatchService;
-  readonly logger: Logger;
   readonly version: string;
+  readonly scope?: string;
   /** Default `DEFAULT_TIMING`. */
   readonly timing?: TransactionTiming;
   readonly approvalPolicy?: RequestContext["approvalPolicy"];
@@ -131,9 +124,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   auditRequests(app, store.audit, logger);
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
-  addWebhookRoutes(app, options.webhooks ?? [], closing.signal);
-  addDeploymentRoutes(app, context, options);
-  addStatusRoutes(app, context);
+  addSystemRoutes(app, context, options);
   addDeviceRoutes(app, context, options.watches);
   addServiceRoutes(app, context);
   addChangeRoutes(app, context);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import type { FastifyInstance } from "fastify";
 import { packageRoot } from "../../runtime/package-root.ts";
-import { legacyRoute } from "./route.ts";
+import { route } from "./route.ts";
 
 const HEADERS = {
   "content-security-policy": [
@@ -25,19 +25,9 @@ const HEADERS = {
 export function addConsoleRoutes(app: FastifyInstance): void {
   void app.register(fastifyStatic, { root: join(packageRoot, "dist", "console"), serve: false, acceptRanges: false });
 
-  for (const endpoint of ["GET /", "GET /console"] as const) {
-    legacyRoute(app, endpoint, {
-      role: "public",
-      summary: "Redirect to the console",
-      status: 302,
-      handle: ({ reply }) => reply.redirect("/console/"),
-    });
-  }
-
-  legacyRoute(app, "GET /console/*", {
-    role: "public",
-    summary: "Get a page or file of the console",
-    handle: ({ params: { "*": file }, reply }) =>
-      reply.headers(HEADERS).sendFile(/^assets\/\w+\.\w+$/u.test(file) ? file : "index.html"),
-  });
+  route(app, "GET /", ({ reply }) => reply.redirect("/console/"));
+  route(app, "GET /console", ({ reply }) => reply.redirect("/console/"));
+  route(app, "GET /console/*", ({ params: { "*": file }, reply }) =>
+    reply.headers(HEADERS).sendFile(/^assets\/\w+\.\w+$/u.test(file) ? file : "index.html"),
+  );
 }

@@ -1,9 +1,10 @@
 import Fastify from "fastify";
 import type { Logger } from "pino";
 import { Gauge, Registry, collectDefaultMetrics } from "prom-client";
-import { type Monitor, addMonitoringRoutes } from "../../api/system/monitoring-routes.ts";
+import { addMonitoringRoutes } from "../../api/system/monitoring-routes.ts";
 import { portVariable, variable } from "../../runtime/environment.ts";
 import { THIS_BUILD } from "../../runtime/build-id.ts";
+import type { Monitor } from "../../server/system/monitor.ts";
 import type { Closer } from "../roles/role-context.ts";
 
 export function createMonitor(role: string): Monitor {

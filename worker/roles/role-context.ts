@@ -3,7 +3,7 @@ import type { Logger } from "pino";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { TemporalSettings } from "../../runtime/temporal/settings.ts";
 import type { TenureConfig } from "../settings/config.ts";
-import type { Monitor } from "../../api/system/monitoring-routes.ts";
+import type { Monitor } from "../../server/system/monitor.ts";
 
 export type Closer = () => Promise<unknown>;
 

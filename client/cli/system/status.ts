@@ -13,7 +13,7 @@ export function addStatus(program: Command, cli: CliRun): void {
     summary: "Show open plans, locks and device sync status.",
     examples: ["tenure status", "tenure status site=ams", "tenure status --json"],
     run: async ({ session, args }) => {
-      const status = await session.api.get<StatusView>("/status", { selector: args[0] });
+      const status = await session.api.call("GET /v1/status", { query: { selector: args[0] } });
       session.result(status, () => statusText(status));
       return ExitCode.ok;
     },
@@ -48,6 +48,6 @@ function statusText(status: StatusView): string {
   return parts.join("\n");
 }
 
-function lockRow(verb: string, { request, since }: LockLine, names: ReadonlyMap<string, string>): readonly string[] {
-  return [request.workflowId, verb, request.keys.map((key) => names.get(key) ?? key).join(" "), timeText(since)];
+function lockRow(state: string, { request, since }: LockLine, names: ReadonlyMap<string, string>): readonly string[] {
+  return [request.workflowId, state, request.keys.map((key) => names.get(key) ?? key).join(" "), timeText(since)];
 }

@@ -1,8 +1,23 @@
 import { z } from "zod";
+import { selectorQuery } from "../devices/requests.ts";
 import type { RouteTable } from "../route.ts";
+import { healthView, readiness, statusView } from "./views.ts";
 import { webhookView } from "./webhooks.ts";
 
 export const systemRoutes = {
+  "GET /": { role: "public", summary: "Redirect to the console", status: 302 },
+  "GET /console": { role: "public", summary: "Redirect to the console", status: 302 },
+  "GET /console/*": { role: "public", summary: "Get a page or file of the console" },
+  "GET /healthz": { role: "public", summary: "Check liveness", reply: z.object({ status: z.literal("ok") }) },
+  "GET /readyz": { role: "public", summary: "Check readiness; the status is 503 if a check fails", reply: readiness },
+  "GET /metrics": { role: "viewer", summary: "Get Prometheus metrics", media: ["text/plain; version=0.0.4"] },
+  "GET /v1/health": { role: "viewer", summary: "Get the server version and current revision", reply: healthView },
+  "GET /v1/status": {
+    role: "viewer",
+    summary: "Get open plans, locks and device sync status",
+    query: selectorQuery,
+    reply: statusView,
+  },
   "GET /v1/openapi.json": {
     role: "viewer",
     summary: "Get this OpenAPI document",

@@ -1,30 +1,58 @@
+import { z } from "zod";
 import type { LockRequest } from "../../activities/transaction.ts";
-import type { DeviceView } from "../devices/views.ts";
-import type { PlanSummary } from "../plans/views.ts";
+import { strings } from "../common.ts";
+import { deviceView } from "../devices/views.ts";
+import { planSummary } from "../plans/views.ts";
+import { type Output, schemaOf } from "../schema.ts";
 
-export interface HealthView {
-  readonly version: string;
-  readonly pid: number;
-  readonly dataFolder: string;
-  readonly revision: number;
-  readonly temporal: { readonly address: string; readonly namespace: string; readonly ui: string | undefined };
-}
+export const healthView = z
+  .object({
+    version: z.string(),
+    pid: z.int(),
+    dataFolder: z.string(),
+    revision: z.int(),
+    temporal: z.object({ address: z.string(), namespace: z.string(), ui: z.string().optional() }),
+  })
+  .meta({ id: "Health" });
+export type HealthView = Output<typeof healthView>;
 
-export interface LockLine {
-  readonly request: LockRequest;
-  readonly since: string;
-  /** Undefined while it waits. */
-  readonly token: number | undefined;
-}
+const lockLine = z
+  .object({
+    request: schemaOf<LockRequest>()(
+      z.object({
+        request: z.string(),
+        keys: strings.describe("`device/ID`, `instance/NAME`, `definition/NAME` or `host/NAME`."),
+        workflowId: z.string(),
+        transaction: z.string().optional(),
+        plan: z.string().optional(),
+        reads: z.string().optional().describe("The id of a device whose running configuration the holder relies on."),
+      }),
+    ),
+    since: z.string(),
+    token: z.int().optional().describe("Absent while the request waits."),
+  })
+  .meta({ id: "Lock" });
+export type LockLine = Output<typeof lockLine>;
 
-export interface StatusView {
-  readonly health: HealthView;
-  readonly devices: readonly DeviceView[];
-  readonly openPlans: readonly PlanSummary[];
-  readonly inconsistentServices: readonly string[];
-  readonly pausedServices: readonly string[];
-  /** Devices that are quarantined or whose configuration is not saved. */
-  readonly attention?: readonly { readonly device: string; readonly type: string; readonly message: string }[];
-  readonly holders: readonly LockLine[];
-  readonly waiters: readonly LockLine[];
-}
+export const statusView = z
+  .object({
+    health: healthView,
+    devices: z.array(deviceView),
+    openPlans: z.array(planSummary),
+    inconsistentServices: strings,
+    pausedServices: strings,
+    attention: z
+      .array(z.object({ device: z.string(), type: z.string(), message: z.string() }))
+      .optional()
+      .describe("Devices that are quarantined or whose configuration is not saved."),
+    holders: z.array(lockLine),
+    waiters: z.array(lockLine),
+  })
+  .meta({ id: "Status" });
+export type StatusView = Output<typeof statusView>;
+
+export const readiness = z.object({
+  status: z.enum(["ok", "unavailable"]),
+  checks: z.record(z.string(), z.enum(["ok", "failed"])),
+});
+export type Readiness = Output<typeof readiness>;

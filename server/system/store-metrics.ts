@@ -1,11 +1,11 @@
 /** The server's metrics. No label names a device or plan, so the number of series does not grow with the fleet. */
-import type { FastifyInstance } from "fastify";
-import { Gauge, Histogram, type Registry } from "prom-client";
+import { Gauge, type Registry } from "prom-client";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { deviceViews } from "../../server/devices/device-views.ts";
+import { deviceViews } from "../devices/device-views.ts";
+import { NEEDS_ATTENTION, trueDeviceConditions } from "./status.ts";
 
-interface Census {
+interface Count {
   readonly name: string;
   readonly help: string;
   readonly label: string;
@@ -15,7 +15,7 @@ interface Census {
   readonly list: (store: GraphStore) => Promise<readonly string[]> | readonly string[];
 }
 
-const CENSUSES: readonly Census[] = [
+const COUNTS: readonly Count[] = [
   {
     name: "tenure_devices",
     help: "Devices by sync status.",
@@ -27,13 +27,8 @@ const CENSUSES: readonly Census[] = [
     name: "tenure_device_conditions",
     help: "Devices for which a condition is true.",
     label: "type",
-    always: ["Quarantined", "NotSaved"],
-    list: async (store) => {
-      const devices = new Set((await store.devices()).map(({ id }) => id));
-      return (await store.conditions()).flatMap(({ subject, status, type }) =>
-        subject.kind === "device" && devices.has(subject.id) && status === "true" ? [type] : [],
-      );
-    },
+    always: NEEDS_ATTENTION,
+    list: async (store) => (await trueDeviceConditions(store)).map(({ type }) => type),
   },
   {
     name: "tenure_services",
@@ -62,7 +57,7 @@ const CENSUSES: readonly Census[] = [
 ];
 
 export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
-  for (const { name, help, label, always, list } of CENSUSES) {
+  for (const { name, help, label, always, list } of COUNTS) {
     new Gauge({
       name,
       help,
@@ -83,20 +78,5 @@ export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
     async collect() {
       this.set(await store.currentRevision());
     },
-  });
-}
-
-export function addRequestMetrics(metrics: Registry, app: FastifyInstance): void {
-  const durations = new Histogram({
-    name: "tenure_http_request_duration_seconds",
-    help: "Duration of API requests, long polls included.",
-    labelNames: ["method", "route", "status"],
-    buckets: [0.005, 0.025, 0.1, 0.5, 2.5, 10, 60],
-    registers: [metrics],
-  });
-  app.addHook("onResponse", ({ method, routeOptions }, reply, done) => {
-    const route = routeOptions.url ?? "unknown";
-    durations.observe({ method, route, status: reply.statusCode }, reply.elapsedTime / 1000);
-    done();
   });
 }

@@ -1,0 +1,44 @@
+import type { FastifyInstance } from "fastify";
+import type { Logger } from "pino";
+import { Histogram, Registry } from "prom-client";
+import type { RequestContext } from "../../server/request-context.ts";
+import type { Monitor } from "../../server/system/monitor.ts";
+import { serverHealth, serverStatus } from "../../server/system/status.ts";
+import { addStoreMetrics } from "../../server/system/store-metrics.ts";
+import { testWebhook } from "../../server/webhooks/test-webhook.ts";
+import type { WebhookQueue } from "../../server/webhooks/webhook-queue.ts";
+import { route } from "../http/route.ts";
+import { addMonitoringRoutes } from "./monitoring-routes.ts";
+
+export interface SystemOptions {
+  readonly logger: Logger;
+  readonly monitor?: Monitor;
+  readonly webhooks?: readonly WebhookQueue[];
+}
+
+export function addSystemRoutes(app: FastifyInstance, context: RequestContext, options: SystemOptions): void {
+  const { logger, webhooks = [] } = options;
+  const monitor: Monitor = options.monitor ?? { metrics: new Registry(), checks: new Map() };
+  addStoreMetrics(monitor.metrics, context.store);
+  addRequestMetrics(monitor.metrics, app);
+  addMonitoringRoutes(app, monitor, logger);
+  route(app, "GET /v1/health", () => serverHealth(context));
+  route(app, "GET /v1/status", ({ query }) => serverStatus(context, query.selector));
+  route(app, "GET /v1/webhooks", () => Promise.all(webhooks.map((queue) => queue.view())));
+  route(app, "POST /v1/webhooks/:name/test", ({ params }) => testWebhook(webhooks, params.name, context.closing));
+}
+
+function addRequestMetrics(metrics: Registry, app: FastifyInstance): void {
+  const durations = new Histogram({
+    name: "tenure_http_request_duration_seconds",
+    help: "Duration of API requests, long polls included.",
+    labelNames: ["method", "route", "status"],
+    buckets: [0.005, 0.025, 0.1, 0.5, 2.5, 10, 60],
+    registers: [metrics],
+  });
+  app.addHook("onResponse", ({ method, routeOptions }, reply, done) => {
+    const route = routeOptions.url ?? "unknown";
+    durations.observe({ method, route, status: reply.statusCode }, reply.elapsedTime / 1000);
+    done();
+  });
+}

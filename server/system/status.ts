@@ -1,0 +1,54 @@
+import type { HealthView, LockLine, StatusView } from "../../contract/api/system/views.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { deviceViews } from "../devices/device-views.ts";
+import { listDevices } from "../devices/find-device.ts";
+import { planLine } from "../plans/plan-detail.ts";
+import { progressOf, progressText } from "../plans/plan-progress.ts";
+import { isOpen } from "../plans/plan-views.ts";
+import type { RequestContext } from "../request-context.ts";
+
+export const NEEDS_ATTENTION: readonly string[] = ["Quarantined", "NotSaved"];
+
+export async function serverHealth({ store, temporal, version }: RequestContext): Promise<HealthView> {
+  return {
+    version,
+    pid: process.pid,
+    dataFolder: store.paths.folder,
+    revision: await store.currentRevision(),
+    temporal: { address: temporal.address, namespace: temporal.namespace, ui: temporal.ui },
+  };
+}
+
+export async function serverStatus(context: RequestContext, selector: string | undefined): Promise<StatusView> {
+  const { store } = context;
+  const { holders, waiters } = store.locks.list();
+  const services = await store.services();
+  const lockLine = ({ request, since, token }: LockLine): LockLine => ({ request, since, token });
+  return {
+    health: await serverHealth(context),
+    devices: await deviceViews(store, await listDevices(store, { selector })),
+    openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
+    inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
+    pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),
+    attention: (await trueDeviceConditions(store)).filter(({ type }) => NEEDS_ATTENTION.includes(type)),
+    holders: holders.map(lockLine),
+    waiters: waiters.map(lockLine),
+  };
+}
+
+async function openPlan(context: RequestContext, view: PlanView): Promise<StatusView["openPlans"][number]> {
+  const line = await planLine(context, view);
+  return view.state === PlanState.applying
+    ? { ...line, waitsFor: progressText(await progressOf(context, view)) }
+    : line;
+}
+
+export async function trueDeviceConditions(store: GraphStore): Promise<NonNullable<StatusView["attention"]>> {
+  const names = new Map((await store.devices()).map(({ id, name }) => [id, name]));
+  return (await store.conditions()).flatMap(({ subject, type, status, message }) => {
+    const device = subject.kind === "device" ? names.get(subject.id) : undefined;
+    return device !== undefined && status === "true" ? [{ device, type, message }] : [];
+  });
+}
