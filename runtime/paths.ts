@@ -2,10 +2,10 @@ import { homedir } from "node:os";
 import { isAbsolute, join, resolve } from "node:path";
 import type { Environment } from "./environment.ts";
 
-/** Where everything lies inside one data folder. The folder is private to its user. */
+/** Where everything lies inside a data directory, which is private to its user. */
 export interface DataPaths {
   readonly folder: string;
-  /** Its lock says which process owns the folder; it holds no data. */
+  /** Its lock says which process holds the directory; it holds no data. */
   readonly ownerLock: string;
   /** Who that is, for people: pid, since when, API address. */
   readonly ownerInfo: string;

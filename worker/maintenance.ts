@@ -4,10 +4,10 @@ import { type GraphStore, openStore } from "../graph/store.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { SecretError } from "../runtime/secrets/secret-keys.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
-import { endAtStandstill } from "./process/exit-on-hang.ts";
+import { exitOnHang } from "./process/exit-on-hang.ts";
 import type { GraphEvent } from "../graph/start/graph-database.ts";
 
-/** What a maintenance program found: for programs, for people, and whether all is well. */
+/** `value` is printed with `--json`, `text` without. */
 export interface MaintenanceReport {
   readonly value: object;
   readonly text: string;
@@ -21,22 +21,19 @@ export function programArguments(): readonly string[] {
   return process.argv.slice(2).filter((each) => !each.startsWith("--"));
 }
 
-/**
- * Opens the data folder as its owner (refused while another process owns it), lets `work` look and repair, and prints
- * what it found as `runReported` does.
- */
+/** Refused while a server holds the data directory. */
 export async function runMaintenance(work: (store: GraphStore) => Promise<MaintenanceReport>): Promise<void> {
   await runReported(() => withStore(work));
 }
 
-/** Runs `work` on the store of the data folder, which this process owns meanwhile; repairs are told on standard error. */
+/** Locks the data directory while `work` runs. Repairs are reported on standard error. */
 export async function withStore<T>(work: (store: GraphStore) => Promise<T>): Promise<T> {
   const store = await openStore({
     dataFolder: defaultDataFolder(),
     report: (event) => {
       if (!isJson) process.stderr.write(`${eventText(event)}\n`);
     },
-    standstill: endAtStandstill((message) => {
+    standstill: exitOnHang((message) => {
       writeSync(2, errorText(new StoreError("stopped", message)));
     }),
   });
@@ -60,7 +57,7 @@ function eventText(event: GraphEvent): string {
   }
 }
 
-/** Prints what `work` found: one JSON object with `--json` among the arguments. Sets the exit code of the process: 0 or 1. */
+/** Prints the report or the error, and sets the exit code. */
 export async function runReported(work: () => Promise<MaintenanceReport>): Promise<void> {
   try {
     const report = await work();

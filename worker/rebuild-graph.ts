@@ -1,4 +1,4 @@
-/** `tenure graph rebuild`: throws the graph database away and builds it from the journal and its snapshot. */
+/** `tenure graph rebuild`: builds the graph database again from the journal and its snapshot. */
 import { runMaintenance } from "./maintenance.ts";
 
 await runMaintenance(async (store) => {

@@ -1,8 +1,8 @@
-/** `tenure restore DIR`: proves a backup, puts it into the data folder, builds the graph and verifies the whole. */
-import { FINAL_PLAN_STATES, PlanState } from "../contract/plan-state.ts";
+/** `tenure restore DIR`: verifies a backup, copies it into the data directory and builds the graph. */
 import { restoreBackup } from "../graph/backup/restore-backup.ts";
 import { realFiles } from "../graph/disk/files.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
+import { plansToEnd } from "../server/system/restored-plans.ts";
 import { programArguments, runReported, withStore } from "./maintenance.ts";
 import { writeIdentity } from "./temporal/directory-identity.ts";
 
@@ -24,14 +24,10 @@ await runReported(async () => {
     }
     lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
     if (findings.length === 0) lines.push(`next: TENURE_HOME=${dataFolder} tenure up`);
-    // Their workflows are not restored, so nothing else ends them.
-    const openPlans = (await store.plans())
-      .filter(({ state }) => !FINAL_PLAN_STATES.has(state))
-      .map(({ plan: { plan }, state }) => ({ plan, state }));
-    for (const { plan, state } of openPlans) {
-      const verb = state === PlanState.applying ? "cancel" : "withdraw";
-      lines.push(`then, since plan ${plan} was ${state}: tenure plan ${verb} ${plan}`);
-    }
+    const openPlans = (await plansToEnd(store)).map(({ plan, state, command }) => {
+      lines.push(`then, since plan ${plan} was ${state}: tenure plan ${command} ${plan}`);
+      return { plan, state };
+    });
     return {
       value: { dataFolder, records, revision, secretKeys, findings, openPlans },
       text: lines.join("\n"),

@@ -1,8 +1,4 @@
-/**
- * The composition root: which providers exist, which activities a role offers, what they are made of. The role `graph`
- * owns the data folder and serves the API; `devices` speaks to devices; `workflows` runs the pipeline. `all` is the
- * three in one process.
- */
+/** Starts the roles of one worker process: `graph` (the Tenure server), `devices`, `workflows`, or `all` three. */
 import { existsSync } from "node:fs";
 import { DefaultLogger, NativeConnection, Runtime, type Worker } from "@temporalio/worker";
 import type { Logger } from "pino";
@@ -34,7 +30,7 @@ export interface RunWorkerOptions {
   readonly temporal: TemporalSettings;
   /** The sites whose devices it serves. Default: the devices without a site. */
   readonly sites?: readonly string[];
-  /** File operations of the store; a test of crashes watches and ends them. */
+  /** Crash tests replace the file operations of the store. */
   readonly files?: FileOperations;
   /** Default: the providers of this build. */
   readonly registry?: ProviderRegistry;
@@ -145,7 +141,7 @@ async function closeAll(closers: Closer[]): Promise<void> {
 
 let installed = false;
 
-/** Said at every start of a worker that has one kind of task only; ours all do. */
+/** The SDK logs this for every worker that has only one kind of task, as all of ours do. */
 const EXPECTED = /^No (workflows|activities|Nexus services) registered/;
 
 /** One Temporal runtime a process; signals are ours to handle, so that the store closes after the workers. */

@@ -19,21 +19,21 @@ import { welcomeLines } from "./process/welcome.ts";
 const dataFolder = defaultDataFolder();
 const MAX_RESTARTS_A_MINUTE = 5;
 /** Sessions and activities of a worker get seconds to end; see `shutdownGraceTime`. */
-const PATIENCE_MS = 30_000;
+const STOP_TIMEOUT_MS = 30_000;
 /** Exit codes of worker/main.ts after which another start cannot help. */
-const HOPELESS: ReadonlySet<number | null> = new Set([2, 3]);
+const FATAL_EXIT_CODES: ReadonlySet<number | null> = new Set([2, 3]);
 
 function say(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 
-interface Engine {
+interface Temporal {
   readonly address: string;
   readonly ui: string | undefined;
   readonly server: DevServer | undefined;
 }
 
-async function startEngine(config: TenureConfig): Promise<Engine> {
+async function startTemporal(config: TenureConfig): Promise<Temporal> {
   const configured = temporalSettings(dataFolder, config.temporal);
   if (configured !== undefined) {
     await withClient(configured, checkNamespace);
@@ -52,7 +52,7 @@ async function startEngine(config: TenureConfig): Promise<Engine> {
   return { address: server.address, ui: server.uiUrl, server };
 }
 
-function startWorker(engine: Engine): ChildProcess {
+function startWorker(temporal: Temporal): ChildProcess {
   return fork(modulePath("worker/main"), ["--role", "all"], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
     env: {
@@ -60,8 +60,8 @@ function startWorker(engine: Engine): ChildProcess {
       UV_THREADPOOL_SIZE: "16",
       ...process.env,
       TENURE_HOME: dataFolder,
-      TENURE_TEMPORAL_ADDRESS: engine.server?.address,
-      ...(engine.ui === undefined ? {} : { TENURE_TEMPORAL_UI: engine.ui }),
+      TENURE_TEMPORAL_ADDRESS: temporal.server?.address,
+      ...(temporal.ui === undefined ? {} : { TENURE_TEMPORAL_UI: temporal.ui }),
     },
   });
 }
@@ -72,7 +72,7 @@ const state = { wasReady: false };
 let worker: ChildProcess | undefined;
 
 /** Keeps one worker running; resolves with the exit code when it ended for good. */
-async function superviseWorker(engine: Engine, config: TenureConfig): Promise<number> {
+async function superviseWorker(temporal: Temporal, config: TenureConfig): Promise<number> {
   const starts: number[] = [];
   for (;;) {
     const now = performance.now();
@@ -83,7 +83,7 @@ async function superviseWorker(engine: Engine, config: TenureConfig): Promise<nu
       return 1;
     }
     if (isStopping()) return 0;
-    const child = startWorker(engine);
+    const child = startWorker(temporal);
     worker = child;
     child.on("message", (message) => {
       state.wasReady = true;
@@ -94,7 +94,7 @@ async function superviseWorker(engine: Engine, config: TenureConfig): Promise<nu
     });
     const code = await new Promise<number | null>((resolve) => child.once("exit", resolve));
     if (isStopping()) return 0;
-    if (HOPELESS.has(code) || (code === 1 && !state.wasReady)) return 1;
+    if (FATAL_EXIT_CODES.has(code) || (code === 1 && !state.wasReady)) return 1;
     say(`tenure: the worker exited (${code === null ? "killed" : `exit ${String(code)}`}); restarting it`);
   }
 }
@@ -108,12 +108,12 @@ function stop(): void {
   const asked = worker;
   asked?.kill("SIGTERM");
   // Whatever it acknowledged is on the disk, so this loses nothing.
-  const patience = setTimeout(() => {
+  const timer = setTimeout(() => {
     say("tenure: the worker did not stop in time; killing it");
     asked?.kill("SIGKILL");
-  }, PATIENCE_MS).unref();
+  }, STOP_TIMEOUT_MS).unref();
   asked?.once("exit", () => {
-    clearTimeout(patience);
+    clearTimeout(timer);
   });
 }
 
@@ -132,16 +132,16 @@ try {
   if (process.send !== undefined) process.on("disconnect", stop);
   await mkdir(dataFolder, { recursive: true, mode: 0o700 });
   const config = await readConfig(dataFolder);
-  const engine = await startEngine(config);
-  say(`tenure: Temporal at ${engine.address}${engine.ui === undefined ? "" : `, its web UI at ${engine.ui}`}`);
-  void engine.server?.exited.then(() => {
+  const temporal = await startTemporal(config);
+  say(`tenure: Temporal at ${temporal.address}${temporal.ui === undefined ? "" : `, its web UI at ${temporal.ui}`}`);
+  void temporal.server?.exited.then(() => {
     if (isStopping()) return;
     say("tenure: the Temporal server exited; stopping. Interrupted work resumes at the next `tenure up`");
     stop();
   });
-  const code = await superviseWorker(engine, config);
+  const code = await superviseWorker(temporal, config);
   stopping.abort();
-  await engine.server?.stop();
+  await temporal.server?.stop();
   process.exit(code);
 } catch (error) {
   say(`tenure: ${error instanceof Error ? error.message : String(error)}`);

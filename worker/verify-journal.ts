@@ -1,8 +1,8 @@
-/** `tenure journal verify`: proves every record of the journal and its snapshot, and compares the graph with them. */
+/** `tenure journal verify`: verifies the journal and its snapshot, and compares the graph with them. */
 import { runMaintenance } from "./maintenance.ts";
 
 await runMaintenance(async (store) => {
-  // Opening has proven the chain of records, and refused a broken one with its number.
+  // Opening the store has already verified the digest chain.
   const { torn } = store.opening;
   const { records, snapshot, findings } = await store.verify();
   const lines = [`records ${records.first} to ${records.last}: the digest chain is intact`];

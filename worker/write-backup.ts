@@ -1,4 +1,4 @@
-/** `tenure backup DIR` where nobody owns the data folder. */
+/** `tenure backup DIR` while no server runs. */
 import { programArguments, runMaintenance } from "./maintenance.ts";
 
 const [folder] = programArguments();

@@ -1,4 +1,4 @@
-/** Where the API of the graph's owner answers, and the token it wants: a private file of the data folder. */
+/** The server's local address and token, kept in a private file of the data directory. */
 import { randomBytes } from "node:crypto";
 import { chmod, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -26,7 +26,7 @@ export async function writeApiAccess(dataFolder: string, access: ApiAccess): Pro
   await rename(temporary, target);
 }
 
-/** Undefined when no owner ever listened for this data folder. */
+/** Undefined if no server has used this data directory. */
 export async function readApiAccess(dataFolder: string): Promise<ApiAccess | undefined> {
   try {
     const value = JSON.parse(await readFile(accessFile(dataFolder), "utf8")) as Partial<ApiAccess>;

@@ -1,7 +1,7 @@
 /**
  * Seals configuration secrets. Outside this file and the device session a secret has the form {key id, HMAC}: equal
  * secrets at one place compare equal, digests of plans cover them, and nobody who reads graph, documents or logs learns
- * the text. The ciphertext beside it is for the moment in which a device must be told.
+ * the text. The ciphertext beside it is decrypted only to write to a device.
  */
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes } from "node:crypto";
 import { SecretError, keyIdOf, makeKey, readKeyRing } from "./secret-keys.ts";
@@ -29,7 +29,7 @@ export interface Sealed<Type extends string> {
 export interface SecretBox {
   /** Key that seals. Keys of earlier boxes in the folder still unseal. */
   readonly keyId: string;
-  /** `made`: there was no key in the data folder, so one was made; tell the user, and that backups omit it. */
+  /** `made`: the data directory had no key, so one was created. Backups omit it. */
   readonly key: "found" | "made";
   /** The same secret at the same place gives the same `hmac`; the ciphertext differs each time. */
   seal<Type extends string>(secret: Secret<Type>): { readonly sealed: Sealed<Type>; readonly ciphertext: Uint8Array };

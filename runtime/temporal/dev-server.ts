@@ -8,7 +8,7 @@ import { TemporalServerError } from "./temporal-server-error.ts";
 import { startTiedProcess, type TiedProcess } from "./tied-process.ts";
 
 /**
- * Temporal's own development server as a child of ours: real engine, real web UI, on loopback only. Used by `tenure up`
+ * Temporal's own development server as a child process, on loopback only. Used by `tenure up`
  * and the demo with a data file, by tests in memory.
  *
  * Life: it ends with us (see tied-process.ts), also after SIGKILL. With a data file, running workflows survive any
@@ -43,7 +43,7 @@ export interface DevServer {
   /** `http://HOST:PORT` of the web UI. */
   readonly uiUrl: string;
   readonly pid: number;
-  /** Settles when the server has ended, also by itself: its owner then has no engine any more. */
+  /** Settles when the server has ended, for any reason. */
   readonly exited: Promise<unknown>;
   /** Ends the server and returns when it has ended, so that ports and data file are free. May be called again. */
   stop(): Promise<void>;

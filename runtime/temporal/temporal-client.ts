@@ -33,7 +33,7 @@ const QUERY_TIMEOUT_MS = 2_000;
 /** PENDING_ACTIVITY_STATE_STARTED of Temporal's API: an attempt is under way. */
 const STARTED = 2;
 
-/** Connects, and proves that the server answers. Error: `TemporalUnavailableError`. */
+/** Connects and checks that Temporal replies. Throws `TemporalUnavailableError`. */
 export async function connectTemporal(options: TemporalClientOptions): Promise<TemporalPort> {
   const { address, namespace = "default", scope = "" } = options;
   const { Client, Connection } = await import("@temporalio/client");
@@ -58,15 +58,15 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
     address,
     namespace,
     ui: options.ui,
-    start: (request) => engine(address, () => start(client, scope, request)),
-    state: (id) => engine(address, () => state(handle(id))),
-    signal: (id, name) => engine(address, () => handle(id).signal(name).catch(ignoreClosed)),
+    start: (request) => callTemporal(address, () => start(client, scope, request)),
+    state: (id) => callTemporal(address, () => state(handle(id))),
+    signal: (id, name) => callTemporal(address, () => handle(id).signal(name).catch(ignoreClosed)),
     terminate: (id, reason) =>
-      engine(address, async () => {
+      callTemporal(address, async () => {
         await handle(id).terminate(reason).catch(ignoreClosed);
       }),
     update: ({ id, name, updateId, args }) =>
-      engine(address, () =>
+      callTemporal(address, () =>
         client.withDeadline(Date.now() + (options.updateTimeoutMs ?? UPDATE_TIMEOUT_MS), () =>
           update(handle(id), { name, updateId, args }),
         ),
@@ -81,7 +81,7 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
           retriedSteps(client, scoped(scope, id)),
         )
         .catch(() => []),
-    hasWorkers: (queue) => engine(address, () => hasPollers(client, scoped(scope, queue))),
+    hasWorkers: (queue) => callTemporal(address, () => hasPollers(client, scoped(scope, queue))),
     close: () => connection.close(),
   };
 }
@@ -210,8 +210,8 @@ function isNamed(error: unknown, name: string): error is Error {
 
 const GRPC_UNREACHABLE: ReadonlySet<unknown> = new Set([4, 14]);
 
-/** gRPC UNAVAILABLE and DEADLINE_EXCEEDED say that nobody answered, directly or as the cause of the SDK's own error. */
-async function engine<T>(address: string, call: () => Promise<T>): Promise<T> {
+/** gRPC UNAVAILABLE and DEADLINE_EXCEEDED mean no reply, directly or as the cause of the SDK's own error. */
+async function callTemporal<T>(address: string, call: () => Promise<T>): Promise<T> {
   try {
     return await call();
   } catch (error) {

@@ -1,7 +1,4 @@
-/**
- * What this product asks of Temporal, as an interface that a test can stand in for: start a workflow, see how it
- * stands, send an update, ask a query. Answers are data; only an engine that cannot be reached throws.
- */
+/** The Temporal operations that the server uses, as an interface that tests can replace. Only an outage throws. */
 import type { RetriedStep } from "../../contract/api/common.ts";
 import type { FailureDetails } from "../../contract/failure.ts";
 import type { MessageAnswer } from "../../contract/messages.ts";
@@ -38,7 +35,7 @@ export type StartRequest = {
 
 export type StartAnswer = { readonly kind: "started" } | { readonly kind: "already-started" };
 
-/** A `FailureType` (or the engine's own word for cancelled, terminated, timed out) with the words of the innermost cause. */
+/** A `FailureType`, or Temporal's name for a cancellation, termination or time-out, with the innermost message. */
 export interface RunFailure {
   readonly code: string;
   readonly message: string;
@@ -78,19 +75,16 @@ export interface TemporalPort {
   /** Does nothing if the workflow is closed or unknown. */
   terminate(id: string, reason: string): Promise<void>;
   update(request: UpdateRequest): Promise<UpdateAnswer>;
-  /** Undefined when nobody answers within a moment: progress is a courtesy, never a reason to wait. */
+  /** Undefined if no worker replies at once: progress is not worth waiting for. */
   query(request: { readonly id: string; readonly name: string }): Promise<unknown>;
-  /**
-   * What fails again and again in this workflow and in those that it waits for. Like an answer to `query` a courtesy:
-   * empty when the engine does not say.
-   */
+  /** The failing steps of this workflow and of those that it waits for. Empty if Temporal does not report them. */
   retrying(id: string): Promise<readonly RetriedStep[]>;
   /** Whether a worker polled this activity queue in the last five minutes. */
   hasWorkers(queue: string): Promise<boolean>;
   close(): Promise<void>;
 }
 
-/** The engine cannot be reached. Nothing is known about the request; it may be repeated. */
+/** Temporal is unreachable. Nothing is known about the request; it may be repeated. */
 export class TemporalUnavailableError extends Error {
   constructor(address: string, cause: unknown) {
     super(`Temporal at ${address} is unreachable`, { cause });

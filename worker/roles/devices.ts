@@ -17,7 +17,7 @@ import { DeviceSlots } from "./device-slots.ts";
 export interface DeviceRole {
   readonly link: ServerLink;
   /** Replaces HTTP if the server is this process. */
-  readonly owner?: ServerClient;
+  readonly inProcess?: ServerClient;
   readonly scope: string;
   /** Empty: the devices without a site. */
   readonly sites: readonly string[];
@@ -31,7 +31,7 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   const { base, registry, logger, closers } = context;
   const secrets = await openSecrets(context, role);
   const server = serverClient(role.link.access);
-  const owner = role.owner ?? server;
+  const owner = role.inProcess ?? server;
   const slots = new DeviceSlots(MAX_CALLS);
   const activities = withBatches(slots.counted(createDeviceActivities({ registry, secrets, owner })));
   const options = { ...base, activities, shutdownGraceTime: "5s" } as const;

@@ -25,7 +25,7 @@ import { checkBasis } from "../../services/ownership/basis.ts";
 import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../settings/config.ts";
 import { dataConverterPaths } from "../temporal/data-converter.ts";
 import { readGivenProfiles } from "../settings/device-profiles.ts";
-import { endAtStandstill } from "../process/exit-on-hang.ts";
+import { exitOnHang } from "../process/exit-on-hang.ts";
 import { superviseRecovery } from "../../server/transactions/recovery-supervisor.ts";
 import { watchWaitingResources } from "../../server/changes/resources/resource-retry.ts";
 import { chooseScope } from "../temporal/choose-scope.ts";
@@ -41,7 +41,7 @@ import { WatchSchedules } from "../../runtime/temporal/watch-schedules.ts";
 export interface StartedServer {
   readonly api: string;
   readonly scope: string;
-  readonly owner: ServerClient;
+  readonly inProcess: ServerClient;
   readonly createWorker: () => Promise<Worker>;
 }
 
@@ -97,7 +97,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   return {
     api: served.address,
     scope,
-    owner: inProcessClient(graph.store),
+    inProcess: inProcessClient(graph.store),
     createWorker: () => controlWorker(context, { graph, temporal, scope, watches }),
   };
 }
@@ -107,7 +107,7 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
   const validationPolicy = await readConfiguredPolicy(dataFolder, config);
   const approval = await readConfiguredApproval(dataFolder, config);
   const profiles = await readGivenProfiles(dataFolder, config, registry);
-  const store = await openOwnedStore(dataFolder, logger, files);
+  const store = await openServerStore(dataFolder, logger, files);
   closers.push(() => store.close());
   monitor.checks.set("store", () => store.currentRevision());
   if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)
@@ -122,7 +122,7 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
   return { store, access, registry, profiles, approval, validationPolicy, openSecrets };
 }
 
-async function openOwnedStore(
+async function openServerStore(
   dataFolder: string,
   logger: Logger,
   files: FileOperations | undefined,
@@ -135,7 +135,7 @@ async function openOwnedStore(
       if (isRepair(event)) logger.warn({ event }, "the graph was repaired");
       else logger.debug({ event }, "graph maintenance");
     },
-    standstill: endAtStandstill((message) => {
+    standstill: exitOnHang((message) => {
       logger.fatal(message);
     }),
   });

@@ -1,4 +1,4 @@
-/** What a worker process is told: by arguments first, then by environment, then by `config.yaml` of the data folder. */
+/** A worker's settings: arguments first, then the environment, then `config.yaml` in the data directory. */
 import { lstat } from "node:fs/promises";
 import { resolve } from "node:path";
 import { isNode, parse, parseDocument } from "yaml";
@@ -43,7 +43,7 @@ const fileSchema = z.strictObject({
     .strictObject({
       /** Whether who made a plan may approve it. Default: only while there are no users. */
       author: z.enum(["may-approve", "may-not-approve"]).optional(),
-      /** An approval policy file, in the data folder where the path is relative. Without one, one person approves. */
+      /** An approval policy file, in the data directory where the path is relative. Without one, one person approves. */
       policy: z.string().min(1).optional(),
       /** How long an approval stays valid. Default: no limit. */
       expiresAfter: durationSetting.optional(),
@@ -71,11 +71,11 @@ const fileSchema = z.strictObject({
     .prefault({}),
   validation: z
     .strictObject({
-      /** A validation policy file, in the data folder where the path is relative. Without one, findings warn. */
+      /** A validation policy file, in the data directory where the path is relative. Without one, findings warn. */
       policy: z.string().min(1).optional(),
     })
     .prefault({}),
-  /** Files of device profiles, beside those in the folder `profiles`; in the data folder where the path is relative. */
+  /** Files of device profiles, beside those in the folder `profiles`; in the data directory where the path is relative. */
   profiles: z.array(z.string().min(1)).default([]),
   /** Providers that may connect to devices. Default: all. */
   providers: z.array(z.string().min(1)).min(1).optional(),

@@ -1,6 +1,6 @@
 /**
  * Device profile files: those in `profiles/` of the data directory, those that `config.yaml` names, and the built-in ones.
- * Read at the start of the process that owns the graph, which hands them to device workers as documents.
+ * The server reads them at start and passes them to device workers as documents.
  */
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -19,10 +19,7 @@ import { ConfigError, type TenureConfig } from "./config.ts";
 import { readUserFile } from "../../runtime/user-file.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 
-/**
- * Throws `ConfigError` with file:line:column of everything that is wrong in any of them: a device must not be written to by less than somebody
- * knows of it.
- */
+/** Any mistake in any file throws `ConfigError`: a device must not be written with an incomplete profile. */
 export async function readGivenProfiles(
   dataFolder: string,
   config: Pick<TenureConfig, "profiles">,

@@ -60,12 +60,12 @@ export function addPrograms(program: Command, cli: CliRun): void {
   });
 }
 
-/** The flag that a program takes as the verb was given it. */
+/** Passes the command's flag on to its program. */
 export function jsonFlag(options: { readonly json?: true }): readonly string[] {
   return options.json === true ? ["--json"] : [];
 }
 
-/** A data folder that is not there, most likely a wrong `TENURE_HOME`, is said so and not made. */
+/** A missing data directory is reported, not created: `TENURE_HOME` is most likely wrong. */
 export async function runOnJournal(
   { dataFolder, terminal }: Session,
   name: string,
