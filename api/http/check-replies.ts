@@ -3,17 +3,16 @@ import type { FastifyInstance } from "fastify";
 import type { z } from "zod";
 import { errorBody } from "../../contract/api/common.ts";
 import type { RouteDeclaration } from "../../contract/api/route.ts";
-import { RequestError } from "../../server/request-error.ts";
 
 export function checkReplies(app: FastifyInstance): void {
-  app.addHook("onSend", ({ method, routeOptions: { url, config } }, { statusCode }, payload, done) => {
+  app.addHook("onSend", ({ method, routeOptions: { url = "", config } }, reply, payload, done) => {
     const problem =
-      url?.startsWith("/v1/") && config.declaration && typeof payload === "string"
-        ? replyProblem(config.declaration, statusCode, payload)
+      url.startsWith("/v1/") && config.declaration && typeof payload === "string"
+        ? replyProblem(config.declaration, reply.statusCode, payload)
         : undefined;
-    if (problem === undefined) done();
-    else
-      done(new RequestError(500, { code: "internal", message: `invalid reply of ${method} ${url ?? ""}: ${problem}` }));
+    if (problem !== undefined) reply.code(500);
+    const error = problem && { code: "internal", message: `invalid reply of ${method} ${url}: ${problem}` };
+    done(null, error ? JSON.stringify(error) : payload);
   });
 }
 

@@ -12,9 +12,9 @@ import { useNavigate } from "react-router";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import type { CallArguments, CallInput } from "../../contract/api/client.ts";
 import type { Endpoint, Reply } from "../../contract/api/routes.ts";
-import { ApiError, api, request, url } from "./request.ts";
+import { ApiError, api, url } from "./request.ts";
 
-export const SESSION = "/session";
+export const SESSION = "GET /v1/session";
 export const POLL = { refetchInterval: 5000 } as const;
 
 export const queryClient: QueryClient = new QueryClient({
@@ -28,17 +28,15 @@ export const queryClient: QueryClient = new QueryClient({
   }),
 });
 
-export function useRoute<E extends Endpoint & `GET ${string}`>(
+type JsonEndpoint = { [E in Endpoint]: Reply<E> extends string ? never : E }[Endpoint];
+
+export function useRoute<E extends JsonEndpoint & `GET ${string}`>(
   endpoint: E,
   input: CallInput<E>,
   options: Omit<UseQueryOptions<Reply<E>>, "queryKey"> = {},
 ): UseQueryResult<Reply<E>> {
   const args = [input] as CallArguments<E>;
   return useQuery({ queryKey: [endpoint, input], queryFn: () => api.call(endpoint, ...args), ...options });
-}
-
-export function useGet<T>(path: string, options: Omit<UseQueryOptions<T>, "queryKey"> = {}): UseQueryResult<T> {
-  return useQuery({ queryKey: [path], queryFn: () => request<T>("GET", path), ...options });
 }
 
 /** Stays pending until the page shows the result. */
@@ -48,16 +46,13 @@ export function useAction<Input, Result>(
   return useMutation({ mutationFn: act, onSettled: () => queryClient.invalidateQueries() });
 }
 
-export interface PlanRequest {
-  readonly path: string;
-  readonly body: object;
-}
-
 /** Asks for a plan and opens it. */
-export function useNewPlan(): UseMutationResult<StartedSubmission, Error, PlanRequest> {
+export function useNewPlan<Input>(
+  submit: (input: Input) => Promise<StartedSubmission>,
+): UseMutationResult<StartedSubmission, Error, Input> {
   const navigate = useNavigate();
   return useMutation({
-    mutationFn: ({ path, body }) => request<StartedSubmission>("POST", path, body),
+    mutationFn: submit,
     onSuccess: ({ submission }) => navigate(url`/submissions/${submission}`),
   });
 }

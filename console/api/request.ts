@@ -1,7 +1,6 @@
 /** Requests to the public API. The browser sends the session cookie. */
 import { type ApiClient, apiClient } from "../../contract/api/client.ts";
-import type { ApiErrorBody, StartedRun } from "../../contract/api/common.ts";
-import type { RunView } from "../../contract/api/system/runs.ts";
+import type { ApiErrorBody } from "../../contract/api/common.ts";
 
 export class ApiError extends Error {
   readonly body: ApiErrorBody;
@@ -31,26 +30,3 @@ export const api: ApiClient = apiClient(async ({ method, path, body }) => {
   if (!response.ok) throw new ApiError((await json()) as ApiErrorBody, response.status);
   return { json, text: () => response.text().catch(fail) };
 });
-
-export async function request<T>(method: "GET" | "POST" | "DELETE", path: string, body?: object): Promise<T> {
-  const content =
-    body === undefined ? {} : { headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
-  const fail = (): never => {
-    throw new ApiError(UNREACHABLE);
-  };
-  const response = await fetch(`/v1${path}`, { method, ...content }).catch(fail);
-  const answer: unknown = response.status === 204 ? undefined : await response.json().catch(fail);
-  if (!response.ok) throw new ApiError(answer as ApiErrorBody, response.status);
-  return answer as T;
-}
-
-/** Starts an import or a drift check and waits for its result. */
-export async function runToEnd<T>(path: string, body: object): Promise<T> {
-  const { run } = await request<StartedRun>("POST", path, body);
-  const [kind = "", ...id] = run.split("/");
-  for (;;) {
-    const view = await request<RunView<T>>("GET", url`/runs/${kind}/${id.join("/")}?wait=20`);
-    if (view.kind === "completed") return view.result;
-    if (view.kind === "failed") throw new ApiError(view.error);
-  }
-}

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { Navigate, useParams } from "react-router";
 import type { SubmissionView } from "../../../contract/api/changes/views.ts";
-import { useGet } from "../../api/queries.ts";
+import { useRoute } from "../../api/queries.ts";
 import { ApiError, url } from "../../api/request.ts";
 import { Failure, Loaded, Notice } from "../../components/feedback.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
@@ -9,9 +9,13 @@ import { PageHeader } from "../../components/page-header.tsx";
 /** Waits for a requested plan, then opens it. */
 export function SubmissionPage(): ReactNode {
   const { name = "" } = useParams();
-  const query = useGet<SubmissionView>(url`/submissions/${name}?wait=2`, {
-    refetchInterval: ({ state }) => state.data?.kind === "running" && 250,
-  });
+  const query = useRoute(
+    "GET /v1/submissions/:submission",
+    { params: { submission: name }, query: { wait: 2 } },
+    {
+      refetchInterval: ({ state }) => state.data?.kind === "running" && 250,
+    },
+  );
   return (
     <>
       <PageHeader title="Creating a plan" about="Nothing changes until the plan is approved." />

@@ -2,11 +2,9 @@
 import { type ReactNode, useState } from "react";
 import type { BlameLine } from "../../../contract/api/history/views.ts";
 import type { ConfigurationNode } from "../../../contract/api/history/views.ts";
-import type { Page } from "../../../contract/api/common.ts";
 import { isAtOrBelow } from "../../../model/path.ts";
 import { setterText } from "../../../services/ownership/setter-text.ts";
-import { useGet } from "../../api/queries.ts";
-import { url } from "../../api/request.ts";
+import { useRoute } from "../../api/queries.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { Pager } from "../../components/table.tsx";
@@ -22,9 +20,9 @@ const LEVEL_PAGE = 100;
 
 export function ConfigurationTree({ path = "/", ...tree }: TreeProps & { readonly path?: string }): ReactNode {
   const [offset, setOffset] = useState(0);
-  const route = url`/devices/${tree.device}/tree?path=${path}&offset=${offset}&limit=${LEVEL_PAGE}`;
+  const input = { params: { device: tree.device }, query: { path, offset, limit: LEVEL_PAGE } };
   return (
-    <Loaded query={useGet<Page<ConfigurationNode>>(route)}>
+    <Loaded query={useRoute("GET /v1/devices/:device/tree", input)}>
       {(page) => (
         <>
           <ul className="tree">

@@ -1,10 +1,11 @@
+import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { useParams, useSearchParams } from "react-router";
 import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import { reviewDevice } from "../../../plan/review/device-review.ts";
-import { POLL, useGet } from "../../api/queries.ts";
-import { url } from "../../api/request.ts";
+import { POLL, useRoute } from "../../api/queries.ts";
+import { api } from "../../api/request.ts";
 import { PagedDiff } from "../../components/diff.tsx";
 import { Conditions, Facts } from "../../components/facts.tsx";
 import { Loaded, Notice } from "../../components/feedback.tsx";
@@ -17,7 +18,7 @@ import { NodeHistory } from "./node-history.tsx";
 
 export function DevicePage(): ReactNode {
   const { name = "" } = useParams();
-  const query = useGet<DeviceDetail>(url`/devices/${name}`, POLL);
+  const query = useRoute("GET /v1/devices/:device", { params: { device: name } }, POLL);
   return <Loaded query={query}>{(device) => <Device device={device} />}</Loaded>;
 }
 
@@ -71,11 +72,15 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
 }
 
 function Differences({ section }: { readonly section: string }): ReactNode {
+  const read = () => api.text("GET /v1/documents/:digest", { params: { digest: section } });
+  const query = useQuery({
+    queryKey: [section],
+    queryFn: async () => JSON.parse(await read()) as PlanSection,
+    staleTime: "static",
+  });
   return (
     <Card title="Changes that would restore the desired configuration">
-      <Loaded query={useGet<PlanSection>(url`/documents/${section}`, { staleTime: "static" })}>
-        {(document) => <PagedDiff rows={reviewDevice(document, "enforce").lines} />}
-      </Loaded>
+      <Loaded query={query}>{(document) => <PagedDiff rows={reviewDevice(document, "enforce").lines} />}</Loaded>
     </Card>
   );
 }

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from "react";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { counted } from "../../../plan/text/value-text.ts";
-import { POLL, useGet } from "../../api/queries.ts";
+import { POLL, useRoute } from "../../api/queries.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
@@ -16,7 +16,7 @@ const hasDrift = ({ sync }: DeviceView): boolean => sync.kind === "drift";
 
 export function DevicesPage(): ReactNode {
   const [search, setSearch] = useState("");
-  const query = useGet<readonly DeviceView[]>("/devices", POLL);
+  const query = useRoute("GET /v1/devices", {}, POLL);
   const check = useDriftCheck();
   const devices = (query.data ?? [])
     .filter((each) => matches(search, [each.name, each.address, each.provider, each.sync.kind, labelsText(each)]))

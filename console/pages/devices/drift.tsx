@@ -2,16 +2,24 @@
 import type { UseMutationResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
-import type { CheckDriftResult } from "../../../contract/workflows/observation.ts";
+import type { RunResult } from "../../../contract/api/devices/run-results.ts";
 import { useAction, useNewPlan } from "../../api/queries.ts";
-import { runToEnd } from "../../api/request.ts";
+import { ApiError, api } from "../../api/request.ts";
 import { Failure, Notice } from "../../components/feedback.tsx";
 import { useRole } from "../identity/session.ts";
 
-type DriftCheck = UseMutationResult<CheckDriftResult, Error, readonly DeviceView[]>;
+type DriftCheck = UseMutationResult<RunResult<"drift">, Error, readonly DeviceView[]>;
 
 export function useDriftCheck(): DriftCheck {
-  return useAction((devices) => runToEnd("/drift-checks", { devices: devices.map(({ id }) => id) }));
+  return useAction(async (devices) => {
+    const { run } = await api.call("POST /v1/drift-checks", { body: { devices: devices.map(({ id }) => id) } });
+    const params = { kind: "drift", id: run.slice(run.indexOf("/") + 1) };
+    for (;;) {
+      const view = await api.call("GET /v1/runs/:kind/:id", { params, query: { wait: 20 } });
+      if (view.kind === "failed") throw new ApiError(view.error);
+      if (view.kind === "completed" && view.runKind === "drift") return view.result;
+    }
+  });
 }
 
 interface CheckProps {
@@ -45,20 +53,17 @@ export function CheckFailures({ check }: Pick<CheckProps, "check">): ReactNode {
 const DIRECTIONS = [
   { direction: "enforce", label: "Enforce…", hint: "Create a plan that restores the desired configuration" },
   { direction: "accept", label: "Accept…", hint: "Create a plan that updates desired state from the device" },
-];
+] as const;
 
 export function DriftPlanButtons({ device }: { readonly device: DeviceView }): ReactNode {
-  const newPlan = useNewPlan();
+  const newPlan = useNewPlan((direction: "enforce" | "accept") =>
+    api.call("POST /v1/plans", { body: { direction, devices: [device.id] } }),
+  );
   if (!useRole("operator") || device.sync.kind !== "drift") return null;
   return (
     <fieldset className="row" aria-label={`Drift on ${device.name}`} disabled={newPlan.isPending}>
       {DIRECTIONS.map(({ direction, label, hint }) => (
-        <button
-          key={direction}
-          type="button"
-          title={hint}
-          onClick={() => newPlan.mutate({ path: "/plans", body: { direction, devices: [device.id] } })}
-        >
+        <button key={direction} type="button" title={hint} onClick={() => newPlan.mutate(direction)}>
           {label}
         </button>
       ))}

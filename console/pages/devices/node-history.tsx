@@ -1,8 +1,7 @@
 import type { ReactNode } from "react";
 import type { HistoryLine } from "../../../contract/api/history/views.ts";
 import { setterText } from "../../../services/ownership/setter-text.ts";
-import { useGet } from "../../api/queries.ts";
-import { url } from "../../api/request.ts";
+import { useRoute } from "../../api/queries.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { RevisionLink } from "../../components/links.tsx";
 import { Card } from "../../components/page-header.tsx";
@@ -15,7 +14,7 @@ interface HistoryProps {
 
 export function NodeHistory({ device, path = "" }: HistoryProps): ReactNode {
   const enabled = path !== "";
-  const query = useGet<readonly HistoryLine[]>(url`/devices/${device}/history?path=${path}`, { enabled });
+  const query = useRoute("GET /v1/devices/:device/history", { params: { device }, query: { path } }, { enabled });
   return (
     <Card title="History">
       {enabled ? (

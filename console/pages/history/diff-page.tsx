@@ -1,8 +1,7 @@
 import type { ReactNode } from "react";
 import { useSearchParams } from "react-router";
-import type { DiffView } from "../../../contract/api/history/diff.ts";
 import { reviewRows } from "../../../plan/review/review-rows.ts";
-import { useGet } from "../../api/queries.ts";
+import { useRoute } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";
 import { PagedDiff } from "../../components/diff.tsx";
 import { Loaded } from "../../components/feedback.tsx";
@@ -11,7 +10,7 @@ import { revisionBlocks } from "./revision-blocks.ts";
 
 export function RevisionDiffPage(): ReactNode {
   const [search, setSearch] = useSearchParams();
-  const [from, to] = [search.get("from") ?? "0", search.get("to") ?? "0"];
+  const [from, to] = [Number(search.get("from")), Number(search.get("to"))];
   const compare = (form: FormData): void =>
     setSearch(url`from=${Number(form.get("from"))}&to=${Number(form.get("to"))}`);
   return (
@@ -28,7 +27,7 @@ export function RevisionDiffPage(): ReactNode {
         </form>
       </PageHeader>
       <Card title="Changes">
-        <Loaded query={useGet<DiffView>(url`/diff?from=${from}&to=${to}`, { staleTime: "static" })}>
+        <Loaded query={useRoute("GET /v1/diff", { query: { from, to } }, { staleTime: "static" })}>
           {(diff) => <PagedDiff rows={reviewRows(revisionBlocks(diff))} />}
         </Loaded>
       </Card>

@@ -1,7 +1,6 @@
 import type { ReactNode } from "react";
 import { Link, useSearchParams } from "react-router";
-import type { RevisionLine } from "../../../contract/api/history/views.ts";
-import { POLL, useGet } from "../../api/queries.ts";
+import { POLL, useRoute } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
@@ -13,11 +12,11 @@ const LIMIT = 50;
 
 export function RevisionsPage(): ReactNode {
   const to = useSearchParams()[0].get("to");
-  const route = url`/revisions?limit=${LIMIT}` + (to === null ? "" : url`&to=${to}`);
+  const query = { limit: LIMIT, to: to === null ? undefined : Number(to) };
   return (
     <>
       <PageHeader title="Revisions" about="Every change of desired state, newest first." />
-      <Loaded query={useGet<readonly RevisionLine[]>(route, POLL)}>
+      <Loaded query={useRoute("GET /v1/revisions", { query }, POLL)}>
         {(revisions) => (
           <>
             <Table

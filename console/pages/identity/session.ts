@@ -2,11 +2,11 @@ import { type UseMutationResult, type UseQueryResult, useMutation } from "@tanst
 import type { Role } from "../../../contract/api/protocol.ts";
 import type { SignInRequest } from "../../../contract/api/identity/requests.ts";
 import type { SessionView } from "../../../contract/api/identity/views.ts";
-import { SESSION, queryClient, useGet } from "../../api/queries.ts";
-import { request } from "../../api/request.ts";
+import { SESSION, queryClient, useRoute } from "../../api/queries.ts";
+import { api } from "../../api/request.ts";
 
 export function useSession(): UseQueryResult<SessionView> {
-  return useGet<SessionView>(SESSION, { refetchOnMount: false });
+  return useRoute(SESSION, {}, { refetchOnMount: false });
 }
 
 /** Decides only what is shown; the server checks every request. */
@@ -19,7 +19,8 @@ export type SessionChange = UseMutationResult<unknown, Error, SignInRequest | "s
 /** Also forgets what the previous user has loaded. */
 export function useSessionChange(): SessionChange {
   return useMutation({
-    mutationFn: (change) => (change === "sign-out" ? request("DELETE", SESSION) : request("POST", SESSION, change)),
+    mutationFn: (change) =>
+      change === "sign-out" ? api.call("DELETE /v1/session") : api.call("POST /v1/session", { body: change }),
     onSuccess: () => queryClient.resetQueries(),
   });
 }

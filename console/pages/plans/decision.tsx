@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from "react";
-import type { DecisionAnswer, PlanDetail } from "../../../contract/api/plans/views.ts";
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import type { PlanReviewPage } from "../../../contract/api/plans/views.ts";
 import { useAction } from "../../api/queries.ts";
-import { request, url } from "../../api/request.ts";
+import { api } from "../../api/request.ts";
 import { Failure, Lines, Notice } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { useRole } from "../identity/session.ts";
@@ -16,10 +16,12 @@ interface DecisionProps {
 export function Decision({ plan, review }: DecisionProps): ReactNode {
   const { digest, moreWarnings } = review;
   const more = moreWarnings === 0 ? [] : [`${moreWarnings} more warnings follow the changes.`];
-  const decide = useAction(({ action, ...body }: Choice) => {
-    if (action === "reject" && body.comment === undefined) throw new Error("Add a comment to reject the plan.");
-    const path = url`/plans/${plan.plan}/${action}`;
-    return request<DecisionAnswer>("POST", path, action === "approve" ? { ...body, digest } : body);
+  const params = { plan: plan.plan };
+  const decide = useAction(({ action, comment, hold }: Choice) => {
+    if (action === "approve")
+      return api.call("POST /v1/plans/:plan/approve", { params, body: { comment, hold, digest } });
+    if (comment === undefined) throw new Error("Add a comment to reject the plan.");
+    return api.call("POST /v1/plans/:plan/reject", { params, body: { comment } });
   });
   return (
     <Card title="Review">

@@ -1,15 +1,14 @@
 import type { ReactNode } from "react";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { useAction, useNewPlan } from "../../api/queries.ts";
-import { request, url } from "../../api/request.ts";
+import { api } from "../../api/request.ts";
 import { Failure } from "../../components/feedback.tsx";
 import { useRole } from "../identity/session.ts";
 
 interface PlanAction {
   readonly label: string;
   /** Last segment of its route. */
-  readonly name: string;
-  readonly makesPlan?: true;
+  readonly name: "apply" | "retry" | "refresh" | "revert" | "withdraw" | "cancel";
   readonly applies: (plan: PlanDetail) => boolean;
 }
 
@@ -27,11 +26,10 @@ function canRetry(plan: PlanDetail): boolean {
 const ACTIONS: readonly PlanAction[] = [
   { label: "Apply now", name: "apply", applies: ({ state }) => state === "held" },
   { label: "Retry failed devices", name: "retry", applies: canRetry },
-  { label: "Plan again", name: "refresh", makesPlan: true, applies: (plan) => suggests(plan, "refresh") },
+  { label: "Plan again", name: "refresh", applies: (plan) => suggests(plan, "refresh") },
   {
     label: "Plan a revert",
     name: "revert",
-    makesPlan: true,
     applies: (plan) => suggests(plan, "revert") || (plan.state === "applied" && plan.revision !== undefined),
   },
   { label: "Withdraw", name: "withdraw", applies: ({ state }) => state === "waiting" || state === "held" },
@@ -41,12 +39,14 @@ const ACTIONS: readonly PlanAction[] = [
 const APPROVER_ACTIONS: ReadonlySet<string> = new Set(["apply", "retry", "cancel"]);
 
 export function PlanActions({ plan }: { readonly plan: PlanDetail }): ReactNode {
-  const act = useAction((path: string) => request("POST", path, {}));
-  const newPlan = useNewPlan();
-  const run = ({ name, makesPlan }: PlanAction): void => {
-    const path = url`/plans/${plan.plan}/${name}`;
-    if (makesPlan === true) newPlan.mutate({ path, body: {} });
-    else act.mutate(path);
+  const input = { params: { plan: plan.plan }, body: {} };
+  const act = useAction((name: Exclude<PlanAction["name"], "refresh" | "revert">) =>
+    api.call(`POST /v1/plans/:plan/${name}`, input),
+  );
+  const newPlan = useNewPlan((name: "refresh" | "revert") => api.call(`POST /v1/plans/:plan/${name}`, input));
+  const run = ({ name }: PlanAction): void => {
+    if (name === "refresh" || name === "revert") newPlan.mutate(name);
+    else act.mutate(name);
   };
   const [isOperator, isApprover] = [useRole("operator"), useRole("approver")];
   const actions = ACTIONS.filter(

@@ -2,10 +2,8 @@ import { keepPreviousData } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useParams } from "react-router";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import type { PlanReviewPage } from "../../../contract/api/plans/views.ts";
 import { distinctReason } from "../../../plan/review/redundant-status.ts";
-import { useGet } from "../../api/queries.ts";
-import { url } from "../../api/request.ts";
+import { useRoute } from "../../api/queries.ts";
 import { DIFF_PAGE, Diff } from "../../components/diff.tsx";
 import { Badge, Loaded, Notice } from "../../components/feedback.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
@@ -21,13 +19,22 @@ import { Progress } from "./progress.tsx";
 export function PlanPage(): ReactNode {
   const { name = "" } = useParams();
   const [{ offset, find }, setPosition] = useState({ offset: 0, find: "" });
-  const detail = useGet<PlanDetail>(url`/plans/${name}`, {
-    refetchInterval: ({ state }) => (state.data?.state === "applying" ? 1000 : 3000),
-  });
-  const review = useGet<PlanReviewPage>(url`/plans/${name}/review?offset=${offset}&limit=${DIFF_PAGE}&find=${find}`, {
-    placeholderData: keepPreviousData,
-    staleTime: "static",
-  });
+  const params = { plan: name };
+  const detail = useRoute(
+    "GET /v1/plans/:plan",
+    { params },
+    {
+      refetchInterval: ({ state }) => (state.data?.state === "applying" ? 1000 : 3000),
+    },
+  );
+  const review = useRoute(
+    "GET /v1/plans/:plan/review",
+    { params, query: { offset, limit: DIFF_PAGE, find } },
+    {
+      placeholderData: keepPreviousData,
+      staleTime: "static",
+    },
+  );
   const search = <Search label="Find a device or text" onChange={(text) => setPosition({ offset: 0, find: text })} />;
   return (
     <Loaded query={detail}>

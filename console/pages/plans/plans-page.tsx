@@ -2,7 +2,7 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Navigate } from "react-router";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
-import { POLL, useGet } from "../../api/queries.ts";
+import { POLL, useRoute } from "../../api/queries.ts";
 import { Badge, Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
@@ -13,7 +13,7 @@ import { useRole } from "../identity/session.ts";
 import { shownState } from "./plan-labels.ts";
 
 export function useInbox(): UseQueryResult<readonly PlanSummary[]> {
-  return useGet("/inbox", { ...POLL, enabled: useRole("approver") });
+  return useRoute("GET /v1/inbox", {}, { ...POLL, enabled: useRole("approver") });
 }
 
 export function InboxPage(): ReactNode {
@@ -36,7 +36,7 @@ export function PlansPage(): ReactNode {
       <PageHeader title="Plans" about="Every change to a device is a plan that a person approves.">
         <Search label="Filter by title, author or state" onChange={setSearch} />
       </PageHeader>
-      <Loaded query={useGet<readonly PlanSummary[]>("/plans", POLL)}>
+      <Loaded query={useRoute("GET /v1/plans", {}, POLL)}>
         {(plans) => <PlanTable plans={plans.filter(isShown)} empty="No plans found." />}
       </Loaded>
     </>

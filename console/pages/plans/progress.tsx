@@ -3,8 +3,7 @@ import type { PlanDetail, PlanOutcome, PlanProgressView } from "../../../contrac
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { distinctWait } from "../../../plan/review/redundant-status.ts";
-import { useGet } from "../../api/queries.ts";
-import { url } from "../../api/request.ts";
+import { useRoute } from "../../api/queries.ts";
 import { Badge, Lines, Notice } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { Card } from "../../components/page-header.tsx";
@@ -19,7 +18,11 @@ interface DeviceRow {
 
 export function Progress({ plan }: { readonly plan: PlanDetail }): ReactNode {
   const enabled = plan.state === "applying";
-  const { data } = useGet<PlanProgressView>(url`/plans/${plan.plan}/progress`, { enabled, refetchInterval: 700 });
+  const { data } = useRoute(
+    "GET /v1/plans/:plan/progress",
+    { params: { plan: plan.plan } },
+    { enabled, refetchInterval: 700 },
+  );
   const live = enabled ? data : undefined;
   const wait = distinctWait(live?.waitingFor);
   const rows = deviceRows(plan, live);

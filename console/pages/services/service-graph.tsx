@@ -2,13 +2,12 @@
 import { keepPreviousData } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Link } from "react-router";
-import type { Page } from "../../../contract/api/common.ts";
 import type { ServiceNode } from "../../../contract/api/services/views.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { linkVerb } from "../../../plan/review/link-verb.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { visibleText } from "../../../model/visible-text.ts";
-import { useGet } from "../../api/queries.ts";
+import { useRoute } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
@@ -27,9 +26,13 @@ const RELATIONS = { owns: "owns", depends: "depends on" };
 
 export function ServiceGraph({ service }: { readonly service: string }): ReactNode {
   const [offset, setOffset] = useState(0);
-  const query = useGet<Page<ServiceNode>>(url`/services/${service}/graph?offset=${offset}&limit=${GRAPH_PAGE}`, {
-    placeholderData: keepPreviousData,
-  });
+  const query = useRoute(
+    "GET /v1/services/:service/graph",
+    { params: { service }, query: { offset, limit: GRAPH_PAGE } },
+    {
+      placeholderData: keepPreviousData,
+    },
+  );
   const legend = Object.entries(RELATIONS).map(([relation, label]) => (
     <span key={relation} className={`legend ${relation}`}>
       {label}

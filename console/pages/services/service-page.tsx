@@ -3,8 +3,7 @@ import { useParams } from "react-router";
 import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { Inconsistency } from "../../../services/desired-state.ts";
-import { useGet } from "../../api/queries.ts";
-import { url } from "../../api/request.ts";
+import { useRoute } from "../../api/queries.ts";
 import { Conditions, Facts } from "../../components/facts.tsx";
 import { Badge, Lines, Loaded, Notice } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
@@ -14,7 +13,7 @@ import { ServiceGraph } from "./service-graph.tsx";
 
 export function ServicePage(): ReactNode {
   const { name = "" } = useParams();
-  const query = useGet<ServiceDetail>(url`/services/${name}`);
+  const query = useRoute("GET /v1/services/:service", { params: { service: name } });
   return <Loaded query={query}>{(service) => <Service service={service} />}</Loaded>;
 }
 

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
 import type { ServiceView } from "../../../contract/api/services/views.ts";
-import { POLL, useGet } from "../../api/queries.ts";
+import { POLL, useRoute } from "../../api/queries.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
@@ -18,7 +18,7 @@ export function ServicesPage(): ReactNode {
       <PageHeader title="Services" about="Each service owns or depends on parts of the configuration.">
         <Search label="Filter by name or device" onChange={setSearch} />
       </PageHeader>
-      <Loaded query={useGet<readonly ServiceView[]>("/services", POLL)}>
+      <Loaded query={useRoute("GET /v1/services", {}, POLL)}>
         {(services) => (
           <Table
             rows={services.filter(isShown)}
