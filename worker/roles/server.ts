@@ -1,7 +1,6 @@
 /** The role `graph`, the Tenure server: holds the data directory, serves the API and runs the control activities. */
 import { existsSync } from "node:fs";
 import { Worker } from "@temporalio/worker";
-import type { Logger } from "pino";
 import { admissionSteps } from "../../server/identity/admission.ts";
 import { createGraphActivities, createLockActivities } from "../../activities/control/graph-activities.ts";
 import { type ServerOptions, ServerContext } from "../../server/server-context.ts";
@@ -13,15 +12,13 @@ import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { openRequestSigner, withSignatures } from "../../graph/access/request-signer.ts";
 import { hasUsers } from "../../graph/access/user-directory.ts";
 import type { FileOperations } from "../../graph/disk/files.ts";
-import { isRepair } from "../../graph/start/graph-database.ts";
-import { type GraphStore, openStore } from "../../graph/store.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { readKeyRing } from "../../runtime/secrets/secret-keys.ts";
 import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { connectTemporal } from "../../runtime/temporal/temporal-client.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
-import { checkBasis } from "../../services/ownership/basis.ts";
+import { openServerStore } from "../../server/system/open-server-store.ts";
 import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../settings/config.ts";
 import { dataConverterPaths } from "../temporal/data-converter.ts";
 import { readGivenProfiles } from "../settings/device-profiles.ts";
@@ -107,7 +104,10 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
   const validationPolicy = await readConfiguredPolicy(dataFolder, config);
   const approval = await readConfiguredApproval(dataFolder, config);
   const profiles = await readGivenProfiles(dataFolder, config, registry);
-  const store = await openServerStore(dataFolder, logger, files);
+  const standstill = exitOnHang((message) => {
+    logger.fatal(message);
+  });
+  const store = await openServerStore({ dataFolder, standstill, ...(files && { files }) }, logger);
   closers.push(() => store.close());
   monitor.checks.set("store", () => store.currentRevision());
   if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)
@@ -120,27 +120,6 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
     usesDefaultApproval: (config.approval.author ?? config.approval.policy) === undefined,
   };
   return { store, access, registry, profiles, approval, validationPolicy, openSecrets };
-}
-
-async function openServerStore(
-  dataFolder: string,
-  logger: Logger,
-  files: FileOperations | undefined,
-): Promise<GraphStore> {
-  const store = await openStore({
-    dataFolder,
-    ...(files === undefined ? {} : { files }),
-    checkBasis,
-    report: (event) => {
-      if (isRepair(event)) logger.warn({ event }, "the graph was repaired");
-      else logger.debug({ event }, "graph maintenance");
-    },
-    standstill: exitOnHang((message) => {
-      logger.fatal(message);
-    }),
-  });
-  logger.info({ opening: store.opening }, "the journal is open");
-  return store;
 }
 
 interface Control {
