@@ -77,7 +77,7 @@ const deviceState = z
     unreadable: strings,
     error: deviceError.optional(),
   })
-  .meta({ id: "DeviceState" });
+  .meta({ id: "OperationalState" });
 export type DeviceStateView = Output<typeof deviceState>;
 
 /** By the kind of run, which is the first part of its id. */

@@ -79,6 +79,7 @@ export const deviceReference = schemaOf<DeviceReference>()(
 ).meta({ id: "DeviceReference", description: "The connection settings of a device." });
 
 const checkShape = { revision: z.int(), since: z.string() };
+const lastCheck = z.object({ kind: z.enum(["in-sync", "drift"]), ...checkShape }).meta({ id: "LastCheck" });
 
 export const syncState = z
   .discriminatedUnion("kind", [
@@ -86,7 +87,7 @@ export const syncState = z
     z.object({
       kind: z.literal("unchecked"),
       desired: z.int().describe("The newest revision of the device. No check has compared the device with it."),
-      last: z.object({ kind: z.enum(["in-sync", "drift"]), ...checkShape }).optional(),
+      last: lastCheck.optional(),
     }),
     z.object({ kind: z.literal("in-sync"), ...checkShape }),
     z.object({ kind: z.literal("drift"), ...checkShape, message: z.string() }),
