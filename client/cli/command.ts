@@ -5,7 +5,7 @@ import { type Session, createSession, reportError } from "./session.ts";
 import type { OutputForm, Terminal } from "./output/terminal.ts";
 import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
 
-/** The command line that is being run. `finish` takes the exit code of the verb that ran. */
+/** The running command line. `finish` receives the command's exit code. */
 export interface CliRun {
   readonly terminal: Terminal;
   finish(code: ExitCode): void;
@@ -27,7 +27,7 @@ export interface CommandSpec<Options> {
   readonly run: (call: CommandCall<Options>) => Promise<ExitCode>;
 }
 
-/** Adds a verb with `--json`, its examples, and errors that end as data. */
+/** Adds a command with `--json`, examples and structured errors. */
 export function addCommand<Options extends object>(parent: Command, cli: CliRun, spec: CommandSpec<Options>): void {
   const command = parent.command(spec.usage).description(spec.summary).allowExcessArguments(false);
   for (const option of spec.options ?? []) command.addOption(option);
@@ -49,7 +49,7 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
   });
 }
 
-/** An argument that commander has already made sure of. */
+/** An argument that commander has already validated. */
 export function argument(args: readonly string[], index: number): string {
   const value = args[index];
   if (value === undefined) throw usageError(`argument ${index + 1} is missing`);
@@ -64,7 +64,7 @@ export function choice(flags: string, description: string, choices: readonly str
   return new Option(flags, description).choices(choices);
 }
 
-/** May be given again and again; the values in their order. */
+/** A repeatable option; values keep their order. */
 export function repeated(flags: string, description: string): Option {
   return new Option(flags, description).argParser<readonly string[]>(
     (value, previous: readonly string[] | undefined) => [...(previous ?? []), value],
@@ -96,7 +96,7 @@ export function duration(text: string): string {
   return text;
 }
 
-/** Its form alone: whether the calendar has it, says the API. */
+/** Checks only the format. The API checks that the date exists. */
 export function time(text: string): string {
   if (/^\d{4}-\d{2}-\d{2}.+([Zz]|[+-]\d{2}(:?\d{2})?)$/.test(text.trim())) return text;
   throw new InvalidArgumentError(
@@ -104,7 +104,7 @@ export function time(text: string): string {
   );
 }
 
-/** `NAME..` or `--all`, never nothing by accident. */
+/** Requires `NAME..` or `--all`, so that the selection is never empty by accident. */
 export function deviceSelection(
   args: readonly string[],
   all: true | undefined,

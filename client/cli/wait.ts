@@ -72,7 +72,7 @@ export async function waitForPlan(session: Session, submission: string): Promise
 
 /** Shows the errors that delay a run. */
 export function tellRetries(session: Session, retrying: readonly RetriedStep[]): void {
-  for (const { step, message } of retrying) session.progress.tell(`${step} failed, retrying: ${message}`);
+  for (const { step, message } of retrying) session.progress.notice(`${step} failed, retrying: ${message}`);
 }
 
 function isTransient({ code }: ApiErrorBody, { terminal }: Session): boolean {

@@ -17,14 +17,14 @@ export interface Judged {
 }
 
 /**
- * What the writes of a draft depend on: the paths given, those that the rules asked for (`judge` and `watch` of the
+ * What the writes of a draft depend on: the paths given, those that the rules asked for (`addToReadSet` and `watch` of the
  * draft), the other cases of every choice in which something new stands, and what written items and ended links stand
  * in. Not told: an item that came to wait for a reference that the writes remove; it stays then.
  */
 export function judgedBy(draft: DeviceDraft, { put, removeLinks }: DeviceWrites, paths: Iterable<string>): Judged {
   const { items } = draft.base;
   const written = put.map(({ item }) => item.path);
-  const judged = new Set([...paths, ...draft.judged]);
+  const judged = new Set([...paths, ...draft.readSet]);
   for (const path of written) if (!items.has(path)) for (const other of otherCasesOf(draft, path)) judged.add(other);
   const above = new Set<string>();
   for (const path of [...written, ...removeLinks.map((link) => link.path)])

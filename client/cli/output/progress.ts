@@ -1,12 +1,12 @@
 import type { OutputForm, Terminal } from "./terminal.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 
-/** How far long work is, on standard error: one live line on a terminal, a line for each change elsewhere, nothing under `--json`. */
+/** Progress on standard error: one live line on a terminal, a line per change elsewhere, nothing under `--json`. */
 export interface Progress {
   show(text: string): void;
-  /** A line of its own, whole, that stays; once for each text, whatever numbers are in it. */
-  tell(text: string): void;
-  /** Takes the live line away, so that what follows starts on a clean one. */
+  /** Prints a permanent line, once per text. Numbers in the text are ignored when comparing. */
+  notice(text: string): void;
+  /** Erases the live line. */
   clear(): void;
 }
 
@@ -30,7 +30,7 @@ export function createProgress(terminal: Terminal, form: OutputForm): Progress {
         terminal.err(`${text}\n`);
       }
     },
-    tell: (text) => {
+    notice: (text) => {
       const kind = text.replaceAll(/\d+/gu, "#");
       if (form === "json" || told.has(kind)) return;
       told.add(kind);

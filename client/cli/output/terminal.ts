@@ -9,7 +9,7 @@ export interface Terminal {
   out(text: string): void;
   err(text: string): void;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Is somebody looking at standard output, at standard error? */
+  /** Whether standard output and standard error are terminals. */
   readonly outIsTerminal: boolean;
   readonly errIsTerminal: boolean;
   /** Prompts and reads one line. Absent unless a person can see the output and type. */

@@ -1,4 +1,4 @@
-/** How single facts are written for people. */
+/** Formats single values for terminal output. */
 import type { ConditionLine } from "../../../contract/api/common.ts";
 import type { SyncState } from "../../../contract/api/devices/views.ts";
 import type { RevisionCause } from "../../../contract/activities/transaction.ts";
@@ -67,7 +67,7 @@ export function syncText(sync: SyncState): string {
   }
 }
 
-/** What was found of an earlier revision is said as what was. */
+/** A finding about an earlier revision is written in the past tense. */
 function uncheckedText({ desired, last }: Extract<SyncState, { readonly kind: "unchecked" }>): string {
   if (last === undefined) return `not known for revision ${desired}`;
   const was = last.kind === "in-sync" ? "was in sync" : "had drift";

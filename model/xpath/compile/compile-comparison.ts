@@ -174,7 +174,7 @@ function compareNodeSets(
   return (frame) => {
     const texts = left.texts(frame);
     if (texts.size === 0) return false;
-    // Two different texts on one side differ from whatever stands on the other.
+    // Two different texts on one side differ from whatever appears on the other.
     return some(right, frame, (node) => texts.size > 1 || !texts.has(frame.document.stringValue(node)));
   };
 }

@@ -25,7 +25,7 @@ import type { XPathNode } from "../data-document.ts";
 const NO_NODES: readonly XPathNode[] = [];
 const NO_TEXTS: ReadonlySet<string> = new Set();
 
-/** Of a leaf that stands as a dummy in the context of its own `when` (RFC 7950 section 7.21.5): it is there, and empty. */
+/** Of a leaf that is a dummy in the context of its own `when` (RFC 7950 section 7.21.5): it is there, and empty. */
 const DUMMY_VALUE = plainValue("string", "");
 
 /** Below this many candidates comparing is quicker than an index. */

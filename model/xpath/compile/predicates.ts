@@ -67,7 +67,7 @@ function asksForPosition(expression: XPathExpression): boolean {
   }
 }
 
-/** Keeps the nodes for which all hold, one predicate after the other; positions count along `nodes` as it stands. */
+/** Keeps the nodes for which all hold, one predicate after the other; positions count along `nodes` as given. */
 export function applyPredicates(
   nodes: readonly XPathNode[],
   predicates: readonly Predicate[],

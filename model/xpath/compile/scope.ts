@@ -1,4 +1,4 @@
-/** What is known where a sub-expression stands. */
+/** The static context of a subexpression. */
 import type { Schema } from "../../schema.ts";
 import type { XPathExpression } from "../expression.ts";
 import type { ExpressionNames } from "../names.ts";
@@ -16,7 +16,7 @@ export interface Scope {
   readonly warn: (code: XPathDiagnosticCode, message: string, offset: number, expected?: string) => void;
   readonly compile: (expression: XPathExpression, scope: Scope) => Operand;
   /**
-   * What has been compiled. An index asks for the sides of a predicate once more; compiled anew at every level, the
+   * What has been compiled. An index asks for the sides of a predicate once more; compiled again at every level, the
    * time would double with each.
    */
   readonly compiled: Map<XPathExpression, { readonly operand: Operand; readonly context: PossibleNodes }>;

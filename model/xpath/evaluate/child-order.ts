@@ -1,4 +1,4 @@
-/** In what order the children of a node stand, and which may be there without being stored. */
+/** The order of a node's children, and which of them can exist without being stored. */
 import { type DataSchemaNode, type ParentSchemaNode, type Schema, childSchemas } from "../../schema.ts";
 
 export interface ChildOrder {
@@ -9,7 +9,7 @@ export interface ChildOrder {
 
 const orders = new WeakMap<object, ChildOrder>();
 
-/** Order of the children of a schema node; keys stand first (RFC 7950 section 7.8.5). */
+/** Order of the children of a schema node; keys come first (RFC 7950 section 7.8.5). */
 export function childOrder(schema: Schema, parent: ParentSchemaNode | undefined): ChildOrder {
   const known = orders.get(parent ?? schema);
   if (known !== undefined) return known;

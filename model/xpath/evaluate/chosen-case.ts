@@ -2,7 +2,7 @@
 import type { CaseMembership, CaseSchema, ChoiceSchema } from "../../schema.ts";
 
 /**
- * Are all the cases that a node stands in chosen, outermost first: by a node of it that is stored, or as the default
+ * Are all the cases that a node appears in chosen, outermost first: by a node of it that is stored, or as the default
  * where no other case has one? `choices` are those of the data node that holds the node, which `isStored` asks about by
  * id. An inner choice is looked for in its case alone, since it may have the name of the outer one.
  */

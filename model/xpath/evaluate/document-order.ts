@@ -3,7 +3,7 @@ import { isParentSchema } from "../../schema.ts";
 import { childOrder } from "./child-order.ts";
 import type { XPathNode } from "../data-document.ts";
 
-/** Nodes that can have element children are one object each; the others are one when they stand in the same place. */
+/** Nodes that can have element children are one object each; the others are one when they appear in the same place. */
 export function isSameNode(a: XPathNode, b: XPathNode): boolean {
   if (a === b) return true;
   if (a.kind !== b.kind || a.schema !== b.schema || a.index !== b.index) return false;
@@ -33,7 +33,7 @@ export function compareOrder(a: XPathNode, b: XPathNode): number {
   return left.schema === undefined || right.schema === undefined ? 0 : rank(left.schema) - rank(right.schema);
 }
 
-/** Sorts into document order and drops what stands twice; changes the array. */
+/** Sorts into document order and drops duplicates; changes the array. */
 export function sortUnique(nodes: XPathNode[]): readonly XPathNode[] {
   if (nodes.length < 2) return nodes;
   nodes.sort(compareOrder);

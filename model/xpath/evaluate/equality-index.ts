@@ -18,11 +18,11 @@ interface Equality {
   /** From the filtered node to what is compared. */
   readonly path: NodesOperand;
   readonly probe: Operand;
-  /** The keys under which values stand that equal a text of the probe. */
+  /** The index keys of the values that equal a string of the probe. */
   readonly keysOf: (text: string) => readonly string[];
 }
 
-/** Most values are of one node, which then stands without an array around it. */
+/** Most values belong to one node, which is then stored without an array. */
 type Buckets = ReadonlyMap<string | number, XPathNode | readonly XPathNode[]>;
 
 export class EqualityIndex {

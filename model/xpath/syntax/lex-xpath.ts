@@ -12,7 +12,7 @@ export type XPathTokenKind =
   /** A character that begins no token, or a literal that does not end. */
   | "wrong";
 
-/** `text` is the token as written; of a literal it is what stands between the quotes. */
+/** `text` is the token as written; of a literal it is what appears between the quotes. */
 export interface XPathToken {
   readonly kind: XPathTokenKind;
   readonly text: string;

@@ -1,4 +1,4 @@
-/** From texts to linked modules: imports and includes by revision, prefixes, circles (RFC 7950 sections 5.1, 5.6.5). */
+/** From texts to linked modules: imports and includes by revision, prefixes, cycles (RFC 7950 sections 5.1, 5.6.5). */
 import { checkInclude } from "./check-include.ts";
 import {
   type Definition,
@@ -257,7 +257,7 @@ class Linker {
     }
   }
 
-  /** RFC 7950 section 7.1.9: the newest first. The newest one counts wherever it stands, so a warning does. */
+  /** RFC 7950 section 7.1.9: the newest comes first. It counts wherever it appears, so a warning is enough. */
   #checkRevisions(parsed: YangModule): void {
     const revisions = findChildren(parsed.statement, "revision");
     for (const [index, revision] of revisions.entries()) {

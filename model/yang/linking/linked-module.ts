@@ -104,7 +104,7 @@ export class ScopeTable {
     this.#report = report;
   }
 
-  /** The scope for what stands within `block`, itself read in `outer`. */
+  /** The scope for what appears within `block`, itself read in `outer`. */
   within(block: YangStatement, outer: Scope): Scope {
     if (!block.children.some((child) => child.keyword === "typedef" || child.keyword === "grouping")) return outer;
     const known = this.#scopes.get(block);

@@ -12,7 +12,7 @@ export function identityId(definition: Definition): string {
 
 /**
  * All identities by `module:name`, those of modules that are only imported included (their values are legal wherever
- * a base of them is). Left out: identities whose if-feature does not hold. Circles are errors.
+ * a base of them is). Left out: identities whose if-feature does not hold. Cycles are errors.
  */
 export function resolveIdentities(
   modules: readonly LinkedModule[],
@@ -61,23 +61,23 @@ export function resolveIdentities(
   return identities;
 }
 
-/** One finding a circle, by the first of its identities: the places of all in it, in the order of the definitions. */
+/** Reports each cycle once, at its first identity, with the positions of all its members in definition order. */
 function reportCircle(
   definition: Definition,
   bases: ReadonlyMap<Definition, readonly Definition[]>,
   report: YangReport,
 ): void {
   const above = ancestorsOf(definition, bases);
-  const circle = [...bases.keys()].filter((each) => above.has(each) && ancestorsOf(each, bases).has(definition));
-  if (circle[0] !== definition) return;
+  const cycle = [...bases.keys()].filter((each) => above.has(each) && ancestorsOf(each, bases).has(definition));
+  if (cycle[0] !== definition) return;
   report.error(
     "circular-identity",
     `identity ${identityId(definition)} is derived from itself`,
-    circle.map((each) => each.statement.position),
+    cycle.map((each) => each.statement.position),
   );
 }
 
-/** Every identity reached over bases, each once; the start is among them only when it stands in a circle. */
+/** Every identity reached over bases, each once; the start is among them only when it is in a cycle. */
 function ancestorsOf(
   start: Definition,
   bases: ReadonlyMap<Definition, readonly Definition[]>,

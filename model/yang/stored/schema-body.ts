@@ -4,7 +4,7 @@ import type { Identity, SchemaModule, SetAsideModule } from "../../schema.ts";
 export const NODE_KINDS = ["container", "list", "leaf", "leaf-list", "anydata", "anyxml"] as const;
 export const STATUSES = ["current", "deprecated", "obsolete"] as const;
 
-/** Bits of a node's flags; the status stands in the two above them, the subtree summary above those. */
+/** Bits of a node's flags; the status is in the two above them, the subtree summary above those. */
 export const FLAG = { config: 1, mandatory: 2, presence: 4, key: 8, userOrder: 16 } as const;
 export const STATUS_SHIFT = 5;
 export const STATUS_MASK = 3;

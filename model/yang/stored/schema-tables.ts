@@ -11,7 +11,7 @@ import { LazyTable, NOTHING, type Packed, type SchemaBody, array, number, pairs 
 
 type Place = Packed[number] | undefined;
 
-/** What stands once in the document and is the same object wherever its place is named. Place 0 is nothing. */
+/** Values stored once per document. Each index always gives the same object; index 0 means none. */
 export class SchemaTables {
   readonly #strings: readonly string[];
   readonly #prefixes: LazyTable<ReadonlyMap<string, string>>;

@@ -1,5 +1,5 @@
 /**
- * Schema to the body of a schema document. Everything that stands often stands once, in a table, and is named by its
+ * Schema to the body of a schema document. Everything that occurs often is stored once, in a table, and is named by its
  * place there; a node is an array of numbers. Each row of a table is a text within the text, so that only
  * the parts in use are ever parsed.
  */
@@ -340,7 +340,7 @@ class SchemaWriter {
     ]);
   }
 
-  /** The schema path of a node of the tree, or below zero the place of one that stands apart. */
+  /** The schema path of a node of the tree, or below zero the place of one that is stored separately. */
   #target(target: LeafSchema | LeafListSchema): number {
     if (nodeAtSchemaPath(this.#schema, target.schemaPath) === target) return this.#string(target.schemaPath);
     return -this.#apart.place(target, () => this.#node(target));

@@ -1,4 +1,4 @@
-/** Holds a statement tree against the tables of `grammar.ts`: what may stand where, how often, with which argument. */
+/** Validates a statement tree against `grammar.ts`: allowed substatements, cardinalities and arguments. */
 import { unexpectedArgument } from "./argument-forms.ts";
 import {
   KEYWORDS,
@@ -43,7 +43,7 @@ function checkStatement(statement: YangStatement, version: YangVersion, report: 
   const allowed = grammar.children[version];
   const required = grammar.required[version];
   if (statement.children.length === 0 && required.length === 0 && !NOT_EMPTY.has(statement.keyword)) return;
-  /** Those seen that may stand once; there are few of them in any statement. */
+  /** Those seen that may appear once; there are few of them in any statement. */
   const single: YangStatement[] = [];
   for (const child of statement.children) {
     if (isExtensionStatement(child)) continue;

@@ -1,5 +1,5 @@
 /**
- * What can be said of a statement before the tree stands: expressions and patterns can be read and name declared
+ * What can be said of a statement before the tree is built: expressions and patterns can be read and name declared
  * prefixes, extensions are defined, what is current refers to nothing obsolete. One walk over the texts of all linked
  * modules; a grouping is looked at once, however often it is used.
  */
@@ -41,7 +41,7 @@ const REFERENCES: ReadonlyMap<string, Exclude<DefinitionKind, "extension">> = ne
   ["if-feature", "feature"],
 ]);
 
-/** What stands in the modules and is looked at further by itself, each with the scope it stands in. */
+/** The statements that get checks of their own, each with its scope. */
 export interface FoundStatements {
   /** Nested ones after those around them, used or not. */
   readonly typedefs: readonly Definition[];
@@ -68,7 +68,7 @@ export function checkStatements(
 
 interface Context {
   readonly scope: Scope;
-  /** Of the statement and all around it: what stands in an obsolete container may use obsolete typedefs. */
+  /** Of the statement and all around it: what appears in an obsolete container may use obsolete typedefs. */
   readonly age: number;
 }
 
@@ -76,7 +76,7 @@ class StatementChecker {
   readonly #unit: SourceUnit;
   readonly #scopes: ScopeTable;
   readonly #report: YangReport;
-  /** Expressions found right; the same ones stand in a text again and again. */
+  /** Expressions already validated. Modules repeat them often. */
   readonly #read = new Set<string>();
 
   #saidAnchored = false;

@@ -1,5 +1,5 @@
 /**
- * Which statement may stand in which, and how often: the substatement tables of RFC 7950 section 7 and 9, with what
+ * Which statement may appear in which, and how often: the substatement tables of RFC 7950 section 7 and 9, with what
  * RFC 6020 (YANG 1) says differently. A table entry reads `name` and how often: `1` exactly once, `?` at most once,
  * `*` any number, `+` at least once; `a/b` is YANG 1 / YANG 1.1, `-` means not at all.
  */
@@ -111,7 +111,7 @@ const TABLE: Readonly<Record<string, readonly [ArgumentForm, string]>> = {
   output: ["none", `must-/* typedef* grouping* ${DATA}`],
   notification: ["identifier", `if-feature* must-/* ${META} typedef* grouping* ${DATA}`],
   deviation: ["absolute-path", "description? reference? deviate+"],
-  // RFC 7950 section 14: what may stand in a deviate depends on its argument.
+  // RFC 7950 section 14: what may appear in a deviate depends on its argument.
   "deviate not-supported": ["deviate", ""],
   "deviate add": ["deviate", "units? must* unique* default?/* config? mandatory? min-elements? max-elements?"],
   "deviate delete": ["deviate", "units? must* unique* default?/*"],

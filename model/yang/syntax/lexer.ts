@@ -141,7 +141,7 @@ export class YangLexer {
     return text;
   }
 
-  /** `"a" + 'b' + ...`; stands at the first quote. */
+  /** `"a" + 'b' + ...`; starts at the first quote. */
   #quotedParts(): string {
     let text = this.#quoted();
     for (;;) {
@@ -179,7 +179,7 @@ export class YangLexer {
     return this.#unescape(raw.includes("\n") ? this.#trimLines(raw, start) : raw, start);
   }
 
-  /** Does an odd number of backslashes stand before `at`, in the string that begins at `start`? */
+  /** Does an odd number of backslashes appear before `at`, in the string that begins at `start`? */
   #isEscaped(at: number, start: number): boolean {
     let before = at - 1;
     while (before > start && this.#text[before] === "\\") before -= 1;

@@ -6,7 +6,7 @@
 import type { SourcePosition } from "../../diagnostic.ts";
 import type { YangSource, YangStatement } from "../statement.ts";
 
-/** A character of the argument and where it stands. */
+/** A character of the argument and its position. */
 interface Placed {
   readonly character: string;
   readonly at: number;

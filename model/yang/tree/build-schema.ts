@@ -39,7 +39,7 @@ export interface OpenDefault {
 /** What the nodes of one block have around them. */
 interface Surroundings {
   readonly parent: ParentSchemaNode | undefined;
-  /** Schema path of the parent, or of the message body at whose top the nodes stand; "" at the top of the tree. */
+  /** Schema path of the parent, or of the message body at whose top the nodes appear; "" at the top of the tree. */
   readonly path: string;
   /** In messages `config` is ignored, and `ordered-by` in all but input (RFC 7950 sections 7.7.7, 7.21.1). */
   readonly place: "data" | "input" | "output" | "notification";

@@ -48,7 +48,7 @@ function checkAugmented(node: DraftNode, parent: DraftNode, report: YangReport):
   );
 }
 
-/** Not for what stands in operations and notifications, where `config` means nothing. */
+/** Not for what appears in operations and notifications, where `config` means nothing. */
 function isConfiguration(node: DraftNode): boolean {
   for (let at: DraftNode | undefined = node; at !== undefined; at = at.parent) {
     const own = propertyText(at, "config");

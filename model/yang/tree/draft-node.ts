@@ -99,12 +99,12 @@ export function propertyText(node: DraftNode, keyword: string): string | undefin
   return found && argumentOf(found.statement);
 }
 
-/** Does the case stand in the module only as the node in it (RFC 7950 section 7.9.2)? */
+/** Whether the case is the shorthand for its only node (RFC 7950 section 7.9.2). */
 export function isShorthandCase(node: DraftNode): boolean {
   return node.keyword === "case" && node.statement.keyword !== "case";
 }
 
-/** Where the nodes of one step of a schema path belong, for a path that stands in `scope`. */
+/** Where the nodes of one step of a schema path belong, for a path that appears in `scope`. */
 export interface StepContext {
   readonly scope: Scope;
   /** For no prefix and for the unit's own: in a grouping, the module that uses it. */

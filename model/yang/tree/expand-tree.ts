@@ -38,7 +38,7 @@ import type { YangReport } from "../yang-report.ts";
 const MAX_TREE_DEPTH = 300;
 const MAX_NESTED_USES = 100;
 
-/** Substatements that are neither nodes nor properties of the node they stand in. */
+/** Substatements that are neither nodes nor properties of the node they appear in. */
 const NOT_PROPERTIES: ReadonlySet<string> = new Set(["uses", "typedef", "grouping", "augment", "if-feature"]);
 
 /** How the statements of one block become nodes of one parent. */
@@ -88,7 +88,7 @@ export class TreeExpander {
 
   /**
    * The top-level nodes of a module and its submodules, below a root of their own; augments are not applied. The nodes
-   * stand in the order of `units`, the module first where none is given.
+   * appear in the order of `units`, the module first where none is given.
    */
   expandModule(module: LinkedModule, units: readonly SourceUnit[] = module.units): DraftNode {
     const [main] = module.units;
@@ -184,7 +184,7 @@ export class TreeExpander {
         ]);
         return undefined;
       }
-      // RFC 7950 section 7.9.2: a node that stands in a choice by itself is the only one of a case of its name; its
+      // RFC 7950 section 7.9.2: a node that appears in a choice by itself is the only one of a case of its name; its
       // features are not those of the case.
       const wrapper = this.#node("case", statement, above, unconditional(expansion.module, expansion.scope));
       wrapper.properties = [];

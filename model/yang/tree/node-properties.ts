@@ -101,14 +101,14 @@ export function nodeCommon(
   };
 }
 
-/** Those that stand at the top of a module and its submodules, for example the `yang-data` of RFC 8040. */
+/** Those that appear at the top of a module and its submodules, for example the `yang-data` of RFC 8040. */
 export function moduleExtensions(module: LinkedModule): readonly SchemaExtension[] {
   return module.units.flatMap((unit) =>
     unit.parsed.statement.children.filter(isExtensionStatement).map((statement) => extension(statement, unit)),
   );
 }
 
-/** Within an extension, statements of YANG itself may stand; they have no defining module and get "". */
+/** Within an extension, statements of YANG itself may appear; they have no defining module and get "". */
 function extension(statement: YangStatement, unit: SourceUnit): SchemaExtension {
   const { prefix, name } = splitName(statement.keyword);
   return {

@@ -49,7 +49,7 @@ export class LeafrefBinder {
     return { ...type, members: type.members.map((member) => this.bind(member, leaf)) };
   }
 
-  /** Finds all targets, those of leafs built on the way included; reports paths without one, and circles. */
+  /** Finds all targets, those of leafs built on the way included; reports paths without one, and cycles. */
   resolveAll(): void {
     // The list grows while it is walked: finding a target may build a leaf that has a leafref itself.
     for (const binding of this.#bindings) {
@@ -239,7 +239,7 @@ export class LeafrefBinder {
     return other && this.#locate(other, how.depth + 1);
   }
 
-  /** Follows leafrefs to leafrefs, level by level, so that neither a circle nor a long chain is followed for ever. */
+  /** Follows leafrefs to leafrefs, level by level, so that neither a cycle nor a long chain is followed for ever. */
   #checkCircle({ leaf, path, target }: Binding): boolean {
     const start = target && this.#around.leafOf(leaf);
     if (target === undefined || start === undefined) return false;
@@ -302,7 +302,7 @@ export function holdsLeafref(type: TypeSchema): boolean {
 
 /**
  * The data node, operation, notification or tree root above; choices and cases are no data nodes, and the parameters of
- * an operation are its children, whether they stand in its input or its output (RFC 7950 section 6.4.1).
+ * an operation are its children, whether they appear in its input or its output (RFC 7950 section 6.4.1).
  */
 export function dataParent(node: DraftNode): DraftNode | undefined {
   let above = node.parent;
@@ -326,7 +326,7 @@ function isPassedOver({ keyword }: DraftNode): boolean {
   return keyword === "choice" || keyword === "case" || keyword === "input" || keyword === "output";
 }
 
-/** The input or output that a node stands in. */
+/** The input or output that a node appears in. */
 function bodyOf(node: DraftNode): DraftNode | undefined {
   let at: DraftNode | undefined = node;
   while (at !== undefined && at.keyword !== "input" && at.keyword !== "output") at = at.parent;

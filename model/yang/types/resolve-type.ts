@@ -34,7 +34,7 @@ const MAX_CHAIN = 100;
 /** Members of a union, those of its unions included: typedefs that double each other grow without end otherwise. */
 const MAX_MEMBERS = 2000;
 
-/** What may stand in a `type` that names the built-in type, and in one that names a typedef derived from it. */
+/** What may appear in a `type` that names the built-in type, and in one that names a typedef derived from it. */
 const SUBSTATEMENTS: Readonly<Record<Kind, { readonly defining: string; readonly derived: string }>> = {
   int8: { defining: "range", derived: "range" },
   int16: { defining: "range", derived: "range" },
@@ -160,11 +160,11 @@ export class TypeResolver {
     const plain = this.#plainOf(definition, statement);
     if (plain !== undefined) return plain;
     if (this.#open.includes(definition)) {
-      const circle = this.#open.slice(this.#open.indexOf(definition));
+      const cycle = this.#open.slice(this.#open.indexOf(definition));
       this.#report.error(
         "circular-typedef",
         `typedef ${argumentOf(definition.statement)} refers to itself`,
-        circle.map((each) => each.statement.position),
+        cycle.map((each) => each.statement.position),
       );
       return undefined;
     }

@@ -1,4 +1,4 @@
-/** `range`, `length` and `pattern` statements, each narrowing what stands below it (RFC 7950 sections 9.2.4, 9.4). */
+/** `range`, `length` and `pattern` statements, each narrowing what appears below it (RFC 7950 sections 9.2.4, 9.4). */
 import type { PatternRestriction, RangePart, RangeRestriction } from "../../schema.ts";
 import type { SourceUnit } from "../linking/linked-module.ts";
 import { hasPosixPatterns, withoutAnchors } from "./posix-pattern.ts";

@@ -1,6 +1,6 @@
 /**
- * The nodes that a device profile means: schema paths in which a step may name entries by some of their keys. Asked for each node of a
- * configuration, so a walk is told as well which subtrees hold nothing that is named.
+ * Node patterns of a device profile: schema paths whose steps may select entries by some of their keys. They are
+ * matched against every node of a configuration, so a walk can also ask which subtrees to skip.
  */
 import type { InstancePath } from "../../../model/path.ts";
 import { type PathResult, pathOk, readProblem } from "../../../model/paths/path-diagnostic.ts";
@@ -15,8 +15,8 @@ export interface NodePattern {
 }
 
 /**
- * Reads a pattern; a step without module is of its parent's. Errors: those of paths, with the offset; `path-position` for what is no key,
- * `path-needs-module` where the first step has none.
+ * Parses a pattern; a step without a module inherits its parent's. Errors: those of paths, with the offset;
+ * `path-position` for a predicate that is not a key; `path-needs-module` if the first step has none.
  */
 export function parseNodePattern(text: string): PathResult<NodePattern> {
   const spelled = scanPath(text, "doubling");
@@ -45,7 +45,7 @@ export class NodePatterns {
   readonly #patterns = new Map<string, NodePattern[]>();
   readonly #ways = new Set<string>();
 
-  /** Throws RangeError for a text that is no pattern: profiles are checked where they are read. */
+  /** Throws RangeError for an invalid pattern: profiles are validated when they are read. */
   constructor(texts: readonly string[]) {
     for (const text of texts) {
       const parsed = parseNodePattern(text);
@@ -56,7 +56,7 @@ export class NodePatterns {
     }
   }
 
-  /** Can a node of this schema path, or one below it, be named? */
+  /** Whether a pattern can match this schema path or a descendant. */
   leadsOn(schemaPath: string): boolean {
     return this.#ways.has(schemaPath);
   }

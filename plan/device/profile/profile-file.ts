@@ -1,6 +1,6 @@
 /**
- * The file form of a device profile (YAML or JSON), described by `docs/schemas/device-profile.schema.json`: what a person says about a kind of
- * device without writing code. It stands on another profile, which says all that the file does not.
+ * Device profile files (YAML or JSON), described by `docs/schemas/device-profile.schema.json`. A file extends another
+ * profile, which supplies every field that it omits.
  */
 import { z } from "zod";
 import { fieldProblems } from "../../../codec/yaml/document-fields.ts";
@@ -160,7 +160,7 @@ export interface ProfileFile {
   readonly modulePrefixes: readonly string[];
   readonly settings: z.output<typeof settings>;
   readonly quirks: Partial<DeviceQuirks>;
-  /** Where a field stands in the text. */
+  /** Source position of a field. */
   readonly placeOf: (field: readonly (string | number)[]) => SourcePosition;
 }
 
@@ -201,8 +201,8 @@ export function profileProblem(message: string, position?: SourcePosition): Diag
 }
 
 /**
- * What a profile names and a device's modules do not have: `profile-path`, a warning each with its place. Modules that are not there at all say
- * nothing: a profile serves several releases and options of one kind of device.
+ * A `profile-path` warning for each path that the device's modules lack. Paths in absent modules are ignored: one
+ * profile serves several releases and options of a platform.
  */
 export function checkProfilePaths(
   { quirks: own, placeOf }: ProfileFile,
@@ -245,16 +245,19 @@ export function deviceProfileJsonSchema(): unknown {
 }
 
 interface Kinds {
-  readonly words: string;
+  readonly description: string;
   readonly has: (node: DataSchemaNode) => boolean;
 }
-const ANY: Kinds = { words: "a node", has: () => true };
-const LEAF: Kinds = { words: "a non-key leaf", has: (node) => node.kind === "leaf" && !node.isKey };
-const VALUES: Kinds = { words: "a leaf or leaf-list", has: ({ kind }) => kind === "leaf" || kind === "leaf-list" };
-const LIST: Kinds = { words: "a list", has: ({ kind }) => kind === "list" };
-const PARENT: Kinds = { words: "a list or container", has: isParentSchema };
+const ANY: Kinds = { description: "a node", has: () => true };
+const LEAF: Kinds = { description: "a non-key leaf", has: (node) => node.kind === "leaf" && !node.isKey };
+const VALUES: Kinds = {
+  description: "a leaf or leaf-list",
+  has: ({ kind }) => kind === "leaf" || kind === "leaf-list",
+};
+const LIST: Kinds = { description: "a list", has: ({ kind }) => kind === "list" };
+const PARENT: Kinds = { description: "a list or container", has: isParentSchema };
 
-/** What is wrong with a pattern on such a device; undefined where it can mean something. */
+/** Why a pattern cannot match on this device. Undefined if it can. */
 function problemOf({ schemaPath: path, keys }: NodePattern, schema: Schema, kinds: Kinds): string | undefined {
   let node: DataSchemaNode | undefined;
   for (const [step, id] of path.split("/").slice(1).entries()) {
@@ -268,7 +271,7 @@ function problemOf({ schemaPath: path, keys }: NodePattern, schema: Schema, kind
     const wrong = keys.find((key) => key.step === step && !known.includes(key.name));
     if (wrong !== undefined) return `${node.name} has no key ${wrong.name}`;
   }
-  return node === undefined || kinds.has(node) ? undefined : `${node.name} is a ${node.kind}, not ${kinds.words}`;
+  return node === undefined || kinds.has(node) ? undefined : `${node.name} is a ${node.kind}, not ${kinds.description}`;
 }
 
 /** Needs a text that the expressions above take. */

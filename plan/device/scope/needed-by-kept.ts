@@ -1,6 +1,6 @@
 /**
- * What a device keeps may refer to something that desired state lacks as well. The device would refuse to let that go, and with it the whole
- * plan, again and again: so it stays too, with what it refers to in its turn.
+ * A node that the device keeps may refer to one that desired state lacks. The device would reject that delete, and with
+ * it every plan, so the target is kept too, transitively.
  */
 import { type DataTree, segmentOf } from "../../../model/tree.ts";
 import { applyOperations } from "../../compare/apply-operations.ts";
@@ -13,15 +13,15 @@ export interface NeededRequest {
   readonly observed: DataTree;
   /** Deletes that are not sent. */
   readonly kept: readonly DeleteOperation[];
-  /** Operations that are to be. */
+  /** The operations to send. */
   readonly sent: readonly Operation[];
   readonly softReferences: readonly SoftReference[];
 }
 
 /**
- * The deletes among `sent` after which something kept would refer to nothing, each with the path of what refers to it. References count whose
- * target must exist; they are followed by the names of things, so where the last things of one name go together, all of them stay. What goes
- * by itself, with another case of its choice or a condition, is not looked at.
+ * The deletes in `sent` that would leave a kept node with a dangling reference, each with the referrer's path. Only
+ * references that require their target count. Targets are matched by name, so if the last ones of a name are deleted
+ * together, all are kept. Implicit deletes (by a change of case or a `when`) are not considered.
  */
 export function neededByKept({
   observed,
@@ -38,7 +38,7 @@ export function neededByKept({
     for (const thing of reader.read(operation).removes) appendTo(takers, thing, operation);
   }
   let left: ReadonlySet<string> | undefined;
-  // It grows while it is worked off.
+  // The queue grows during the loop.
   const staying = [...kept];
   for (const holder of staying) {
     for (const thing of reader.read(holder).releases) {

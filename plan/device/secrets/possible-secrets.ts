@@ -7,7 +7,7 @@ import { hasSecretRule } from "./secret-rule.ts";
 
 const SECRET_NAME =
   /(?:passw(?:or)?d|pwd|pass-?phrase|secret|psk|token|key-?string|community-?string|(?:auth(?:entication)?|priv(?:ate|acy)?|shared|secret|encrypt(?:ed|ion)|md5|api)[-_]?key)(?:[-_]?(?:value|text|string|hash(?:ed)?|encrypted|\d+))?$/i;
-/** Says nothing alone, but holds the secret if its parent is named like one. */
+/** A generic name that holds the secret if its parent is named like one. */
 const VALUE_NAME = /^(?:value|text|string|key|hash|encrypted|clear(?:-?text)?|ascii(?:-text)?|hex(?:adecimal)?)$/i;
 const SNMP_COMMUNITY = /snmp.*:community(?:-name|\/[^/]*:name)?$/i;
 const SECRET_VALUE = /^\$[0-9a-z]{1,6}\$\S{4}|-----BEGIN [A-Z ]*PRIVATE KEY-----/;
@@ -21,7 +21,7 @@ export function hasSecretValue(text: string): boolean {
   return SECRET_VALUE.test(text);
 }
 
-/** Their schema paths, sorted. Judged by name, and by values in the form of a password hash or private key. */
+/** Their schema paths, sorted. Recognised by name, or by a value that looks like a password hash or private key. */
 export function possibleSecrets(tree: DataTree, profile: DeviceProfile): readonly string[] {
   const suspect = new Map<DataSchemaNode, boolean>();
   const check = (schema: DataSchemaNode, value: Value | undefined): void => {

@@ -12,11 +12,11 @@ import type { PlainValue, SealedValue } from "../../../model/value.ts";
 
 export interface Sealing {
   readonly isSecret: (node: DataSchemaNode) => boolean;
-  /** A secret in a leaf-list has no path without its value: the list's own path stands for all its entries. */
+  /** The path of a leaf-list entry contains its value, so secrets in one use the path of the list. */
   readonly seal: (value: PlainValue, path: InstancePath) => SealedValue;
 }
 
-/** The tree with a sealed value in the place of every clear secret; what holds none is the same as before. */
+/** The tree with every clear-text secret encrypted. Subtrees without secrets are shared. */
 export function sealSecrets(tree: DataTree, sealing: Sealing): DataTree {
   return { schema: tree.schema, roots: sealChildren(tree.roots, [], sealing) };
 }

@@ -1,6 +1,6 @@
 /**
- * Which leafs are configuration secrets, and in which of three ways a device returns them. The way decides what a comparison can know:
- * the fingerprint of a secret says whether two texts are one, and nothing of two texts that mean one secret.
+ * Which leafs are secrets, and how a device returns them. That limits what a comparison can know: fingerprints show
+ * whether two strings are equal, not whether two encodings mean the same secret.
  */
 import type { DataSchemaNode, LeafListSchema, LeafSchema, TypeSchema } from "../../../model/schema.ts";
 import { matchesWildcard } from "../../../model/wildcard.ts";

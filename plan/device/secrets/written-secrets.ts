@@ -7,13 +7,13 @@ import type { Operation } from "../../operation.ts";
 export interface WrittenSecret {
   readonly sealed: SealedValue;
   readonly schema: LeafSchema | LeafListSchema;
-  /** The leaf's path; of a leaf-list its own, for all its values: one would stand in its path otherwise. */
+  /** The leaf's path. For a leaf-list, the list's path, because an entry's path would contain the secret. */
   readonly at: InstancePath;
   /** The same as text. */
   readonly path: string;
 }
 
-/** Every secret that the operations bring to the device. */
+/** Every secret that the operations write. */
 export function* writtenSecrets(operations: readonly Operation[]): Generator<WrittenSecret> {
   for (const operation of operations) {
     if (operation.op === "create" || operation.op === "replace")
@@ -21,7 +21,7 @@ export function* writtenSecrets(operations: readonly Operation[]): Generator<Wri
   }
 }
 
-/** The same, and those that have to be named because they go: the value says which entry of a leaf-list. */
+/** Also the secrets that a delete must name: the value identifies a leaf-list entry. */
 export function* sentSecrets(operations: readonly Operation[]): Generator<WrittenSecret> {
   yield* writtenSecrets(operations);
   for (const operation of operations) {

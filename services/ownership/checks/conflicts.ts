@@ -1,7 +1,7 @@
 /**
- * Rule 3: inside one submission nobody wins over anybody. Two writers of one item with different values, two writers of
- * different cases of one choice, and an instance that says two things about its link to one item, are refused, and
- * everybody who says something is named. Who only depends on an item writes nothing: a value that is not met is a note.
+ * Rule 3: no instance overrides another within one submission. Different values for one item, different cases of one
+ * choice, and contradictory settings for one link are refused, naming every writer. A dependant writes nothing, so a
+ * value that it requires and does not get is only a note.
  */
 import { type Diagnostic, type DiagnosticPlace, type SourcePosition, formatPlace } from "../../../model/diagnostic.ts";
 import { formatInstancePath, subtreeRoots } from "../../../model/path.ts";
@@ -14,7 +14,7 @@ export interface SubmittedYield {
   readonly device: string;
   readonly schema: Schema;
   readonly yield: Yield;
-  /** Where the instance that yields it is written. */
+  /** Source position of the instance. */
   readonly instance: SourcePosition;
 }
 
@@ -22,7 +22,7 @@ type Matter = "value" | "case" | "required" | "link" | "presence";
 
 interface Claim {
   readonly by: SubmittedYield;
-  /** What is claimed, as people read it: `9000`, `case trunk`. Equal texts do not contradict each other. */
+  /** The claim as displayed: `9000`, `case trunk`. Equal texts do not conflict. */
   readonly what: string;
 }
 
@@ -36,7 +36,7 @@ interface Claims {
 export function conflictsOf(yields: readonly SubmittedYield[]): readonly Diagnostic[] {
   const claims = new Map<string, Claims & { readonly said: Claim[] }>();
   const claim = (matter: Matter, on: string, what: string, by: SubmittedYield): void => {
-    // What an instance says about its own links contradicts nobody else.
+    // The link settings of one instance cannot conflict with those of another.
     const key = `${matter} ${matter === "link" || matter === "required" ? by.yield.service : ""} ${on}`;
     const all = claims.get(key);
     if (all === undefined) claims.set(key, { matter, on, said: [{ by, what }] });
@@ -66,7 +66,7 @@ export function conflictsOf(yields: readonly SubmittedYield[]): readonly Diagnos
     .map(({ said, ...rest }) => conflict({ ...rest, said: distinct(said) }));
 }
 
-/** The case that each choice on the way gets from this yield. */
+/** The case that this rule output selects in each choice along its path. */
 function casesOf({
   device,
   schema,
@@ -86,7 +86,7 @@ function casesOf({
   return found;
 }
 
-/** Who says the same twice at one place (a rule with `for`) is named once. */
+/** Repeated claims from one position (a rule with `for`) are listed once. */
 function distinct(said: readonly Claim[]): readonly Claim[] {
   const seen = new Map<string, Claim>();
   for (const each of said) {
@@ -96,7 +96,7 @@ function distinct(said: readonly Claim[]): readonly Claim[] {
   return [...seen.values()];
 }
 
-const WORDS: Readonly<Record<Matter, { readonly verb: string; readonly gets: string }>> = {
+const PHRASES: Readonly<Record<Matter, { readonly verb: string; readonly gets: string }>> = {
   value: { verb: "writes", gets: "gets different values" },
   case: { verb: "writes", gets: "gets different cases" },
   required: { verb: "needs", gets: "is required with different values" },
@@ -105,7 +105,7 @@ const WORDS: Readonly<Record<Matter, { readonly verb: string; readonly gets: str
 };
 
 function conflict({ matter, on, said }: Claims): Diagnostic {
-  const { verb, gets } = WORDS[matter];
+  const { verb, gets } = PHRASES[matter];
   const writers = said.map(({ by, what }) => {
     const [rule, instance] = placesOf(by).map(formatPlace);
     return `${by.yield.service} ${verb} ${what} (${rule ?? ""}, instance ${instance ?? ""})`;

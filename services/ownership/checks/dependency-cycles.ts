@@ -1,10 +1,8 @@
 /**
- * Services that wait for each other. An instance stands on firm ground when each item that it depends on is nobody's,
- * its own, existed before any service took it, or is owned by an instance that stands on firm ground itself. Instances
- * for which that cannot be shown could never have been put one after the other, and could never be removed in an order
- * in which nothing is left behind: a submission that holds one is refused.
- *
- * Links alone decide. An item that nobody owns is no reason, whether it is there (rule 4 keeps it) or absent (rule 7).
+ * Dependency cycles between services. An instance is grounded if each item it depends on is unowned, is its own,
+ * existed before any service owned it, or is owned by a grounded instance. Other instances could not have been created
+ * one at a time and could not be removed cleanly in any order, so a submission with one is refused. Only links count:
+ * an unowned item is never a cause, whether it exists (rule 4 keeps it) or not (rule 7).
  */
 import type { Diagnostic, DiagnosticPlace, SourcePosition } from "../../../model/diagnostic.ts";
 import type { DeviceId, ServiceLink } from "../../desired-state.ts";
@@ -19,7 +17,7 @@ export interface SubmittedDependencies {
 }
 
 export interface DependencyQuestion {
-  /** As they are after the submission: of the instances put, and of all whose items they depend on, and so on. */
+  /** The links after the submission: of the submitted instances and, transitively, of the owners they depend on. */
   readonly links: Iterable<ServiceLink>;
   readonly submitted: readonly SubmittedDependencies[];
   readonly deviceName: (device: DeviceId) => string;
@@ -52,7 +50,7 @@ export function dependencyCycles({ links, submitted, deviceName }: DependencyQue
   return diagnostics;
 }
 
-/** A dependency that nothing firm meets. */
+/** A dependency that no grounded instance meets. */
 interface Wait {
   readonly service: string;
   readonly device: DeviceId;
@@ -60,7 +58,7 @@ interface Wait {
   readonly owners: readonly string[];
 }
 
-/** The first of the waits of each service that is not on firm ground: the least fixpoint, one service at a time. */
+/** The first unmet dependency of each service that is not grounded. Computes the least fixpoint. */
 function waitingServices(links: readonly ServiceLink[]): ReadonlyMap<string, Wait> {
   const owners = new Map<string, Set<string>>();
   const existed = new Set<string>();
@@ -108,12 +106,12 @@ function waitingServices(links: readonly ServiceLink[]): ReadonlyMap<string, Wai
   return first;
 }
 
-/** From one wait to the owner's, until a service comes again; the last step leads back to it. */
+/** Follows dependencies to their owners until a service repeats. The last step closes the cycle. */
 function trailFrom(start: string, waiting: ReadonlyMap<string, Wait>): readonly Wait[] {
   const trail = new Map<string, Wait>();
   for (let wait = waiting.get(start); wait !== undefined && !trail.has(wait.service); ) {
     trail.set(wait.service, wait);
-    // None of the owners is on firm ground, so each of them waits.
+    // No owner is grounded, so each has an unmet dependency.
     wait = waiting.get(wait.owners[0] ?? "");
   }
   return [...trail.values()];

@@ -1,6 +1,6 @@
 /**
- * An owner creates what its items stand in. Who depends on something says that it is there: so where only a `depends` names it, and it is
- * not there, setting something in it is a mistake, most often in a name, and creates nothing.
+ * An owner creates the ancestors of its items, but `depends` asserts that a node exists. Setting something below a
+ * missing dependency is therefore an error, usually a misspelt name, and creates nothing.
  */
 import type { Diagnostic, SourcePosition } from "../../../model/diagnostic.ts";
 import { formatInstancePath, isAtOrBelow, parentPathText } from "../../../model/path.ts";
@@ -10,13 +10,13 @@ import { SortedPaths } from "../sorted-paths.ts";
 
 export interface PutOnDevice {
   readonly yields: readonly Yield[];
-  /** Where the instance is written. */
+  /** Source position of the instance. */
   readonly instance: SourcePosition;
 }
 
 /**
- * One diagnostic of code `parent-missing` for each item that an instance depends on, that is not there, and that stands only because
- * instances which depend on it set something in it. Needs the draft with all instances of the submission in it.
+ * One `parent-missing` diagnostic for each dependency that would exist only because its dependants set something below
+ * it. The draft must contain all instances of the submission.
  */
 export function missingParents(
   draft: DeviceDraft,
@@ -49,7 +49,7 @@ export function missingParents(
   );
 }
 
-/** Does nobody own it but services that depend on it, by what they set in it? */
+/** Whether its only owners are dependants that own it implicitly, through a descendant. */
 function standsByDependants(draft: DeviceDraft, path: string): boolean {
   const links = draft.linksAt(path);
   const dependants = new Set(links.filter(({ relation }) => relation === "depends").map(({ service }) => service));
@@ -58,7 +58,7 @@ function standsByDependants(draft: DeviceDraft, path: string): boolean {
 
 const SHOWN = 12;
 
-/** Entries of the same list that were there, the first of them. */
+/** The first few existing entries of the same list. */
 function siblingsOf({ base }: DeviceDraft, { path, text }: Yield): readonly string[] {
   if (path.at(-1)?.kind !== "entry") return [];
   const above = formatInstancePath(path.slice(0, -1));

@@ -1,6 +1,6 @@
 /**
- * Who points at an item by leafref (rule 4), told by schema target and value, without a walk along the XPath: the steps
- * upwards narrow where the target may stand, predicates do not. So it can only err towards keeping.
+ * Finds the leafrefs to an item (rule 4) by schema target and value, without evaluating the XPath. Parent steps narrow
+ * the match and predicates do not, so an error can only keep an item.
  */
 import { parseCanonicalPath } from "../../../model/values/canonical-value.ts";
 import { type InstancePath, type PathSegment, formatInstancePath, isAtOrBelow } from "../../../model/path.ts";
@@ -23,13 +23,13 @@ type LeafLike = LeafSchema | LeafListSchema;
 
 interface Target {
   readonly schema: LeafLike;
-  /** Levels from the referring leaf up to the node below which the target stands; undefined: anywhere. */
+  /** Levels from the referring leaf up to the common ancestor with the target. Undefined: anywhere. */
   readonly up: number | undefined;
 }
 
 interface Referring {
   readonly leafs: ReadonlyMap<LeafLike, readonly Target[]>;
-  /** By what is pointed at: which leafs do. */
+  /** The referring leafs by target. */
   readonly targets: ReadonlyMap<LeafLike, readonly LeafLike[]>;
 }
 
@@ -66,13 +66,13 @@ function leafrefTargets(type: TypeSchema): readonly Target[] {
 
 interface Reference {
   readonly from: string;
-  /** The target stands at or below this path. */
+  /** The target is at or below this path. */
   readonly within: string;
 }
 
 /**
- * The references of a device as its draft stood when they were first asked for. Nothing may be added to the draft after
- * that; what was removed since is still told, so that its own disappearance can be noticed.
+ * The references in a draft at the time of the first query. Nothing may be added to the draft afterwards. Referrers
+ * removed since are still reported, so that their removal can be noticed.
  */
 export class Referrers {
   readonly #draft: DeviceDraft;
@@ -90,7 +90,7 @@ export class Referrers {
     return getOrCreate(this.#known, path, () => this.#find(path));
   }
 
-  /** What would point at `path` if it stood: a leaf or leaf-list of the schema with the value. */
+  /** The reference that would point at `path` if it existed: a leaf or leaf-list and its value. */
   readonly to = (path: string): readonly WatchedReference[] => {
     const referring = referringNodes(this.#draft.schema);
     return this.#targetsAt(path, referring).flatMap(({ schema, text }) =>
@@ -107,7 +107,7 @@ export class Referrers {
     return [...new Set(found)].sort();
   }
 
-  /** The leafs that an item brings and that something may point at. */
+  /** The leafs of an item that a leafref may target. */
   #targetsAt(path: string, referring: Referring): readonly LeafInstance[] {
     if (referring.leafs.size === 0) return [];
     const parsed = parseCanonicalPath(this.#draft.schema, path);
@@ -164,7 +164,7 @@ interface LeafInstance {
   readonly text: string;
 }
 
-/** The leafs that an item brings: itself, or the keys of an entry. */
+/** The leafs of an item: itself, or the keys of an entry. */
 function leafsOf(schema: DataSchemaNode, path: InstancePath, value: Value | undefined): readonly LeafInstance[] {
   const last = path.at(-1);
   if (schema.kind === "list" && last?.kind === "entry") {

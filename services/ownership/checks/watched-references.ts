@@ -1,20 +1,19 @@
 /**
- * Rule 4 lets an item go when nothing points at it by leafref. Whether something does at the time of the commit is told
- * here from paths and values alone, without a schema and so without the steps that narrow a reference: it can only err
- * towards stale.
+ * Rule 4 deletes an item only if no leafref points at it. This repeats the check at commit time from paths and values
+ * alone. Without a schema it cannot narrow a reference, so an error can only make the change stale.
  */
 import type { Item } from "../../../model/item.ts";
 import { parentPathText } from "../../../model/path.ts";
 import type { DesiredDevice } from "../../desired-state.ts";
 
-/** What would point at an item that goes. */
+/** A reference that would point at a deleted item. */
 export interface WatchedReference {
-  /** Path of the leaf or leaf-list (perhaps a key) without the keys of the entries it stands in. */
+  /** Path of the leaf or leaf-list (perhaps a key) without the keys of its ancestors. */
   readonly leaf: string;
   readonly value: string;
 }
 
-/** Tells two references apart. */
+/** A unique key for the reference. */
 export function watchText({ leaf, value }: WatchedReference): string {
   return `${leaf}\n${value}`;
 }
@@ -34,7 +33,7 @@ export function referring(
   return found;
 }
 
-/** The leafs that an item brings, itself or the keys of an entry, that have one of the values. */
+/** The leafs of an item (itself, or the keys of an entry) that have one of the values. */
 function referencesOf(item: Item, values: ReadonlySet<string>): readonly WatchedReference[] {
   switch (item.kind) {
     case "leaf":

@@ -1,6 +1,6 @@
 /**
- * Put: an instance asserts every value it yields, changed or not. Newer wins over older whatever the creation order
- * (rule 2); inside one submission nobody wins over anybody (rule 3, checked before this).
+ * A put asserts every value that the instance's rules output, changed or not. The newer write wins regardless of
+ * creation order (rule 2). Conflicts within a submission (rule 3) were checked earlier.
  */
 import type { Item } from "../../../model/item.ts";
 import { type InstancePath, formatInstancePath } from "../../../model/path.ts";
@@ -15,8 +15,8 @@ import { endOtherCases } from "./end-other-cases.ts";
 import type { Explanation } from "../explanation.ts";
 
 /**
- * Writes the yields of one instance on one device into the draft and returns the links it now has there: to the items
- * its rules name, and (`implied`) to the entries and presence containers that it had to create for them.
+ * Writes the rule outputs of one instance on one device into the draft. Returns its links: to the items that its rules
+ * name, and (`implied`) to the entries and presence containers created for them.
  */
 export function assertYields(
   draft: DeviceDraft,
@@ -36,14 +36,14 @@ export function assertYields(
   const addLink = (link: ServiceLink): void => {
     const key = `${link.relation} ${link.path}`;
     const present = links.get(key);
-    // A rule of its own says more than an ancestor that had to be created.
+    // An explicit rule takes precedence over an implied ancestor.
     if (present === undefined || (present.implied && !link.implied)) links.set(key, link);
   };
 
   const existedBefore = (path: string, known: ServiceLink | undefined): ExistedBefore | undefined =>
     known === undefined ? existenceBefore(draft, path) : known.existedBefore;
 
-  // What stands in others comes after these, so that an entry with a rule of its own is created by that rule.
+  // Parents come first, so that an entry with its own rule is created by that rule.
   const owns = oneEach(yields, "owns")
     .filter(needsNode)
     .sort((a, b) => a.path.length - b.path.length);
@@ -53,7 +53,7 @@ export function assertYields(
       const ancestor = each.path.slice(0, index + 1);
       const text = formatInstancePath(ancestor);
       const known = earlier.get(`owns ${text}`);
-      // What several instances of one submission stand in is created by all of them, whatever their order.
+      // An ancestor shared by several instances of a submission is created by all of them, in any order.
       if (draft.isNew(text))
         addLink(
           ownLink(service, device, text, {
@@ -111,7 +111,7 @@ export function needsNode({ absent }: Pick<ServiceLink, "absent">): boolean {
   return absent !== true;
 }
 
-/** One yield an item; what only one of several rules says about it counts (where two differ, it was refused before). */
+/** Merges the outputs for each item. Conflicting ones were refused earlier. */
 function oneEach(yields: readonly Yield[], relation: Yield["relation"]): Yield[] {
   const byPath = new Map<string, Yield>();
   for (const each of yields) {
@@ -126,8 +126,7 @@ function oneEach(yields: readonly Yield[], relation: Yield["relation"]): Yield[]
 }
 
 /**
- * What a service that takes an item for the first time found there, if no service had taken it before: not what this
- * submission made, nor what a former owner left behind.
+ * The item's state before any service owned it. Excludes what this submission created or a former owner left behind.
  */
 function existenceBefore(draft: DeviceDraft, path: string): ExistedBefore | undefined {
   const owners = [

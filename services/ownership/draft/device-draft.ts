@@ -1,6 +1,6 @@
 /**
- * A device's desired state under change: the state as it stands plus what a submission puts and removes so far. Rules
- * read through it and write into it; at the end it says what differs.
+ * A device's desired state with the changes of a submission so far. The ownership rules read and write it, and it
+ * reports the differences at the end.
  */
 import { byKey, compareText } from "../../../model/compare-text.ts";
 import { type Item, itemsEqual } from "../../../model/item.ts";
@@ -25,7 +25,7 @@ import { type WatchedReference, watchText } from "../checks/watched-references.t
 
 export { linkText } from "../link-index.ts";
 
-/** Revision number of items that this write set brings. */
+/** Revision number of the items in this write set. */
 const UNNUMBERED = 0;
 
 interface OrderEdit {
@@ -39,15 +39,15 @@ export class DeviceDraft {
   readonly schema: Schema;
   /** undefined marks a removed item. */
   readonly #items = new Map<string, DesiredItem | undefined>();
-  /** Paths that are not in the base and stood at some time since. */
+  /** Paths that are not in the base and have been put since. */
   readonly #added = new GrowingPaths();
   readonly #links: LinkIndex;
-  /** The links of the base; made when asked for. */
+  /** The links of the base, indexed on first use. */
   #before: LinkIndex | undefined;
-  /** Orders under change, by list path: written as items when somebody asks for them, not at every entry. */
+  /** Changed orders by list path. They are written as items on demand, not after every entry. */
   readonly #orders = new Map<string, OrderEdit>();
   readonly #chosenCases = new Set<string>();
-  readonly #judged = new Set<string>();
+  readonly #readSet = new Set<string>();
   readonly #watched = new Map<string, WatchedReference>();
 
   constructor(base: DesiredDevice, schema: Schema) {
@@ -61,7 +61,7 @@ export class DeviceDraft {
     return this.#items.has(path) ? this.#items.get(path) : this.base.items.get(path);
   }
 
-  /** Does this submission bring the item, or bring it back? */
+  /** Whether this submission creates or recreates the item. */
   isNew(path: string): boolean {
     return !this.base.items.has(path) || this.item(path) === undefined;
   }
@@ -77,7 +77,7 @@ export class DeviceDraft {
     );
   }
 
-  /** Marks an item as kept after its last owner went. */
+  /** Marks an item as kept after its last owner was removed. */
   retain(path: string): void {
     const before = this.item(path);
     if (before !== undefined && !before.retained) this.#items.set(path, { ...before, retained: true });
@@ -87,7 +87,7 @@ export class DeviceDraft {
     if (this.item(path) !== undefined) this.#items.set(path, undefined);
   }
 
-  /** Paths of the items strictly below, as they stand now; sorted. */
+  /** Sorted paths of the current items strictly below. */
   below(path: string): readonly string[] {
     return this.startingWith(prefixBelow(path));
   }
@@ -103,13 +103,13 @@ export class DeviceDraft {
     return item?.kind === "order" ? item.order : [];
   }
 
-  /** Paths of the items whose path starts with this text, as they stand now; sorted. */
+  /** Sorted paths of the current items that start with this text. */
   startingWith(prefix: string): readonly string[] {
     const paths = [...SortedPaths.of(this.base.items).startingWith(prefix), ...this.#added.startingWith(prefix)];
     return paths.filter((path) => this.item(path) !== undefined).sort();
   }
 
-  /** Paths of the retained items as they stand now, what stands in others before these. */
+  /** Paths of the currently retained items, children first. */
   retained(): readonly string[] {
     const found: string[] = [];
     for (const [path, item] of this.base.items) if (item.retained && !this.#items.has(path)) found.push(path);
@@ -130,7 +130,7 @@ export class DeviceDraft {
     return this.#links.at(path);
   }
 
-  /** Who owned an item when the submission came: also those that it takes it from. */
+  /** The item's owners before the submission, including those that lose it. */
   ownersBefore(path: string): readonly ServiceLink[] {
     this.#before ??= new LinkIndex(this.base.links);
     return this.#before.at(path).filter((link) => link.relation === "owns");
@@ -148,16 +148,16 @@ export class DeviceDraft {
     this.#links.remove(link);
   }
 
-  /** Notes a path that a rule decided by and that may stay as it is. */
-  judge(path: string): void {
-    this.#judged.add(path);
+  /** Records a path that a rule's decision depends on, even if it is not written. */
+  addToReadSet(path: string): void {
+    this.#readSet.add(path);
   }
 
-  get judged(): Iterable<string> {
-    return this.#judged;
+  get readSet(): Iterable<string> {
+    return this.#readSet;
   }
 
-  /** Notes a reference that nothing makes, for which something goes. */
+  /** Records a reference whose absence allowed a deletion. */
   watch(reference: WatchedReference): void {
     this.#watched.set(watchText(reference), reference);
   }
@@ -166,7 +166,7 @@ export class DeviceDraft {
     return [...this.#watched.values()];
   }
 
-  /** Notes that a choice has its case in this submission; true the first time. */
+  /** Records that this submission selects a case of the choice. True the first time. */
   chooseCase(choice: string): boolean {
     if (this.#chosenCases.has(choice)) return false;
     this.#chosenCases.add(choice);
@@ -263,7 +263,7 @@ function differs(before: DesiredItem | undefined, after: DesiredItem | undefined
   return before.retained !== after.retained || !itemsEqual(before.item, after.item);
 }
 
-/** Links of one key; what comes out of the store has its members in another order and lacks the undefined ones. */
+/** Compares links of one key. Stored links order their members differently and omit undefined ones. */
 export function linksEqual(a: ServiceLink | undefined, b: ServiceLink): boolean {
   return (
     a !== undefined &&

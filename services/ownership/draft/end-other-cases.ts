@@ -1,4 +1,4 @@
-/** Setting a node of one case of a choice ends the others, at every level of the path (RFC 7950 section 7.9). */
+/** Setting a node of one case deletes the other cases of the choice, at every level of the path (RFC 7950, 7.9). */
 import { type InstancePath, formatInstancePath } from "../../../model/path.ts";
 import {
   type DataSchemaNode,
@@ -10,8 +10,8 @@ import {
 import type { DeviceDraft } from "./device-draft.ts";
 
 /**
- * Removes what stands in other cases than those that `path` goes through; gives the paths it removed. Within one draft
- * a choice is looked at once: a submission that goes through two cases of it was refused before.
+ * Removes the nodes of other cases than those along `path`, and returns their paths. Each choice is handled once per
+ * draft: a submission that selects two of its cases was refused earlier.
  */
 export function endOtherCases(draft: DeviceDraft, path: InstancePath): readonly string[] {
   const ended: string[] = [];

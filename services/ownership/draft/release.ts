@@ -1,10 +1,9 @@
 /**
- * Rules 4 and 5: what goes when services let go of items. An owned item goes only where no surviving service owns or
- * depends on it or on anything below it, and no remaining leafref points at it. What stays keeps its value; nothing
- * earlier comes back. Unowned items outside a removed entry are never swept, except an entry that was only state.
- *
- * First it is decided what stays, until nothing more is added to that (what stays may refer to, or stand in, something
- * that was about to go); only then is anything removed.
+ * Rules 4 and 5: what is deleted when services release items. An owned item is deleted only if no remaining service
+ * owns or depends on it or a descendant, and no remaining leafref points at it. A kept item keeps its value; earlier
+ * values are not restored. Unowned items outside a removed entry are never deleted, except an entry that was only
+ * state. The set of kept items is computed to a fixpoint first, because keeping one may keep its ancestors and leafref
+ * targets.
  */
 import { isAtOrBelow, parentPathText } from "../../../model/path.ts";
 import { itemValue, needsNode } from "./assert-yields.ts";
@@ -44,7 +43,7 @@ export function release(draft: DeviceDraft, released: readonly ServiceLink[], ex
   removeStateEntries(draft, [...owned.values()], referrers, explain);
 }
 
-/** One link a path: where several services let go at once, the wish to keep and the narrower scope win. */
+/** One link per path. If several services release it at once, `keep` and the narrower scope win. */
 function strongest(links: readonly ServiceLink[]): ReadonlyMap<string, ServiceLink> {
   const byPath = new Map<string, ServiceLink>();
   for (const link of links) {
@@ -75,7 +74,7 @@ function decideStays(
     else stays.set(link.path, stay);
   }
   const fate = fateOf(owned, stays);
-  // What stands in others comes before these, so that a chain of entries is decided in one go.
+  // Children come first, so that a chain of entries is decided in one pass.
   let undecided = open.sort((a, b) => b.link.path.length - a.link.path.length);
   for (let before = -1; before !== undecided.length; ) {
     before = undecided.length;
@@ -88,20 +87,20 @@ function decideStays(
   return stays;
 }
 
-/** An item that goes unless something else stays. */
+/** An item that is deleted unless a kept item needs it. */
 interface Candidate {
   readonly link: ServiceLink;
   readonly below: readonly string[];
-  /** What points at it or into it. */
+  /** The leafrefs to it or its descendants. */
   readonly pointing: readonly string[];
 }
 
 interface Fate {
-  readonly goes: (path: string) => boolean;
+  readonly isDeleted: (path: string) => boolean;
   readonly stays: (path: string) => boolean;
 }
 
-/** As decided so far. A path goes by a link of its own, or with an entry that goes with all that is in it. */
+/** The decision so far. A path is deleted through its own link, or with an entry that is deleted as a subtree. */
 function fateOf(owned: ReadonlyMap<string, ServiceLink>, stays: ReadonlyMap<string, Stay>): Fate {
   const takers = new Map<string, readonly string[]>();
   const takersOf = (path: string): readonly string[] => {
@@ -116,7 +115,7 @@ function fateOf(owned: ReadonlyMap<string, ServiceLink>, stays: ReadonlyMap<stri
     return found;
   };
   return {
-    goes: (path) => takersOf(path).some((each) => !stays.has(each)),
+    isDeleted: (path) => takersOf(path).some((each) => !stays.has(each)),
     stays: (path) => stays.has(path),
   };
 }
@@ -133,20 +132,20 @@ function ownReasonToStay(draft: DeviceDraft, link: ServiceLink): Stay | undefine
 function candidateOf(draft: DeviceDraft, link: ServiceLink, referrers: Referrers): Candidate {
   const below = contentsOf(draft, link.path);
   const pointing = [...new Set([link.path, ...below].flatMap((path) => referrers.of(path)))].sort();
-  for (const path of pointing) draft.judge(path);
+  for (const path of pointing) draft.addToReadSet(path);
   return { link, below, pointing };
 }
 
 function reasonToStay({ link, below, pointing }: Candidate, fate: Fate): Stay | undefined {
   const staying = below.filter(fate.stays);
   if (staying.length > 0) return { reason: "holds-others", keepers: [], referrers: staying };
-  const unowned = link.scope === "node" ? below.filter((path) => !fate.goes(path)) : [];
+  const unowned = link.scope === "node" ? below.filter((path) => !fate.isDeleted(path)) : [];
   if (unowned.length > 0) return { reason: "holds-unowned", keepers: [], referrers: unowned };
-  const referring = pointing.filter((path) => !fate.goes(path));
+  const referring = pointing.filter((path) => !fate.isDeleted(path));
   return referring.length > 0 ? { reason: "referenced", keepers: [], referrers: referring } : undefined;
 }
 
-/** What stands below. Orders stand and fall with the entries that they put in order. */
+/** The descendants, without order items: those follow the entries that they order. */
 function contentsOf(draft: DeviceDraft, path: string): readonly string[] {
   return draft.below(path).filter((each) => draft.item(each)?.item.kind !== "order");
 }
@@ -154,8 +153,8 @@ function contentsOf(draft: DeviceDraft, path: string): readonly string[] {
 function keep(draft: DeviceDraft, link: ServiceLink, stay: Stay, explain: Explanation[]): void {
   const present = draft.item(link.path);
   if (present === undefined) return;
-  // With another owner the item is simply owned. Without one it waits for the last that needs it to go, unless its
-  // owner wished it to stay.
+  // With another owner the item is simply owned. Otherwise it is retained until nothing needs it, unless its owner
+  // asked to keep it.
   const owned = stay.keepers.some((each) => each.relation === "owns" && each.path === link.path);
   if (!owned && link.onRemove !== "keep") draft.retain(link.path);
   explain.push({
@@ -195,8 +194,8 @@ function remove(
 }
 
 /**
- * The removal of the last that needed a retained item deletes it: the last link to it or to something below, the last
- * item in it, the last leafref to it. Retained items that this release does not concern are left alone.
+ * Deletes a retained item once nothing needs it: no link to it or a descendant, no item in it, no leafref to it.
+ * Retained items that this release does not affect are not changed.
  */
 function releaseRetained(
   draft: DeviceDraft,
@@ -218,7 +217,7 @@ function releaseRetained(
       const near = releasedAtOrBelow.get(path);
       const concerned = near ?? (stillReferring.length < referring.length ? released[0] : undefined);
       if (concerned === undefined) continue;
-      for (const each of [path, ...stillReferring]) draft.judge(each);
+      for (const each of [path, ...stillReferring]) draft.addToReadSet(each);
       if (stillReferring.length > 0) continue;
       const contents = contentsOf(draft, path);
       if (

@@ -1,4 +1,7 @@
-/** Earlier versions imported list entries that exist only as state. A service that configured one takes it along when it goes. */
+/**
+ * Earlier versions imported list entries that exist only as state. Removing a service that configured one also deletes
+ * it.
+ */
 import { type KeyTarget, keyTargets } from "../../../model/key-targets.ts";
 import { formatInstancePath, isAtOrBelow } from "../../../model/path.ts";
 import { parseCanonicalPath } from "../../../model/values/canonical-value.ts";
@@ -28,7 +31,7 @@ export function removeStateEntries(
       continue;
     const gone = [...contents, entry];
     const referring = gone.flatMap((each) => referrers.of(each)).filter((each) => !isAtOrBelow(each, entry));
-    for (const each of [entry, ...referring]) draft.judge(each);
+    for (const each of [entry, ...referring]) draft.addToReadSet(each);
     if (referring.some((each) => draft.item(each) !== undefined)) continue;
     for (const each of gone) {
       for (const reference of referrers.to(each)) draft.watch(reference);
