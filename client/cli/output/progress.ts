@@ -16,7 +16,7 @@ const LIVE_WIDTH = 78;
 export function createProgress(terminal: Terminal, form: OutputForm): Progress {
   let shown: string | undefined;
   let live = false;
-  const told = new Set<string>();
+  const printed = new Set<string>();
   return {
     show: (given) => {
       const text = visibleText(given);
@@ -32,8 +32,8 @@ export function createProgress(terminal: Terminal, form: OutputForm): Progress {
     },
     notice: (text) => {
       const kind = text.replaceAll(/\d+/gu, "#");
-      if (form === "json" || told.has(kind)) return;
-      told.add(kind);
+      if (form === "json" || printed.has(kind)) return;
+      printed.add(kind);
       if (live) terminal.err(ERASE_LINE);
       live = false;
       shown = undefined;

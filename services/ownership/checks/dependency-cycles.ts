@@ -86,14 +86,14 @@ function waitingServices(links: readonly ServiceLink[]): ReadonlyMap<string, Wai
     });
     appendTo(waiters, item, service);
   }
-  const firm = [...items.keys()].filter((service) => !waits.has(service));
-  for (let service = firm.pop(); service !== undefined; service = firm.pop()) {
+  const grounded = [...items.keys()].filter((service) => !waits.has(service));
+  for (let service = grounded.pop(); service !== undefined; service = grounded.pop()) {
     for (const item of items.get(service) ?? []) {
       for (const waiter of waiters.get(item) ?? []) {
         const left = waits.get(waiter);
         if (left?.delete(item) !== true || left.size > 0) continue;
         waits.delete(waiter);
-        firm.push(waiter);
+        grounded.push(waiter);
       }
       waiters.delete(item);
     }

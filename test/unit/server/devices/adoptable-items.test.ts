@@ -1,10 +1,10 @@
 /** What a device made by itself joins desired state only where that stays a configuration. */
 import { expect, it } from "vitest";
-import { adoptableItems } from "../../../server/devices/import/adoptable-items.ts";
-import { itemsOf, treeFromItems } from "../../../codec/items.ts";
-import { isAtOrBelow } from "../../../model/path.ts";
-import { valueOf } from "../../support/results.ts";
-import { net, schema } from "../plan/plan-model.ts";
+import { adoptableItems } from "../../../../server/devices/import/adoptable-items.ts";
+import { itemsOf, treeFromItems } from "../../../../codec/items.ts";
+import { isAtOrBelow } from "../../../../model/path.ts";
+import { valueOf } from "../../../support/results.ts";
+import { net, schema } from "../../plan/plan-model.ts";
 
 const NET = "/plan-net:net";
 

@@ -1,10 +1,10 @@
 /** Imports, drift checks and plans on a device with unmanaged nodes and secrets. */
 import { afterEach, expect, test, vi } from "vitest";
-import { deviceScope } from "../../../server/devices/import/device-scope.ts";
-import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import { noQuirks } from "../../../plan/device/device-quirks.ts";
-import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
-import { reply, scopeModules, setting, sys, tolerant, view } from "../../support/scope-model.ts";
+import { deviceScope } from "../../../../server/devices/import/device-scope.ts";
+import type { DeviceProfile } from "../../../../plan/device/device-profile.ts";
+import { noQuirks } from "../../../../plan/device/device-quirks.ts";
+import { DEVICE, PlanningLab } from "../../../support/planning-lab.ts";
+import { reply, scopeModules, setting, sys, tolerant, view } from "../../../support/scope-model.ts";
 
 let lab: PlanningLab;
 afterEach(async () => {

@@ -1,15 +1,15 @@
 /** What a device teaches, and what a plan's two states are on a device that shows secrets in its own words. */
 import { describe, expect, it } from "vitest";
-import type { SectionBase } from "../../../server/transactions/section-base.ts";
-import { learnedFromWrite, refusedDeletes } from "../../../server/devices/behaviour/learned-behaviour.ts";
-import { heldState, verifyExpected } from "../../../plan/apply/verify-change.ts";
-import { applyOperations } from "../../../plan/compare/apply-operations.ts";
-import { compareGoal } from "../../../plan/device/compare-device.ts";
-import { type DeviceMemory, emptyMemory, remember } from "../../../plan/device/device-memory.ts";
-import type { DeviceQuirks } from "../../../plan/device/device-quirks.ts";
-import { checkStale } from "../../../plan/stale.ts";
-import type { DeviceReport } from "../../../providers/error.ts";
-import { box, boxSchema, known, sealed } from "../plan/device-model.ts";
+import type { SectionBase } from "../../../../server/transactions/section-base.ts";
+import { learnedFromWrite, refusedDeletes } from "../../../../server/devices/behaviour/learned-behaviour.ts";
+import { heldState, verifyExpected } from "../../../../plan/apply/verify-change.ts";
+import { applyOperations } from "../../../../plan/compare/apply-operations.ts";
+import { compareGoal } from "../../../../plan/device/compare-device.ts";
+import { type DeviceMemory, emptyMemory, remember } from "../../../../plan/device/device-memory.ts";
+import type { DeviceQuirks } from "../../../../plan/device/device-quirks.ts";
+import { checkStale } from "../../../../plan/stale.ts";
+import type { DeviceReport } from "../../../../providers/error.ts";
+import { box, boxSchema, known, sealed } from "../../plan/device-model.ts";
 
 const BOX = "/box:box/box";
 const PASSWORD = "/box:box/user[name='a']/password";

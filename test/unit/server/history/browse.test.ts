@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { configurationLevel } from "../../../server/history/configuration-level.ts";
-import { serviceNodes } from "../../../server/services/service-nodes.ts";
-import { diffLinks } from "../../../server/history/diff-revisions.ts";
-import { diffText } from "../../../client/cli/history/diff-text.ts";
+import { configurationLevel } from "../../../../server/history/configuration-level.ts";
+import { serviceNodes } from "../../../../server/services/service-nodes.ts";
+import { diffLinks } from "../../../../server/history/diff-revisions.ts";
+import { diffText } from "../../../../client/cli/history/diff-text.ts";
 
 test("a level keeps user order, sorts other entries naturally, and includes non-presence containers", () => {
   const entries = ["rule[name='deny']", "rule[name='permit']", "port[name='1/10']", "port[name='1/9']"];
