@@ -9,12 +9,21 @@ import { routes } from "../../contract/api/routes.ts";
 
 interface Document {
   paths: Record<string, Record<string, { operationId: string; requestBody?: RequestBody }>>;
-  components: { schemas: Record<string, object> };
+  components: { schemas: Record<string, Schema> };
+}
+
+interface Schema {
+  $ref?: string;
+  oneOf?: Schema[];
+  properties?: Record<string, Schema>;
+  required?: readonly string[];
+  const?: unknown;
+  enum?: unknown[];
 }
 
 interface RequestBody {
   required: boolean;
-  content: { "application/json": { schema: { required?: readonly string[]; $ref?: string } } };
+  content: { "application/json": { schema: Schema } };
 }
 
 const COMPONENTS = "#/components/schemas/";
@@ -52,6 +61,7 @@ export async function openApiDocument(version: string): Promise<Record<string, u
   const document = app.swagger() as unknown as Document;
   await app.close();
   nameRequestBodies(document);
+  nameVariants(document);
   return { ...document, components: { ...document.components, schemas: usedSchemas(document) } };
 }
 
@@ -77,8 +87,11 @@ function operation(method: string, url: string, declaration: RouteDeclaration): 
 
 /** `GET /v1/plans/:plan` is `getPlansByPlan`. */
 function operationId(method: string, url: string): string {
-  const words = url.slice("/v1".length).replaceAll(":", "by/");
-  return method.toLowerCase() + words.replace(/\W+(\w)/gu, (_, letter: string) => letter.toUpperCase());
+  return camelCase(method.toLowerCase() + url.slice("/v1".length).replaceAll(":", "by/"));
+}
+
+function camelCase(words: string): string {
+  return words.replace(/\W+(\w)/gu, (_, letter: string) => letter.toUpperCase());
 }
 
 /** Each request body is a component with the name of its operation. A body without required fields is optional. */
@@ -92,8 +105,21 @@ function nameRequestBodies({ paths, components }: Document): void {
   }
 }
 
+/** Each variant of a named union is a component too, such as `ItemLeaf`. openapi-python-client fails on inline ones. */
+function nameVariants({ components: { schemas } }: Document): void {
+  for (const [name, { oneOf = [] }] of Object.entries(schemas))
+    for (const [index, variant] of oneOf.entries()) {
+      if (variant.properties === undefined) continue;
+      const [tag] = Object.values(variant.properties).flatMap((field) => field.const ?? field.enum ?? []);
+      const id = camelCase(`${name}-${String(tag ?? index)}`);
+      if (id in schemas) throw new TypeError(`two schemas are named ${id}`);
+      schemas[id] = variant;
+      oneOf[index] = { $ref: COMPONENTS + id };
+    }
+}
+
 /** The generator emits every named schema twice, for requests and for replies. */
-function usedSchemas({ paths, components: { schemas } }: Document): Record<string, object> {
+function usedSchemas({ paths, components: { schemas } }: Document): Record<string, Schema> {
   const references = (part: unknown): string[] =>
     [...JSON.stringify(part).matchAll(/"#\/components\/schemas\/(\w+)"/gu)].map(([, name = ""]) => name);
   const used = new Set(references(paths));

@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
 import type { Item } from "../../model/item.ts";
 import type { PathDiagnostic } from "../../model/paths/path-diagnostic.ts";
+import type { ValidationFinding } from "../../model/validation/finding.ts";
 import { BUILT_IN_TYPES, type Value } from "../../model/value.ts";
 import { RESOURCE_ERRORS } from "../../resources/mapping/mapping.ts";
 import type { ResourceCondition } from "../../services/resources/conditions.ts";
@@ -13,7 +14,9 @@ import { type Output, schemaOf } from "./schema.ts";
 
 export const strings = z.array(z.string());
 
-export const diagnostic = schemaOf<Diagnostic & Pick<PathDiagnostic, "offset">>()(
+export const diagnostic = schemaOf<
+  Diagnostic & Pick<PathDiagnostic, "offset"> & Partial<Omit<ValidationFinding, keyof Diagnostic>>
+>()(
   z.object({
     code: z.string(),
     severity: z.enum(["error", "warning"]),
@@ -32,6 +35,16 @@ export const diagnostic = schemaOf<Diagnostic & Pick<PathDiagnostic, "offset">>(
     remedy: z.string().optional(),
     errorAppTag: z.string().optional(),
     offset: z.int().optional().describe("The position of the error in a path, in UTF-16 units from 0."),
+    path: z.string().optional().describe("This and the following fields belong to findings of YANG validation."),
+    schemaPath: z.string().optional(),
+    module: z.string().optional(),
+    concerns: z
+      .discriminatedUnion("kind", [
+        z.object({ kind: z.literal("choice"), name: z.string() }),
+        z.object({ kind: z.literal("leafs"), paths: strings }),
+      ])
+      .optional(),
+    more: z.int().optional().describe("The number of further findings of this rule."),
   }),
 ).meta({ id: "Diagnostic" });
 
