@@ -1,16 +1,8 @@
-/**
- * The HTTP API of the process that owns the graph: the one door for the command line, the console and the device
- * workers. Reads are answered from the graph; changes start workflows and decisions become updates of them, so that
- * nothing depends on this process living on. It never writes desired state itself.
- */
+/** The HTTP server for the CLI, the console, other programs and the workers. Its handlers call `server/`. */
 import Fastify, { type FastifyInstance } from "fastify";
 import type { ApiErrorBody } from "../contract/api/common.ts";
-import { DEFAULT_TIMING, type TransactionTiming } from "../contract/workflows/transaction.ts";
-import { SchemaCache } from "../graph/documents/typed-documents.ts";
-import type { GraphStore } from "../graph/store.ts";
-import type { TemporalPort } from "../runtime/temporal/temporal-port.ts";
 import { errorAnswer } from "../server/request-error.ts";
-import type { RequestContext } from "../server/request-context.ts";
+import { type RequestOptions, requestContext } from "../server/request-context.ts";
 import { type SystemOptions, addSystemRoutes } from "./system/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
@@ -19,7 +11,6 @@ import { addConsoleRoutes } from "./http/console-routes.ts";
 import { type WorkerOptions, addWorkerRoutes } from "./workers/routes.ts";
 import { addPlanRoutes } from "./plans/routes.ts";
 import { addServiceRoutes } from "./services/routes.ts";
-import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
 import type { AuthSettings } from "../runtime/api/auth-settings.ts";
 import { auditRequests } from "./identity/audit-requests.ts";
 import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
@@ -30,43 +21,21 @@ import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/routes.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
 
-export interface ApiOptions extends SystemOptions, WorkerOptions {
-  readonly store: GraphStore;
-  readonly temporal: TemporalPort;
+export interface ApiOptions extends RequestOptions, SystemOptions, WorkerOptions {
   /** The local token, which clients read from the data directory. */
   readonly token: string;
   /** Accepted on the routes for workers only. */
   readonly workerToken?: string | undefined;
   readonly auth?: AuthSettings;
-  readonly version: string;
-  readonly scope?: string;
-  /** Default `DEFAULT_TIMING`. */
-  readonly timing?: TransactionTiming;
-  readonly approvalPolicy?: RequestContext["approvalPolicy"];
-  /** Default 500 devices. */
-  readonly transactionLimit?: number;
-  /** The document of the device profiles that were given as files. Left out: none. */
-  readonly profiles?: string;
 }
 
 const MAX_BODY_BYTES = 16 * 1024 * 1024;
 
 /** The server, not yet listening. Closing it ends what waits; it closes neither the store nor the Temporal client. */
 export function createApi(options: ApiOptions): FastifyInstance {
-  const { store, temporal, logger, version } = options;
+  const { store, logger, version } = options;
   const closing = new AbortController();
-  const context: RequestContext = {
-    store,
-    temporal,
-    version,
-    schemas: new SchemaCache((digest) => store.documents.getText(digest)),
-    timing: options.timing ?? DEFAULT_TIMING,
-    transactionLimit: options.transactionLimit ?? DEFAULT_MAX_DEVICES,
-    profiles: options.profiles,
-    approvalPolicy: options.approvalPolicy,
-    scope: options.scope ?? "",
-    closing: closing.signal,
-  };
+  const context = requestContext(options, closing.signal);
   // Transaction ids and fingerprints are path parameters, longer than the router's default of 100 characters.
   const app = Fastify({
     bodyLimit: MAX_BODY_BYTES,

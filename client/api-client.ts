@@ -1,20 +1,10 @@
 /** The client of the HTTP API. */
 import { ACTOR_HEADER } from "../contract/api/protocol.ts";
 import type { ApiErrorBody } from "../contract/api/common.ts";
-import { type ApiClient as Typed, type Transport, apiClient, apiRequest } from "../contract/api/client.ts";
+import { type ApiClient, type Transport, apiClient } from "../contract/api/client.ts";
 import { CliError } from "./cli-error.ts";
 import { type ServerChoice, serverAccess, unreachable, withLogoutAdvice } from "./remote/server-access.ts";
 import { type HttpResponse, httpRequest } from "./remote/http-request.ts";
-
-export type Query = Readonly<Record<string, string | number | undefined>>;
-
-export interface LegacyClient {
-  get<T>(path: string, query?: Query): Promise<T>;
-  getText(path: string, query?: Query): Promise<string>;
-  post<T>(path: string, body?: object): Promise<T>;
-  delete<T>(path: string): Promise<T>;
-}
-export type ApiClient = Typed & LegacyClient;
 
 export interface ApiClientOptions extends ServerChoice {
   readonly actor: string;
@@ -25,14 +15,7 @@ const TIMEOUT_MS = 90_000;
 
 /** Every call rejects with a CliError: the server's error, or `not-running`. */
 export function createApiClient(options: ApiClientOptions): ApiClient {
-  const send = httpTransport(options);
-  return {
-    ...apiClient(send),
-    get: async (path, query) => (await send(apiRequest(`GET /v1${path}`, { query }))).json() as never,
-    getText: async (path, query) => (await send(apiRequest(`GET /v1${path}`, { query }))).text(),
-    post: async (path, body) => (await send(apiRequest(`POST /v1${path}`, { body }))).json() as never,
-    delete: async (path) => (await send(apiRequest(`DELETE /v1${path}`))).json() as never,
-  };
+  return apiClient(httpTransport(options));
 }
 
 export function httpTransport({ actor, ...server }: ApiClientOptions): Transport {

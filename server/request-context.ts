@@ -1,10 +1,11 @@
-import type { TransactionTiming } from "../contract/workflows/transaction.ts";
-import type { SchemaCache } from "../graph/documents/typed-documents.ts";
+import { DEFAULT_MAX_DEVICES } from "../contract/workflows.ts";
+import { DEFAULT_TIMING, type TransactionTiming } from "../contract/workflows/transaction.ts";
+import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../graph/store.ts";
 import type { ApprovalPolicy } from "../plan/approval/approval-policy.ts";
 import type { TemporalPort } from "../runtime/temporal/temporal-port.ts";
 
-/** What every route works with. */
+/** What the server needs to handle a request. */
 export interface RequestContext {
   readonly store: GraphStore;
   readonly temporal: TemporalPort;
@@ -18,6 +19,16 @@ export interface RequestContext {
   /** The prefix of workflow ids; see contract/temporal/temporal-scope.ts. */
   readonly scope: string;
   readonly version: string;
-  /** Fires when the server closes: whoever waits then answers what it has. */
+  /** Fires when the server closes: a long poll then replies at once. */
   readonly closing: AbortSignal;
+}
+
+export type RequestOptions = Pick<RequestContext, "store" | "temporal" | "version"> &
+  Partial<Pick<RequestContext, "timing" | "transactionLimit" | "profiles" | "approvalPolicy" | "scope">>;
+
+export function requestContext(options: RequestOptions, closing: AbortSignal): RequestContext {
+  const { store, temporal, version, profiles, approvalPolicy } = options;
+  const { timing = DEFAULT_TIMING, transactionLimit = DEFAULT_MAX_DEVICES, scope = "" } = options;
+  const schemas = new SchemaCache((digest) => store.documents.getText(digest));
+  return { store, temporal, version, profiles, approvalPolicy, timing, transactionLimit, scope, schemas, closing };
 }

@@ -1,6 +1,5 @@
 /** Binds a handler to a route that `contract/api/` declares. */
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteShorthandOptions } from "fastify";
-import type { z } from "zod";
 import type { ParameterName, RouteDeclaration } from "../../contract/api/route.ts";
 import { type Declaration, type Endpoint, type Reply, routes } from "../../contract/api/routes.ts";
 import type { Output } from "../../contract/api/schema.ts";
@@ -51,29 +50,7 @@ export function route<E extends Endpoint>(
   handle: NoInfer<Handler<E>>,
   options: RouteShorthandOptions = {},
 ): void {
-  legacyRoute(app, endpoint, { ...(routes[endpoint] as RouteDeclaration), options, handle: handle as never });
-}
-
-type LegacyCall<Path, Body, Query> = Omit<Call<Endpoint>, "params" | "body" | "query"> & {
-  params: Readonly<Record<ParameterName<Path>, string>>;
-  body: Body;
-  query: Query;
-};
-
-export function legacyRoute<Path extends string, Body = undefined, Query = undefined>(
-  app: FastifyInstance,
-  endpoint: Path,
-  {
-    handle,
-    options,
-    ...declaration
-  }: RouteDeclaration & {
-    body?: z.ZodType<Body>;
-    query?: z.ZodType<Query>;
-    options?: RouteShorthandOptions;
-    handle: (call: LegacyCall<Path, Body, Query>) => unknown;
-  },
-): void {
+  const declaration: RouteDeclaration = routes[endpoint];
   const [method = "", url = ""] = endpoint.split(" ");
   const { body, query, status = 200, media: [type] = [] } = declaration;
   app.route({
@@ -84,8 +61,8 @@ export function legacyRoute<Path extends string, Body = undefined, Query = undef
     handler: (request, reply) => {
       const call = {
         params: pathParameters(request),
-        body: (body && readInput(body, request.body, "body")) as Body,
-        query: (query && readInput(query, request.query, "query")) as Query,
+        body: body && readInput(body, request.body, "body"),
+        query: query && readInput(query, request.query, "query"),
         get actor() {
           return actorOf(request);
         },
@@ -93,7 +70,7 @@ export function legacyRoute<Path extends string, Body = undefined, Query = undef
         reply: reply.code(status),
       };
       if (type !== undefined) reply.type(`${type}; charset=utf-8`);
-      return handle(call);
+      return handle(call as Call<E>);
     },
   });
 }

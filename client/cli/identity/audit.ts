@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import type { AuditQuery } from "../../../contract/api/identity/requests.ts";
 import type { AuditEntry } from "../../../contract/api/identity/views.ts";
-import type { ApiClient } from "../../api-client.ts";
+import type { ApiClient } from "../../../contract/api/client.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { createApi } from "../../../api/create-api.ts";
 import { BUILD_HEADER } from "../../../contract/api/protocol.ts";
 import { THIS_BUILD } from "../../../runtime/build-id.ts";
+import { routes as declared } from "../../../contract/api/routes.ts";
 import { createLogger } from "../../../runtime/logging.ts";
 import { importDevice, putMtuService, putPlan } from "../../support/api-lab.ts";
 import { openApiWithUsers } from "../../support/identity/api-with-users.ts";
@@ -131,6 +132,11 @@ test("the OpenAPI document is valid and describes every public route by its sche
   expect(document.paths["/v1/diff"].get.parameters).toContainEqual(
     expect.objectContaining({ name: "from", required: true }),
   );
+});
+
+test("every declared route has a handler", async () => {
+  const { routes } = await openRoutes();
+  expect(routes.map(({ name }) => name).sort()).toEqual(Object.keys(declared).sort());
 });
 
 test("a route without a role cannot be added", async () => {
