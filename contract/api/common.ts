@@ -168,8 +168,3 @@ export const durationField = z
 export const waitQuery = z.object({
   wait: z.coerce.number<number>().min(0).max(MAX_WAIT_SECONDS).default(0).describe("Seconds to wait for a result."),
 });
-
-/** Names or ids; none: all managed devices. */
-export interface DevicesRequest {
-  readonly devices?: readonly string[] | undefined;
-}

@@ -6,10 +6,17 @@ import {
   type Schema,
   childSchemas,
 } from "../../model/schema.ts";
-import { type Children, type DataNode, type DataTree, childrenOf, hasChildren, instancesOf } from "../../model/tree.ts";
+import {
+  type Children,
+  type DataNode,
+  type DataTree,
+  type LeafNode,
+  childrenOf,
+  hasChildren,
+  instancesOf,
+} from "../../model/tree.ts";
 import { choicesBelow, isInUse } from "./choice.ts";
 import { defaultValue } from "./leaf-value.ts";
-import { equalsDefault } from "../../plan/compare/schema-defaults.ts";
 
 /** A server's basic mode (RFC 6243, section 2). Reports may also be asked for as `report-all-tagged` (section 3.4). */
 export const withDefaultsModes = ["report-all", "trim", "explicit"] as const;
@@ -49,7 +56,7 @@ function trimmedChildren(children: Children): Children {
   let changed = false;
   const nodes: DataNode[] = [];
   for (const node of children.values()) {
-    if (node.kind === "leaf" && equalsDefault(node)) {
+    if (node.kind === "leaf" && isDefaultLeaf(node)) {
       changed = true;
       continue;
     }
@@ -80,7 +87,7 @@ class DefaultsReport {
     const nodes: DataNode[] = [];
     for (const node of children.values()) {
       if (hasChildren(node)) nodes.push({ ...node, children: this.#withAll(node.schema, node.children) });
-      else if (node.kind === "leaf" && equalsDefault(node)) nodes.push({ ...node, origin: "default" });
+      else if (node.kind === "leaf" && isDefaultLeaf(node)) nodes.push({ ...node, origin: "default" });
       else nodes.push(node);
     }
     const choices = choicesBelow(this.#schema, parent);
@@ -115,6 +122,10 @@ class DefaultsReport {
         return [];
     }
   }
+}
+
+function isDefaultLeaf({ schema, value }: LeafNode): boolean {
+  return value.kind === "plain" && value.text === schema.defaultText;
 }
 
 function keyOfNode(schema: Exclude<DataSchemaNode, LeafListSchema>): string {

@@ -72,12 +72,14 @@ function argumentKind({ registeredArguments: all, parent }: Command, position: n
   return parent?.parent ? parent.name() : "device";
 }
 
+const LISTED = ["device", "plan", "service", "definition", "user"] as const;
+
 async function namesOf(kind: string, terminal: Terminal): Promise<readonly string[]> {
   if (kind === "shell") return [...SCRIPTS.keys()];
-  if (!["device", "plan", "service", "definition", "user"].includes(kind)) return [];
-  const { api } = createSession(terminal, "json");
-  const rows = await api
-    .get<readonly { readonly name?: string; readonly plan?: string }[]>(`/${kind}s`)
+  const listed = LISTED.find((each) => each === kind);
+  if (listed === undefined) return [];
+  const rows = await createSession(terminal, "json")
+    .api.call(`GET /v1/${listed}s`)
     .catch(() => []);
-  return rows.flatMap(({ name, plan }) => name ?? plan ?? []);
+  return rows.map((row) => ("plan" in row ? row.plan : row.name));
 }
