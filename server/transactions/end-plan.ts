@@ -3,18 +3,17 @@ import { PlanState } from "../../contract/plan-state.ts";
 import type { TransactionRecord } from "../../contract/transaction-record.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import { isUnchanged } from "./transaction-result.ts";
-import type { ServerContext } from "../server-context.ts";
+import { type PartResult, finalPlanState } from "../../contract/final-plan-state.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { committedRevision, planContents } from "../plans/stored-plan.ts";
 
 /** Needs: the transaction is concluded and its parent workflow is closed. */
-export async function endPlanAfter(context: ServerContext, record: TransactionRecord): Promise<void> {
-  const { store } = context;
+export async function endPlanAfter(store: GraphStore, record: TransactionRecord): Promise<void> {
   const { plan } = record;
   const view = await store.plan(plan);
   if (view === undefined || !isLeftOpen(view, record)) return;
   if (store.transactions.list().some((other) => other.plan === plan && other.concluded !== true)) return;
-  const committed = await store.answerTo("revision", `plan/${plan}/revision`);
-  const revision = committed === undefined ? undefined : Number(committed);
-  const state = await stateByOutcomes(context, view, revision);
+  const { state, revision } = await journalledEnd(store, view, PlanState.aborted);
   if (state === view.state) return;
   await store.recordPlanState({
     plan,
@@ -32,17 +31,20 @@ function isLeftOpen({ state, latest }: PlanView, { openedAt, recovered }: Transa
   return state === PlanState.partial && recovered === true;
 }
 
-async function stateByOutcomes(
-  { store, read }: ServerContext,
-  { plan }: PlanView,
-  revision: number | undefined,
-): Promise<PlanState> {
-  const { sections, unreachable } = JSON.parse(await read(plan.contents)) as Record<
-    "sections" | "unreachable",
-    readonly unknown[]
-  >;
-  const outcomes = (await store.outcomes(plan.plan)).map(({ outcome }) => outcome);
-  const isWhole = outcomes.filter(({ kind }) => kind === "applied").length === sections.length + unreachable.length;
-  if (isWhole && (plan.body === undefined || revision !== undefined)) return PlanState.applied;
-  return revision === undefined && outcomes.every(isUnchanged) ? PlanState.aborted : PlanState.partial;
+/** The final state that the journal supports. `unchanged` is the state of a plan that changed nothing. */
+export async function journalledEnd(
+  store: GraphStore,
+  view: PlanView,
+  unchanged: PartResult,
+): Promise<{ readonly state: PlanState; readonly revision: number | undefined }> {
+  const { sections, unreachable } = await planContents(store, view.plan);
+  const revision = await committedRevision(store, view);
+  const results = (await store.outcomes(view.plan.plan)).map(({ outcome }): PartResult => {
+    if (outcome.kind === "applied") return PlanState.applied;
+    return isUnchanged(outcome) ? unchanged : PlanState.partial;
+  });
+  const lacksOutcome = results.length !== sections.length + unreachable.length;
+  const lacksRevision = view.plan.body !== undefined && revision === undefined;
+  if (lacksOutcome || lacksRevision) results.push(unchanged);
+  return { state: finalPlanState({ results, revision }), revision };
 }

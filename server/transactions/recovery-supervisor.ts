@@ -76,7 +76,7 @@ async function supervise(
   const isOrphan = listed.concluded === true && !(await isRunning(parent));
   if (isOrphan) {
     await releaseRemoved(context, listed);
-    await endPlanAfter(context, listed);
+    await endPlanAfter(store, listed);
   } else if (!needsRecovery(listed)) return;
   if ((await isAttended(listed, isRunning)) || (await isRunning(recovery))) return;
   // Read again: its workflow may have concluded it just before closing.

@@ -1,26 +1,8 @@
-/**
- * `--wait-for-devices`: waits before preflight, without locks. The polling is done by activity retries, which add no
- * history events and show their last error in Temporal's UI.
- */
-import {
-  type ActivityOptions,
-  ActivityCancellationType,
-  CancellationScope,
-  condition,
-  proxyActivities,
-} from "@temporalio/workflow";
-import type { DeviceActivities, GraphActivities } from "../../contract/activities.ts";
-import { TaskQueue } from "../../contract/temporal/task-queue.ts";
+/** `--wait-for-devices`, as the plan's own workflow shows it. */
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
-import { graph, routeTo } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";
+import { pollDevice } from "../transaction/device-readiness.ts";
 import { type PlanRun, nameOf, showPlan } from "./plan-run.ts";
-import type { NamedDevice } from "../../contract/workflows/fleet.ts";
-
-const POLLING: ActivityOptions = {
-  retry: { initialInterval: "1 second", maximumInterval: "15 seconds" },
-  cancellationType: ActivityCancellationType.TRY_CANCEL,
-};
 
 /** The end of a wait that starts now; undefined if none was asked for. */
 export function deviceDeadline({ waitForDevicesMs, window }: PlanRun): number | undefined {
@@ -29,59 +11,10 @@ export function deviceDeadline({ waitForDevicesMs, window }: PlanRun): number | 
     : Math.min(workflowNow() + waitForDevicesMs, window.until ?? Infinity);
 }
 
-/** Asks once. */
-export function isReady(device: NamedDevice): Promise<boolean> {
-  return probe(device, { retry: { maximumAttempts: 1 } });
-}
-
 export async function awaitDevice(run: PlanRun, device: TransactionDevice, deadline: number): Promise<void> {
   run.awaited.set(device.device, deadline);
   showPlan(run);
   await pollDevice({ ...device, name: nameOf(run, device.device) }, deadline, () => run.cancelRequested);
   run.awaited.delete(device.device);
   showPlan(run);
-}
-
-/**
- * Returns when the device is ready, at the deadline, on a cancel, or on an error that waiting cannot fix, such as a
- * rejected login. Preflight then reports whatever is still wrong.
- */
-export async function pollDevice(device: NamedDevice, deadline: number, isCancelled: () => boolean): Promise<void> {
-  if (isCancelled() || deadline <= workflowNow()) return;
-  const scope = new CancellationScope();
-  let hasEnded = false;
-  const polling = scope.run(() => probe(device, POLLING)).finally(() => (hasEnded = true));
-  await condition(() => isCancelled() || hasEnded, deadline - workflowNow());
-  scope.cancel();
-  await polling;
-}
-
-async function probe({ device, name, section, operations }: NamedDevice, attempts: ActivityOptions): Promise<boolean> {
-  const options = (route: ActivityOptions, summary: string): ActivityOptions => ({
-    ...route,
-    ...attempts,
-    summary,
-    activityId: summary,
-    // The device's own time-outs end an attempt.
-    startToCloseTimeout: "1 hour",
-    heartbeatTimeout: "30 seconds",
-  });
-  try {
-    if (operations > 0)
-      await proxyActivities<GraphActivities>(
-        options({ taskQueue: TaskQueue.control }, `pause check of ${name}`),
-      ).requireUnpaused({
-        device,
-        section,
-      });
-    const reference = await graph.deviceReference({ device });
-    await proxyActivities<DeviceActivities>(
-      options(routeTo(TaskQueue.devices, reference), `login to ${name}`),
-    ).observeDevice({
-      device: reference,
-    });
-    return true;
-  } catch {
-    return false;
-  }
 }

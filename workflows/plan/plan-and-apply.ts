@@ -15,13 +15,13 @@ import {
   resultOf,
   withoutNames,
 } from "./plan-run.ts";
-import { applyEach, applyTogether } from "./run-transactions.ts";
+import { applyTogether } from "./run-transactions.ts";
 import { answering, uncancellable } from "../uncancellable.ts";
 import { keywordList } from "../keyword-list.ts";
 import { graph } from "../activity-proxies.ts";
 import { awaitStart } from "./await-start.ts";
 import { isStored } from "../../contract/list.ts";
-import { applyRollout } from "./run-rollout.ts";
+import { applyPerDevice } from "./apply-per-device.ts";
 import { runTest } from "../device-test/run-test.ts";
 
 export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult> {
@@ -71,12 +71,9 @@ async function planThenApply(run: PlanRun): Promise<void> {
 }
 
 function apply(run: PlanRun, made: MadePlan): Promise<void> {
-  const { policy, rollout, test } = run.input.options;
+  const { policy, test } = run.input.options;
   if (test !== undefined) return runTest(run, made, test);
-  const { devices, unreachable } = made;
-  if (policy === "all-or-nothing") return applyTogether(run, made);
-  if (rollout !== undefined || isStored(devices) || isStored(unreachable)) return applyRollout(run, made);
-  return applyEach(run, { ...made, devices, unreachable });
+  return policy === "all-or-nothing" ? applyTogether(run, made) : applyPerDevice(run, made);
 }
 
 /** Only once the new plan exists. The signal fails if the earlier plan has ended, which is the usual case. */

@@ -16,6 +16,7 @@ import type { NamedDevice } from "../../contract/workflows/fleet.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
 import type { rollOut } from "../rollout/roll-out.ts";
 import { markdownText } from "../../plan/review/markdown.ts";
+import { type PlanEvidence, finalPlanState } from "../../contract/final-plan-state.ts";
 
 export interface PlanRun {
   readonly input: PlanAndApplyInput;
@@ -98,6 +99,10 @@ export async function enter(run: PlanRun, state: PlanState, decision?: DecisionA
     reason: run.reason,
     retry: run.input.retry?.id,
   });
+}
+
+export function finish(run: PlanRun, evidence: Pick<PlanEvidence, "results" | "counts">): Promise<void> {
+  return enter(run, finalPlanState({ ...evidence, revision: run.revision, others: run.others }));
 }
 
 /** For a state that the journal has entered already, in the record that led to it. */

@@ -2,8 +2,8 @@
 import { workflowId } from "../../contract/workflows.ts";
 import type { RolloutDevice } from "../../contract/workflows/fleet.ts";
 import { failureWords } from "../failure-text.ts";
-import { isReady, pollDevice } from "../plan/await-devices.ts";
-import { runTransaction } from "../transaction/apply-transaction.ts";
+import { isReady, pollDevice } from "../transaction/device-readiness.ts";
+import { deviceTransaction, runTransaction } from "../transaction/apply-transaction.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";
 import { hostedState } from "../transaction/transaction-state.ts";
 import { type RolloutState, countResult, isStopped, showRollout } from "./rollout-state.ts";
@@ -12,12 +12,7 @@ import { type RolloutState, countResult, isStopped, showRollout } from "./rollou
 export async function applyToDevice(state: RolloutState, target: RolloutDevice): Promise<void> {
   if (!(await awaitTurn(state, target))) return;
   const { common } = state.input;
-  const { device, section, operations } = target;
-  const input = {
-    ...common,
-    transaction: `${common.transaction}/${device}`,
-    devices: [{ device, section, operations }],
-  };
+  const input = deviceTransaction(common, target);
   const transaction = hostedState(input);
   state.running.set(transaction, target);
   const result = await runTransaction(transaction, { ...input, host: workflowId.rollOut(common.transaction) })

@@ -14,7 +14,11 @@ import type { Abort, LockGrant } from "../../contract/activities/transaction.ts"
 import { cutOutcomes, notApplied } from "../../contract/temporal/cut-outcomes.ts";
 import { Message } from "../../contract/messages.ts";
 import { workflowId } from "../../contract/workflows.ts";
-import type { ApplyTransactionInput, ApplyTransactionResult } from "../../contract/workflows/transaction.ts";
+import type {
+  ApplyTransactionInput,
+  ApplyTransactionResult,
+  TransactionDevice,
+} from "../../contract/workflows/transaction.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { transactionControl } from "../activity-proxies.ts";
 import { failureWords } from "../failure-text.ts";
@@ -37,6 +41,14 @@ export async function applyTransaction(input: ApplyTransactionInput): Promise<Ap
     TenureDevice: keywordList(input.devices.map(({ device }) => device)),
   });
   return uncancellable(() => runTransaction(state, input), cancel);
+}
+
+/** The transaction of one device in a per-device plan. `common` names the attempt. */
+export function deviceTransaction(
+  common: ApplyTransactionInput,
+  { device, section, operations }: TransactionDevice,
+): ApplyTransactionInput {
+  return { ...common, transaction: `${common.transaction}/${device}`, devices: [{ device, section, operations }] };
 }
 
 export async function runTransaction(
