@@ -10,6 +10,7 @@ import { logDefect } from "../to-application-failure.ts";
 
 const CONTENT_TAGS =
   /^(?:invalid-value|too-big|data-missing|(?:bad|missing|unknown)-(?:element|attribute|namespace))$/u;
+const CONTENT_STATUSES = /^(?:INVALID_ARGUMENT|NOT_FOUND|OUT_OF_RANGE)$/u;
 
 export async function runBoundedStep(
   services: WriteServices,
@@ -21,8 +22,9 @@ export async function runBoundedStep(
     step(attempt).catch(async (error: unknown) => {
       if (isDefect(error)) logDefect(error);
       const { code, reports = [] } = isProviderError(error) ? error : {};
-      // gNMI has no error reports.
-      const isContent = reports.length === 0 ? attempt.progress.commit === "rejected" : reports.some(blamesContent);
+      // A gRPC status names no node, so it counts only as the reply to a write.
+      const isContent =
+        reports.some(blamesContent) || (attempt.progress.commit === "rejected" && reports.every(isContentStatus));
       // It only selects the advice, so the step's own error goes first.
       if (code === ProviderErrorCode.DeviceRejected && isContent)
         await attempt.report({ rejected: true }).catch(() => undefined);
@@ -39,4 +41,8 @@ export async function runBoundedStep(
 /** Without a node or a constraint, `operation-failed` may as well mean that the device is out of memory. */
 function blamesContent({ tag, path, appTag }: DeviceReport): boolean {
   return CONTENT_TAGS.test(tag) || (tag === "operation-failed" && (path ?? appTag) !== undefined);
+}
+
+function isContentStatus({ type, tag }: DeviceReport): boolean {
+  return type === "grpc" && CONTENT_STATUSES.test(tag);
 }

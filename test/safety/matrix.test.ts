@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { allCells, cellName } from "../faults/cell.ts";
+import { allCells, cellName, fault } from "../faults/cell.ts";
 import { OUT_OF_BAND, violations } from "../faults/invariants.ts";
 import { DEVICE_FAULTS, INTERRUPTIONS, NO_FAULT, droppedSessions } from "../faults/scenarios.ts";
 import { CREDENTIALS_ENV } from "../support/pipeline-world.ts";
@@ -33,6 +33,19 @@ describe("faults of a device", () => {
       for (const scenario of sample(droppedSessions(devices[0]!.requests), index))
         await harness.run({ ...cell, scenario }).catch((error: unknown) => failures.push(String(error)));
       expect(failures.length, failures.join("\n\n")).toBe(0);
+    });
+  }
+});
+
+describe.each([
+  ["invalid-value", true],
+  ["access-denied", undefined],
+] as const)("a write refused with %s", (tag, rejected) => {
+  const faults = [fault("write", { kind: "fail", tag, message: "injected failure" }, { occurrence: "every" })];
+  for (const cell of allCells([{ name: tag, needs: ["all-or-nothing"], faults, invariantsOnly: true }])) {
+    test(`${cell.kind.name}: ${rejected ? "is" : "is not"} a rejection of the content`, async () => {
+      const { devices } = await harness.run(cell);
+      expect(devices[0]!.outcome?.rejected).toBe(rejected);
     });
   }
 });
