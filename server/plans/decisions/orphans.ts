@@ -7,7 +7,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { isUndecided } from "../plan-views.ts";
-import { appliedDevices, committedRevision } from "../stored-plan.ts";
+import { journalledEnd } from "../../transactions/end-plan.ts";
 
 interface PlanEnd {
   readonly state: PlanState;
@@ -38,10 +38,8 @@ export function orphanText(store: GraphStore, view: PlanView): string {
 }
 
 async function idleEnd(store: GraphStore, view: PlanView): Promise<PlanEnd> {
-  const revision = await committedRevision(store, view);
-  const hasChanged = revision !== undefined || (await appliedDevices(store, view.plan.plan)).size > 0;
   const reason = "its workflow ended unexpectedly; check its devices with tenure drift";
-  return { state: hasChanged ? PlanState.partial : PlanState.failed, reason, revision };
+  return { ...(await journalledEnd(store, view, PlanState.failed)), reason };
 }
 
 function endOf(view: PlanView, decision: string, reason: string | undefined): PlanEnd | undefined {
