@@ -19,9 +19,9 @@ import { type VerifyReport, verifyStore } from "./history/verify.ts";
 import { type JournalOpening, openJournal } from "./journal/journal.ts";
 import { type Locks, openLocks } from "./locks/locks.ts";
 import { createMutex } from "./mutex.ts";
-import { acquireOwnerLock } from "./disk/directory-lock.ts";
+import { acquireDirectoryLock } from "./disk/directory-lock.ts";
 import { type StoreReads, createReads } from "./reads.ts";
-import type { StandstillWatch } from "./database/hang-watch.ts";
+import type { HangWatch } from "./database/hang-watch.ts";
 import { type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
 import { type TransactionJournal, openTransactionJournal } from "./transactions/transaction-journal.ts";
 import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
@@ -39,7 +39,7 @@ export interface StoreOptions {
   /** The database's write-ahead log is folded into its file beyond this size. */
   readonly checkpointBytes?: number;
   /** Told when the graph's database no longer answers; without it such a call is waited for. */
-  readonly standstill?: StandstillWatch;
+  readonly hangWatch?: HangWatch;
   readonly files?: FileOperations;
 }
 
@@ -91,13 +91,13 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
   const report = options.report ?? (() => undefined);
   const paths = dataPaths(options.dataFolder);
   await files.makeFolder(paths.folder);
-  const { standstill } = options;
-  const owner = await acquireOwnerLock({
+  const { hangWatch } = options;
+  const owner = await acquireDirectoryLock({
     lockFile: paths.ownerLock,
     infoFile: paths.ownerInfo,
     files,
     clock,
-    standstill,
+    hangWatch,
   });
   /** Undone in reverse order, at the end or when a later step fails. */
   const closers: (() => Promise<void>)[] = [() => owner.release()];
@@ -127,7 +127,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       files,
       report,
       checkpointBytes: options.checkpointBytes,
-      standstill,
+      hangWatch,
     });
     closers.push(() => graph.close());
     const reads = createReads(graph, documents);

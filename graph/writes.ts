@@ -23,7 +23,7 @@ import { conditionId } from "./apply/forms.ts";
 import { GroupCommit, type Prepare } from "./journal/group-commit.ts";
 import type { DecisionValue } from "../contract/transaction-record.ts";
 
-/** What has changed since a body was computed, in words; none: the basis still holds. */
+/** What changed since a body was computed. Empty: the basis still holds. */
 export type CheckBasis = (state: DesiredState, basis: RevisionBasis) => readonly string[];
 
 export interface Written {

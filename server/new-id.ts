@@ -26,7 +26,7 @@ export function newSubmission(): { readonly submission: string; readonly plan: s
 
 const SUBMISSION = /^s-([a-z2-7]{8})$/;
 
-/** Undefined for anything that is no submission id of ours. */
+/** Undefined if it is not a submission id. */
 export function planOfSubmission(submission: string): string | undefined {
   const name = SUBMISSION.exec(submission)?.[1];
   return name === undefined ? undefined : `p-${name}`;
@@ -34,7 +34,7 @@ export function planOfSubmission(submission: string): string | undefined {
 
 const DEVICE_ID = /^d-[a-z2-7]{8}$/;
 
-/** Names of this form are kept for ids, since a device is found by either. */
+/** Such names are reserved, since a device is looked up by name or id. */
 export function isDeviceId(text: string): boolean {
   return DEVICE_ID.test(text);
 }

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../model/diagnostic.ts";
 import { badRequest } from "./request-error.ts";
 import { PLAIN_MESSAGES, issueMessage } from "../model/field-messages.ts";
 
-/** A body, a query or a part of the path as its schema has it. Error 400 with one diagnostic for each field that is wrong. */
+/** Throws a 400 with one diagnostic for each invalid field. */
 export function readInput<T>(schema: z.ZodType<T>, value: unknown, what: "body" | "query" | "path"): T {
   const parsed = schema.safeParse(value ?? {}, PLAIN_MESSAGES);
   if (parsed.success) return parsed.data;

@@ -5,7 +5,7 @@ import type { Diagnostic } from "../model/diagnostic.ts";
 import { TemporalUnavailableError } from "../runtime/temporal/temporal-port.ts";
 import { terminalConditions } from "../services/resources/conditions.ts";
 
-/** An answer with an error status: what the caller did or asked for cannot be. */
+/** A refused request, with its HTTP status. */
 export class RequestError extends Error {
   readonly status: number;
   readonly body: ApiErrorBody;
@@ -30,7 +30,7 @@ export function conflict(code: string, message: string, remedy?: string): Reques
   return new RequestError(409, { code, message, ...(remedy === undefined ? {} : { remedy }) });
 }
 
-/** 404: what was named does not exist. 409: it stands otherwise than the caller thought. The rest is ours: 500. */
+/** Any other code is a 500. */
 const STORE_STATUS: Readonly<Partial<Record<StoreErrorCode, number>>> = {
   "unknown-device": 404,
   "unknown-plan": 404,
@@ -53,7 +53,7 @@ const STORE_STATUS: Readonly<Partial<Record<StoreErrorCode, number>>> = {
   "no-space": 507,
 };
 
-/** Status and body for whatever a handler threw; undefined: nobody foresaw it, log it. */
+/** Undefined for an unexpected error, which the caller logs. */
 export function errorAnswer(error: unknown): { readonly status: number; readonly body: ApiErrorBody } | undefined {
   if (error instanceof RequestError) return error;
   if (isStoreError(error)) {
@@ -94,7 +94,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   [FailureType.unreachable]: "check the address and the network between worker and device",
 };
 
-/** A failed workflow in the API's words. */
+/** The error reply for a failed workflow. */
 export function failureBody(failure: {
   readonly code: string;
   readonly message: string;
@@ -120,7 +120,6 @@ function ownAdvice(code: string, message: string): string | undefined {
   return code === FailureType.unreachable ? ADVICE.exec(message)?.[1] : undefined;
 }
 
-/** The option that accepts the key which the device presented, for a person who knows that it is right. */
 function hostKeyRemedy({ diagnostics }: FailureDetails): string | undefined {
   const presented = diagnostics.find(({ places }) =>
     places.some((place) => place.kind === "field" && place.path === "hostKey.presented"),

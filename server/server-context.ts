@@ -1,4 +1,4 @@
-/** What the activities of the graph's owner share: the store, schemas by module set, devices and goals. */
+/** What the server's steps share: the store, schemas by module set, devices and goals. */
 import type { DeviceReference } from "../contract/device-reference.ts";
 import { FailureType } from "../contract/failure.ts";
 import type { DeviceRecord } from "../graph/journal/device-record.ts";
@@ -23,15 +23,15 @@ import { GoalCache } from "./devices/goal-cache.ts";
 
 export interface ServerOptions {
   readonly store: GraphStore;
-  /** For profiles only: what is peculiar to a device. */
+  /** Used only for device profiles. */
   readonly registry: ProviderRegistry;
-  /** Profiles that were given as files. Left out: none. */
+  /** Profiles from files. */
   readonly profiles?: GivenProfiles;
-  /** Who has to approve plans; of `author` alone: one person each. */
+  /** With `author` alone, each plan needs one approval. */
   readonly approval: Pick<ApprovalPolicy, "author"> & Partial<ApprovalPolicy>;
   /** Left out: there are no users. */
   readonly access?: AccessControl;
-  /** Left out: findings of validation warn. */
+  /** Left out: validation findings are warnings. */
   readonly validationPolicy?: ValidationPolicy | undefined;
   /** For comparing secrets that an earlier version stored in clear text. */
   readonly openSecrets?: () => Promise<SecretBox>;
@@ -81,10 +81,9 @@ export class ServerContext implements CompileContext {
     return profileOf(this.#registry.get(provider), this.#profiles[provider] ?? [], chosenProfile ?? profile);
   }
 
-  /** What is peculiar to its kind. */
   readonly quirksOf = (device: DeviceRecord): DeviceQuirks => this.profileOf(device).quirks;
 
-  /** What a device worker needs to reach the device and to understand it. */
+  /** What a device worker needs to connect to the device and interpret its data. */
   async referenceOf(record: DeviceRecord): Promise<DeviceReference> {
     const profile = this.profileOf(record);
     const knowledge = knowledgeDocument(profile, await readMemory(this.store, record.id));
@@ -126,7 +125,7 @@ export class ServerContext implements CompileContext {
     );
   }
 
-  /** Digest of the goal that these items make. */
+  /** Stores the items as a goal and returns its digest. */
   async goalOf(moduleSet: string, items: Iterable<Item>): Promise<string> {
     return this.#goals.store(moduleSet, await this.schemaOf(moduleSet), [...items]);
   }

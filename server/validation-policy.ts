@@ -1,6 +1,6 @@
 /**
- * The validation policy of this installation on its way through the pipeline (`validation.policy` in `config.yaml`). It
- * travels as a document, so that owner and device workers judge by the same and a plan names what it was judged by.
+ * `validation.policy` of `config.yaml`. It travels as a document, so that the server and device workers use the same
+ * policy and a plan can name it.
  */
 import { setImmediate } from "node:timers/promises";
 import { treeFromItems } from "../codec/items.ts";
@@ -46,14 +46,11 @@ export interface ProposedChange {
 export interface JudgedDevice {
   readonly device: string;
   readonly name: string;
-  /** Rules that its present desired state keeps and the resulting one breaks. */
+  /** Violations that the proposal introduces. */
   readonly introduced: readonly ValidationFinding[];
 }
 
-/**
- * Judges the desired state that a proposal results in by the policy; without one, findings are what they are. Only
- * devices of which it writes items: nothing else can break a rule. Sorted by their names. Needs a schema for each.
- */
+/** Validates the resulting desired state of each device whose items change. Sorted by device name. */
 export async function judgeProposal(
   change: ProposedChange,
   policy: ValidationPolicy | undefined,
@@ -61,7 +58,7 @@ export async function judgeProposal(
   const judged: JudgedDevice[] = [];
   for (const writes of change.proposal.body.devices) {
     if (writes.put.length + writes.remove.length === 0) continue;
-    // A device takes up to a second: what else this process has to do goes on between them.
+    // A device takes up to a second, so yield to the event loop.
     await setImmediate();
     const device = change.state.devices.get(writes.device);
     const schema = change.schemas.get(writes.device);
@@ -78,7 +75,7 @@ export async function judgeProposal(
   return judged.sort((a, b) => compareText(a.name, b.name));
 }
 
-/** Throws Refused when one of these findings is what the policy calls an error. */
+/** Throws RefusedError if the policy makes one of the findings an error. */
 export function refuseByPolicy(policy: ValidationPolicy, judged: readonly JudgedDevice[]): void {
   refuseFindings(
     policy,
@@ -86,10 +83,9 @@ export function refuseByPolicy(policy: ValidationPolicy, judged: readonly Judged
   );
 }
 
-/** More than anybody reads before a decision. */
 const SHOWN_FINDINGS = 1_000;
 
-/** The findings as a proposal carries them; nothing where there are none, so that its bytes say nothing of them. */
+/** Undefined without findings, which keeps the fields out of the proposal's digest. */
 export function findingsOf(
   judged: readonly JudgedDevice[],
 ): Pick<ProposalDocument, "findings" | "moreFindings"> | undefined {
@@ -108,14 +104,12 @@ export function findingsOf(
   return { findings: all.slice(0, SHOWN_FINDINGS), ...(more > 0 ? { moreFindings: more } : {}) };
 }
 
-/** Throws Refused with these errors, if there are any. */
 export function refuseFindings(policy: ValidationPolicy, errors: readonly Diagnostic[]): void {
   if (errors.length === 0) return;
   const rules = errors.length === 1 ? "a YANG constraint" : `${String(errors.length)} YANG constraints`;
   throw new RefusedError(`this would violate ${rules}, which validation policy ${policy.name} does not allow`, errors);
 }
 
-/** A finding beside the device it is on. */
 export function diagnosticsOf(device: string, findings: readonly ValidationFinding[]): readonly Diagnostic[] {
   return findings.map(({ code, severity, message, places, expected, errorAppTag }) => ({
     code,
@@ -128,7 +122,6 @@ export function diagnosticsOf(device: string, findings: readonly ValidationFindi
   }));
 }
 
-/** Makes the items what they are after these writes. */
 export function applyWrites(items: Map<string, Item>, writes: DeviceWrites | undefined): void {
   for (const path of writes?.remove ?? []) items.delete(path);
   for (const put of writes?.put ?? []) items.set(put.item.path, put.item);

@@ -33,7 +33,7 @@ export async function withStore<T>(work: (store: GraphStore) => Promise<T>): Pro
     report: (event) => {
       if (!isJson) process.stderr.write(`${eventText(event)}\n`);
     },
-    standstill: exitOnHang((message) => {
+    hangWatch: exitOnHang((message) => {
       writeSync(2, errorText(new StoreError("stopped", message)));
     }),
   });

@@ -2,7 +2,7 @@
 import { ActivityFailure, ApplicationFailure, ChildWorkflowFailure, TimeoutFailure } from "@temporalio/workflow";
 import { type FailureDetails, FailureType } from "../contract/failure.ts";
 
-export interface FailureWords {
+export interface FailureText {
   /** A `FailureType`, or `Lost` when the attempt ended without an answer (time-out, heartbeat, worker death). */
   readonly type: string;
   readonly message: string;
@@ -21,7 +21,7 @@ export function isUnserved(error: unknown): boolean {
   );
 }
 
-export function failureWords(error: unknown): FailureWords {
+export function failureText(error: unknown): FailureText {
   let cause = error;
   for (
     let depth = 0;
@@ -45,7 +45,7 @@ export function failureWords(error: unknown): FailureWords {
 }
 
 /** Asking again with the same key or password does not help, and locks accounts. */
-export function isTerminalAccess(words: FailureWords): boolean {
+export function isTerminalAccess(words: FailureText): boolean {
   return words.type === FailureType.authenticationFailed || words.type === FailureType.hostKey;
 }
 

@@ -5,7 +5,7 @@ import { digestOf } from "../canonical-json.ts";
 import { openDocumentStore } from "../documents/document-store.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { listSegments } from "../journal/segment.ts";
-import { acquireOwnerLock } from "../disk/directory-lock.ts";
+import { acquireDirectoryLock } from "../disk/directory-lock.ts";
 import { StoreError } from "../store-error.ts";
 import { type BackupManifest, backupBroken, backupPaths, fileWriter } from "./backup-files.ts";
 import { type ProvenBackup, verifyBackup } from "./verify-backup.ts";
@@ -32,7 +32,7 @@ export async function restoreBackup({ from, dataFolder, files, clock }: RestoreO
   // Before the lock too: nothing is made in a folder that is in use.
   await refuseUsed(paths, files);
   await files.makeFolder(paths.folder);
-  const owner = await acquireOwnerLock({ lockFile: paths.ownerLock, infoFile: paths.ownerInfo, files, clock });
+  const owner = await acquireDirectoryLock({ lockFile: paths.ownerLock, infoFile: paths.ownerInfo, files, clock });
   try {
     await refuseUsed(paths, files);
     await copyInto(paths, backup, files);

@@ -1,8 +1,7 @@
 /**
- * The only place that touches LadybugDB's own interface, and that knows its dangers: one `Database` on a file, never a
- * checkpoint that was not asked for (one that is killed ruins the file), one writer at a time, a connection that saw a
- * failed transaction is not used again, parameter batches of bounded size, rows paged out so that a long result does
- * not hold the event loop.
+ * The only wrapper of LadybugDB's query interface. It keeps to one `Database` for each file and one writer, checkpoints
+ * only on request (an interrupted one ruins the file), replaces a connection after a failed transaction, bounds
+ * parameter batches, and pages results so that they do not block the event loop.
  */
 import { copyFile, statfs } from "node:fs/promises";
 import { existsSync, statSync } from "node:fs";
@@ -17,7 +16,7 @@ import {
 } from "lbug";
 import { type FileOperations, syncFile } from "../disk/files.ts";
 import { createMutex } from "../mutex.ts";
-import { type StandstillWatch, watched } from "./hang-watch.ts";
+import { type HangWatch, watched } from "./hang-watch.ts";
 
 export type PropertyValue = string | number;
 /** Parameters of one row: every row of a batch has the same members in the same order (fields bind by position). */
@@ -37,19 +36,18 @@ export interface Ladybug {
   /** One statement outside a transaction: schema changes and COPY, which do not roll back cleanly. */
   direct(statement: string, parameters?: Parameters): Promise<void>;
   /**
-   * Folds the write-ahead log into the main file; the state before is kept aside until it succeeded. Where there is no
-   * room for both, nothing is done and the log grows on. When it fails the database is `spoilt`.
+   * Merges the write-ahead log into the main file, keeping a copy until that succeeds. Does nothing without space for
+   * the copy. After a failure the database is `spoilt`.
    */
   checkpoint(): Promise<"folded" | "no-room">;
-  /** A checkpoint failed: whoever asked this database anything, or closed it, would end the process. */
+  /** A checkpoint failed: a query or a close would crash the process. */
   readonly spoilt: boolean;
-  /** Leaves the files as they are: nothing is folded. */
+  /** Does not checkpoint. */
   close(): Promise<void>;
 }
 
 export const MAX_BATCH_ROWS = 1000;
 
-/** Cuts rows into batches that one statement may take. */
 export function* batches<T>(rows: readonly T[], size = MAX_BATCH_ROWS): Generator<readonly T[]> {
   for (let start = 0; start < rows.length; start += size) yield rows.slice(start, start + size);
 }
@@ -58,8 +56,7 @@ const ROWS_A_TURN = 2000;
 
 export interface LadybugOptions {
   readonly bufferPoolBytes?: number;
-  /** Has calls told that never return; without it they are waited for. */
-  readonly standstill?: StandstillWatch | undefined;
+  readonly hangWatch?: HangWatch | undefined;
 }
 
 /** Opens or creates the database `file`. Needs: nobody else has it open, in this process or another. */
@@ -75,18 +72,18 @@ export async function openLadybug(file: string, files: FileOperations, options: 
     true, // a log that cannot be replayed is an error, not a silent loss
     true,
   );
-  const { standstill } = options;
-  await watched(standstill, "opening the file", database.init());
-  const reader = await connect(database, standstill);
-  let writer = await connect(database, standstill);
+  const { hangWatch } = options;
+  await watched(hangWatch, "opening the file", database.init());
+  const reader = await connect(database, hangWatch);
+  let writer = await connect(database, hangWatch);
   const reads = createMutex();
   const writes = createMutex();
   let spoilt = false;
 
   async function replaceWriter(): Promise<void> {
-    // Closing waits for the connection's statements; a poisoned one may fail at that, and is let go.
+    // Closing a broken connection may fail.
     await writer.close().catch(() => undefined);
-    writer = await connect(database, standstill);
+    writer = await connect(database, hangWatch);
   }
 
   return {
@@ -143,32 +140,32 @@ export async function openLadybug(file: string, files: FileOperations, options: 
 
 interface Connection {
   readonly run: Run;
-  /** Without looking at what comes back: reports of COPY and schema statements have types of their own. */
+  /** Ignores the result: COPY and schema statements return other types. */
   execute(statement: string, parameters?: Parameters): Promise<void>;
   close(): Promise<void>;
 }
 
-async function connect(database: Database, standstill: StandstillWatch | undefined): Promise<Connection> {
+async function connect(database: Database, hangWatch: HangWatch | undefined): Promise<Connection> {
   const connection = new LadybugConnection(database, 2);
-  await watched(standstill, "connecting", connection.init());
+  await watched(hangWatch, "connecting", connection.init());
   const prepared = new Map<string, PreparedStatement>();
 
   async function prepare(statement: string): Promise<PreparedStatement> {
     const known = prepared.get(statement);
     if (known !== undefined) return known;
-    const fresh = await watched(standstill, statement, connection.prepare(statement));
+    const fresh = await watched(hangWatch, statement, connection.prepare(statement));
     if (!fresh.isSuccess()) throw new Error(fresh.getErrorMessage());
     prepared.set(statement, fresh);
     return fresh;
   }
 
-  // A result that is not closed keeps the whole database open behind its back, lock and all, until it is collected.
+  // An unclosed result keeps the database and its lock open until garbage collection.
   async function answerTo(statement: string, parameters: Parameters | undefined): Promise<QueryResult> {
     const asked =
       parameters === undefined
         ? connection.query(statement)
         : connection.execute(await prepare(statement), parameters as Record<string, LbugValue>);
-    const answer = await watched(standstill, statement, asked);
+    const answer = await watched(hangWatch, statement, asked);
     if (Array.isArray(answer)) {
       for (const one of answer) one.close();
       throw new Error("one statement at a time");
@@ -176,7 +173,7 @@ async function connect(database: Database, standstill: StandstillWatch | undefin
     return answer;
   }
 
-  // Otherwise the last close folds the log, without a copy kept aside.
+  // Otherwise the last close checkpoints without a safety copy.
   (await answerTo("CALL force_checkpoint_on_close=false", undefined)).close();
 
   return {
@@ -206,7 +203,7 @@ async function allRows(answer: QueryResult): Promise<readonly ResultRow[]> {
   return rows;
 }
 
-/** The row itself, made plain in its place: counts and sums come as BigInt; all ours are small. */
+/** Converts in place. Counts and sums arrive as BigInt; ours are all small. */
 function plainRow(row: Record<string, LbugValue>): ResultRow {
   for (const name in row) {
     const value = row[name];
@@ -217,15 +214,12 @@ function plainRow(row: Record<string, LbugValue>): ResultRow {
   return row as Record<string, PropertyValue | null>;
 }
 
-/** Is this LadybugDB's refusal of a file that another process has open? Its errors have no codes. */
+/** Does another process have the file open? LadybugDB's errors have no codes. */
 export function isLockedElsewhere(message: string): boolean {
   return message.includes("Could not set lock on file");
 }
 
-/**
- * Is this LadybugDB's refusal of what a file holds? Then it was opened and locked: nobody else has it. For want of memory,
- * threads or file descriptors, or of the right to open it, errors have other names.
- */
+/** Did LadybugDB reject the file's content? Then it got the lock, so no other process has the file open. */
 export function isUnreadable(message: string): boolean {
   return message.startsWith("Runtime exception: ") || message.startsWith("Storage exception: ");
 }
@@ -234,12 +228,12 @@ export function isUnreadable(message: string): boolean {
 
 const aside = (file: string) => ({ main: `${file}.before`, log: `${file}.before.wal` });
 
-/** Signs that a checkpoint was cut short: such a file may crash whoever opens it. */
+/** After an interrupted checkpoint, opening the file may crash the process. */
 export function isInterrupted(file: string): boolean {
   return existsSync(`${file}.wal.checkpoint`) || existsSync(`${file}.shadow`);
 }
 
-/** The copy takes as much as main file and log together, and folding may take that again. */
+/** The copy is as large as the main file and the log together, and the checkpoint may need that again. */
 async function hasRoomToFold(file: string): Promise<boolean> {
   const { bavail, bsize } = await statfs(dirname(file));
   const sizes = [file, `${file}.wal`].map((path) => statSync(path, { throwIfNoEntry: false })?.size ?? 0);
@@ -249,10 +243,10 @@ async function hasRoomToFold(file: string): Promise<boolean> {
 async function keepAside(file: string, files: FileOperations): Promise<void> {
   const kept = aside(file);
   await dropAside(file, files);
-  // A pair of an earlier time must not come back in half after a power cut.
+  // Half of an earlier copy must not reappear after a power cut.
   await files.syncFolder(dirname(file));
-  // The copy of the main file appears last and whole: where it stands, the pair is complete. (Reading the file closes a
-  // descriptor of it, which ends LadybugDB's own lock on it: another reason for the owner's lock file.)
+  // The copy of the main file appears last, so its presence marks a complete pair. Reading the file closes a
+  // descriptor, which releases LadybugDB's own lock: one more reason for the directory lock.
   if (existsSync(`${file}.wal`)) await copyDurably(`${file}.wal`, kept.log, files);
   await copyDurably(file, `${kept.main}.tmp`, files);
   await files.rename(`${kept.main}.tmp`, kept.main);
@@ -270,7 +264,7 @@ async function dropAside(file: string, files: FileOperations): Promise<void> {
   await files.remove(kept.log);
 }
 
-/** Puts back the state kept before an interrupted checkpoint. False when there is none. */
+/** Restores the copy made before an interrupted checkpoint. */
 export async function restoreAside(file: string, files: FileOperations): Promise<"restored" | "nothing-kept"> {
   const kept = aside(file);
   if (!existsSync(kept.main)) return "nothing-kept";
@@ -282,7 +276,6 @@ export async function restoreAside(file: string, files: FileOperations): Promise
   return "restored";
 }
 
-/** Removes the database and everything beside it. */
 export async function removeDatabase(file: string, files: FileOperations): Promise<void> {
   for (const suffix of ["", ".wal", ".wal.checkpoint", ".shadow", ".tmp", ".before.tmp"])
     await files.remove(`${file}${suffix}`);

@@ -1,13 +1,13 @@
 import { type Digest, digestOf } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 
-/** LadybugDB cannot read back a log record over 4 KB after a crash, so longer texts stand outside, by digest. */
+/** LadybugDB cannot replay a log record over 4 KB after a crash, so longer strings are stored as documents. */
 const MAX_INLINE_BYTES = 2048;
 
-/** They end the fields and rows of a batch (`statements/batch-statement.ts`), and stand in no text that a person writes. */
+/** The separators of a batch (`statements/batch-statement.ts`). */
 const BATCH_ENDS = ["\u001e", "\u001f"];
 
-/** Texts that are no property, by digest. */
+/** Strings that must be stored as documents. */
 export type Overflow = Map<Digest, string>;
 
 /**
@@ -26,7 +26,6 @@ export async function loadText(stored: string, documents: DocumentStore): Promis
   return stored.startsWith("#") ? documents.getText(stored.slice(1)) : stored;
 }
 
-/** Stores what `storedText` moved out. Content that stands already is not written again. */
 export async function storeOverflow(overflow: Overflow, documents: DocumentStore): Promise<void> {
   if (overflow.size > 0) await documents.putAll([...overflow.values()]);
 }

@@ -1,19 +1,19 @@
 import { type FileOperations, type OpenFile, writeWhole } from "./files.ts";
 import { StoreError } from "../store-error.ts";
 
-/** One file that only grows by whole, durable lines. Calls must not overlap (the owner's mutex sees to it). */
+/** An append-only file of whole, durable lines. Calls must not overlap. */
 export interface AppendLog {
   /** Bytes that are known to be good. */
   readonly size: number;
   /**
-   * Returns once the bytes are on the disk. On failure the file is cut back to its last good length and reopened, and
-   * the error is thrown: nothing was added. Where even that fails (`stopped`) the next call tries it first.
+   * Returns once the bytes are on disk. On failure the file is truncated to its last good length and the error is
+   * thrown. If that fails too (`stopped`), the next call truncates first.
    */
   append(bytes: Uint8Array): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Opens `path` whose first `size` bytes are known to be good; whatever stands behind them is cut off. */
+/** Truncates `path` to `size`, the length that is known to be good. */
 export async function openAppendLog(options: {
   readonly path: string;
   readonly size: number;
@@ -24,7 +24,7 @@ export async function openAppendLog(options: {
   let file: OpenFile | undefined = await files.openForWriting(path);
   let isClosed = false;
 
-  /** After a failed fsync the kernel may have dropped the dirty pages and forgotten the error: only a fresh handle is honest. */
+  /** After a failed fsync the kernel may drop the dirty pages and forget the error, so the file is reopened. */
   async function cutBack(): Promise<void> {
     const failed = file;
     file = undefined;

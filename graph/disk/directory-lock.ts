@@ -1,7 +1,6 @@
 /**
- * One owner a data folder: taken before journal or graph are opened, by a lock of the operating system that ends with
- * its process however that ends. Plain Node has no such lock, but LadybugDB takes one on each file it opens, so a tiny
- * database of its own serves; nothing is ever written into it. A file beside it says who the owner is, for people.
+ * One process for each data directory, enforced by an OS lock that ends with the process. Node has no such lock, but
+ * LadybugDB locks each file it opens, so an empty database serves. A file beside it names the holder.
  */
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -10,49 +9,46 @@ import { Database } from "lbug";
 import { messageOf } from "./append-log.ts";
 import { type FileOperations, replaceFile } from "./files.ts";
 import { isLockedElsewhere, isUnreadable } from "../database/ladybug.ts";
-import { type StandstillWatch, watched } from "../database/hang-watch.ts";
+import { type HangWatch, watched } from "../database/hang-watch.ts";
 import { StoreError } from "../store-error.ts";
 
-export interface OwnerInfo {
+export interface HolderInfo {
   readonly pid: number;
   /** ISO 8601, UTC. */
   readonly since: string;
-  /** Where its API answers, once it does. */
+  /** The address of its API, once that listens. */
   readonly api?: string | undefined;
 }
 
-export interface OwnerLock {
-  /** Adds what a second opener should be told. */
+export interface DirectoryLock {
+  /** Adds the address to the error that a second process gets. */
   announce(api: string): Promise<void>;
   release(): Promise<void>;
 }
 
-/** LadybugDB's lock belongs to the process and does not see a second opener inside it; this does. */
+/** LadybugDB's lock is per process, so it misses a second open in this one. */
 const heldHere = new Set<string>();
 
-/**
- * Errors: `already-open` with the owner's pid, since and api where another process has the folder (or this one already).
- * Never waits.
- */
-export async function acquireOwnerLock(options: {
+/** Never waits. Error: `already-open`, with the holder's details. */
+export async function acquireDirectoryLock(options: {
   readonly lockFile: string;
   readonly infoFile: string;
   readonly files: FileOperations;
   readonly clock: () => Date;
-  readonly standstill?: StandstillWatch | undefined;
-}): Promise<OwnerLock> {
-  const { infoFile, files, standstill } = options;
+  readonly hangWatch?: HangWatch | undefined;
+}): Promise<DirectoryLock> {
+  const { infoFile, files, hangWatch } = options;
   const lockFile = resolve(options.lockFile);
-  if (heldHere.has(lockFile)) throw alreadyOpen(await readOwnerInfo(infoFile), lockFile);
+  if (heldHere.has(lockFile)) throw alreadyOpen(await readHolderInfo(infoFile), lockFile);
   heldHere.add(lockFile);
   let database: Database;
   try {
-    database = await watched(standstill, "locking the data directory", lockOrReplace(lockFile, infoFile, files));
+    database = await watched(hangWatch, "locking the data directory", lockOrReplace(lockFile, infoFile, files));
   } catch (error) {
     heldHere.delete(lockFile);
     throw error;
   }
-  let info: OwnerInfo = { pid: process.pid, since: options.clock().toISOString() };
+  let info: HolderInfo = { pid: process.pid, since: options.clock().toISOString() };
   const write = () =>
     replaceFile(files, infoFile, `${infoFile}.${randomUUID()}`, Buffer.from(`${JSON.stringify(info)}\n`));
   const letGo = async () => {
@@ -81,10 +77,10 @@ export async function acquireOwnerLock(options: {
   };
 }
 
-/** Who owns the folder, as far as is known. The info of a killed owner stays until the next one writes its own. */
-export async function readOwnerInfo(infoFile: string): Promise<OwnerInfo | undefined> {
+/** The details of a killed holder stay until the next one writes its own. */
+export async function readHolderInfo(infoFile: string): Promise<HolderInfo | undefined> {
   try {
-    const { pid, since, api } = JSON.parse(await readFile(infoFile, "utf8")) as Partial<OwnerInfo>;
+    const { pid, since, api } = JSON.parse(await readFile(infoFile, "utf8")) as Partial<HolderInfo>;
     return typeof pid === "number" && typeof since === "string" ? { pid, since, api } : undefined;
   } catch {
     return undefined;
@@ -95,16 +91,16 @@ async function lockOrReplace(lockFile: string, infoFile: string, files: FileOper
   try {
     return await openLocked(lockFile);
   } catch (error) {
-    if (isLockedElsewhere(messageOf(error))) throw alreadyOpen(await readOwnerInfo(infoFile), lockFile);
-    // What failed before its content was read says nothing about an owner, whose lock would go with the file's name.
+    if (isLockedElsewhere(messageOf(error))) throw alreadyOpen(await readHolderInfo(infoFile), lockFile);
+    // After any other error the file may have a holder, and deleting it would break that lock.
     if (!isUnreadable(messageOf(error))) throw cannotLock(error);
-    // Cut off while it was made: nobody has it open, and nothing is in it.
+    // Its creation was interrupted: it is empty and has no holder.
     await files.remove(lockFile);
     await files.remove(`${lockFile}.wal`);
     try {
       return await openLocked(lockFile);
     } catch (second) {
-      if (isLockedElsewhere(messageOf(second))) throw alreadyOpen(await readOwnerInfo(infoFile), lockFile);
+      if (isLockedElsewhere(messageOf(second))) throw alreadyOpen(await readHolderInfo(infoFile), lockFile);
       throw cannotLock(second);
     }
   }
@@ -120,7 +116,7 @@ async function openLocked(lockFile: string): Promise<Database> {
   return database;
 }
 
-function alreadyOpen(owner: OwnerInfo | undefined, lockFile: string): StoreError {
+function alreadyOpen(owner: HolderInfo | undefined, lockFile: string): StoreError {
   const who = owner === undefined ? "another process" : `process ${owner.pid} since ${owner.since}`;
   const where = owner?.api === undefined ? "" : `; its API is at ${owner.api}`;
   const details = { pid: owner?.pid, since: owner?.since, api: owner?.api, lock: lockFile };

@@ -1,6 +1,5 @@
 /**
- * The few file operations that durability rests on, behind one small interface: what is written, when it is forced to
- * the disk, and in which order can so be watched, and each of them made to fail, by a test.
+ * The file operations that durability depends on, behind an interface so that tests can observe them and inject faults.
  */
 import { closeSync, existsSync, fsync, ftruncate, openSync, readFileSync, statSync, write, writeSync } from "node:fs";
 import { open, readFile, readdir, rename, rm } from "node:fs/promises";
@@ -9,7 +8,7 @@ import { promisify } from "node:util";
 import { errorCode, makeDurableFolder, syncFolder } from "../../runtime/durable-folder.ts";
 
 export interface OpenFile {
-  /** Writes at `position`; may write fewer bytes than given and says how many. */
+  /** Returns the number of bytes written, which may be fewer than given. */
   write(bytes: Uint8Array, position: number): Promise<number>;
   /** Returns once content and length are on the disk (fsync). */
   sync(): Promise<void>;
@@ -18,22 +17,22 @@ export interface OpenFile {
 }
 
 export interface FileOperations {
-  /** Opens for writing at positions, creating the file where there is none. */
+  /** Creates the file if it is missing. */
   openForWriting(path: string): Promise<OpenFile>;
   read(path: string): Promise<Uint8Array>;
   /** Length in bytes, or undefined when there is no such file. */
   size(path: string): Promise<number | undefined>;
   /** When its content was last written or touched, in epoch milliseconds; undefined when there is no such file. */
   modified(path: string): Promise<number | undefined>;
-  /** Makes `modified` say now, durably. */
+  /** Sets the modification time to now, durably. */
   touch(path: string): Promise<void>;
   /** Names in a folder, sorted; none when it does not exist. */
   list(folder: string): Promise<readonly string[]>;
-  /** Makes it and what is missing above it; their names are on the disk when it returns. */
+  /** Creates missing parents too, durably. */
   makeFolder(folder: string): Promise<void>;
   rename(from: string, to: string): Promise<void>;
   remove(path: string): Promise<void>;
-  /** Forces a folder's names to the disk: without it a created or renamed file may be gone after a power cut. */
+  /** Without it a created or renamed file may be lost in a power cut. */
   syncFolder(folder: string): Promise<void>;
 }
 
@@ -109,7 +108,7 @@ export function isMissing(error: unknown): boolean {
   return errorCode(error) === "ENOENT";
 }
 
-/** Writes all bytes from `position` on, however short single writes are. */
+/** Repeats short writes. */
 export async function writeWhole(file: OpenFile, bytes: Uint8Array, position: number): Promise<void> {
   let written = 0;
   while (written < bytes.byteLength) {
@@ -120,8 +119,8 @@ export async function writeWhole(file: OpenFile, bytes: Uint8Array, position: nu
 }
 
 /**
- * Puts a file in place whole: temporary name, fsync, rename. The caller syncs the folder (once for many files).
- * `temporary` stands in the same file system, and is gone after a failure: a full disk would be the fuller for each try.
+ * Replaces a file atomically: write, fsync, rename. The caller syncs the directory. `temporary` must be on the same
+ * file system, and is removed after a failure so that retries do not fill the disk.
  */
 export async function replaceFile(
   files: FileOperations,
@@ -145,7 +144,7 @@ export async function replaceFile(
   }
 }
 
-/** Forces a file that stands, and that somebody else wrote, to the disk. */
+/** Syncs a file that other code wrote. */
 export async function syncFile(files: FileOperations, path: string): Promise<void> {
   const file = await files.openForWriting(path);
   try {

@@ -2,10 +2,7 @@ import { statfsSync } from "node:fs";
 import { StoreError } from "../store-error.ts";
 import { inline } from "./files.ts";
 
-/**
- * Refuses while less than `reserveBytes` are free where `folder` lies: LadybugDB half-commits on a full disk, so writing
- * stops while there still is room. Error: `no-space`.
- */
+/** LadybugDB half-commits on a full disk, so writes stop while `reserveBytes` are still free. Error: `no-space`. */
 export async function refuseWithoutSpace(folder: string, reserveBytes: number): Promise<void> {
   const { bavail, bsize } = await inline(() => statfsSync(folder));
   const free = bavail * bsize;

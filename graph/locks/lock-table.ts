@@ -1,7 +1,6 @@
 /**
- * Locks on devices, service instances and definitions: who may write them now, and who waits. Pure: a table is the fold
- * of its events, and every event is decided here. A request names all its keys at once and is granted when every one is
- * free and no earlier request overlaps; so nothing can deadlock, and nobody is overtaken for ever.
+ * Locks on devices, service instances and definitions, as a pure fold of events. A request names all its keys and is
+ * granted when all are free and no earlier request overlaps, so there is no deadlock or starvation.
  */
 import type { LockRequest } from "../../contract/activities/transaction.ts";
 import {
@@ -29,14 +28,14 @@ export interface LockEntry {
 }
 
 export interface LockTable extends LegacyFields {
-  /** In the order of asking: holders and waiters. */
+  /** Holders and waiters, in request order. */
   readonly entries: readonly LockEntry[];
   readonly lastToken: number;
 }
 
 export const EMPTY_LOCKS: LockTable = { entries: [], lastToken: 0, unsettled: [], prepared: [] };
 
-/** The table after an event. An event that says nothing new gives the same table object. */
+/** Returns the same object if the event changes nothing. */
 export function applyLockEvent(table: LockTable, event: LockEvent): LockTable {
   if (event.kind === "prepared" || event.kind === "migrated") return { ...table, ...applyLegacyEvent(table, event) };
   if (event.kind === "request") {
@@ -58,7 +57,7 @@ export function findEntry(table: LockTable, request: string): LockEntry | undefi
   return table.entries.find((entry) => entry.request.request === request);
 }
 
-/** Does this token still hold this key? The fence that a write asks right before it is sent. */
+/** The fence checks this right before each write. */
 export function holdsKey(table: LockTable, token: number, key: string): boolean {
   return table.entries.some((entry) => entry.token === token && entry.request.keys.includes(key));
 }

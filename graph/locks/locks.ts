@@ -18,9 +18,9 @@ export type LockAnswer =
   /** `behind`: the entries that must end first. */
   | { readonly kind: "waiting"; readonly behind: readonly LockEntry[] };
 
-/** The lock table, kept in a small log of its own beside the journal: durable before each answer. */
+/** The lock table, in its own log beside the journal. Each change is durable before the call returns. */
 export interface Locks {
-  /** Asks, or asks again: the same `request` id is one place in the queue, and its grant one token. */
+  /** Idempotent: a `request` id has one place in the queue and one token. */
   request(request: LockRequest): Promise<LockAnswer>;
   /** Frees the keys. Repeats, and a token that is no longer the holder's, do nothing. */
   release(request: { readonly request: string; readonly token?: number | undefined }): Promise<void>;
@@ -34,12 +34,12 @@ export interface Locks {
   close(): Promise<void>;
 }
 
-/** Opens the table of `folder`. Needs: the caller owns the data folder. Error: `journal-broken` for a damaged line. */
+/** Needs: the caller holds the data directory. Error: `journal-broken` for a damaged line. */
 export async function openLocks(options: {
   readonly folder: string;
   readonly files: FileOperations;
   readonly clock: () => Date;
-  /** So many bytes of events are folded into the table; default 4 MiB. */
+  /** The log is compacted after this many bytes of events. Default: 4 MiB. */
   readonly compactBytes?: number;
 }): Promise<Locks> {
   const path = join(options.folder, "locks.jsonl");

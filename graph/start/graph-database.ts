@@ -20,7 +20,7 @@ import {
   restoreAside,
 } from "../database/ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
-import type { StandstillWatch } from "../database/hang-watch.ts";
+import type { HangWatch } from "../database/hang-watch.ts";
 import { StoreError } from "../store-error.ts";
 import { type GraphMeta, type Probe, probeDatabase } from "./probe.ts";
 import { rebuildGraph } from "./rebuild.ts";
@@ -71,7 +71,7 @@ export interface GraphDatabaseOptions {
   readonly report: (event: GraphEvent) => void;
   /** The write-ahead log is folded into the file beyond this size; undefined: beyond what is right for the file. */
   readonly checkpointBytes: number | undefined;
-  readonly standstill?: StandstillWatch | undefined;
+  readonly hangWatch?: HangWatch | undefined;
 }
 
 /**
@@ -87,7 +87,7 @@ const CATCH_UP_RECORDS = 500;
 
 /** Errors: `graph-ahead` when the file holds a record that the journal does not. */
 export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<GraphDatabase> {
-  const { journal, documents, files, report, standstill } = options;
+  const { journal, documents, files, report, hangWatch } = options;
   const file = join(options.folder, "graph.lbug");
   await files.makeFolder(options.folder);
 
@@ -107,7 +107,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   ) {
     database = rebuildAndOpen(reasonToRebuild(found, base), () => Promise.resolve());
   } else {
-    database = openLadybug(file, files, { standstill });
+    database = openLadybug(file, files, { hangWatch });
     await database;
     if (meta.record < journal.last.n) {
       for await (const record of journal.read(meta.record + 1)) if (record.n > rebuiltTo) await apply(record);
@@ -118,8 +118,8 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
 
   async function rebuildAndOpen(why: string, release: () => Promise<void>): Promise<Ladybug> {
     const started = performance.now();
-    const { records, rows } = await rebuildGraph({ file, journal, documents, files, standstill, release });
-    const opened = await openLadybug(file, files, { standstill });
+    const { records, rows } = await rebuildGraph({ file, journal, documents, files, hangWatch, release });
+    const opened = await openLadybug(file, files, { hangWatch });
     report({ kind: "rebuilt", why, records, rows, milliseconds: Math.round(performance.now() - started) });
     return opened;
   }

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { type FileOperations, syncFile } from "../disk/files.ts";
 import type { ImageSource } from "../history/journal-image.ts";
 import { openLadybug, removeDatabase } from "../database/ladybug.ts";
-import type { StandstillWatch } from "../database/hang-watch.ts";
+import type { HangWatch } from "../database/hang-watch.ts";
 import { bulkLoad } from "./bulk-load.ts";
 import { partitionJournal } from "./partition-journal.ts";
 import { SpillFile } from "./spill-file.ts";
@@ -11,7 +11,7 @@ import { SpillFile } from "./spill-file.ts";
 interface RebuildOptions extends ImageSource {
   readonly file: string;
   readonly files: FileOperations;
-  readonly standstill: StandstillWatch | undefined;
+  readonly hangWatch: HangWatch | undefined;
   readonly release: () => Promise<void>;
 }
 
@@ -45,9 +45,9 @@ export async function rebuildGraph(options: RebuildOptions): Promise<Rebuilt> {
 }
 
 async function build(fresh: string, spill: SpillFile, options: RebuildOptions): Promise<Rebuilt> {
-  const { files, standstill } = options;
+  const { files, hangWatch } = options;
   const partitioned = await partitionJournal(options, spill);
-  const database = await openLadybug(fresh, files, { standstill });
+  const database = await openLadybug(fresh, files, { hangWatch });
   try {
     return { records: partitioned.records, rows: await bulkLoad(database, partitioned) };
   } catch (error) {

@@ -1,4 +1,4 @@
-/** Secrets leave the device session sealed: every value at a secret leaf becomes a fingerprint, its ciphertext a document. */
+/** Secrets leave a device session encrypted: each value becomes a fingerprint, and its ciphertext a document. */
 import { formatInstancePath } from "../../model/path.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
@@ -16,7 +16,7 @@ export interface SealOptions {
 /** A route reflector may have thousands of passwords. */
 const PARALLEL_WRITES = 16;
 
-/** The tree with all secrets sealed; ciphertexts are durable at the owner when it returns. */
+/** The ciphertexts are durable on the server when this returns. */
 export async function sealTree(tree: DataTree, options: SealOptions): Promise<DataTree> {
   const pending: Parameters<Keep>[] = [];
   const sealed = sealedTree(tree, options, (...secret) => pending.push(secret));

@@ -1,8 +1,7 @@
 /** Work that was compiled or read before a key rotation, and resumes after it, holds fingerprints that no longer compare. */
-import { readObservation } from "../../graph/documents/typed-documents.ts";
+import { readFormat, readObservation } from "../../graph/documents/typed-documents.ts";
 import { retiredKeyIds } from "./last-rotation.ts";
 import { type PlanSection, sectionFormat } from "../../plan/documents/plan-document.ts";
-import { readFormat } from "../../graph/documents/typed-documents.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
 

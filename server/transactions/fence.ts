@@ -101,7 +101,7 @@ function journalled({ record, progress }: OpenDevice, write: WriteKind, now: num
       const commitId = `${record.transaction}/${progress.device}/${commits}`;
       const sent = { state: "sent", commit: "unanswered", cancelled: false, commits, commitId, sentAt: now } as const;
       if (progress.commitClass === "direct") return sent;
-      // The device may start its timer as late as it answers.
+      // The device may start its timer as late as its reply.
       const delay = Math.min(replyTimeouts(progress.reference).commitMs, record.timing.confirmWindowMs);
       return { ...sent, rollbackBy: rollbackDeadline(record.timing, now + delay) };
     }

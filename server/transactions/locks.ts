@@ -16,7 +16,7 @@ export interface LockOptions {
   readonly store: LockStore;
   /** Is the workflow closed (or unknown)? Only then may its lock be taken away. */
   readonly isClosed: (workflowId: string) => Promise<boolean>;
-  /** How often a waiter looks whether those before it still live; 60 s unless a test says otherwise. */
+  /** How often a waiter checks that the workflows ahead of it still run. Default: 60 s. */
   readonly reapEveryMs?: number;
 }
 

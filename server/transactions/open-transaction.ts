@@ -28,7 +28,7 @@ export function participantOf({ device, reference, commitClass, operations, heal
   };
 }
 
-/** Anybody who reaches Temporal can start a workflow, so its input counts only as far as the approved plan says the same. */
+/** Anybody who reaches Temporal can start a workflow, so its input is checked against the approved plan. */
 export async function beginTransaction(
   context: ServerContext,
   input: ApplyTransactionInput,

@@ -1,4 +1,4 @@
-/** What must not be written now: to a paused device, and for a paused service. Imports and drift checks go on. */
+/** Writes are refused to a paused device and for a paused service. Imports and drift checks continue. */
 import { isAtOrBelow } from "../../model/path.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -10,15 +10,15 @@ export interface PlannedWrites {
 }
 
 /**
- * Why these writes must not happen now, each reason with the way out; none: they may. An operation is written for the
- * service that is its cause; one that undoes drift or returns to a revision, for every service that owns what it writes.
+ * The reasons to refuse these writes, each with its remedy. An operation counts for the service that caused it. One
+ * that corrects drift or rolls back counts for every service that owns a node it writes.
  */
 export async function pausedReasons(store: GraphStore, planned: readonly PlannedWrites[]): Promise<readonly string[]> {
   const records = await Promise.all(planned.map(({ device }) => store.device(device)));
   const devices = records.flatMap((record) => (record?.state === "paused" ? [record.name] : []));
   const paused = new Set((await store.services()).filter((each) => each.paused).map(({ name }) => name));
   const services = new Set<string>();
-  // Sections may be long; they are read only where somebody paused a service.
+  // Sections can be large, so they are read only if a service is paused.
   if (paused.size > 0)
     for (const each of planned) for (const name of await servedBy(store, each, paused)) services.add(name);
   return [

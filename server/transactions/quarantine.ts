@@ -40,7 +40,7 @@ export async function recordQuarantine(store: GraphStore, { record: header, prog
   }
 }
 
-/** Ends the quarantine on a person's word. Nothing is sent to the device, now or later, for that transaction. */
+/** Ends the quarantine at a user's request. The transaction sends nothing more to the device. */
 export async function releaseDevice(store: GraphStore, device: string, note: string): Promise<void> {
   await record(store, device, { type: QUARANTINED, status: "false", reason: "Released", message: note });
   const open = store.transactions.unresolved(device);
@@ -49,7 +49,7 @@ export async function releaseDevice(store: GraphStore, device: string, note: str
   const outcome = { ...outcomeOf(open.record, open.progress), message: note };
   const { device: _device, transaction: _transaction, ...entry } = outcome;
   await store.recordOutcome({ plan, transaction, device, outcome: entry, key: `${transaction}/${device}/released` });
-  // Ends the turn of a worker that is busy with the device.
+  // Supersedes a worker that is busy with the device.
   await store.transactions.claim(transaction, device);
   await store.transactions.update(transaction, { devices: { [device]: { outcome, blocked: "no", recorded: true } } });
 }

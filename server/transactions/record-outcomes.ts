@@ -7,7 +7,6 @@ import { syncAfterPlan } from "./sync-after-plan.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { inGroups } from "../in-groups.ts";
 
-/** What became of the devices of a plan, and the revision that desired state took with it. */
 export interface PlanEnd {
   readonly outcomes: readonly DeviceOutcome[];
   readonly revision: number | undefined;

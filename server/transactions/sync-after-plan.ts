@@ -56,11 +56,11 @@ async function isAsPlanned(
   if (outcome.kind !== "applied" || section === undefined || unrelated === "allow") return false;
   const { operations, findings, goalAfter } = JSON.parse(await context.read(section)) as PlanSection;
   // After a write, a message reports a difference from the expected state.
-  if ((operations.length > 0 && outcome.message !== undefined) || findings.some(isLeftDrift)) return false;
+  if ((operations.length > 0 && outcome.message !== undefined) || findings.some(isRemainingDrift)) return false;
   return !(await hasChangedGoal(context, { device: outcome.device, goalAfter, revision }));
 }
 
-function isLeftDrift(finding: Finding): boolean {
+function isRemainingDrift(finding: Finding): boolean {
   return (finding.kind === "drift" && finding.scope === "unrelated") || isUndecided(finding);
 }
 

@@ -3,15 +3,15 @@ import { spawnSync } from "node:child_process";
 import { openSync } from "node:fs";
 import { join } from "node:path";
 import { realFiles } from "../../graph/disk/files.ts";
-import { acquireOwnerLock } from "../../graph/disk/directory-lock.ts";
+import { acquireDirectoryLock } from "../../graph/disk/directory-lock.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 
 const LIMIT = 64;
 const [, program, folder, mode] = process.argv;
 if (program === undefined || folder === undefined) throw new Error("usage: graph-starved-program FOLDER");
 
-function acquire(name: string): ReturnType<typeof acquireOwnerLock> {
-  return acquireOwnerLock({
+function acquire(name: string): ReturnType<typeof acquireDirectoryLock> {
+  return acquireDirectoryLock({
     lockFile: join(folder ?? "", `${name}.lbug`),
     infoFile: join(folder ?? "", `${name}.json`),
     files: realFiles,

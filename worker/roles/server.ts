@@ -104,10 +104,10 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
   const validationPolicy = await readConfiguredPolicy(dataFolder, config);
   const approval = await readConfiguredApproval(dataFolder, config);
   const profiles = await readGivenProfiles(dataFolder, config, registry);
-  const standstill = exitOnHang((message) => {
+  const hangWatch = exitOnHang((message) => {
     logger.fatal(message);
   });
-  const store = await openServerStore({ dataFolder, standstill, ...(files && { files }) }, logger);
+  const store = await openServerStore({ dataFolder, hangWatch, ...(files && { files }) }, logger);
   closers.push(() => store.close());
   monitor.checks.set("store", () => store.currentRevision());
   if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)

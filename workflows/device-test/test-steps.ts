@@ -7,7 +7,7 @@ import { workflowId } from "../../contract/workflows.ts";
 import type { ApplyTransactionResult, TestRound } from "../../contract/workflows/transaction.ts";
 import { STEP_OF, type TestFindings, type TestProbe, type TestStep, hasFailed } from "../../plan/device-test/report.ts";
 import { transactionControl } from "../activity-proxies.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { activitiesFor } from "../transaction/batches.ts";
 import { saveDevice } from "../transaction/save-device.ts";
 import {
@@ -102,7 +102,7 @@ export class TestRun {
       staticSummary: `save ${run.name}`,
     }).then(
       (saved) => (saved.kind === "failed" ? saved.message : undefined),
-      (error: unknown) => `${failureWords(error).message}. Run: tenure device save ${run.name}`,
+      (error: unknown) => `${failureText(error).message}. Run: tenure device save ${run.name}`,
     );
     if (failure !== undefined)
       this.#note({ step, verdict: "failed", detail: `startup may hold the test value: ${failure}` });
@@ -126,7 +126,7 @@ export class TestRun {
     const found = await activitiesFor(state, `test ${probe}`, [run])
       .testDevice({ ...batch, probe, waitMs: this.#waitMs() })
       .catch((error: unknown): TestFindings => {
-        const detail = `the worker was lost: ${failureWords(error).message}`;
+        const detail = `the worker was lost: ${failureText(error).message}`;
         return { steps: [{ step: STEP_OF[probe], verdict: "failed", detail }] };
       });
     this.#findings.push(found);

@@ -10,7 +10,7 @@ import type {
   AddDevicesResult,
 } from "../../contract/workflows/inventory.ts";
 import { graph, routeTo } from "../activity-proxies.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { enableBatching } from "../fleet/batching.ts";
 import { keywordList } from "../keyword-list.ts";
 
@@ -44,7 +44,7 @@ export async function addDevices({ submission, actor, contacts }: AddDevicesInpu
       await contactAndRecord({ ...contact, actor, submission: `${submission}/${device}` });
       return [];
     } catch (error) {
-      const { type, message } = failureWords(error);
+      const { type, message } = failureText(error);
       return [{ device, code: type, message: cutText(message, 500) }];
     }
   });

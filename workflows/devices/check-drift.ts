@@ -1,4 +1,4 @@
-/** Drift: the meaningful difference between the goal and what the device shows. Reads only. */
+/** Compares each device's running configuration with its desired configuration. Writes to no device. */
 import { upsertSearchAttributes } from "@temporalio/workflow";
 import type { CheckDriftInput, DriftOutcome, ListedOutcomes } from "../../contract/workflows/observation.ts";
 import { keywordList } from "../keyword-list.ts";

@@ -16,7 +16,7 @@ import type {
   TransactionDevice,
 } from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { PAGE_TASK_TIMEOUT } from "../fleet/pages.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import { rollOut } from "../rollout/roll-out.ts";
@@ -135,7 +135,7 @@ async function runChild(run: PlanRun, input: RolloutInput): Promise<RolloutResul
     if (isCancelRequested(run)) await run.rollout.signal(Message.cancel).catch(() => undefined);
     return await run.rollout.result();
   } catch (error) {
-    const reason = `the rollout was interrupted: ${failureWords(error).message}`;
+    const reason = `the rollout was interrupted: ${failureText(error).message}`;
     return { kinds: [PlanState.partial], firstFailure: undefined, stop: { kind: "aborted", reason } };
   } finally {
     run.rollout = undefined;

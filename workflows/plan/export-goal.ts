@@ -17,7 +17,7 @@ export async function makeHostPlan(run: PlanRun, { host, goal }: HostSource): Pr
   return { stored, devices: [], unreachable: [], body: undefined, keys: [] };
 }
 
-/** Of two plans that were made from the same ground the second is stale, whenever it was approved. */
+/** Of two plans made from the same revision, the second to be exported is stale. */
 export async function exportGoal(run: PlanRun, { host }: HostSource): Promise<void> {
   await enter(run, PlanState.applying);
   const { plan } = run.input;

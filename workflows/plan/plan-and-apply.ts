@@ -3,7 +3,7 @@ import { getExternalWorkflowHandle, upsertSearchAttributes } from "@temporalio/w
 import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
 import { type PlanAndApplyInput, type PlanResult, type PlanRetry, workflowId } from "../../contract/workflows.ts";
 import { exportGoal, makeHostPlan } from "./export-goal.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { type MadePlan, makePlan } from "./make-plan.ts";
 import { cancelPlan, setHandlers, withdrawSignal } from "./plan-messages.ts";
 import {
@@ -32,7 +32,7 @@ export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult
     TenurePhase: [run.state],
   });
   setHandlers(run);
-  // Temporal's cancel has nobody to answer: where it comes too late it is ignored.
+  // A cancel from Temporal gets no reply, so one that comes too late is ignored.
   const cancel = (): void => {
     void answering(() => cancelPlan(run, "cancelled in Temporal")).catch(() => undefined);
   };
@@ -45,7 +45,7 @@ export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult
   return resultOf(run);
 }
 
-/** What is accepted is one revision of observations that all have to stand still, whole: there is no accepting half of it. */
+/** Accepting drift commits one revision of all observations, so it is all-or-nothing. */
 function withFittingPolicy(input: PlanAndApplyInput): PlanAndApplyInput {
   const accepts = input.source.kind === "drift" && input.source.direction === "accept";
   return accepts ? { ...input, options: { ...input.options, policy: "all-or-nothing", unrelated: "refuse" } } : input;
@@ -60,7 +60,7 @@ async function planThenApply(run: PlanRun): Promise<void> {
     return;
   }
   if (!isCancelRequested(run)) {
-    // Not recorded again: the owner stored the plan as waiting, and may have recorded an approval since.
+    // Not recorded again: the server stored the plan as waiting, and may have recorded an approval since.
     enterRecorded(run, PlanState.waiting);
     await awaitStart(run);
     if (FINAL_PLAN_STATES.has(run.state)) return;
@@ -102,7 +102,7 @@ async function applyAgain(run: PlanRun, { id, actor }: PlanRetry): Promise<void>
 /** The plan's record says that it failed; the workflow fails with what went wrong, for whoever waits for its result. */
 async function fail(run: PlanRun, error: unknown): Promise<never> {
   if (!FINAL_PLAN_STATES.has(run.state)) {
-    run.reason = failureWords(error).message;
+    run.reason = failureText(error).message;
     await enter(run, PlanState.failed);
   }
   throw error;

@@ -23,10 +23,10 @@ export interface PlanRun {
   state: PlanState;
   /** A handler has taken the state and waits for its activity. */
   busy: boolean;
-  /** Somebody wants it to end; what has been decided still stands. */
+  /** A decision that was already made still holds. */
   cancelRequested: boolean;
   stored: StoredPlan | undefined;
-  /** Who has approved and who is still needed, in words; undefined: one approval is enough. */
+  /** Who has approved and who is still needed. Undefined: one approval is enough. */
   approvals: string | undefined;
   start: "no" | "yes";
   window: ApprovalWindow;

@@ -12,7 +12,7 @@ import { graph } from "../activity-proxies.ts";
 import { applyTransaction } from "../transaction/apply-transaction.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";
 import { cutOutcomes, cutText } from "../../contract/temporal/cut-outcomes.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import type { MadePlan } from "./make-plan.ts";
 import {
@@ -94,7 +94,7 @@ export async function runTransaction(run: PlanRun, input: ApplyTransactionInput)
     return withoutResult(input, {
       kind: "partial",
       outcome: "unknown",
-      reason: `its transaction ended without a result: ${failureWords(error).message}`,
+      reason: `its transaction ended without a result: ${failureText(error).message}`,
     });
   } finally {
     run.running.delete(transaction);

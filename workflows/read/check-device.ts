@@ -2,8 +2,8 @@ import { workflowInfo } from "@temporalio/workflow";
 import type { DriftOutcome } from "../../contract/workflows/observation.ts";
 import { graph, readFrom, watchControl } from "../activity-proxies.ts";
 import { cutText } from "../../contract/temporal/cut-outcomes.ts";
-import { failureWords } from "../failure-text.ts";
-import { recordAnswered, recordSilent } from "../devices/record-reach.ts";
+import { failureText } from "../failure-text.ts";
+import { recordReachable, recordUnreachable } from "../devices/record-reach.ts";
 import { withLocks } from "../with-locks.ts";
 import type { DriftJob } from "../../contract/workflows/fleet.ts";
 import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";
@@ -21,7 +21,7 @@ export function checkDevice(input: DriftJob, device: string): Promise<DriftOutco
     reads: device,
   };
   return withLocks(request, () => checkOne(input, device)).catch((error: unknown): DriftOutcome => {
-    const words = failureWords(error);
+    const words = failureText(error);
     return { kind: "failed", device, code: words.type, message: cutText(words.message, 300) };
   });
 }
@@ -36,10 +36,10 @@ async function checkOne(job: DriftJob, device: string, pace: Pace = "normal"): P
       ({ observation, ...outcome } = await reads.checkDriftOf({ target }));
     } catch (error) {
       if (needsSlowPace(pace, error)) return await checkOne(job, device, "slow");
-      const words = await recordSilent(device, error);
+      const words = await recordUnreachable(device, error);
       return { kind: "failed", device, code: words.type, message: words.message };
     }
-    await recordAnswered(device);
+    await recordReachable(device);
     if (job.isWatch && outcome.kind === "drift" && (await watchControl.deferIfApplying({ device })))
       return {
         kind: "failed",
@@ -57,7 +57,7 @@ async function checkOne(job: DriftJob, device: string, pace: Pace = "normal"): P
       });
     return outcome;
   } catch (error) {
-    const words = failureWords(error);
+    const words = failureText(error);
     return { kind: "failed", device, code: words.type, message: cutText(words.message, 300) };
   }
 }

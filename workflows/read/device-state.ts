@@ -2,7 +2,7 @@ import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import type { StateJob } from "../../contract/workflows/fleet.ts";
 import type { StateOutcome } from "../../contract/workflows/state.ts";
 import { graph, readFrom } from "../activity-proxies.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 
 export async function deviceState({ query }: StateJob, device: string): Promise<StateOutcome> {
   try {
@@ -10,7 +10,7 @@ export async function deviceState({ query }: StateJob, device: string): Promise<
     const state = await readFrom(`state of ${reference.name}`, reference).readDeviceState({ device: reference, query });
     return { kind: "read", device, state };
   } catch (error) {
-    const { type, message } = failureWords(error);
+    const { type, message } = failureText(error);
     return { kind: "failed", device, code: type, message: cutText(message, 400) };
   }
 }

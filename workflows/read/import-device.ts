@@ -2,8 +2,8 @@ import { workflowInfo } from "@temporalio/workflow";
 import type { ImportOutcome } from "../../contract/workflows/observation.ts";
 import { graph, readFrom } from "../activity-proxies.ts";
 import { cutText } from "../../contract/temporal/cut-outcomes.ts";
-import { failureWords } from "../failure-text.ts";
-import { recordAnswered, recordSilent } from "../devices/record-reach.ts";
+import { failureText } from "../failure-text.ts";
+import { recordReachable, recordUnreachable } from "../devices/record-reach.ts";
 import { withLocks } from "../with-locks.ts";
 import type { ImportJob } from "../../contract/workflows/fleet.ts";
 
@@ -30,16 +30,16 @@ async function readAndRecord(input: ImportJob, device: string): Promise<ImportOu
       ...(input.mode === "preview" ? { preview: true } : {}),
     }));
   } catch (error) {
-    const words = await recordSilent(device, error);
+    const words = await recordUnreachable(device, error);
     if (input.mode === "record") await graph.recordFailedImport({ device, message: words.message });
     return { kind: "failed", device, code: words.type, message: words.message };
   }
-  await recordAnswered(device);
+  await recordReachable(device);
   const { submission, actor, mode, empty } = input;
   return graph.importObservation({ submission, device, observation, actor, mode, empty });
 }
 
 function failed(device: string, error: unknown): ImportOutcome {
-  const words = failureWords(error);
+  const words = failureText(error);
   return { kind: "failed", device, code: words.type, message: cutText(words.message, 300) };
 }

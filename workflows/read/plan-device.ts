@@ -4,8 +4,8 @@ import { FailureType } from "../../contract/failure.ts";
 import type { PlannedDevice } from "../../contract/planned-devices.ts";
 import type { PlanJob } from "../../contract/workflows/fleet.ts";
 import { graph, readFrom } from "../activity-proxies.ts";
-import { failureWords } from "../failure-text.ts";
-import { recordSilent } from "../devices/record-reach.ts";
+import { failureText } from "../failure-text.ts";
+import { recordUnreachable } from "../devices/record-reach.ts";
 import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";
 
 /** Throws if the request is refused, or if the plan is all-or-nothing and the device cannot be read. */
@@ -19,9 +19,9 @@ export async function planDevice(job: PlanJob, device: string, pace: Pace = "nor
     return { ...section, device, name };
   } catch (error) {
     if (needsSlowPace(pace, error)) return planDevice(job, device, "slow");
-    const failure = failureWords(error);
+    const failure = failureText(error);
     // An invalid path says nothing about the device's reachability.
-    const words = failure.type === FailureType.refused ? failure : await recordSilent(device, error);
+    const words = failure.type === FailureType.refused ? failure : await recordUnreachable(device, error);
     if (options.policy === "all-or-nothing" || words.type === FailureType.refused)
       throw ApplicationFailure.nonRetryable(`${name}: ${words.message}`, words.type, words.details);
     return { device, name, message: cutText(words.message, 200) };

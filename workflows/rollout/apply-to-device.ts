@@ -1,7 +1,7 @@
 /** One device of a rollout. */
 import { workflowId } from "../../contract/workflows.ts";
 import type { RolloutDevice } from "../../contract/workflows/fleet.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { isReady, pollDevice } from "../transaction/device-readiness.ts";
 import { deviceTransaction, runTransaction } from "../transaction/apply-transaction.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";
@@ -17,7 +17,7 @@ export async function applyToDevice(state: RolloutState, target: RolloutDevice):
   state.running.set(transaction, target);
   const result = await runTransaction(transaction, { ...input, host: workflowId.rollOut(common.transaction) })
     .catch(() => recoveredResult(input, workflowId.planAndApply(common.plan)))
-    .catch((error: unknown) => ({ kind: "partial" as const, reason: failureWords(error).message }));
+    .catch((error: unknown) => ({ kind: "partial" as const, reason: failureText(error).message }));
   state.running.delete(transaction);
   countResult(state, target, result);
 }

@@ -21,7 +21,7 @@ import type {
 } from "../../contract/workflows/transaction.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { transactionControl } from "../activity-proxies.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { keywordList } from "../keyword-list.ts";
 import { uncancellable } from "../uncancellable.ts";
 import { acquireLocks } from "../with-locks.ts";
@@ -71,7 +71,7 @@ export async function runTransaction(
     if (test === undefined) deadline = await writeAll(state, token);
     else await test.write(token);
   } catch (error) {
-    state.abort ??= { kind: "aborted", reason: failureWords(error).message };
+    state.abort ??= { kind: "aborted", reason: failureText(error).message };
   }
   const decided = await control.decideTransaction({
     transaction,

@@ -4,7 +4,7 @@ import type { Conclusion, Decided, Resolution } from "../../contract/activities/
 import { transactionControl } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { activitiesFor, batchesOf, inWindow } from "./batches.ts";
 import { retrySave } from "./save-device.ts";
 import {
@@ -107,7 +107,7 @@ function attemptBatch(state: TransactionState, batch: readonly DeviceRun[]): Pro
     batch.map(
       (): Resolution => ({
         kind: "unresolved",
-        message: `the worker was lost: ${failureWords(error).message}`,
+        message: `the worker was lost: ${failureText(error).message}`,
         timerLeftMs: undefined,
       }),
     ),

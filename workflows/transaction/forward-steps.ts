@@ -5,7 +5,7 @@ import type { DevicePhase } from "../../contract/messages.ts";
 import { longestTiming, timingRefusal } from "../../plan/documents/health-check.ts";
 import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
-import { failureWords } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { activitiesFor, batchesOf, inWindow } from "./batches.ts";
 import {
   type DeviceRun,
@@ -209,7 +209,7 @@ async function attemptBatch(
   try {
     return await activitiesFor(state, step.verb, batch)[step.activity](request);
   } catch (error) {
-    return batch.map(() => ({ kind: "unreachable", message: `the worker was lost: ${failureWords(error).message}` }));
+    return batch.map(() => ({ kind: "unreachable", message: `the worker was lost: ${failureText(error).message}` }));
   }
 }
 

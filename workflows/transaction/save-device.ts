@@ -13,7 +13,7 @@ import { workflowId } from "../../contract/workflows.ts";
 import type { SaveDeviceInput } from "../../contract/workflows/transaction.ts";
 import { graph, writeTo } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
-import { failureWords, isTerminalAccess } from "../failure-text.ts";
+import { failureText, isTerminalAccess } from "../failure-text.ts";
 import { withLocks } from "../with-locks.ts";
 
 /** About a quarter of an hour. */
@@ -30,7 +30,7 @@ export async function saveDevice({ device, mode }: SaveDeviceInput): Promise<Sav
       const result = await saveOnce({ device, mode }, retry);
       if (result.kind !== "failed" || retry === RETRIES) return result;
     } catch (error) {
-      if (isTerminalAccess(failureWords(error)) || retry === RETRIES) throw error;
+      if (isTerminalAccess(failureText(error)) || retry === RETRIES) throw error;
     }
   }
 }

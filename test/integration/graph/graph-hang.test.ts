@@ -17,7 +17,7 @@ test("a call that does not return is told once, and still waited for", async () 
 
 test("the owner says which call it was and ends; nothing acknowledged is lost", async () => {
   const folder = testFolder();
-  const owner = startGraphChild("graph-standstill-program.ts", [folder]);
+  const owner = startGraphChild("graph-hang-program.ts", [folder]);
   expect(await owner.ended).toBe("SIGKILL");
   expect(owner.lines).toEqual(["acknowledged d1"]);
   expect(owner.errors()).toMatch(/^the graph database did not answer for 0 s \(.+\); exiting$/);

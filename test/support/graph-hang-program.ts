@@ -5,14 +5,14 @@ import { exitOnHang } from "../../worker/process/exit-on-hang.ts";
 import { deviceRecord } from "./graph-bodies.ts";
 
 const folder = process.argv[2];
-if (folder === undefined) throw new Error("usage: graph-standstill-program FOLDER");
+if (folder === undefined) throw new Error("usage: graph-hang-program FOLDER");
 const patient = await openStore({ dataFolder: folder });
 await patient.putDevice({ device: deviceRecord("d1"), actor: "t", key: "add" });
 await patient.close();
 process.stdout.write("acknowledged d1\n");
-const standstill = exitOnHang((message) => writeSync(2, message), 10);
+const hangWatch = exitOnHang((message) => writeSync(2, message), 10);
 for (let round = 0; round < 1000; round += 1) {
-  const store = await openStore({ dataFolder: folder, standstill });
+  const store = await openStore({ dataFolder: folder, hangWatch });
   await store.rebuild();
   await store.close();
 }
