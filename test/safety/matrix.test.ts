@@ -42,7 +42,8 @@ describe.each([
   ["access-denied", undefined],
 ] as const)("a write refused with %s", (tag, rejected) => {
   const faults = [fault("write", { kind: "fail", tag, message: "injected failure" }, { occurrence: "every" })];
-  for (const cell of allCells([{ name: tag, needs: ["all-or-nothing", "atomic"], faults, invariantsOnly: true }])) {
+  const cells = allCells([{ name: tag, needs: ["all-or-nothing"], faults, invariantsOnly: true }]);
+  for (const cell of cells.filter(({ kind }) => kind.name.startsWith("gnmi"))) {
     test(`${cell.kind.name}: ${rejected ? "is" : "is not"} a rejection of the content`, async () => {
       const { devices } = await harness.run(cell);
       expect(devices[0]!.outcome?.rejected).toBe(rejected);

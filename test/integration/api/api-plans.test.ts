@@ -313,6 +313,23 @@ describe("decisions", () => {
     }
   });
 
+  test.each([
+    [undefined, "failed"],
+    ["rolled-back", "failed"],
+    ["unknown", "partial"],
+    ["applied", "applied"],
+  ] as const)("a cancelled plan without a workflow, whose device is %s, ends %s", async (kind, state) => {
+    const api = await openTestApi();
+    await waitingPlan(api);
+    await moveTo(api, States.applying);
+    if (kind !== undefined) {
+      const outcome = { kind, message: undefined, observation: undefined, differences: [] };
+      await api.store.recordOutcome({ plan: PLAN, transaction: PLAN, device: R1.id, outcome, key: "outcome" });
+    }
+    api.temporal.answer = () => ({ kind: "closed" });
+    expect(await api.post(`/v1/plans/${PLAN}/cancel`, {})).toMatchObject({ status: 200, body: { state } });
+  });
+
   test("a stale plan says so by its code; a malformed digest and a rejection without words are refused before anything", async () => {
     const api = await openTestApi();
     const digest = await waitingPlan(api);
