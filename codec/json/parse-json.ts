@@ -2,7 +2,7 @@
  * Reads JSON (RFC 8259) strictly: a duplicate member is an error and not "the last one wins" (RFC 7493 section 2.3),
  * numbers keep their digits, and what is wrong is told with its line and column.
  */
-import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import { UNREADABLE } from "../decode-text.ts";
 import { TextLines } from "../text-lines.ts";
 import type { JsonCursor, JsonScalar } from "./json-cursor.ts";
@@ -392,13 +392,7 @@ class JsonReader implements JsonCursor {
     offset: number,
     expected?: string,
   ): Diagnostic<JsonDiagnosticCode> {
-    return {
-      code,
-      severity: "error",
-      message,
-      places: [{ kind: "source", position: this.lines.positionOf(offset) }],
-      ...(expected === undefined ? {} : { expected }),
-    };
+    return sourceError(code, message, this.lines.positionOf(offset), expected);
   }
 
   #failLimit(name: keyof JsonLimits, limit: number): never {

@@ -19,7 +19,7 @@ import {
   type Schema,
   isParentSchema,
 } from "../schema.ts";
-import { type Children, type DataNode, type DataTree, entryKeys, pathText, segmentOf } from "../tree.ts";
+import { type Children, type DataNode, type DataTree, pathText } from "../tree.ts";
 import type { Value } from "../value.ts";
 import { childOrder } from "./evaluate/child-order.ts";
 import { areChosen } from "./evaluate/chosen-case.ts";
@@ -422,22 +422,6 @@ export class Instances {
 /** Text of a leaf, leaf-list entry or text; "" for every other node. */
 export function textOf(node: XPathNode): string {
   return node.value === undefined ? "" : pathText(node.value);
-}
-
-/** The path of an element or of the element of a text; the empty path for the root. */
-export function instancePathOf(node: XPathNode): InstancePath {
-  const path: PathSegment[] = [];
-  for (let at: XPathNode | undefined = node.kind === "text" ? node.parent : node; at !== undefined; at = at.parent) {
-    const { schema, data, value } = at;
-    if (schema === undefined) continue;
-    const { module, name } = schema;
-    if (data?.kind === "entry") path.push({ kind: "entry", module, name, keys: entryKeys(data) });
-    else if (data !== undefined) path.push(segmentOf(data));
-    else if (schema.kind === "leaf-list" && value !== undefined)
-      path.push({ kind: "leaf-list-entry", module, name, value: pathText(value) });
-    else path.push({ kind: "node", module, name });
-  }
-  return path.reverse();
 }
 
 /** What is stored below a node. */

@@ -10,6 +10,7 @@ import {
   failure,
   mapOk,
   ok,
+  sourceError,
 } from "../../model/diagnostic.ts";
 import { FAMILIES, KINDS } from "../../resources/families.ts";
 import { providerConfigSchema, resourceSchema } from "../documents/document-schema.ts";
@@ -44,13 +45,7 @@ export function resourceRuleOf(
 }
 
 export function unknownKind(kind: string, position: SourcePosition, others: readonly string[] = []): Diagnostic {
-  return {
-    code: "document-kind",
-    severity: "error",
-    message: `unknown kind ${kind}`,
-    places: [{ kind: "source", position }],
-    expected: [...others, ...KINDS.keys()].join(", "),
-  };
+  return sourceError("document-kind", `unknown kind ${kind}`, position, [...others, ...KINDS.keys()].join(", "));
 }
 
 export function resourceInstance(

@@ -24,11 +24,6 @@ import { RpcEffect } from "./rejection.ts";
 
 export type Datastore = "running" | "candidate" | "startup";
 
-/** Every operation takes its own time-out, in ms; without one the session's holds. */
-export interface OperationOptions {
-  readonly timeoutMs?: number;
-}
-
 /** What an operation without data answers: warnings are no failure, and are shown (RFC 6241, 4.3). */
 export interface Acknowledged {
   readonly warnings: readonly DeviceReport[];
@@ -39,7 +34,7 @@ export interface DataReply extends Acknowledged {
   readonly data: XmlElement;
 }
 
-export interface ReadOptions extends OperationOptions {
+export interface ReadOptions {
   /** The children of a subtree filter (RFC 6241, 6). Left out: everything. An empty list selects nothing. */
   readonly filter?: readonly XmlElement[];
   /** Left out: the server's basic mode. */
@@ -67,7 +62,7 @@ export async function getState(session: NetconfSession, options: ReadOptions = {
   return readData(session, operation("get", readParameters(session, options)), options);
 }
 
-export interface EditConfigOptions extends OperationOptions {
+export interface EditConfigOptions {
   readonly target: "running" | "candidate";
   /**
    * Top-level data nodes, with `nc:operation` where an operation is meant; the prefix `nc` is declared for all of
@@ -116,7 +111,7 @@ export async function editConfig(session: NetconfSession, options: EditConfigOpt
     ...optional("error-option", options.errorOption),
     configElement(options.config),
   ]);
-  return acknowledge(session, body, editEffect(options), options);
+  return acknowledge(session, body, editEffect(options));
 }
 
 function editEffect(options: EditConfigOptions): RpcEffect {
@@ -127,18 +122,17 @@ function editEffect(options: EditConfigOptions): RpcEffect {
 }
 
 /** copy-config from running to startup. Needs no :startup: some devices accept it without advertising that. */
-export async function copyToStartup(session: NetconfSession, options: OperationOptions = {}): Promise<Acknowledged> {
+export async function copyToStartup(session: NetconfSession): Promise<Acknowledged> {
   const body = operation("copy-config", [named("target", "startup"), named("source", "running")]);
-  return acknowledge(session, body, RpcEffect.MayChange, options);
+  return acknowledge(session, body, RpcEffect.MayChange);
 }
 
 /** A vendor's RPC. Any reply without an rpc-error is a success. */
 export async function invoke(
   session: NetconfSession,
   body: XmlElement,
-  options: OperationOptions = {},
 ): Promise<Acknowledged & { readonly reply: XmlElement }> {
-  return await session.request({ body, effect: RpcEffect.MayChange, expects: "data", ...timeoutOf(options) });
+  return await session.request({ body, effect: RpcEffect.MayChange, expects: "data" });
 }
 
 /**
@@ -147,7 +141,7 @@ export async function invoke(
  */
 export async function validate(
   session: NetconfSession,
-  options: OperationOptions & { readonly source: Datastore | readonly XmlElement[] },
+  options: { readonly source: Datastore | readonly XmlElement[] },
 ): Promise<Acknowledged> {
   requireCapability(session, {
     isOffered: session.capabilities.validate !== undefined,
@@ -158,50 +152,43 @@ export async function validate(
     session,
     operation("validate", [sourceElement(session, options.source, "validate")]),
     RpcEffect.None,
-    options,
   );
 }
 
 /** lock (RFC 6241, 7.5). LockDenied names the owner: `lockOwner(error)`. */
-export async function lock(
-  session: NetconfSession,
-  options: OperationOptions & { readonly target: Datastore },
-): Promise<Acknowledged> {
+export async function lock(session: NetconfSession, options: { readonly target: Datastore }): Promise<Acknowledged> {
   requireDatastore(session, options.target, "lock");
-  return acknowledge(session, operation("lock", [named("target", options.target)]), RpcEffect.None, options);
+  return acknowledge(session, operation("lock", [named("target", options.target)]), RpcEffect.None);
 }
 
 /**
  * unlock (RFC 6241, 7.6), only of a lock that this session was granted. Unlocking candidate discards what it holds.
  */
-export async function unlock(
-  session: NetconfSession,
-  options: OperationOptions & { readonly target: Datastore },
-): Promise<Acknowledged> {
+export async function unlock(session: NetconfSession, options: { readonly target: Datastore }): Promise<Acknowledged> {
   requireDatastore(session, options.target, "unlock");
-  return acknowledge(session, operation("unlock", [named("target", options.target)]), RpcEffect.None, options);
+  return acknowledge(session, operation("unlock", [named("target", options.target)]), RpcEffect.None);
 }
 
 /** discard-changes (RFC 6241, 8.3.4.2): candidate becomes running again, whoever made the changes in it. */
-export async function discardChanges(session: NetconfSession, options: OperationOptions = {}): Promise<Acknowledged> {
+export async function discardChanges(session: NetconfSession): Promise<Acknowledged> {
   requireCapability(session, {
     isOffered: session.capabilities.candidate,
     capability: ":candidate",
     usedBy: "discard-changes",
   });
-  return acknowledge(session, operation("discard-changes"), RpcEffect.None, options);
+  return acknowledge(session, operation("discard-changes"), RpcEffect.None);
 }
 
 /**
  * commit (RFC 6241, 8.3.4.1) of the whole candidate. It also confirms a confirmed commit that this same session
  * began without persist.
  */
-export async function commit(session: NetconfSession, options: OperationOptions = {}): Promise<Acknowledged> {
+export async function commit(session: NetconfSession): Promise<Acknowledged> {
   requireCapability(session, { isOffered: session.capabilities.candidate, capability: ":candidate", usedBy: "commit" });
-  return acknowledge(session, operation("commit"), RpcEffect.MayChange, options);
+  return acknowledge(session, operation("commit"), RpcEffect.MayChange);
 }
 
-export interface ConfirmedCommitOptions extends OperationOptions {
+export interface ConfirmedCommitOptions {
   /** Whole seconds, at least 1; the server reverts by itself after them. */
   readonly timeoutSeconds: number;
   /**
@@ -233,7 +220,7 @@ export async function confirmedCommit(session: NetconfSession, options: Confirme
     ...optional("persist", persist),
     ...optional("persist-id", persistId),
   ]);
-  return acknowledge(session, body, RpcEffect.MayChange, options);
+  return acknowledge(session, body, RpcEffect.MayChange);
 }
 
 /**
@@ -241,21 +228,16 @@ export async function confirmedCommit(session: NetconfSession, options: Confirme
  */
 export async function confirmCommit(
   session: NetconfSession,
-  options: OperationOptions & { readonly persistId: string },
+  options: { readonly persistId: string },
 ): Promise<Acknowledged> {
   requireConfirmedCommit(session, options.persistId, "confirming commit");
-  return acknowledge(
-    session,
-    operation("commit", [leaf("persist-id", options.persistId)]),
-    RpcEffect.MayChange,
-    options,
-  );
+  return acknowledge(session, operation("commit", [leaf("persist-id", options.persistId)]), RpcEffect.MayChange);
 }
 
 /** cancel-commit (RFC 6241, 8.4.4.1): reverts the pending commit of this id, or of this session without one. */
 export async function cancelCommit(
   session: NetconfSession,
-  options: OperationOptions & { readonly persistId?: string } = {},
+  options: { readonly persistId?: string } = {},
 ): Promise<Acknowledged> {
   requireCapability(session, {
     isOffered: session.capabilities.confirmedCommit === "1.1",
@@ -266,7 +248,6 @@ export async function cancelCommit(
     session,
     operation("cancel-commit", optional("persist-id", options.persistId)),
     RpcEffect.MayChange,
-    options,
   );
 }
 
@@ -277,7 +258,6 @@ async function readData(session: NetconfSession, body: XmlElement, options: Read
     expects: "data",
     dataReader: options.dataReader,
     isKnownReply: options.isKnownReply,
-    ...timeoutOf(options),
   });
   const data = findChild(reply, base, "data");
   if (data === undefined) {
@@ -286,13 +266,8 @@ async function readData(session: NetconfSession, body: XmlElement, options: Read
   return { data, warnings };
 }
 
-async function acknowledge(
-  session: NetconfSession,
-  body: XmlElement,
-  effect: RpcEffect,
-  options: OperationOptions,
-): Promise<Acknowledged> {
-  const { warnings } = await session.request({ body, effect, expects: "ok", ...timeoutOf(options) });
+async function acknowledge(session: NetconfSession, body: XmlElement, effect: RpcEffect): Promise<Acknowledged> {
+  const { warnings } = await session.request({ body, effect, expects: "ok" });
   return { warnings };
 }
 
@@ -343,10 +318,6 @@ function leaf(name: string, value: string): XmlElement {
 
 function optional(name: string, value: string | undefined): readonly XmlElement[] {
   return value === undefined ? [] : [leaf(name, value)];
-}
-
-function timeoutOf({ timeoutMs }: OperationOptions): { readonly timeoutMs?: number } {
-  return timeoutMs === undefined ? {} : { timeoutMs };
 }
 
 function requireDatastore(session: NetconfSession, datastore: Datastore, what: string): void {

@@ -1,17 +1,13 @@
 /** Data and expressions for the tests of the evaluator. */
 import { dataFromJson } from "../../../codec/json/data-from-json.ts";
 import { parseJson } from "../../../codec/json/parse-json.ts";
-import { formatInstancePath } from "../../../model/path.ts";
+import { type InstancePath, type PathSegment, formatInstancePath } from "../../../model/path.ts";
 import { parseInstancePath } from "../../../model/paths/parse-path.ts";
 import type { Schema, SchemaExpression } from "../../../model/schema.ts";
 import { type CompiledXPath, compileXPath } from "../../../model/xpath/compile-xpath.ts";
-import {
-  DataDocument,
-  type DataDocumentOptions,
-  type XPathNode,
-  instancePathOf,
-} from "../../../model/xpath/data-document.ts";
+import { DataDocument, type DataDocumentOptions, type XPathNode } from "../../../model/xpath/data-document.ts";
 import { valueOf } from "../../support/results.ts";
+import { entryKeys, pathText, segmentOf } from "../../../model/tree.ts";
 
 export const PREFIXES: ReadonlyMap<string, string> = new Map([
   ["m", "m"],
@@ -52,4 +48,20 @@ export function evaluate(
 
 export function placeOf(node: XPathNode): string {
   return formatInstancePath(instancePathOf(node)) + (node.kind === "text" ? "/text()" : "");
+}
+
+/** The path of an element or of the element of a text; the empty path for the root. */
+function instancePathOf(node: XPathNode): InstancePath {
+  const path: PathSegment[] = [];
+  for (let at: XPathNode | undefined = node.kind === "text" ? node.parent : node; at !== undefined; at = at.parent) {
+    const { schema, data, value } = at;
+    if (schema === undefined) continue;
+    const { module, name } = schema;
+    if (data?.kind === "entry") path.push({ kind: "entry", module, name, keys: entryKeys(data) });
+    else if (data !== undefined) path.push(segmentOf(data));
+    else if (schema.kind === "leaf-list" && value !== undefined)
+      path.push({ kind: "leaf-list-entry", module, name, value: pathText(value) });
+    else path.push({ kind: "node", module, name });
+  }
+  return path.reverse();
 }

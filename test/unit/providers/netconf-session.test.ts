@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it } from "vitest";
 import {
+  type XmlElement,
   attributeValue,
   childElements,
   findChild,
   textOf,
-  type XmlElement,
   xmlElement,
 } from "../../../codec/xml/xml-element.ts";
 import { isProviderError, lockOwner, type ProviderError } from "../../../providers/error.ts";
@@ -16,6 +16,8 @@ import {
 } from "../../../providers/netconf/client/netconf-session.ts";
 import { commit, editConfig, getConfig, getState, lock } from "../../../providers/netconf/client/operations.ts";
 import { type ScriptPeer, type ScriptServer, startScriptServer } from "../../support/netconf-script-server.ts";
+import { netconfBaseNamespace } from "../../../codec/netconf/namespaces.ts";
+import { RpcEffect } from "../../../providers/netconf/client/rejection.ts";
 
 const base = "urn:ietf:params:xml:ns:netconf:base:1.0";
 const v10 = "urn:ietf:params:netconf:base:1.0";
@@ -259,7 +261,16 @@ describe("replies", () => {
       await expect(receiveRpc(peer)).rejects.toThrow("gone");
     });
     const session = await open(server);
-    expect(await failure(getState(session, { timeoutMs: 100 }))).toMatchObject({
+    expect(
+      await failure(
+        session.request({
+          body: xmlElement({ namespace: netconfBaseNamespace, name: "get" }),
+          effect: RpcEffect.None,
+          expects: "data",
+          timeoutMs: 100,
+        }),
+      ),
+    ).toMatchObject({
       code: "Unreachable",
       retryable: true,
     });
