@@ -1,3 +1,5 @@
+export const COMMIT_CLASSES = ["two-phase", "self-guarded", "direct"] as const;
+
 /** Ways to send one change as several commits. `delete-first` also deletes nodes that it then writes again. */
 export const WRITE_SEQUENCES = ["ordered", "delete-first"] as const;
 export type WriteSequence = (typeof WRITE_SEQUENCES)[number];

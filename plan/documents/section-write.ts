@@ -1,6 +1,6 @@
 /** How a device will be written. Part of its plan section, and so of the approved digest. */
-import { COMMIT_CLASSES, type CommitClass } from "../device/profile/write-rules.ts";
-import { WRITE_SEQUENCES, type WriteSequence } from "../device/write-sequence.ts";
+import type { CommitClass } from "../device/profile/write-rules.ts";
+import { COMMIT_CLASSES, WRITE_SEQUENCES, type WriteSequence } from "../device/write-sequence.ts";
 import { type Shape, described, objectOf, oneOf, text } from "./document-shape.ts";
 
 const SAVING = ["saved", "not-saved"] as const;

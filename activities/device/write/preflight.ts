@@ -1,8 +1,7 @@
 /** Preflight: everything that can be checked without a commit. A write repeats it under the locks that it commits with. */
 import { changesSince, rebased } from "../../../plan/apply/verify-change.ts";
 import { unmanagedStaleness } from "../../../plan/device/scope/unmanaged-guard.ts";
-import { COMMIT_CLASSES } from "../../../plan/device/profile/write-rules.ts";
-import { isSequenceApproved } from "../../../plan/device/write-sequence.ts";
+import { COMMIT_CLASSES, isSequenceApproved } from "../../../plan/device/write-sequence.ts";
 import { type Change, commitClassOf } from "../../../providers/write.ts";
 import { fewReasons, staleReasons } from "../../../server/plans/staleness/device-changes.ts";
 import { refuseOtherModules } from "../device-documents.ts";

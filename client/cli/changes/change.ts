@@ -28,12 +28,12 @@ export const changeFlags = (defaultPolicy = "all-or-nothing"): readonly Option[]
   noWait(),
 ];
 
-export function changeOptions(flags: ChangeFlags): ChangeOptions {
+export async function changeOptions(flags: ChangeFlags): Promise<ChangeOptions> {
   return {
     mode: flags.preview === true ? "preview" : flags.record === true ? "record" : "plan",
     policy: flags.policy,
     includeDrift: flags.includeDrift === true ? "include" : "leave",
-    ...permissions(flags),
+    ...(await permissions(flags)),
   };
 }
 

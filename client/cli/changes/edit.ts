@@ -73,7 +73,7 @@ function insertOf({ first, last, before, after }: SetFlags): Extract<Edit, { kin
 }
 
 async function submit({ session, args, options }: CommandCall<ChangeFlags>, edit: Edit): Promise<ExitCode> {
-  const body = { ...changeOptions(options), devices: [argument(args, 0)], edit };
+  const body = { ...(await changeOptions(options)), devices: [argument(args, 0)], edit };
   return followChange(session, await session.api.call("POST /v1/edits", { body }), options, {
     isLoad: edit.kind === "load",
   });

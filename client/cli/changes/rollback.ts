@@ -24,7 +24,7 @@ export function addRollback(program: Command, cli: CliRun): void {
     ],
     run: async ({ session, options }) => {
       if (!/^[1-9][0-9]{0,14}$/.test(options.to)) throw usageError(`${options.to} is not a revision number`);
-      const body = { ...changeOptions(options), to: Number(options.to), devices: options.device };
+      const body = { ...(await changeOptions(options)), to: Number(options.to), devices: options.device };
       return followChange(session, await session.api.call("POST /v1/rollbacks", { body }), options);
     },
   });

@@ -1,7 +1,6 @@
 /** The options that set and remove labels and variables. */
 import type { Option } from "commander";
 import { asTyped } from "../../../codec/yaml/positioned-value.ts";
-import { type PositionedValue, jsonData, readYamlDocument } from "../../../codec/yaml/read-yaml.ts";
 import type { MetadataChange, Variable, Variables } from "../../../model/device-metadata.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
@@ -39,7 +38,7 @@ export async function metadataOf(options: MetadataOptions): Promise<MetadataChan
   const fromFile = options.vars === undefined ? {} : await readVariables(options.vars);
   return ifAny({
     labels: labels && Object.fromEntries(labels),
-    variables: ifAny({ ...fromFile, ...Object.fromEntries((options.var ?? []).map(variableOf)) }),
+    variables: ifAny({ ...fromFile, ...Object.fromEntries(await Promise.all((options.var ?? []).map(variableOf))) }),
     providerConfigRef: options.providerConfig,
     removeLabels: options.removeLabel,
     removeVariables: options.removeVar,
@@ -47,22 +46,25 @@ export async function metadataOf(options: MetadataOptions): Promise<MetadataChan
 }
 
 /** A value such as `010` or `1.10` stays a string, so its spelling is kept. */
-function variableOf(assignment: string): readonly [string, Variable] {
+async function variableOf(assignment: string): Promise<readonly [string, Variable]> {
   const [name, text] = pair(assignment, "=", "--var NAME=VALUE");
   const isYaml = /^(?:[[{"']|(?:true|false|0|-?[1-9]\d*)$)/u.test(text);
-  return [name, isYaml ? (jsonData(oneDocument(`--var ${name}`, text)) as Variable) : text];
+  return [name, isYaml ? ((await yamlData(`--var ${name}`, text)) as Variable) : text];
 }
 
 async function readVariables(path: string): Promise<Variables> {
   const { name, text } = await readTextFile(path);
-  const document = oneDocument(name, text);
-  if (document.kind !== "map") throw usageError(`${name} must be a map of variable names to values`);
-  return jsonData(document) as Variables;
+  const data = await yamlData(name, text);
+  if (typeof data !== "object" || data === null || Array.isArray(data))
+    throw usageError(`${name} must be a map of variable names to values`);
+  return data as Variables;
 }
 
-function oneDocument(source: string, text: string): PositionedValue {
+/** Loads the parser on demand, because it would slow the start of every device command. */
+async function yamlData(source: string, text: string): Promise<unknown> {
+  const { jsonData, readYamlDocument } = await import("../../../codec/yaml/read-yaml.ts");
   const read = readYamlDocument(source, text);
   if (read.kind === "error")
     throw new CliError({ code: "usage", message: `invalid YAML in ${source}`, diagnostics: read.diagnostics });
-  return asTyped(read.value, ({ value }) => typeof value !== "boolean");
+  return jsonData(asTyped(read.value, ({ value }) => typeof value !== "boolean"));
 }

@@ -1,8 +1,8 @@
 /** The health check options of every command that makes a plan. */
 import { InvalidArgumentError, type Option } from "commander";
 import type { CheckOptions } from "../../../services/health/assign-checks.ts";
-import { readCheckFile } from "../../../services/health/check-file.ts";
-import { type CheckSpec, checkSpecSchema, durationSeconds } from "../../../services/health/check-spec.ts";
+import type { CheckSpec } from "../../../services/health/check-spec.ts";
+import { parseDuration } from "../../../model/duration.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFileSync } from "../../text-file.ts";
 import { option, repeated } from "../command.ts";
@@ -33,14 +33,17 @@ export const checkFlags = (): readonly Option[] => [
   option("--skip-service-checks", "leave out the health checks that services state"),
 ];
 
-export function checkOptions(flags: CheckFlags): CheckOptions {
+/** Loads the check parsers only if a check is given, because they would slow the start of every plan command. */
+export async function checkOptions(flags: CheckFlags): Promise<CheckOptions> {
   const { check = [], checks: files = [], checkDelay: delay, settle, checkHold: hold } = flags;
   const timing = {
     ...(delay === undefined ? {} : { delay }),
     ...(settle === undefined ? {} : { settle }),
     ...(hold === undefined ? {} : { hold }),
   };
-  const checks = [...check.flatMap((each) => each.split(",")).map(namedCheck), ...files.flatMap(fileChecks)];
+  const checks: CheckSpec[] = [];
+  for (const text of check.flatMap((each) => each.split(","))) checks.push(await namedCheck(text));
+  for (const path of files) checks.push(...(await fileChecks(path)));
   if (checks.length === 0 && (delay ?? settle) !== undefined)
     throw usageError("--settle and --check-delay need --check or --checks");
   if (checks.length === 0 && hold !== undefined) throw usageError("--check-hold needs --check or --checks");
@@ -50,7 +53,8 @@ export function checkOptions(flags: CheckFlags): CheckOptions {
   };
 }
 
-function namedCheck(text: string): CheckSpec {
+async function namedCheck(text: string): Promise<CheckSpec> {
+  const { checkSpecSchema } = await import("../../../services/health/check-spec.ts");
   const [, check, name] = /^([^=]*)(?:=(.*))?$/su.exec(text.trim()) ?? [];
   const fields = Object.entries({ check, ...argumentFields(check, name) });
   const parsed = checkSpecSchema.safeParse(Object.fromEntries(fields.filter(([, value]) => value !== undefined)));
@@ -66,7 +70,8 @@ function argumentFields(check: string | undefined, text: string | undefined): Re
   return { percent, ...(rest === undefined ? {} : argumentFields("bgp-peer", rest)) };
 }
 
-function fileChecks(path: string): readonly CheckSpec[] {
+async function fileChecks(path: string): Promise<readonly CheckSpec[]> {
+  const { readCheckFile } = await import("../../../services/health/check-file.ts");
   const { name, text } = readTextFileSync(path);
   const read = readCheckFile(name, text);
   if (read.kind === "ok") return read.value;
@@ -74,6 +79,7 @@ function fileChecks(path: string): readonly CheckSpec[] {
 }
 
 function duration(text: string): string {
-  if (durationSeconds(text) === undefined) throw new InvalidArgumentError("Expected a duration such as 0s, 30s or 2m.");
+  if (text !== "0s" && parseDuration(text) === undefined)
+    throw new InvalidArgumentError("Expected a duration such as 0s, 30s or 2m.");
   return text;
 }

@@ -32,7 +32,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     run: async ({ session, args, options }) => {
       const started = await session.api.call("POST /v1/plans/:plan/refresh", {
         params: { plan: argument(args, 0) },
-        body: permissions(options),
+        body: await permissions(options),
       });
       return followChange(session, started, options);
     },
@@ -46,7 +46,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     run: async ({ session, args, options }) => {
       const started = await session.api.call("POST /v1/plans/:plan/revert", {
         params: { plan: argument(args, 0) },
-        body: changeOptions(options),
+        body: await changeOptions(options),
       });
       return followChange(session, started, options);
     },

@@ -27,14 +27,14 @@ export const permissionFlags = (): readonly Option[] => [
 ];
 
 /** Only what was given: a refresh keeps the other permissions of its plan. */
-export function permissions(flags: PermissionFlags): PlanPermissions {
+export async function permissions(flags: PermissionFlags): Promise<PlanPermissions> {
   return {
     ...(flags.allowUnrelated === true ? { unrelated: "allow" } : {}),
     ...(flags.allowManagementPath === true ? { managementPath: "allow" } : {}),
     title: flags.title,
     comment: flags.comment,
     allowDeleteUnmanaged: flags.allowDeleteUnmanaged,
-    ...checkOptions(flags),
+    ...(await checkOptions(flags)),
     rollout: rolloutOf(flags),
   };
 }

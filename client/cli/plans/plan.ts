@@ -148,7 +148,7 @@ async function create(session: Session, options: CreateOptions): Promise<ExitCod
     throw usageError("--out cannot be used with --no-wait. Save the plan later: tenure plan show PLAN --out FILE");
   const { direction, device: devices, path: paths, policy } = options;
   const started = await session.api.call("POST /v1/plans", {
-    body: { direction, devices, paths, policy, ...permissions(options) },
+    body: { direction, devices, paths, policy, ...(await permissions(options)) },
   });
   if (!options.wait) return printStarted(session, started);
   const plan = await waitForPlan(session, started.submission);

@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import type { PlanFilter } from "../../../contract/api/plans/requests.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
-import { PROTOCOL_FORMS, type ProtocolForm } from "../../../plan/render/protocol-form.ts";
+import type { ProtocolForm } from "../../../plan/render/protocol-form.ts";
 import { CliError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type PlanDocuments, fetchPlan, loadPlan, savePlan } from "./plan-file.ts";
 import { planTable } from "./plan-text.ts";
-import { printRequests } from "./request-text.ts";
+import { PROTOCOL_NAMES, printRequests } from "./request-text.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, argument, choice, option } from "../command.ts";
 import { type DisplayForm, displayLines, planDisplay, savedPlanDisplay } from "./plan-display.ts";
@@ -54,7 +54,7 @@ export function addPlanReads(plan: Command, cli: CliRun): void {
     options: [
       choice("--as <form>", "output format; a protocol shows the equivalent requests", [
         ...["text", "markdown", "json"],
-        ...PROTOCOL_FORMS,
+        ...Object.keys(PROTOCOL_NAMES),
       ]).default("text"),
       option("--observation <device>", "print the running configuration that the plan is based on"),
       option("--out <file>", "save the plan to a file"),
@@ -67,7 +67,7 @@ export function addPlanReads(plan: Command, cli: CliRun): void {
 }
 
 function isProtocol(form: string): form is ProtocolForm {
-  return PROTOCOL_FORMS.some((each) => each === form);
+  return Object.keys(PROTOCOL_NAMES).some((each) => each === form);
 }
 
 async function showFile(session: Session, file: string, { as, observation }: ShowOptions): Promise<ExitCode> {

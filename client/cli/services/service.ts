@@ -30,7 +30,7 @@ export function addService(program: Command, cli: CliRun): void {
       ...changeFlags(),
     ],
     run: async ({ session, args, options }) => {
-      const body = { ...changeOptions(options), ...(await readServiceFiles(args, options)) };
+      const body = { ...(await changeOptions(options)), ...(await readServiceFiles(args, options)) };
       const started = await session.api.call("POST /v1/services", { body });
       reportWarnings(session, started.warnings ?? []);
       return followChange(session, started, options);
@@ -43,7 +43,7 @@ export function addService(program: Command, cli: CliRun): void {
     examples: ["tenure service remove mtu-core", "tenure service remove mtu-core --preview"],
     options: changeFlags(),
     run: async ({ session, args, options }) => {
-      const input = { params: { service: argument(args, 0) }, body: changeOptions(options) };
+      const input = { params: { service: argument(args, 0) }, body: await changeOptions(options) };
       return followChange(session, await session.api.call("POST /v1/services/:service/removal", input), options);
     },
   });

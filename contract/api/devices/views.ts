@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { UNMANAGED_REASONS } from "../../../model/unmanaged.ts";
-import { COMMIT_CLASSES, SAVE_METHODS, writeRules } from "../../../plan/device/profile/write-rules.ts";
+import { SAVE_METHODS, writeRules } from "../../../plan/device/profile/write-rules.ts";
+import { COMMIT_CLASSES } from "../../../plan/device/write-sequence.ts";
 import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import type { DeviceReference, HostKeyPolicy } from "../../device-reference.ts";
 import type { Discovery } from "../../module-documents.ts";

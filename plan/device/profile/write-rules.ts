@@ -1,8 +1,7 @@
 /** Profile fields that define how a device is locked, validated, committed and saved. */
 import { z } from "zod";
-import type { WriteSequence } from "../write-sequence.ts";
+import { COMMIT_CLASSES, type WriteSequence } from "../write-sequence.ts";
 
-export const COMMIT_CLASSES = ["two-phase", "self-guarded", "direct"] as const;
 export type CommitClass = (typeof COMMIT_CLASSES)[number];
 
 /** `by-commit`: a commit survives a reboot by itself. `none`: Tenure has no way to save on this device. */

@@ -212,8 +212,8 @@ describe("check files and options", () => {
     expect(errors(readCheckFile("c.yaml", `checks:\n  - ${check}`))).toMatch(new RegExp(`c.yaml:2:.*${message}`, "su"));
   });
 
-  it("apply --settle where a check has no time of its own", () => {
-    const { checks } = checkOptions({
+  it("apply --settle where a check has no time of its own", async () => {
+    const { checks } = await checkOptions({
       check: ["bgp-peer=2001:db8::1@red"],
       checks: ["examples/checks/uplinks.yaml"],
       settle: "2m",
@@ -224,7 +224,7 @@ describe("check files and options", () => {
       { settle: "2m" },
       { settle: "0s" },
     ]);
-    expect(() => checkOptions({ check: ["bgp=1"] })).toThrow("invalid --check");
+    await expect(checkOptions({ check: ["bgp=1"] })).rejects.toThrow("invalid --check");
   });
 
   it("match the published schema", () => {

@@ -125,11 +125,11 @@ const FAMILIES: readonly Family[] = [
   },
 ];
 
-function planned(modules: typeof ROUTER_MODULES, flag: string) {
+async function planned(modules: typeof ROUTER_MODULES, flag: string) {
   const schema = valueOf(compileYang(modules, { implement: "all", features: "all" }));
   const empty = jsonTree(schema, {});
   const change = { schema, profile: standardProfile("netconf"), before: empty, after: empty };
-  const specs = checkOptions({ check: [flag] }).checks!.filter((spec) => spec.check === "bgp-prefixes");
+  const specs = (await checkOptions({ check: [flag] })).checks!.filter((spec) => spec.check === "bgp-prefixes");
   return { change, checks: planChecks(specs, change) };
 }
 
@@ -140,7 +140,7 @@ describe.each(FAMILIES)("$name", ({ modules, state }) => {
   }));
 
   it.each(["bgp-prefixes=90", `bgp-prefixes=90%@${PEER}`])("%s", async (flag) => {
-    const { change, checks } = planned(sources, flag);
+    const { change, checks } = await planned(sources, flag);
     const check = valueOf(checks)[0]!;
     const device = (accepted: number | undefined, session = "established"): DeviceState =>
       new DeviceState(change, () =>
@@ -160,15 +160,15 @@ describe.each(FAMILIES)("$name", ({ modules, state }) => {
   });
 });
 
-it("is refused at planning if the modules have no counts", () => {
-  expect(planned(ROUTER_MODULES, "bgp-prefixes=90").checks).toMatchObject({
+it("is refused at planning if the modules have no counts", async () => {
+  expect((await planned(ROUTER_MODULES, "bgp-prefixes=90")).checks).toMatchObject({
     diagnostics: [{ code: "check-unsupported" }],
   });
 });
 
 it.each(["bgp-prefixes", "bgp-prefixes=0", "bgp-prefixes=101", "bgp-prefixes=0.9", "bgp-prefixes=90@red"])(
   "refuses --check %s",
-  (flag) => {
-    expect(() => checkOptions({ check: [flag] })).toThrow("invalid --check");
+  async (flag) => {
+    await expect(checkOptions({ check: [flag] })).rejects.toThrow("invalid --check");
   },
 );
