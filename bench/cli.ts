@@ -6,7 +6,7 @@ import { inTurn, runProgram } from "./measure.ts";
 
 const GOAL = 4;
 /** Each loads the code of another group of commands. */
-const API_COMMANDS = ["history", "device list", "plan list"];
+const API_COMMANDS = ["history", "device list", "plan list", "service list"];
 
 export const cliBench: Bench = {
   name: "cli",

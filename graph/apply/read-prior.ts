@@ -1,5 +1,4 @@
-import type { Run } from "../database/ladybug.ts";
-import { batches } from "../database/ladybug.ts";
+import { type Run, batches } from "../database/ladybug.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import { DEFINITIONS_AT, ITEMS, KNOWN_SERVICES, SERVICE_AT, VERSIONS } from "../statements/reads.ts";
 import { OPEN_END } from "../schema/migrations.ts";

@@ -1,7 +1,14 @@
 /** What is odd about the `must` and `when` expressions of a schema, told before any data is there. */
 import type { Diagnostic } from "../diagnostic.ts";
-import type { ChoiceSchema, DataSchemaNode, ParentSchemaNode, Schema, SchemaExpression } from "../schema.ts";
-import { childSchemas, isParentSchema } from "../schema.ts";
+import {
+  type ChoiceSchema,
+  type DataSchemaNode,
+  type ParentSchemaNode,
+  type Schema,
+  type SchemaExpression,
+  childSchemas,
+  isParentSchema,
+} from "../schema.ts";
 import { compileXPath } from "../xpath/compile-xpath.ts";
 import { getOrCreate } from "../grouped.ts";
 

@@ -2,17 +2,18 @@
  * Which leafs of a schema name values of which others: leafrefs (RFC 7950, 9.9), and plain strings that a profile declares to be references
  * although the schema does not say so. Read once for a schema, since every plan on it asks again.
  */
-import type {
-  DataSchemaNode,
-  LeafListSchema,
-  LeafSchema,
-  LeafrefType,
-  ParentSchemaNode,
-  Schema,
-  TypeSchema,
+import {
+  type DataSchemaNode,
+  type LeafListSchema,
+  type LeafSchema,
+  type LeafrefType,
+  type ParentSchemaNode,
+  type Schema,
+  type TypeSchema,
+  childSchemas,
+  isParentSchema,
 } from "../../model/schema.ts";
 import { hasReference } from "../../model/subtree-summary.ts";
-import { childSchemas, isParentSchema } from "../../model/schema.ts";
 import { type LeafrefName, type LeafrefPath, parseLeafrefPath } from "../../model/yang/types/leafref-path.ts";
 import { appendTo, getOrCreate } from "../../model/grouped.ts";
 

@@ -5,7 +5,6 @@ import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { followPlan } from "../plans/follow-plan.ts";
-import { fetchPlan } from "../plans/plan-file.ts";
 import { presentPlan } from "../plans/new-plan.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, type CommandCall, addCommand, argument, option } from "../command.ts";
@@ -68,6 +67,7 @@ async function testDevice({ session, args, options }: CommandCall<TestFlags>): P
 
 async function requireTestOf(session: Session, plan: string, name: string): Promise<void> {
   const { digest } = await session.api.call("GET /v1/plans/:plan", { params: { plan } });
+  const { fetchPlan } = await import("../plans/plan-file.ts");
   const { header, sections } = await fetchPlan(session, plan, digest);
   if (header.test === undefined || !sections.some((each) => each.name === name || each.device === name))
     throw usageError(`plan ${plan} is not a test of ${name}. Run: tenure plan list --device ${name}`);

@@ -32,8 +32,15 @@ import { type CliRun, addCommand, argument, choice, repeated } from "../command.
 import { TOLERANT_READ, fitting, formatOfFile } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { secretConcealer } from "./marked-secrets.ts";
-import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
-import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile } from "./device-profile.ts";
+import {
+  type SchemaOptions,
+  capabilitiesOption,
+  featuresOption,
+  moduleOption,
+  profileOption,
+  yangOption,
+} from "./schema-options.ts";
+import { type ProfileOptions, chosenProfile, readDeviceFile } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 import { type FileReading, readDataOrGoal } from "../../../plan/device/read-data-file.ts";
 import { findingNote } from "../../../plan/review/notes.ts";

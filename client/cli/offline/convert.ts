@@ -14,8 +14,15 @@ import { type CliRun, addCommand, argument, choice } from "../command.ts";
 import { DATA_FORMATS, type DataFormat, TOLERANT_READ, fitting, formatOfFile } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { countSecrets } from "./marked-secrets.ts";
-import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
-import { type ProfileOptions, chosenProfile, profileOption, readDeviceFile, scopeWarnings } from "./device-profile.ts";
+import {
+  type SchemaOptions,
+  capabilitiesOption,
+  featuresOption,
+  moduleOption,
+  profileOption,
+  yangOption,
+} from "./schema-options.ts";
+import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { loadSchema } from "./schema.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
 import { printDocument } from "../output/terminal-text.ts";

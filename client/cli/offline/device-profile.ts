@@ -1,5 +1,4 @@
 /** What `--profile` means for the data files of offline commands. */
-import type { Option } from "commander";
 import type { ReadTree } from "../../../codec/data-scope.ts";
 import { decodeLossy } from "../../../codec/decode-text.ts";
 import { utf16Order } from "../../../codec/input/decode-file.ts";
@@ -11,14 +10,11 @@ import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { profileCatalog } from "../../../plan/device/profile/profile-catalog.ts";
 import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
 import { type TextFile, readFileBytes, readTextFile, textOf } from "../../text-file.ts";
-import { option } from "../command.ts";
 import { loadProfile } from "./profile-file.ts";
 
 export interface ProfileOptions {
   readonly profile?: string;
 }
-
-export const profileOption = (effect: string): Option => option("--profile <name|file>", `a device profile; ${effect}`);
 
 export async function chosenProfile({ profile }: ProfileOptions): Promise<DeviceProfile | undefined> {
   return profile === undefined ? undefined : loadProfile(profile);

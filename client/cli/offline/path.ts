@@ -12,8 +12,15 @@ import { type CliRun, addCommand, argument, choice } from "../command.ts";
 import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { exclusionsOf } from "../../../plan/device/scope/managed-scope.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
-import { type ProfileOptions, chosenProfile, profileOption } from "./device-profile.ts";
-import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { type ProfileOptions, chosenProfile } from "./device-profile.ts";
+import {
+  type SchemaOptions,
+  capabilitiesOption,
+  featuresOption,
+  moduleOption,
+  profileOption,
+  yangOption,
+} from "./schema-options.ts";
 import { loadSchema } from "./schema.ts";
 
 interface PathOptions extends SchemaOptions, ProfileOptions {

@@ -30,3 +30,5 @@ export const featuresOption = (): Option =>
 
 export const capabilitiesOption = (): Option =>
   repeated("--capabilities <file>", "take modules and features from a saved NETCONF hello or YANG library; repeatable");
+
+export const profileOption = (effect: string): Option => option("--profile <name|file>", `a device profile; ${effect}`);

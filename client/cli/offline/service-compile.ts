@@ -2,8 +2,7 @@ import type { Command } from "commander";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, choice, option } from "../command.ts";
 import type { BaseFormat, ServiceCompileOptions } from "./compile-offline.ts";
-import { profileOption } from "./device-profile.ts";
-import { capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import { capabilitiesOption, featuresOption, moduleOption, profileOption, yangOption } from "./schema-options.ts";
 import { metadataOptions } from "../devices/metadata.ts";
 
 const BASE_FORMATS: readonly BaseFormat[] = ["xml", "json", "goal"];

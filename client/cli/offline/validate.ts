@@ -16,11 +16,17 @@ import { type CliRun, addCommand, argument, choice, option } from "../command.ts
 import { DATA_FORMATS, type DataFormat, formatOfFile } from "./data-file.ts";
 import { findingLine } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
-import { type SchemaOptions, capabilitiesOption, featuresOption, moduleOption, yangOption } from "./schema-options.ts";
+import {
+  type SchemaOptions,
+  capabilitiesOption,
+  featuresOption,
+  moduleOption,
+  profileOption,
+  yangOption,
+} from "./schema-options.ts";
 import {
   type ProfileOptions,
   chosenProfile,
-  profileOption,
   readDeviceFile,
   scopeWarnings,
   withProfileHints,

@@ -5,10 +5,9 @@ import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
-import { fetchPlan } from "./plan-file.ts";
 import { canApprove, decisionText, exitCodeOfState } from "./plan-text.ts";
 import type { Session } from "../session.ts";
-import { type DisplayForm, displayLines, planDisplay } from "./plan-display.ts";
+import type { DisplayForm } from "./plan-display.ts";
 
 export interface NewPlanFlags {
   readonly apply?: true;
@@ -25,6 +24,9 @@ export async function presentPlan(
   plan: PlanDetail & { readonly submission: string },
   { apply, as = "text" }: NewPlanFlags,
 ): Promise<ExitCode> {
+  // Loaded here, so that commands which show no plan start faster.
+  const { fetchPlan } = await import("./plan-file.ts");
+  const { displayLines, planDisplay } = await import("./plan-display.ts");
   const documents = session.form === "text" ? await fetchPlan(session, plan.plan, plan.digest) : undefined;
   session.result(plan, () => (documents === undefined ? [] : displayLines(planDisplay(plan, documents), as)));
   if (apply !== true || plan.state !== PlanState.waiting) return exitCodeOfState(plan.state);

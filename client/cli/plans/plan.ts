@@ -3,7 +3,6 @@ import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
-import { savePlan } from "./plan-file.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, argument, choice, noWait, option, repeated } from "../command.ts";
 import { waitForPlan } from "../wait.ts";
@@ -154,6 +153,6 @@ async function create(session: Session, options: CreateOptions): Promise<ExitCod
   const plan = await waitForPlan(session, started.submission);
   // Shown first: a file that cannot be written does not undo the plan.
   const code = await presentPlan(session, { submission: started.submission, ...plan }, options);
-  if (options.out !== undefined) await savePlan(session, plan, options.out);
+  if (options.out !== undefined) await (await import("./plan-file.ts")).savePlan(session, plan, options.out);
   return code;
 }

@@ -1,7 +1,6 @@
 /** Desired configuration with blame. Each level loads when it is opened. */
 import { type ReactNode, useState } from "react";
-import type { BlameLine } from "../../../contract/api/history/views.ts";
-import type { ConfigurationNode } from "../../../contract/api/history/views.ts";
+import type { BlameLine, ConfigurationNode } from "../../../contract/api/history/views.ts";
 import { isAtOrBelow } from "../../../model/path.ts";
 import { setterText } from "../../../services/ownership/setter-text.ts";
 import { useRoute } from "../../api/queries.ts";

@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from "react";
-import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import type { PlanReviewPage } from "../../../contract/api/plans/views.ts";
+import type { PlanDetail, PlanReviewPage } from "../../../contract/api/plans/views.ts";
 import { useAction } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
 import { Failure, Lines, Notice } from "../../components/feedback.tsx";

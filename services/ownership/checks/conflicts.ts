@@ -5,8 +5,7 @@
  */
 import { type Diagnostic, type DiagnosticPlace, type SourcePosition, formatPlace } from "../../../model/diagnostic.ts";
 import { formatInstancePath, subtreeRoots } from "../../../model/path.ts";
-import { type ParentSchemaNode, childSchemas, isParentSchema } from "../../../model/schema.ts";
-import type { Schema } from "../../../model/schema.ts";
+import { type ParentSchemaNode, type Schema, childSchemas, isParentSchema } from "../../../model/schema.ts";
 import { displayValue } from "../../../model/value.ts";
 import type { Yield } from "../../compile/yield.ts";
 

@@ -1,18 +1,16 @@
-import { canonicalJson } from "../../../graph/canonical-json.ts";
+import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { ApproveArgs } from "../../../contract/messages.ts";
-import type { PlanState } from "../../../contract/plan-state.ts";
-import { PlanState as States } from "../../../contract/plan-state.ts";
+import { type PlanState, PlanState as States } from "../../../contract/plan-state.ts";
 import { renderGoal } from "../../../goal/device-goal.ts";
 import { BEFORE, MTU_PATH, importDevice, labTree, putMtuService, putPlan, sha256 } from "../../support/api-lab.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
 import type { CliOutcome } from "../../support/run-cli.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { builtProgram } from "../../support/built-program.ts";
-import { digestOf } from "../../../graph/canonical-json.ts";
 
 const R1 = { id: "d-aaaaaaaa", name: "r1" };
 const PLAN = "p-bbbbbbbb";

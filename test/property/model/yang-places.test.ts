@@ -1,8 +1,7 @@
 /** However an argument is quoted, joined and indented: each of its characters is found where it stands in the text. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import type { YangStatement } from "../../../model/yang/compile-yang.ts";
-import { parseYangModule } from "../../../model/yang/compile-yang.ts";
+import { type YangStatement, parseYangModule } from "../../../model/yang/compile-yang.ts";
 import { locateInArgument } from "../../../model/yang/syntax/locate-argument.ts";
 import { valueOf } from "../../support/results.ts";
 

@@ -1,8 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { canonicalJson, canonicalJsonInTurns } from "../../../graph/canonical-json.ts";
-import { createDeviceCache } from "../../../graph/reads/device-cache.ts";
-import type { DeviceState } from "../../../graph/reads/device-cache.ts";
+import { type DeviceState, createDeviceCache } from "../../../graph/reads/device-cache.ts";
 import { createImageItems } from "../../../graph/start/image-items.ts";
 import { batchesOf } from "../../../graph/statements/batch-statement.ts";
 import { type Overflow, storedText } from "../../../graph/database/stored-text.ts";

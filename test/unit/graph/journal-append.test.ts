@@ -1,8 +1,7 @@
 import { cpSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { FileOperations } from "../../../graph/disk/files.ts";
-import { realFiles } from "../../../graph/disk/files.ts";
+import { type FileOperations, realFiles } from "../../../graph/disk/files.ts";
 import { type Journal, openJournal } from "../../../graph/journal/journal.ts";
 import type { JournalEntry, JournalRecord } from "../../../graph/journal/record.ts";
 import { testFolder } from "../../support/graph-bodies.ts";

@@ -1,0 +1,69 @@
+/** What `plan show` prints. */
+import { existsSync } from "node:fs";
+import type { ProtocolForm } from "../../../plan/render/protocol-form.ts";
+import { CliError } from "../../cli-error.ts";
+import { ExitCode } from "../exit-code.ts";
+import { type PlanDocuments, fetchPlan, loadPlan, savePlan } from "./plan-file.ts";
+import { PROTOCOL_NAMES, printRequests } from "./request-text.ts";
+import type { Session } from "../session.ts";
+import { type DisplayForm, displayLines, planDisplay, savedPlanDisplay } from "./plan-display.ts";
+
+export interface ShowOptions {
+  readonly as: DisplayForm | "json" | ProtocolForm;
+  readonly observation?: string;
+  readonly out?: string;
+}
+
+export function show(session: Session, name: string, options: ShowOptions): Promise<ExitCode> {
+  return existsSync(name) ? showFile(session, name, options) : showPlan(session, name, options);
+}
+
+function isProtocol(form: string): form is ProtocolForm {
+  return Object.keys(PROTOCOL_NAMES).some((each) => each === form);
+}
+
+async function showFile(session: Session, file: string, { as, observation }: ShowOptions): Promise<ExitCode> {
+  const saved = await loadPlan(file);
+  if (isProtocol(as) || observation !== undefined) {
+    throw new CliError({
+      code: "needs-owner",
+      message: "a plan file has no YANG modules or running configuration; ask the server that created the plan",
+      remedy: `tenure plan show ${saved.plan}${isProtocol(as) ? ` --as ${as}` : ""}`,
+    });
+  }
+  const value = documentFields(saved);
+  session.result(value, () => (as === "json" ? indented(value) : displayLines(savedPlanDisplay(saved), as)));
+  return ExitCode.ok;
+}
+
+async function showPlan(session: Session, name: string, { as, observation, out }: ShowOptions): Promise<ExitCode> {
+  if (/[./\\]/u.test(name)) throw new CliError({ code: "no-file", message: `there is no plan file ${name}` });
+  if (observation !== undefined) {
+    const params = { plan: name, device: observation };
+    const content = JSON.parse(
+      await session.api.text("GET /v1/plans/:plan/observations/:device", { params }),
+    ) as object;
+    session.result(content, () => indented(content));
+    return ExitCode.ok;
+  }
+  if (isProtocol(as))
+    return printRequests(
+      session,
+      as,
+      await session.api.call("GET /v1/plans/:plan/as/:form", { params: { plan: name, form: as } }),
+    );
+  const detail = await session.api.call("GET /v1/plans/:plan", { params: { plan: name } });
+  const documents = await fetchPlan(session, detail.plan, detail.digest);
+  if (out !== undefined) await savePlan(session, detail, out);
+  const value = { ...detail, ...documentFields(documents) };
+  session.result(value, () => (as === "json" ? indented(value) : displayLines(planDisplay(detail, documents), as)));
+  return ExitCode.ok;
+}
+
+function documentFields({ plan, digest, header, sections }: PlanDocuments): object {
+  return { plan, digest, header, sectionDocuments: sections };
+}
+
+function indented(value: object): string {
+  return JSON.stringify(value, undefined, 2);
+}
