@@ -100,6 +100,18 @@ export default {
       "graph/ stores; it starts no workflow and calls no provider.",
     ),
     {
+      name: "graph-only-stores",
+      comment:
+        "Rules belong in server/. Only approvals are counted here, because that must be atomic with their write.",
+      severity: "error",
+      from: { path: "^graph/" },
+      to: {
+        path: "^(plan|services|resources|goal)/",
+        pathNot: "^plan/approval/approvals\\.ts$",
+        dependencyTypesNot: ["type-only"],
+      },
+    },
+    {
       name: "providers-shared-imports",
       comment:
         "Shared provider code (providers/*.ts, providers/transport/) knows no protocol folder; it may name a plan.",

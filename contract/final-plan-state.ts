@@ -11,7 +11,7 @@ export interface PlanEvidence {
   readonly counts?: { readonly applied: number; readonly failed: number };
   /** Set if desired state took the change. */
   readonly revision: number | undefined;
-  /** The devices that a retry leaves out. */
+  /** For a retry: the devices that earlier attempts may have changed, and the failed ones that it leaves out. */
   readonly others?: { readonly changed: number; readonly failed: number };
 }
 
@@ -26,4 +26,9 @@ export function finalPlanState({ results, counts, revision, others }: PlanEviden
   // With mixed causes, or devices that a retry left out, the plan must stay open to a retry.
   const [cause = PlanState.aborted, ...otherCauses] = new Set(causes);
   return otherCauses.length + failedEarlier === 0 ? cause : PlanState.aborted;
+}
+
+/** A plan without operations needs no approval, and ends when it is stored. */
+export function emptyPlanState({ unreachable }: { readonly unreachable: number }): PlanState {
+  return unreachable === 0 ? PlanState.applied : PlanState.partial;
 }

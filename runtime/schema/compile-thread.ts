@@ -50,7 +50,7 @@ export async function compilerVersion(): Promise<string> {
   const hash = createHash("sha256");
   for (const part of COMPILER) {
     const folder = join(BUILD, "model", part);
-    const names = (await readdir(folder, { recursive: true })).filter((name) => name.endsWith(".js")).sort();
+    const names = (await readdir(folder, { recursive: part !== "." })).filter((name) => name.endsWith(".js")).sort();
     for (const code of await Promise.all(names.map((name) => readFile(join(folder, name))))) hash.update(code);
   }
   return hash.digest("hex");

@@ -70,6 +70,7 @@ const up = (file: string) => "../".repeat(file.split("/").length - 1) || "./";
 const VALUE_IMPORTS = [
   ["api/reads-store.ts", "graph/target.ts", "adapters-use-server"],
   ["activities/control/reads-store.ts", "graph/target.ts", "adapters-use-server"],
+  ["graph/plans.ts", "plan/target.ts", "graph-only-stores"],
   ["worker/plans.ts", "plan/target.ts", "worker-only-wires"],
   ["client/loads-schemas.ts", "contract/api/routes.ts", "clients-load-no-schemas"],
   ["console/loads-schemas.ts", "contract/api/routes.ts", "clients-load-no-schemas"],

@@ -20,6 +20,7 @@ import { answering, uncancellable } from "../uncancellable.ts";
 import { keywordList } from "../keyword-list.ts";
 import { graph } from "../activity-proxies.ts";
 import { awaitStart } from "./await-start.ts";
+import { emptyPlanState } from "../../contract/final-plan-state.ts";
 import { isStored } from "../../contract/list.ts";
 import { applyPerDevice } from "./apply-per-device.ts";
 import { runTest } from "../device-test/run-test.ts";
@@ -56,7 +57,7 @@ async function planThenApply(run: PlanRun): Promise<void> {
   const made = source.kind === "host" ? await makeHostPlan(run, source) : await makePlan(run);
   if (run.input.follows?.kind === "refresh") await withdrawReplaced(run.input, run.input.follows.plan);
   if (made.stored.nothingToDo) {
-    await enter(run, made.stored.unreachable === 0 ? PlanState.applied : PlanState.partial);
+    await enter(run, emptyPlanState(made.stored));
     return;
   }
   if (!isCancelRequested(run)) {

@@ -29,9 +29,14 @@ export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPla
       if (!isRepeat) await reopen(store, view, { ...request, devices });
       const { sections, unreachable } = await planContents(store, view.plan);
       const retried = new Set(devices);
-      const others = (await store.outcomes(plan)).filter(({ device }) => !retried.has(device));
-      const count = (...kinds: readonly string[]): number =>
-        others.filter(({ outcome }) => kinds.includes(outcome.kind)).length;
+      const outcomes = await store.outcomes(plan);
+      const applied = outcomes.filter(
+        ({ device, outcome }) => outcome.kind === "applied" && !retried.has(device),
+      ).length;
+      // Retried devices count too: the retry may not reach what an earlier attempt left on them.
+      const uncertain = outcomes.filter(
+        ({ outcome: { kind } }) => kind === "unknown" || kind === "compensation-refused",
+      );
       const body = revision === undefined ? view.plan.body : undefined;
       return {
         stored: storedPlan(view.plan, { unreachable: unreachable.length }),
@@ -41,8 +46,8 @@ export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPla
         revision,
         window: await planWindow(store, plan),
         others: {
-          changed: count("applied", "unknown", "compensation-refused"),
-          failed: sections.length + unreachable.length - retried.size - count("applied"),
+          changed: applied + uncertain.length,
+          failed: sections.length + unreachable.length - retried.size - applied,
         },
       };
     },

@@ -2,6 +2,8 @@
 import type { GraphActivities } from "../../../contract/activities.ts";
 import type { StorePlanRequest, StoredPlan } from "../../../contract/activities/plan.ts";
 import type { ProposalDocument } from "../../../contract/documents.ts";
+import { emptyPlanState } from "../../../contract/final-plan-state.ts";
+import { journalledEnd } from "../../transactions/end-plan.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import { requirementOf } from "../../../plan/approval/approval-policy.ts";
@@ -108,8 +110,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       };
       const stored = storedPlan(plan, { unreachable: request.unreachable.length });
       // It can be approved from here on. A decision that arrives early waits in the workflow.
-      const ended = stored.unreachable === 0 ? PlanState.applied : PlanState.partial;
-      await context.store.putPlan({ plan, state: stored.nothingToDo ? ended : PlanState.waiting });
+      await context.store.putPlan({ plan, state: stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting });
       return stored;
     },
 
@@ -120,13 +121,16 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       // A transaction journals its own outcomes, and recovery may have newer ones.
       const own = outcomes.filter(({ transaction }) => transaction === undefined);
       await recordOutcomes(context, { plan: view.plan, state }, { outcomes: own, revision, retry });
+      // `failed` says that nothing changed, but an error can end the workflow after devices were written.
+      const isInterrupted =
+        state === PlanState.failed && view.state !== PlanState.failed && view.plan.direction !== "export";
+      const end = isInterrupted ? await journalledEnd(context.store, view, state) : { state, revision };
       await context.store.recordPlanState({
         plan,
-        state,
+        ...end,
         actor: decision?.actor,
         comment: decision?.comment,
         reason,
-        revision,
       });
     },
   };

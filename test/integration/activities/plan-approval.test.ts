@@ -75,6 +75,14 @@ class Owner {
     return this.#run(by, (activities) => activities.journalApproval({ plan: "p-1", approve }));
   }
 
+  /** As the plan's workflow does after an unexpected error. */
+  fail(kind: string): Promise<void> {
+    const outcomes = [{ device: "d1", kind, differences: [] }];
+    return this.#run({ author: "may-approve" }, (activities) =>
+      activities.recordPlanState({ plan: "p-1", state: "failed", outcomes, reason: "unexpected" }),
+    );
+  }
+
   async state(): Promise<string | undefined> {
     return (await this.store.plan("p-1"))?.state;
   }
@@ -83,6 +91,19 @@ class Owner {
 const EMPTY_BODY = JSON.stringify({
   ...{ basis: { devices: [], services: [], definitions: [] }, devices: [], services: [], definitions: [] },
   ...{ statuses: [], evidence: [] },
+});
+
+it.each([
+  ["not-applied", "failed"],
+  ["unknown", "partial"],
+  ["applied", "applied"],
+])("a plan whose workflow fails after the outcome %s ends %s, also if that is delivered twice", async (kind, state) => {
+  const owner = await Owner.open();
+  await owner.plan(onePersonPolicy("may-approve"));
+  await owner.approve({ author: "may-approve" }, "ada");
+  await owner.fail(kind);
+  await owner.fail(kind);
+  expect(await owner.state()).toBe(state);
 });
 
 describe("without a policy file", () => {
