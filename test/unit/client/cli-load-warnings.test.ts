@@ -11,7 +11,7 @@ test.each([
 ])("load warns of each skipped entry when the submission is $kind", async (view) => {
   const remarks: string[] = [];
   const session = {
-    api: { call: () => Promise.resolve(view), getText: () => Promise.resolve(JSON.stringify(proposal)) },
+    api: { call: () => Promise.resolve(view), text: () => Promise.resolve(JSON.stringify(proposal)) },
     progress: { show: () => undefined, clear: () => undefined },
     result: () => undefined,
     remark: (text: string) => remarks.push(text),
