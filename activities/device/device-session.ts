@@ -4,9 +4,8 @@
  */
 import { Context } from "@temporalio/activity";
 import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { DeviceConnection, Provider } from "../../providers/capability.ts";
+import type { DeviceConnection } from "../../providers/capability.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { ProviderError, ProviderErrorCode } from "../../providers/error.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { ReadDocument } from "../../graph/documents/typed-documents.ts";
 import { resolveEndpoint } from "./contact/resolve-endpoint.ts";

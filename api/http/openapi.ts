@@ -17,8 +17,8 @@ interface Schema {
   oneOf?: Schema[];
   properties?: Record<string, Schema>;
   required?: readonly string[];
-  const?: unknown;
-  enum?: unknown[];
+  const?: string | boolean;
+  enum?: string[];
 }
 
 interface RequestBody {
@@ -110,7 +110,9 @@ function nameVariants({ components: { schemas } }: Document): void {
   for (const [name, { oneOf = [] }] of Object.entries(schemas))
     for (const [index, variant] of oneOf.entries()) {
       if (variant.properties === undefined) continue;
-      const [tag] = Object.values(variant.properties).flatMap((field) => field.const ?? field.enum ?? []);
+      const [tag] = Object.values(variant.properties).flatMap((field): (string | boolean)[] =>
+        field.const === undefined ? (field.enum ?? []) : [field.const],
+      );
       const id = camelCase(`${name}-${String(tag ?? index)}`);
       if (id in schemas) throw new TypeError(`two schemas are named ${id}`);
       schemas[id] = variant;

@@ -4,7 +4,7 @@ import type { Declaration, Endpoint, Reply } from "./routes.ts";
 import type { Input } from "./schema.ts";
 
 type Part<Name extends string, Value> =
-  Record<never, never> extends Value ? { readonly [Key in Name]?: Value } : { readonly [Key in Name]: Value };
+  Partial<Value> extends Value ? { readonly [Key in Name]?: Value } : { readonly [Key in Name]: Value };
 
 type SchemaPart<E extends Endpoint, Name extends "query" | "body"> =
   Declaration<E> extends Record<Name, infer Schema> ? Part<Name, Input<Schema>> : { readonly [Key in Name]?: never };
@@ -15,7 +15,7 @@ export type CallInput<E extends Endpoint> = Part<"params", Readonly<Record<Param
 
 /** The input may be left out if the route requires none. */
 export type CallArguments<E extends Endpoint> =
-  Record<never, never> extends CallInput<E> ? [input?: CallInput<E>] : [input: CallInput<E>];
+  Partial<CallInput<E>> extends CallInput<E> ? [input?: CallInput<E>] : [input: CallInput<E>];
 
 export interface ApiClient {
   /** Calls a route that replies with JSON or with no body. */

@@ -83,7 +83,7 @@ export function testReport(device: string, findings: readonly TestFindings[]): T
   const name = `${tested.name}-${device}`.toLowerCase().replace(/[^a-z0-9]+/gu, "-");
   const fields = { kind: "device-profile", name, provider: tested.provider, extends: tested.name, ...overrides };
   const yaml = Object.entries(fields)
-    .map(([field, value]) => `${field}: ${Array.isArray(value) ? `[${value.join(", ")}]` : value}\n`)
+    .map(([field, value]) => `${field}: ${typeof value === "string" ? value : `[${value.join(", ")}]`}\n`)
     .join("");
   return { passed, steps, overrides, profile: { name, yaml } };
 }

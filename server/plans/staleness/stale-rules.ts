@@ -33,7 +33,8 @@ interface StaleQuestion {
 /** Lazy, so that a caller who needs only the first causes does not pay for the rest. */
 export async function* staleCauses(context: GoalContext, question: StaleQuestion): AsyncGenerator<StaleCause> {
   const { store } = context;
-  const { view, sections, body, checkRead, reuse = (_, compute) => compute() } = question;
+  const { view, sections, body, checkRead } = question;
+  const reuse = question.reuse ?? ((_, compute) => compute());
   const { devices = sections.map(({ device }) => device) } = question;
   for (const text of await rekeyStaleness(store, view.opened, devices[0] ?? sections[0]?.device))
     yield { kind: "key-rotated", text };
