@@ -3,18 +3,46 @@ import type { z } from "zod";
 import type { DataSchemaNode } from "../model/schema.ts";
 import type { CORE_KINDS } from "./kinds.ts";
 import type { ConfigNode } from "./mapping/config-node.ts";
-import type { StatusKind, StatusReader } from "./status.ts";
+import type { StatusKind, StatusReader, StatusSubject } from "./status.ts";
+import type { RouteFilter } from "./kinds/bgp.ts";
 import type { Kind } from "./kinds/kind.ts";
 
-export interface ResourceRequest<Spec> {
-  readonly spec: Spec;
+export interface ReadRequest {
   readonly root: ConfigNode;
   /** The vendor document, valid by the family's `configSchema`. Empty if there is none. */
   readonly providerConfig: unknown;
 }
 
-/** How one family implements one kind. Both methods are pure. */
+export interface ResourceRequest<Spec> extends ReadRequest {
+  /** An undefined field is left alone. The kind's defaults are filled in if the resource creates the object. */
+  readonly spec: Spec;
+  /** Undefined if the resource creates the object. Without `spec` if `read` does not understand the object. */
+  readonly existing: Partial<Found<Spec>> | undefined;
+}
+
+/** An object in a device's configuration. */
+export interface Found<Spec = unknown> {
+  /** In the notation of the kind's schema, with the values that the device implies. */
+  readonly spec: Spec;
+  /** The subtrees that make up the object. The first is its own entry. */
+  readonly nodes: readonly ConfigNode[];
+  /** Only for a BGPPeer: one for each active address family and direction. */
+  readonly filters?: readonly RouteFilter[];
+}
+
+/** An object that the kind cannot express. */
+export interface Unread extends StatusSubject {
+  readonly reason: string;
+  readonly nodes: readonly ConfigNode[];
+}
+
+/** How one family implements one kind. Its methods are pure. */
 export interface Capability<Spec = unknown> {
+  /**
+   * The objects of this kind. It accepts any configuration. Reading what was ensured gives the spec back, and ensuring
+   * what was read changes nothing.
+   */
+  read?(request: ReadRequest): readonly (Found<Spec> | Unread)[];
   /** Yields the resource's data nodes through `request.root`. */
   ensure(request: ResourceRequest<Spec>): void;
   /** List entries that removing the resource deletes with all their content, even if they existed before. */

@@ -1,3 +1,8 @@
+import { aclKind } from "./kinds/acl.ts";
+import { lagKind } from "./kinds/lag.ts";
+import { bannerKind, lldpKind, snmpKind, userKind } from "./kinds/management.ts";
+import { policyKind, prefixListKind } from "./kinds/policy.ts";
+import { ospfKind, routeKind } from "./kinds/routing.ts";
 import { bgpKind, peerKind } from "./kinds/bgp.ts";
 import { interfaceKind } from "./kinds/interface.ts";
 import { vlanKind, vrfKind } from "./kinds/network.ts";
@@ -7,10 +12,20 @@ import { dnsKind, ntpKind, syslogKind } from "./kinds/system.ts";
 export const CORE_KINDS = {
   VRF: vrfKind,
   VLAN: vlanKind,
+  LAG: lagKind,
   Interface: interfaceKind,
+  ACL: aclKind,
+  StaticRoute: routeKind,
+  OSPF: ospfKind,
+  PrefixList: prefixListKind,
+  RoutingPolicy: policyKind,
   BGP: bgpKind,
   BGPPeer: peerKind,
   NTP: ntpKind,
   DNS: dnsKind,
   Syslog: syslogKind,
+  User: userKind,
+  SNMP: snmpKind,
+  LLDP: lldpKind,
+  Banner: bannerKind,
 } as const;

@@ -1,8 +1,11 @@
 /** Maps one resource to the data nodes of one device. */
-import { capabilitiesOf } from "./families.ts";
-import type { ModelFamily } from "./family.ts";
+import { unlistedNodes } from "./mapping/exclusive.ts";
+import { type DeviceConfig, type Reading, resourceKey, subjectKey } from "./read-resources.ts";
+import { KINDS, capabilitiesOf } from "./families.ts";
+import type { Found, ModelFamily } from "./family.ts";
 import { ConfigNode } from "./mapping/config-node.ts";
-import type { Mapping, ResourceError } from "./mapping/mapping.ts";
+import type { Mapping } from "./mapping/mapping.ts";
+import type { ResourceError } from "./mapping/errors.ts";
 
 export interface Resource {
   readonly kind: string;
@@ -11,26 +14,41 @@ export interface Resource {
   readonly providerConfig: unknown;
 }
 
+/** `before` holds the objects of the kind that the device had before the submission. */
 export function mapResource(
   { kind, spec, providerConfig }: Resource,
   family: ModelFamily,
-  device: Pick<Mapping, "schema" | "desired">,
+  device: DeviceConfig,
+  before: Reading,
 ): Pick<Mapping, "items" | "errors"> {
   const capability = capabilitiesOf(family).get(kind);
   if (capability === undefined) {
     const message = `model family ${family.name} has no kind ${kind}`;
     return { items: [], errors: [{ reason: "CapabilityMissing", field: "", message }] };
   }
-  const mapping: Mapping = { ...device, items: [], errors: [] };
+  const existing = existingObject(kind, spec, before);
+  const mapping: Mapping = { ...device, isExisting: existing !== undefined, items: [], errors: [], exclusive: [] };
   const root = new ConfigNode(mapping);
   for (const [field, value] of Object.entries(spec ?? {})) {
     const reason = capability.unsupported?.[field];
     if (reason !== undefined && value !== undefined) root.refuse("UnsupportedField", field, reason);
   }
-  const request = { spec, root, providerConfig };
+  const request = { spec: existing ? spec : withDefaults(kind, spec), root, providerConfig, existing };
   for (const entry of capability.delete(request)) entry.create("subtree");
   capability.ensure(request);
-  return { items: mapping.items, errors: distinct(mapping.errors) };
+  return { items: [...mapping.items, ...unlistedNodes(mapping)], errors: distinct(mapping.errors) };
+}
+
+/** An object that the service itself created does not count, even if another service has come to share it. */
+function existingObject(kind: string, spec: unknown, { found, unread }: Reading): Partial<Found> | undefined {
+  const key = resourceKey(kind, spec);
+  const object = found.get(key) ?? unread.find((each) => subjectKey(kind, each) === key);
+  return object?.nodes[0]?.isOwn === true ? undefined : object;
+}
+
+function withDefaults(kind: string, spec: unknown): unknown {
+  const given = Object.entries(spec ?? {}).filter(([, value]) => value !== undefined);
+  return { ...(KINDS.get(kind)?.defaults?.(spec) ?? {}), ...Object.fromEntries(given) };
 }
 
 /** One error for each field and reason. If a node is missing that every resource of the kind needs, the device lacks the kind. */

@@ -28,7 +28,7 @@ export interface ResourceSummary {
   readonly kind: string;
   /** Interface name, peer address, VLAN ID, VRF name or AS number; empty for a kind that a device has once. */
   readonly name: string;
-  /** Only for BGP and BGPPeer outside the default VRF. */
+  /** Only outside the default VRF. */
   readonly vrf?: string;
   readonly disabled?: true;
 }

@@ -6,7 +6,7 @@ import type { Item } from "../../model/item.ts";
 import type { PathDiagnostic } from "../../model/paths/path-diagnostic.ts";
 import type { ValidationFinding } from "../../model/validation/finding.ts";
 import { BUILT_IN_TYPES, type Value } from "../../model/value.ts";
-import { RESOURCE_ERRORS } from "../../resources/mapping/mapping.ts";
+import { RESOURCE_ERRORS } from "../../resources/mapping/errors.ts";
 import type { ResourceCondition } from "../../services/resources/conditions.ts";
 import type { DevicesRead } from "../workflows/read-progress.ts";
 import { MAX_WAIT_SECONDS } from "./protocol.ts";

@@ -15,7 +15,7 @@ import {
   text,
   vrf,
 } from "./fields.ts";
-import type { Kind } from "./kind.ts";
+import { type Kind, named } from "./kind.ts";
 
 const addressFamilies = listOf(z.enum(IP_VERSIONS)).min(1);
 
@@ -23,7 +23,7 @@ const bgp = z.strictObject({
   asn: asNumber.describe("Local AS number."),
   routerId: z.ipv4("expected an IPv4 address").optional(),
   vrf,
-  addressFamilies: addressFamilies.default(["ipv4"]).describe("List of ipv4, ipv6 (unicast). Default: ipv4."),
+  addressFamilies: addressFamilies.optional().describe("List of ipv4, ipv6 (unicast). Default: ipv4."),
   maximumPaths: integer(1, 1024).optional().describe("Equal-cost eBGP paths, also from different neighbouring ASes."),
   redistribute: listOf(z.enum(["connected", "static"]))
     .default([])
@@ -40,7 +40,7 @@ const peer = z.strictObject({
   password: secret.optional().describe("TCP MD5 key, as { secretRef: REF }."),
   holdTime: integer(3, 65_535).optional().describe("Seconds. The keepalive interval is a third of it."),
   multihop: integer(2, 255).optional().describe("TTL of an eBGP session."),
-  routeReflectorClient: z.boolean().default(false),
+  routeReflectorClient: z.boolean().optional(),
   addressFamilies: addressFamilies.optional().describe("List of ipv4, ipv6 (unicast). Default: that of the address."),
   importPolicy: text.optional().describe("An existing policy or route map. Default: accept all routes."),
   exportPolicy: text
@@ -53,7 +53,8 @@ export type PeerSpec = z.output<typeof peer>;
 
 export const bgpKind: Kind<BgpSpec> = {
   schema: bgp,
-  identify: (spec) => ({ name: String(spec.asn), ...(spec.vrf === undefined ? {} : { vrf: spec.vrf }) }),
+  defaults: () => ({ addressFamilies: ["ipv4"] }),
+  identify: (spec) => named(String(spec.asn), spec.vrf),
 };
 
 export const peerKind: Kind<PeerSpec> = {
@@ -61,8 +62,19 @@ export const peerKind: Kind<PeerSpec> = {
     path: ["localAddress"],
     error: "expected the IP version of address",
   }),
-  identify: (spec) => ({ ...peerSubject(spec.address, spec.vrf), ...(spec.enabled ? {} : { disabled: true }) }),
+  defaults: ({ address }) => ({ enabled: true, addressFamilies: [ipVersionOf(address)] }),
+  identify: (spec) => ({ ...peerSubject(spec.address, spec.vrf), ...(spec.enabled === false && { disabled: true }) }),
 };
+
+/** The policies in effect for one address family and direction of a session, inherited ones included. */
+export interface RouteFilter {
+  readonly family: IpVersion;
+  readonly direction: "import" | "export";
+  /** In the order of evaluation. */
+  readonly policies: readonly string[];
+  /** For routes that no policy decides. */
+  readonly otherwise: "accept" | "reject" | "unknown";
+}
 
 export function peerFamilies(spec: PeerSpec): readonly IpVersion[] {
   return spec.addressFamilies ?? [ipVersionOf(spec.address)];

@@ -1,5 +1,6 @@
 /** Field types that several kinds share. */
 import { z } from "zod";
+import { addressBits, asPlain, parseVlans } from "./notation.ts";
 import { ipv6Address, ipv6AddressAndPrefix } from "../../model/values/canonical-address.ts";
 
 export function integer(min: number, max: number): z.ZodInt {
@@ -21,9 +22,31 @@ export const name = z.string().regex(/^[!-~]{1,255}$/u, "expected a name without
 /** Some devices turn values into command lines, so a line break could start another command. */
 export const text = z.string().regex(/^\P{Cc}{1,1000}$/u, "expected one line of text");
 export const description = text.optional();
-export const enabled = z.boolean().default(true).describe("false shuts it down.");
+export const enabled = z.boolean().optional().describe("false shuts it down. Default: true.");
 export const vlanId = integer(1, 4094);
-export const asNumber = integer(1, 4_294_967_295);
+
+const AS_NUMBER = 'expected an AS number from 1 to 4294967295, or a quoted "HIGH.LOW"';
+export const asNumber = z
+  .union([z.int(AS_NUMBER), z.string().regex(/^\d+(?:\.\d+)?$/u, AS_NUMBER)], AS_NUMBER)
+  .transform((given) => asPlain(String(given)) ?? 0)
+  .refine((asn) => asn >= 1 && asn <= 4_294_967_295, AS_NUMBER);
+
+const VLANS = "expected all, or VLAN IDs from 1 to 4094 such as [10, 20-29]";
+const vlanPart = z.union([z.int(VLANS), z.string()], VLANS);
+export const vlanSet = z
+  .union([vlanPart, z.array(vlanPart)], VLANS)
+  .transform((given) => (given === "all" ? given : (parseVlans([given].flat().join()) ?? [])))
+  .refine((ids) => ids.length > 0, VLANS);
+
+export const sequence = integer(1, 4_294_967_294).optional();
+
+/** All entries have ascending sequence numbers, or none has one. */
+export function isAscending(entries: readonly { readonly sequence?: number | undefined }[]): boolean {
+  const numbers = entries.flatMap((each) => each.sequence ?? []);
+  const ascends = numbers.every((each, index) => each > (numbers[index - 1] ?? 0));
+  return numbers.length === 0 || (numbers.length === entries.length && ascends);
+}
+
 export const vrf = name
   .transform((given) => (given === "default" ? undefined : given))
   .optional()
@@ -42,8 +65,14 @@ export const ipv6Prefix = z
   .cidrv6("expected an address with its prefix length, such as 2001:db8::1/64")
   .transform(ipv6AddressAndPrefix);
 
+const NETWORK = "expected a prefix without host bits, such as 192.0.2.0/24";
+export const network = z.union([ipv4Prefix, ipv6Prefix], NETWORK).refine((prefix) => {
+  const { address, length } = splitPrefix(prefix);
+  return !addressBits(address).includes("1", length);
+}, NETWORK);
+
 export const secret = z.strictObject(
-  { secretRef: z.string().describe("env:NAME, file:/PATH or command:/PATH on the Tenure server.") },
+  { secretRef: z.string().describe("env:NAME, file:/PATH or command:/PATH on the Tenure server; or existing.") },
   "expected { secretRef: env:NAME }; a literal secret is refused",
 );
 

@@ -9,6 +9,7 @@ import {
   name,
   splitPrefix,
   vlanId,
+  vlanSet,
   vrf,
 } from "./fields.ts";
 import type { Kind } from "./kind.ts";
@@ -16,8 +17,8 @@ import type { Kind } from "./kind.ts";
 const switchport = z.discriminatedUnion(
   "mode",
   [
-    z.strictObject({ mode: z.literal("access"), vlan: vlanId }),
-    z.strictObject({ mode: z.literal("trunk"), vlans: listOf(vlanId).min(1), nativeVlan: vlanId.optional() }),
+    z.strictObject({ mode: z.literal("access"), vlan: vlanId.optional() }),
+    z.strictObject({ mode: z.literal("trunk"), vlans: vlanSet.optional(), nativeVlan: vlanId.optional() }),
   ],
   "expected mode: access or mode: trunk",
 );
@@ -51,7 +52,8 @@ export const interfaceKind: Kind<InterfaceSpec> = {
       path: ["vlan"],
       error: "only a subinterface (PORT.N) has a tag; for an access port, use switchport",
     }),
-  identify: (spec) => ({ name: spec.name, ...(spec.enabled ? {} : { disabled: true }) }),
+  defaults: () => ({ enabled: true }),
+  identify: (spec) => ({ name: spec.name, ...(spec.enabled === false && { disabled: true }) }),
 };
 
 export function isRouted(spec: InterfaceSpec): boolean {
@@ -64,10 +66,11 @@ export function splitName(full: string): { readonly port: string; readonly unit:
   return { port, unit: Number(unit) };
 }
 
-/** Sorted, and with the native VLAN. */
+/** The VLANs that the spec names, sorted and with the native VLAN. */
 export function carriedVlans(port: Switchport): number[] {
-  if (port.mode === "access") return [port.vlan];
-  return [...new Set(port.vlans.concat(port.nativeVlan ?? []))].sort((a, b) => a - b);
+  if (port.mode === "access") return port.vlan === undefined ? [] : [port.vlan];
+  const tagged = Array.isArray(port.vlans) ? port.vlans : [];
+  return [...new Set(tagged.concat(port.nativeVlan ?? []))].sort((a, b) => a - b);
 }
 
 /** The MTU for devices that count the Ethernet header and the VLAN tag. */

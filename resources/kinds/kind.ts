@@ -1,12 +1,19 @@
-/** A resource kind: its schema and the identity of its resources. */
 import type { z } from "zod";
 import type { StatusSubject } from "../status.ts";
 
 export interface Kind<Spec = unknown> {
-  /** A closed object schema. */
+  /** A closed object schema. It converts each value to one notation, and accepts its own output. */
   readonly schema: z.ZodType<Spec>;
   /** The order of its lists matters to the device. */
   readonly isOrdered?: true;
-  /** Absent if a device has only one resource of the kind. */
-  identify?(spec: Spec): StatusSubject & { readonly disabled?: true };
+  /** A resource states the whole object, and deletes the entries that it does not list. */
+  readonly isFilter?: true;
+  /** Values for omitted fields. They apply only if the resource creates the object. */
+  defaults?(spec: Spec): Partial<Spec>;
+  /** The name is empty for a kind that a device or VRF has once. */
+  identify(spec: Spec): StatusSubject & { readonly disabled?: true };
+}
+
+export function named(name: string, vrf?: string): StatusSubject {
+  return vrf === undefined ? { name } : { name, vrf };
 }

@@ -1,7 +1,8 @@
 /** NTP, DNS and Syslog. */
 import { z } from "zod";
+import type { StatusSubject } from "../status.ts";
 import { domainName, host, integer, ipAddress, listOf, vrf } from "./fields.ts";
-import type { Kind } from "./kind.ts";
+import { type Kind, named } from "./kind.ts";
 
 export const SYSLOG_PORT = 514;
 const SERVER = "expected a map such as { address: 192.0.2.1 }";
@@ -9,7 +10,7 @@ const byAddress = ({ address }: { readonly address: string }): string => address
 const sourceAddress = ipAddress.optional().describe("An address of the device.");
 
 const ntp = z.strictObject({
-  servers: listOf(z.strictObject({ address: host, prefer: z.boolean().default(false) }, SERVER), byAddress)
+  servers: listOf(z.strictObject({ address: host, prefer: z.boolean().optional() }, SERVER), byAddress)
     .min(1)
     .describe("List of { address, prefer }."),
   vrf,
@@ -30,7 +31,7 @@ const syslog = z.strictObject({
     .describe("List of { address, port }, over UDP."),
   severity: z
     .enum(["emergency", "alert", "critical", "error", "warning", "notice", "informational", "debug"])
-    .default("informational")
+    .optional()
     .describe("Lowest severity to send, from emergency to debug. Default: informational."),
   vrf,
   sourceAddress,
@@ -40,6 +41,12 @@ export type NtpSpec = z.output<typeof ntp>;
 export type DnsSpec = z.output<typeof dns>;
 export type SyslogSpec = z.output<typeof syslog>;
 
-export const ntpKind: Kind<NtpSpec> = { schema: ntp };
-export const dnsKind: Kind<DnsSpec> = { schema: dns, isOrdered: true };
-export const syslogKind: Kind<SyslogSpec> = { schema: syslog };
+const identify = (spec: { readonly vrf?: string | undefined }): StatusSubject => named("", spec.vrf);
+
+export const ntpKind: Kind<NtpSpec> = { schema: ntp, identify };
+export const dnsKind: Kind<DnsSpec> = { schema: dns, isOrdered: true, identify };
+export const syslogKind: Kind<SyslogSpec> = {
+  schema: syslog,
+  defaults: () => ({ severity: "informational" }),
+  identify,
+};

@@ -1,9 +1,21 @@
-import { formatInstancePath, parentPathText } from "../../model/path.ts";
-import { parseInstancePath } from "../../model/paths/parse-path.ts";
-import { type Location, type Problem, ROOT, type Scalar, childLocation, typedValue, unsupported } from "./location.ts";
-import type { Mapping, ResourceError, ResourceItem } from "./mapping.ts";
+import { formatInstancePath } from "../../model/path.ts";
+import {
+  type Location,
+  type Problem,
+  ROOT,
+  type Scalar,
+  childLocation,
+  parentOf,
+  typedValue,
+  unsupported,
+} from "./location.ts";
+import type { ConfigView, Mapping, ResourceItem } from "./mapping.ts";
+import type { ResourceError } from "./errors.ts";
 
 type LeafValue = Scalar | { readonly secretRef: string };
+
+/** A secret reference that keeps the device's present secret. */
+export const EXISTING_SECRET = { secretRef: "existing" } as const;
 
 /**
  * A position in a device's configuration, through which a family reads desired state and yields data nodes.
@@ -59,36 +71,99 @@ export class ConfigNode {
     return last?.kind === "entry" ? (last.keys[0]?.value ?? "") : "";
   }
 
+  /** All keys of a list entry. */
+  get keys(): readonly string[] {
+    const last = this.path.at(-1);
+    return last?.kind === "entry" ? last.keys.map(({ value }) => value) : [];
+  }
+
+  /** The local name of the node. */
+  get name(): string {
+    return this.path.at(-1)?.name ?? "";
+  }
+
+  /** The service that is being put again created it. */
+  get isOwn(): boolean {
+    return "text" in this.#at && this.#mapping.desired.get(this.#at)?.isOwn === true;
+  }
+
   exists(path = ""): boolean {
     const at = this.at(path).#at;
-    const { desired } = this.#mapping;
-    return "text" in at && (desired.get(at.text) !== undefined || desired.startingWith(`${at.text}/`).length > 0);
+    return "text" in at && this.#mapping.desired.has(at);
   }
 
   value(path: string): string | undefined {
     const at = this.at(path).#at;
-    return "text" in at ? this.#mapping.desired.get(at.text)?.value : undefined;
+    return "text" in at ? this.#mapping.desired.get(at)?.value : undefined;
   }
 
-  /** The desired entries of a list or leaf-list, or of all lists directly in a container. */
+  /** The leaf's value, else its default in the device's modules. An identity comes without its module. */
+  effective(path: string): string | undefined {
+    const at = this.at(path).#at;
+    if ("reason" in at || at.schema?.kind !== "leaf") return undefined;
+    const text = this.value(path) ?? at.schema.defaultText;
+    return at.schema.type.kind === "identityref" ? text?.replace(/^.*:/u, "") : text;
+  }
+
+  /** The leaf's value, if it is set and is a number. */
+  number(path: string): number | undefined {
+    const text = this.value(path);
+    return text !== undefined && /^\d+(?:\.0+)?$/u.test(text) ? Number(text) : undefined;
+  }
+
+  /** What `read` gives for a secret leaf. */
+  secret(path: string): typeof EXISTING_SECRET | undefined {
+    return this.exists(path) ? EXISTING_SECRET : undefined;
+  }
+
+  /** The entries of a list or leaf-list in their order, or those of all lists directly in a container. */
   entries(path: string): ConfigNode[] {
     const at = this.at(path).#at;
-    if ("reason" in at) return [];
-    const { schema, desired } = this.#mapping;
-    const [prefix, parent] =
-      at.schema?.kind === "container" ? [`${at.text}/`, at.text] : [`${at.text}[`, parentPathText(at.text)];
-    return desired
-      .startingWith(prefix)
-      .filter((text) => text.endsWith("]") && parentPathText(text) === parent)
-      .flatMap((text) => {
-        const parsed = parseInstancePath(schema, text);
-        return parsed.kind === "ok" ? [new ConfigNode(this.#mapping, { ...parsed.value, text }, this.#field)] : [];
-      });
+    if ("reason" in at || at.schema === undefined) return [];
+    const { desired } = this.#mapping;
+    const found = at.schema.kind === "container" ? desired.children(at) : desired.children(parentOf(at), at.schema);
+    return found.filter(({ text }) => text.endsWith("]")).map((each) => this.#node(each));
+  }
+
+  /** Every node that exists directly below this one. */
+  children(): ConfigNode[] {
+    return "reason" in this.#at ? [] : this.#mapping.desired.children(this.#at).map((each) => this.#node(each));
+  }
+
+  /** The leaf's present text if that means the same as `value`, so that the device's notation stays. Else `value`. */
+  spelled<Given extends Scalar>(path: string, value: Given, meaning: (text: string) => unknown): Given | string {
+    const present = this.value(path);
+    return present !== undefined && sameMeaning(meaning, present, value) ? present : value;
+  }
+
+  /** The same for the key of a list entry or the value of a leaf-list entry. */
+  spelledKey<Given extends Scalar>(list: string, key: Given, meaning: (text: string) => unknown): Given | string {
+    return this.entries(list).find((entry) => sameMeaning(meaning, entry.key, key))?.key ?? key;
   }
 
   /** Owns a leaf, or one entry of a leaf-list. Does nothing without a value. */
   set(path: string, value: LeafValue | undefined, field = this.#field): void {
-    if (value !== undefined) this.#yield(this.for(field).at(path).#item(value));
+    const node = this.for(field).at(path);
+    if (value === undefined) return;
+    if (typeof value !== "object" || value.secretRef !== EXISTING_SECRET.secretRef) node.#own(node.#item(value));
+    else if (node.exists()) node.dependOn("");
+    else node.refuse("InvalidArgument", field, "the device has no secret to keep; give a reference such as env:NAME");
+  }
+
+  /** Deletes a node if it exists, and requires it to stay absent. */
+  remove(path = ""): void {
+    const node = this.at(path);
+    if ("text" in node.#at) this.#yield({ ...node.#item(undefined), absent: true });
+  }
+
+  /** Deletes everything at and below this node, or in this list, that the resource does not yield. */
+  only(): this {
+    const at = this.#at;
+    if ("reason" in at) return this;
+    const isList = at.path.at(-1)?.kind === "node" && /list$/u.test(at.schema?.kind ?? "");
+    const present = isList ? this.#mapping.desired.children(parentOf(at), at.schema) : this.exists() ? [at] : [];
+    for (const each of present) this.#mapping.exclusive.push({ at: each, field: this.#field });
+    return this;
   }
 
   /** Owns this list entry or presence container. */
@@ -103,18 +178,19 @@ export class ConfigNode {
    */
   share(path = "", value?: Scalar): this {
     const item = this.at(path).#item(value);
-    const present = "text" in item ? this.#mapping.desired.get(item.text) : undefined;
+    const present = "text" in item ? this.#mapping.desired.get(item) : undefined;
     const isGiven = "text" in item && present?.isUnowned === true && present.value === item.value?.text;
-    this.#yield(isGiven ? { ...item, relation: "depends" } : item);
+    this.#own(isGiven ? { ...item, relation: "depends" } : item);
     return this;
   }
 
-  /** Requires an empty leaf or a presence container to be present or absent. */
-  toggle(path: string, isPresent: boolean, field: string): void {
+  /** Requires an empty leaf or a presence container to be present or absent. Undefined leaves it alone. */
+  toggle(path: string, isPresent: boolean | undefined, field: string): void {
+    if (isPresent === undefined) return;
     const node = this.for(field).at(path);
     const at = node.#at;
     if (isPresent) this.#yield(node.#item("schema" in at && at.schema?.kind === "leaf" ? true : undefined));
-    else if ("text" in at) this.#yield({ ...node.#item(undefined), absent: true });
+    else node.remove();
   }
 
   /** Depends on this node, or waits for it. Also depends on those `essentials` below it that exist, to keep it valid. */
@@ -141,6 +217,16 @@ export class ConfigNode {
     this.#yield({ reason, field, message });
   }
 
+  #node(at: Location): ConfigNode {
+    return new ConfigNode(this.#mapping, at, this.#field);
+  }
+
+  /** In an existing object, a default that is already in effect is required but not written. */
+  #own(item: ResourceItem | ResourceError): void {
+    const isInEffect = "text" in item && this.#mapping.isExisting && isDefaultInEffect(this.#mapping.desired, item);
+    this.#yield(isInEffect ? { ...item, relation: "depends" } : item);
+  }
+
   #item(given: LeafValue | undefined): ResourceItem | ResourceError {
     const field = this.#field;
     if ("reason" in this.#at) return { field, ...this.#at };
@@ -164,4 +250,23 @@ export class ConfigNode {
     if ("reason" in result) this.#mapping.errors.push(result);
     else this.#mapping.items.push(result);
   }
+}
+
+function sameMeaning(meaning: (text: string) => unknown, present: string, given: Scalar): boolean {
+  const meant = meaning(String(given));
+  return meant !== undefined && JSON.stringify(meaning(present)) === JSON.stringify(meant);
+}
+
+/** A default under an absent entry, presence container, `when` or case does not count. */
+function isDefaultInEffect(desired: ConfigView, item: ResourceItem): boolean {
+  const { schema, value } = item;
+  if (schema.kind !== "leaf" || value === undefined || value.text !== schema.defaultText) return false;
+  const present = desired.get(item);
+  if (present !== undefined) return present.isDefault;
+  for (let at: Location = item; at.schema !== undefined && !desired.has(at); at = parentOf(at)) {
+    const { schema: node } = at;
+    const isImplicit = node.kind === "leaf" || (node.kind === "container" && !node.presence);
+    if (!isImplicit || node.whens.length > 0 || node.cases.length > 0) return false;
+  }
+  return true;
 }

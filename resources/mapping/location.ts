@@ -1,10 +1,10 @@
 /** Steps through a device's schema by local names, and types keys and values on the way. */
-import { type InstancePath, type KeyValue, type PathSegment, formatSegment } from "../../model/path.ts";
+import { type InstancePath, type KeyValue, type PathSegment, formatSegment, parentPathText } from "../../model/path.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
 import type { PlainValue } from "../../model/value.ts";
 import { parseValue, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { childNamed } from "./local-names.ts";
-import type { ResourceError } from "./mapping.ts";
+import type { ResourceError } from "./errors.ts";
 
 export type Scalar = string | number | boolean;
 
@@ -18,6 +18,10 @@ export interface Location {
 export type Problem = Pick<ResourceError, "reason" | "message">;
 
 export const ROOT: Location = { path: [], text: "", schema: undefined };
+
+export function parentOf({ path, text, schema }: Location): Location {
+  return path.length < 2 ? ROOT : { path: path.slice(0, -1), text: parentPathText(text), schema: schema?.parent };
+}
 
 /** `step` may list alternatives, newest revision first: `new-name|old-name`. */
 export function childLocation(

@@ -2,12 +2,26 @@
 import type { InstancePath } from "../../model/path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { PlainValue } from "../../model/value.ts";
+import type { ResourceError } from "./errors.ts";
+import type { Location } from "./location.ts";
 
-/** The device's desired configuration, with what the submission has yielded so far. */
-export interface DesiredView {
-  /** `isUnowned`: it was imported or set by a person, and no service owns it. */
-  get(path: string): { readonly value: string | undefined; readonly isUnowned: boolean } | undefined;
-  startingWith(prefix: string): readonly string[];
+export interface PresentNode {
+  readonly value: string | undefined;
+  /** The device reported it as a default in effect. */
+  readonly isDefault: boolean;
+  /** It was imported or set by a person, and no service owns it. */
+  readonly isUnowned: boolean;
+  /** A service that is being put again created it. */
+  readonly isOwn: boolean;
+}
+
+/** A device's configuration. During a put, it includes what the submission has yielded so far. */
+export interface ConfigView {
+  get(at: Location): PresentNode | undefined;
+  /** Something exists at or below it. */
+  has(at: Location): boolean;
+  /** Entries of a user-ordered list come in their order. `only` selects one list. */
+  children(parent: Location, only?: DataSchemaNode): readonly Location[];
 }
 
 export interface ResourceItem {
@@ -23,23 +37,12 @@ export interface ResourceItem {
   readonly field: string;
 }
 
-/** Only `FailedPrecondition` is retried. */
-export const RESOURCE_ERRORS = [
-  "CapabilityMissing",
-  "UnsupportedField",
-  "InvalidArgument",
-  "FailedPrecondition",
-] as const;
-
-export interface ResourceError {
-  readonly reason: (typeof RESOURCE_ERRORS)[number];
-  readonly field: string;
-  readonly message: string;
-}
-
 export interface Mapping {
   readonly schema: Schema;
-  readonly desired: DesiredView;
+  readonly desired: ConfigView;
+  /** The object existed before the resource. */
+  readonly isExisting: boolean;
+  readonly exclusive: { readonly at: Location; readonly field: string }[];
   readonly items: ResourceItem[];
   readonly errors: ResourceError[];
 }

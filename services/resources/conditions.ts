@@ -1,6 +1,6 @@
 /** The structured errors of resources as conditions. */
 import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
-import { RESOURCE_ERRORS, type ResourceError } from "../../resources/mapping/mapping.ts";
+import { RESOURCE_ERRORS, type ResourceError } from "../../resources/mapping/errors.ts";
 import type { DeviceId, ServiceState } from "../desired-state.ts";
 
 export interface ResourceCondition {

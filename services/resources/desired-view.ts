@@ -1,26 +1,39 @@
 /** A device's desired configuration as families see it while a submission is compiled. */
-import { parentPathText } from "../../model/path.ts";
-import { pathText } from "../../model/tree.ts";
+import { formatSegment, parentPathText, segmentKey } from "../../model/path.ts";
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import { schemaAlong } from "../../plan/schema-along.ts";
+import type { Location } from "../../resources/mapping/location.ts";
+import { isUserOrdered, pathText } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
-import type { DesiredView } from "../../resources/mapping/mapping.ts";
+import type { ConfigView, PresentNode } from "../../resources/mapping/mapping.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice, DesiredItem } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
 import { GrowingPaths, SortedPaths } from "../ownership/sorted-paths.ts";
 
-export class SubmissionView implements DesiredView {
+export class SubmissionView implements ConfigView {
+  readonly #schema: Schema;
   readonly #items: DesiredDevice["items"];
   readonly #owned = new Set<string>();
   /** Nodes that exist only for instances which are being replaced. */
   readonly #released = new Set<string>();
+  readonly #created = new Set<string>();
   readonly #yielded = new Map<string, Value | undefined>();
   readonly #yieldedPaths = new GrowingPaths();
 
-  constructor({ items, links }: Pick<DesiredDevice, "items" | "links">, replaced: ReadonlySet<string>) {
+  constructor(
+    schema: Schema,
+    { items, links }: Pick<DesiredDevice, "items" | "links">,
+    replaced: ReadonlySet<string> = new Set(),
+  ) {
+    this.#schema = schema;
     this.#items = items;
-    for (const { path, existedBefore } of links.filter(({ relation }) => relation === "owns")) {
+    for (const { path, service, existedBefore } of links.filter(({ relation }) => relation === "owns")) {
       this.#owned.add(path);
-      if (existedBefore === undefined) this.#released.add(path);
+      if (existedBefore !== undefined) continue;
+      this.#released.add(path);
+      if (replaced.has(service)) this.#created.add(path);
     }
     for (const { path, service } of links) if (!replaced.has(service)) this.#released.delete(path);
   }
@@ -32,17 +45,54 @@ export class SubmissionView implements DesiredView {
     }
   }
 
-  get(path: string): ReturnType<DesiredView["get"]> {
-    if (this.#yielded.has(path)) return { value: textOf(this.#yielded.get(path)), isUnowned: false };
-    const stored = this.#stored(path);
-    return stored && { value: textOf(itemValue(stored.item)), isUnowned: !stored.retained && !this.#owned.has(path) };
+  get({ text }: Location): PresentNode | undefined {
+    const isOwn = this.#created.has(text);
+    if (this.#yielded.has(text))
+      return { value: textOf(this.#yielded.get(text)), isDefault: false, isUnowned: false, isOwn };
+    const stored = this.#stored(text);
+    if (stored === undefined) return undefined;
+    const { item, retained } = stored;
+    const isDefault = item.kind === "leaf" && item.origin === "default";
+    return { value: textOf(itemValue(item)), isDefault, isUnowned: !retained && !this.#owned.has(text), isOwn };
   }
 
-  startingWith(prefix: string): readonly string[] {
-    const stored = SortedPaths.of(this.#items)
+  has(at: Location): boolean {
+    if (this.get(at) !== undefined) return true;
+    const prefix = `${at.text}/`;
+    return this.#yieldedPaths.startingWith(prefix).length > 0 || this.#storedBelow(prefix).length > 0;
+  }
+
+  children(parent: Location, only?: DataSchemaNode): Location[] {
+    const list = only && formatSegment({ kind: "node", module: only.module, name: only.name }, parent.schema?.module);
+    const prefix = `${parent.text}/${list === undefined ? "" : `${list}[`}`;
+    const texts = new Set<string>();
+    let last = "\0";
+    for (let path of [...this.#storedBelow(prefix), ...this.#yieldedPaths.startingWith(prefix)]) {
+      if (path.startsWith(last)) continue;
+      while (parentPathText(path) !== (parent.text || "/")) path = parentPathText(path);
+      texts.add(path);
+      last = `${path}/`;
+    }
+    const found = [...texts].flatMap((text) => {
+      const parsed = parseInstancePath(this.#schema, text);
+      if (parsed.kind === "error") return [];
+      return [{ path: parsed.value.path, text, schema: schemaAlong(this.#schema, parsed.value.path).at(-1) }];
+    });
+    return only && isUserOrdered(only) ? this.#ordered(found, prefix.slice(0, -1)) : found;
+  }
+
+  /** Entries that the submission adds come last. */
+  #ordered(entries: Location[], list: string): Location[] {
+    const stored = this.#items.get(list)?.item;
+    const ranks = new Map(stored?.kind === "order" ? stored.order.map((key, index) => [key, index]) : []);
+    const rank = ({ path }: Location): number => ranks.get(path.slice(-1).map(segmentKey).join()) ?? ranks.size;
+    return entries.sort((a, b) => rank(a) - rank(b));
+  }
+
+  #storedBelow(prefix: string): string[] {
+    return SortedPaths.of(this.#items)
       .startingWith(prefix)
       .filter((path) => this.#stored(path) !== undefined);
-    return [...new Set([...this.#yieldedPaths.startingWith(prefix), ...stored])];
   }
 
   #stored(path: string): DesiredItem | undefined {

@@ -2,6 +2,7 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
 import { KINDS } from "../../resources/families.ts";
+import { cachedReader } from "../../resources/read-resources.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
@@ -37,7 +38,12 @@ function mapInOrder(
   { resources, replaced, desired }: DeviceSubmission,
   context: MappingContext,
 ): Result<readonly MappedResource[]> {
-  const view = new SubmissionView(desired, new Set(replaced.keys()));
+  const { schema } = context.target;
+  const view = new SubmissionView(schema, desired, new Set(replaced.keys()));
+  const before = cachedReader(context.family, {
+    schema,
+    desired: new SubmissionView(schema, desired, new Set(replaced.keys())),
+  });
   for (const yields of replaced.values()) view.add(yields);
   const rank = ({ rule }: ExpandedResource): number => KIND_ORDER.indexOf(rule.kind);
   const results: Result<MappedResource>[] = [];
@@ -46,7 +52,7 @@ function mapInOrder(
   for (let isLastPass = false; open.length > 0; ) {
     const deferred: ExpandedResource[] = [];
     for (const resource of open) {
-      const result = resourceYields(resource, view, context);
+      const result = resourceYields(resource, { view, before }, context);
       if (!isLastPass && result.kind === "ok" && result.value.preconditions.length > 0) {
         deferred.push(resource);
         continue;

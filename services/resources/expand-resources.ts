@@ -70,6 +70,6 @@ function checked(service: string, rule: ResourceRule, source: PositionedValue): 
     rule,
     source,
     spec,
-    summary: { kind: rule.kind, name: "", ...kind.identify?.(spec) },
+    summary: { kind: rule.kind, ...kind.identify(spec) },
   }));
 }

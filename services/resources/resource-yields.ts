@@ -10,13 +10,14 @@ import {
   mapOk,
   ok,
 } from "../../model/diagnostic.ts";
-import { segmentKey } from "../../model/path.ts";
-import type { DataSchemaNode } from "../../model/schema.ts";
+import { parentPathText, segmentKey } from "../../model/path.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { ModelFamily } from "../../resources/family.ts";
 import { mapResource } from "../../resources/map-resource.ts";
-import type { DesiredView, ResourceError, ResourceItem } from "../../resources/mapping/mapping.ts";
+import type { ConfigView, ResourceItem } from "../../resources/mapping/mapping.ts";
+import type { ResourceError } from "../../resources/mapping/errors.ts";
+import type { ResourceReader } from "../../resources/read-resources.ts";
 import { secretReferenceOf } from "../compile/secret-reference.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { FailedPrecondition } from "../instance-details.ts";
@@ -39,7 +40,7 @@ export interface MappingContext {
 
 export function resourceYields(
   resource: ExpandedResource,
-  desired: DesiredView,
+  { view, before }: { readonly view: ConfigView; readonly before: ResourceReader },
   { target, family, providerConfigs }: MappingContext,
 ): Result<MappedResource> {
   const { service, rule, spec } = resource;
@@ -49,10 +50,12 @@ export function resourceYields(
     providerConfigs,
   );
   if (config.kind === "error") return config;
-  const { items, errors } = mapResource({ kind: rule.kind, spec, providerConfig: config.value }, family, {
-    schema: target.schema,
-    desired,
-  });
+  const { items, errors } = mapResource(
+    { kind: rule.kind, spec, providerConfig: config.value },
+    family,
+    { schema: target.schema, desired: view },
+    before(rule.kind, config.value),
+  );
   const terminal = errors.filter(({ reason }) => reason !== "FailedPrecondition");
   if (terminal.length > 0) return failure(terminal.map((error) => resourceError(resource, error)));
   const preconditions = errors.map(({ field, message }) => ({
@@ -91,13 +94,16 @@ function yieldOf(
 
 /** Places each entry of a user-ordered list after the previous one of the resource. */
 function inListedOrder(yields: readonly Yield[]): Yield[] {
-  const previous = new Map<DataSchemaNode, string>();
+  const previous = new Map<string, string>();
   return yields.map((each) => {
     const entry = each.path.at(-1);
-    if (entry === undefined || each.relation !== "owns" || !isUserOrdered(each.schema)) return each;
-    const anchor = previous.get(each.schema);
-    previous.set(each.schema, segmentKey(entry));
-    return anchor === undefined ? each : { ...each, insert: { where: "after", anchor } };
+    if (entry === undefined || each.relation !== "owns" || each.absent || !isUserOrdered(each.schema)) return each;
+    const list = `${parentPathText(each.text)} ${each.schema.id}`;
+    const anchor = previous.get(list);
+    previous.set(list, segmentKey(entry));
+    return anchor === undefined || anchor === segmentKey(entry)
+      ? each
+      : { ...each, insert: { where: "after", anchor } };
   });
 }
 

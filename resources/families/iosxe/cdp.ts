@@ -11,6 +11,7 @@ const schema = z.strictObject({
 
 export const cdpKind: VendorKind<z.output<typeof schema>> = {
   schema,
+  identify: () => ({ name: "" }),
   ensure({ root, spec }) {
     const cdp = native(root).at("cdp").share("run-enable|run", true);
     cdp.set("timer", spec.timer, "timer");

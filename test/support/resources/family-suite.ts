@@ -8,7 +8,9 @@ import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
 import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
-import { familyOf } from "../../../resources/families.ts";
+import { resourceKey } from "../../../resources/read-resources.ts";
+import { missingFields } from "./covers.ts";
+import { KINDS, familyOf } from "../../../resources/families.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { diagnosticsOf, valueOf } from "../results.ts";
 import { missingYanglintProgram } from "../yanglint.ts";
@@ -23,6 +25,8 @@ export interface FamilyCase extends ModuleSet {
   readonly family: FamilyName;
   /** `KIND` or `KIND.FIELD` that these modules cannot express. */
   readonly lacks?: readonly string[];
+  /** `KIND.FIELD` whose value the model does not store as it was given. */
+  readonly lossy?: readonly string[];
   /** Match the `must` and `when` expressions that valid configuration fails. */
   readonly moduleFaults?: readonly (RegExp | undefined)[];
   /** `getconfig` checks structure and types only. Default: `config`. */
@@ -76,6 +80,50 @@ export function familySuite(set: FamilyCase): void {
     expect(findings(lab)).toEqual([]);
     for (const document of documentsOf(samples)) await lab.put([document]);
     expect(lab.text()).toBe(readFileSync(file, "utf8"));
+  });
+
+  test.each(["items", "tree"] as const)("reading what was ensured gives the spec back, from %s", async (from) => {
+    const lab = await labWith(documentsOf(samples));
+    for (const { kind, name, spec } of samples) {
+      const { schema: fields, isOrdered = false } = KINDS.get(kind)!;
+      const wanted = fields.parse(spec);
+      const read = lab.read(kind, from).found.get(resourceKey(kind, wanted))?.spec;
+      const missing = missingFields(read, wanted, isOrdered).filter(
+        (field) => !set.lossy?.includes(`${kind}.${field}`),
+      );
+      expect.soft(missing, `${kind} ${name} was read as ${JSON.stringify(read)}`).toEqual([]);
+    }
+  });
+
+  test("ensuring what was read changes nothing, one resource at a time and all together", async () => {
+    const lab = await labWith(documentsOf(samples));
+    const [tree, text] = [lab.tree(), lab.text()];
+    const documents = [...KINDS.keys()].flatMap((kind, number) =>
+      [...lab.read(kind).found.values()].map(({ spec }, index) =>
+        resource(kind, `r${number}-${index}`, spec as object),
+      ),
+    );
+    for (const some of [...documents.map((each) => [each]), documents]) {
+      lab.load(tree);
+      expect.soft((await lab.put(some)).flatMap(waitingConditions)).toEqual([]);
+      expect.soft(lab.text(), some.length > 1 ? "together" : JSON.stringify(some)).toBe(text);
+    }
+  });
+
+  test("an existing object keeps the values of omitted fields", async () => {
+    const lab = await labWith(documentsOf(samples));
+    const [tree, text] = [lab.tree(), lab.text()];
+    for (const { kind, name, spec } of samples.filter((each) => KINDS.get(each.kind)?.isFilter !== true)) {
+      const isValid = (fields: object): boolean => KINDS.get(kind)!.schema.safeParse(fields).success;
+      let least = spec;
+      for (const field of Object.keys(spec).filter((each) => each !== "vrf" || kind === "Interface")) {
+        const { [field]: _, ...rest } = least;
+        if (isValid(rest)) least = rest;
+      }
+      lab.load(tree);
+      await lab.put([resource(kind, name, least)]);
+      expect.soft(lab.text(), `${kind} ${JSON.stringify(least)}`).toBe(text);
+    }
   });
 
   test.each(lacks)("%s is refused", async (lack) => {

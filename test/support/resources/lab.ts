@@ -1,5 +1,9 @@
 /** One device, r1, on which documents are compiled and accepted without a server. */
-import { treeFromItems } from "../../../codec/items.ts";
+import { familyOf } from "../../../resources/families.ts";
+import { treeView } from "../../../resources/mapping/tree-view.ts";
+import { type Reading, readResources } from "../../../resources/read-resources.ts";
+import { SubmissionView } from "../../../services/resources/desired-view.ts";
+import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import type { DeviceMetadata } from "../../../model/device-metadata.ts";
 import type { Result } from "../../../model/diagnostic.ts";
@@ -66,6 +70,32 @@ export class ResourceLab {
     this.#state = stateWith(this.#state.devices.get("r1")?.items ?? new Map());
   }
 
+  /** Replaces the configuration, as an import does. */
+  load(tree: DataTree): void {
+    const setBy = { kind: "import" } as const;
+    this.#state = stateWith(
+      new Map(itemsOf(tree).map((item) => [item.path, { item, setBy, since: 1, retained: false }])),
+    );
+  }
+
+  /** Adds values by path, and makes everything unowned. A path without a value is an entry or an empty leaf. */
+  async configure(values: Readonly<Record<string, unknown>>): Promise<void> {
+    const rules = Object.entries(values).map(([path, value]) => ({ path, value }));
+    await this.put([
+      { kind: "definition", name: "existing", version: "1", rules },
+      { kind: "service", name: "existing", definition: "existing", targets: ["r1"] },
+    ]);
+    this.forgetServices();
+  }
+
+  /** From desired state as a put sees it, or from a data tree as a plan does. */
+  read(kind: string, from: "items" | "tree" = "items"): Reading {
+    const schema = this.#schema;
+    const desired =
+      from === "tree" ? treeView(this.tree()) : new SubmissionView(schema, this.#state.devices.get("r1")!);
+    return readResources(kind, familyOf([...schema.roots.values()])!, { schema, desired });
+  }
+
   tree(): DataTree {
     const items = [...(this.#state.devices.get("r1")?.items.values() ?? [])];
     return valueOf(
@@ -95,7 +125,10 @@ export class ResourceLab {
       schema: this.#schema,
       metadata: this.#metadata,
       desired: this.#state.devices.get("r1"),
-      isSecret: ({ schemaPath }) => /(?:password|password\/.*:text|authentication-key)$/u.test(schemaPath),
+      isSecret: ({ schemaPath }) =>
+        /(?:password|password\/.*:text|authentication-key|password-hashed|secret|community|text-name)$/u.test(
+          schemaPath,
+        ),
       secrets: { seal: ({ type, text }) => Promise.resolve({ kind: "sealed", type, keyId: "test", hmac: text }) },
     };
   }

@@ -7,11 +7,11 @@ export interface Sample {
 }
 
 export const NAMING = {
-  openconfig: { port: "Ethernet", loopback: "Loopback0", svi: "Vlan10" },
-  iosxe: { port: "GigabitEthernet", loopback: "Loopback0", svi: "Vlan10" },
-  srlinux: { port: "ethernet-1/", loopback: "system0", svi: "irb0.10" },
-  junos: { port: "et-0/0/", loopback: "lo0", svi: "irb.10" },
-  ietf: { port: "eth", loopback: "lo", svi: "vlan10" },
+  openconfig: { port: "Ethernet", lag: "Port-Channel1", loopback: "Loopback0", svi: "Vlan10" },
+  iosxe: { port: "GigabitEthernet", lag: "Port-channel1", loopback: "Loopback0", svi: "Vlan10" },
+  srlinux: { port: "ethernet-1/", lag: "lag1", loopback: "system0", svi: "irb0.10" },
+  junos: { port: "et-0/0/", lag: "ae1", loopback: "lo0", svi: "irb.10" },
+  ietf: { port: "eth", lag: "bond1", loopback: "lo", svi: "vlan10" },
 } as const;
 
 export type FamilyName = keyof typeof NAMING;
@@ -40,8 +40,10 @@ export function policyService(family: FamilyName): object[] {
   ];
 }
 
+const SSH_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f";
+
 export function samplesFor(family: FamilyName): Sample[] {
-  const { port, loopback, svi } = NAMING[family];
+  const { port, lag, loopback, svi } = NAMING[family];
   const both = ["ipv4", "ipv6"];
   const source = { vrf: "red", sourceAddress: "10.3.0.1" };
   const samples: [kind: string, name: string, spec: Sample["spec"]][] = [
@@ -88,7 +90,7 @@ export function samplesFor(family: FamilyName): Sample[] {
       { name: `${port}2.7`, vlan: 70, ...(family !== "ietf" && { vrf: "red" }), mtu: 1400, ipv4: ["10.3.0.1/24"] },
     ],
     ["Interface", "access", { name: `${port}3`, enabled: false, switchport: { mode: "access", vlan: 10 } }],
-    ["Interface", "trunk", { name: `${port}4`, switchport: { mode: "trunk", vlans: [12, 10], nativeVlan: 11 } }],
+    ["Interface", "trunk", { name: `${port}4`, switchport: { mode: "trunk", vlans: [12, "10-11"], nativeVlan: 11 } }],
     ["Interface", "svi", { name: svi, ipv4: ["10.4.0.1/24"] }],
     ["BGP", "bgp-red", { asn: 65001, routerId: "10.3.0.1", vrf: "red", redistribute: ["connected"] }],
     [
@@ -132,6 +134,97 @@ export function samplesFor(family: FamilyName): Sample[] {
       "syslog",
       { servers: [{ address: "192.0.2.4" }, { address: "2001:db8::514", port: 1514 }], severity: "warning", ...source },
     ],
+    ["LAG", "bundle", { name: lag, members: [`${port}5`, `${port}6`], lacp: "passive", minLinks: 2 }],
+    ["Interface", "bundle-address", { name: lag, ipv4: ["10.5.0.1/31"] }],
+    [
+      "ACL",
+      "inbound",
+      {
+        name: "inbound",
+        version: "ipv4",
+        entries: [
+          { sequence: 10, action: "permit", protocol: "tcp", source: "192.0.2.0/24", destinationPort: 22 },
+          {
+            sequence: 20,
+            action: "deny",
+            protocol: "udp",
+            sourcePort: "1000-2000",
+            destination: "10.1.0.1",
+            log: true,
+          },
+        ],
+        otherwise: "permit",
+        attach: [{ interface: `${port}1`, direction: "in" }],
+      },
+    ],
+    [
+      "ACL",
+      "inbound6",
+      { name: "inbound6", version: "ipv6", entries: [{ action: "permit", source: "2001:db8::/32" }] },
+    ],
+    [
+      "StaticRoute",
+      "upstream",
+      {
+        prefix: "198.51.100.0/24",
+        nextHops: [{ address: "10.1.0.0" }, { address: "10.2.0.2" }],
+        preference: 20,
+        description: "upstream",
+      },
+    ],
+    ["StaticRoute", "tenant-default", { prefix: "0.0.0.0/0", vrf: "red", nextHops: [{ address: "10.3.0.9" }] }],
+    ["StaticRoute", "aggregate", { prefix: "2001:db8:100::/48", discard: true }],
+    [
+      "OSPF",
+      "ospf",
+      {
+        routerId: "10.0.0.1",
+        areas: [
+          { id: 0, interfaces: [{ name: `${port}1`, cost: 5, pointToPoint: true }] },
+          { id: "0.0.0.7", interfaces: [{ name: loopback, passive: true }] },
+        ],
+      },
+    ],
+    [
+      "OSPF",
+      "ospf-red",
+      { vrf: "red", routerId: "10.3.0.1", areas: [{ id: 0, interfaces: [{ name: `${port}2.7` }] }] },
+    ],
+    [
+      "PrefixList",
+      "customers",
+      { name: "customers", entries: [{ prefix: "203.0.113.0/24" }, { prefix: "10.8.0.0/16", ge: 20, le: 24 }] },
+    ],
+    ["PrefixList", "customers6", { name: "customers6", entries: [{ prefix: "2001:db8:100::/48" }] }],
+    [
+      "RoutingPolicy",
+      "from-customers",
+      {
+        name: "from-customers",
+        statements: [
+          {
+            name: 10,
+            match: { prefixList: "customers" },
+            set: { localPreference: 200, med: 5, prepend: { asn: 65001, count: 2 } },
+            action: "accept",
+          },
+          { name: 20, match: { protocol: "static" }, action: "reject" },
+        ],
+        otherwise: "reject",
+      },
+    ],
+    ["User", "operator", { name: "noc", role: "admin", passwordHash: { secretRef: "env:HASH" }, sshKeys: [SSH_KEY] }],
+    [
+      "SNMP",
+      "snmp",
+      {
+        contact: "noc@example.org",
+        location: "rack 4",
+        communities: [{ name: "nms", secret: { secretRef: "env:KEY" } }],
+      },
+    ],
+    ["LLDP", "lldp", { enabled: true, interval: 20, disabledInterfaces: [`${port}1`] }],
+    ["Banner", "banner", { login: "Authorised use only.\nSessions are logged.", motd: "Managed by Tenure." }],
   ];
   if (family === "iosxe") samples.push(["iosxe/CDP", "cdp", { timer: 30, holdTime: 90 }]);
   return samples.map(([kind, name, spec]) => ({ kind, name, spec }));

@@ -1,0 +1,82 @@
+/** The usual notations of values. Each function returns undefined for a text that is not in its notation. */
+import { ipv6Address } from "../../model/values/canonical-address.ts";
+
+/** `65546`, or `1.10` (RFC 5396). */
+export function asPlain(text: string | undefined): number | undefined {
+  const [, high = "0", low] = /^(?:(\d+)\.)?(\d+)$/u.exec(text ?? "") ?? [];
+  if (low === undefined || (text?.includes(".") === true && Number(low) > 65_535)) return undefined;
+  return Number(high) * 65_536 + Number(low);
+}
+
+/** `10,20-22` or `10 20..22`, as sorted, distinct IDs. */
+export function parseVlans(text: string): number[] | undefined {
+  const ids = new Set<number>();
+  for (const part of text
+    .replace(/\s*(?:-|\.\.)\s*/gu, "-")
+    .trim()
+    .split(/[\s,]+/u)) {
+    const [, from, to = from] = /^(\d{1,4})(?:-(\d{1,4}))?$/u.exec(part) ?? [];
+    if (!(Number(from) >= 1 && Number(from) <= Number(to) && Number(to) <= 4094)) return undefined;
+    for (let id = Number(from); id <= Number(to); id++) ids.add(id);
+  }
+  return [...ids].sort((a, b) => a - b);
+}
+
+/** As IOS prints them: three or more consecutive IDs form a range. */
+export function vlanRanges(sorted: readonly number[]): string {
+  const runs: number[][] = [];
+  for (const id of sorted) {
+    const run = runs.at(-1);
+    if (run?.at(-1) === id - 1) run.push(id);
+    else runs.push([id]);
+  }
+  return runs.map((run) => (run.length > 2 ? [run[0], run.at(-1)].join("-") : run.join(","))).join(",");
+}
+
+export function dottedQuad(number: number): string {
+  return [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join(".");
+}
+
+/** An OSPF area: `0` or `0.0.0.0`. */
+export function areaId(text: string): string {
+  return /^\d+$/u.test(text) ? dottedQuad(Number(text)) : text;
+}
+
+export function netmask(length: number): string {
+  return dottedQuad(2 ** 32 - 2 ** (32 - length));
+}
+
+/** Undefined for a mask that is not contiguous. */
+export function maskLength(mask: string | undefined): number | undefined {
+  for (let length = 0; length <= 32; length++) if (netmask(length) === mask) return length;
+  return undefined;
+}
+
+/** Lower case and compressed. A host name stays as it is. */
+export function plainAddress(address: string): string {
+  return address.includes(":") ? ipv6Address(address.toLowerCase()) : address;
+}
+
+/** Of a valid address. */
+export function addressBits(address: string): string {
+  const bits = (parts: readonly string[], radix: number, width: number): string =>
+    parts.map((part) => Number.parseInt(part, radix).toString(2).padStart(width, "0")).join("");
+  if (!address.includes(":")) return bits(address.split("."), 10, 8);
+  const [head = "", tail = ""] = address.split("::").map((half) =>
+    half
+      .split(":")
+      .filter((group) => group !== "")
+      .map((group) => (group.includes(".") ? addressBits(group) : bits([group], 16, 16)))
+      .join(""),
+  );
+  return head.padEnd(128 - tail.length, "0") + tail;
+}
+
+/** `inner` is an address or a prefix. */
+export function prefixContains(prefix: string, inner: string): boolean {
+  const [address = "", length] = prefix.split("/");
+  const [other = "", otherLength = "128"] = inner.split("/");
+  const isSameVersion = address.includes(":") === other.includes(":");
+  const network = addressBits(address).slice(0, Number(length));
+  return isSameVersion && Number(otherLength) >= Number(length) && addressBits(other).startsWith(network);
+}

@@ -1,0 +1,59 @@
+/** The resources that a device's configuration has. */
+import { KINDS, capabilitiesOf } from "./families.ts";
+import type { Found, ModelFamily, Unread } from "./family.ts";
+import { ConfigNode } from "./mapping/config-node.ts";
+import type { Mapping } from "./mapping/mapping.ts";
+import type { StatusSubject } from "./status.ts";
+
+export type DeviceConfig = Pick<Mapping, "schema" | "desired">;
+
+export interface Reading<Spec = unknown> {
+  /** By `resourceKey`. */
+  readonly found: ReadonlyMap<string, Found<Spec>>;
+  readonly unread: readonly Unread[];
+}
+
+export function readResources(
+  kind: string,
+  family: ModelFamily,
+  device: DeviceConfig,
+  providerConfig: unknown = {},
+): Reading {
+  const root = new ConfigNode({ ...device, items: [], errors: [], exclusive: [], isExisting: true });
+  const found = new Map<string, Found>();
+  const unread: Unread[] = [];
+  for (const each of capabilitiesOf(family).get(kind)?.read?.({ root, providerConfig }) ?? []) {
+    if ("reason" in each) unread.push(each);
+    else if (!found.has(resourceKey(kind, each.spec))) found.set(resourceKey(kind, each.spec), each);
+    else unread.push({ ...subjectOf(kind, each.spec), nodes: each.nodes, reason: "the device has two of that name" });
+  }
+  return { found, unread };
+}
+
+/** Identifies an object among those of its kind. A VRF has one BGP process, whatever its AS number. */
+export function resourceKey(kind: string, spec: unknown): string {
+  return subjectKey(kind, subjectOf(kind, spec));
+}
+
+export function subjectKey(kind: string, { name, vrf = "" }: StatusSubject): string {
+  return `${vrf} ${kind === "BGP" ? "" : kind === "Interface" ? name.replace(/\.0$/u, "") : name}`;
+}
+
+export function subjectOf(kind: string, spec: unknown): StatusSubject {
+  const known = KINDS.get(kind);
+  if (known === undefined) throw new RangeError(`unknown kind ${kind}`);
+  return known.identify(spec);
+}
+
+export type ResourceReader = (kind: string, providerConfig: unknown) => Reading;
+
+/** For a configuration that does not change. */
+export function cachedReader(family: ModelFamily, device: DeviceConfig): ResourceReader {
+  const readings = new Map<string, Reading>();
+  return (kind, providerConfig) => {
+    const key = JSON.stringify([kind, providerConfig]);
+    const reading = readings.get(key) ?? readResources(kind, family, device, providerConfig);
+    readings.set(key, reading);
+    return reading;
+  };
+}
