@@ -14,7 +14,17 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
     title: "openconfig-2018",
     family: "openconfig",
     paths: sets("openconfig", "ietf"),
-    lacks: ["VRF.importTarget", "VRF.exportTarget", "NTP.vrf", "DNS.vrf", "Syslog.vrf"],
+    lacks: [
+      "VRF.importTarget",
+      "VRF.exportTarget",
+      "NTP.vrf",
+      "DNS.vrf",
+      "Syslog.vrf",
+      "StaticRoute.preference",
+      "StaticRoute.description",
+      "OSPF",
+      "SNMP",
+    ],
     // These `when` expressions have wrong paths or lack the prefix of an identity.
     moduleFaults: [/^when (?:oc-if:type|interface-mode) =/u, /^when .* = '(?:BGP|L3VRF)'/u],
     yanglint: "getconfig",

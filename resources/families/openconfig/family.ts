@@ -1,6 +1,13 @@
 import type { ModelFamily } from "../../family.ts";
 import { bgpCapability, peerCapability } from "./bgp.ts";
 import { configSchema } from "./config.ts";
+import { aclCapability } from "./filters/acl.ts";
+import { policyCapability } from "./filters/policy.ts";
+import { prefixListCapability } from "./filters/prefix-list.ts";
+import { lagCapability } from "./lag.ts";
+import { bannerCapability, lldpCapability, userCapability } from "./management.ts";
+import { ospfCapability } from "./routing/ospf.ts";
+import { routeCapability } from "./routing/static-route.ts";
 import { interfaceCapability } from "./interface.ts";
 import { vlanCapability } from "./network.ts";
 import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
@@ -19,6 +26,15 @@ export const openconfig: ModelFamily = {
     NTP: ntpCapability,
     DNS: dnsCapability,
     Syslog: syslogCapability,
+    PrefixList: prefixListCapability,
+    RoutingPolicy: policyCapability,
+    StaticRoute: routeCapability,
+    OSPF: ospfCapability,
+    LAG: lagCapability,
+    ACL: aclCapability,
+    User: userCapability,
+    LLDP: lldpCapability,
+    Banner: bannerCapability,
   },
   configSchema,
 };

@@ -1,0 +1,59 @@
+import { type Capability, ownedNodesOnly } from "../../family.ts";
+import { type LagSpec, lagKind } from "../../kinds/lag.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { checked } from "../../mapping/whole-objects.ts";
+import { ownedEntry, sharedEntry } from "./entries.ts";
+import { PORTS } from "./references.ts";
+
+const LACP = "openconfig-lacp:lacp/interfaces/interface";
+const MEMBER_OF = "ethernet/config/aggregate-id";
+const TYPE = "aggregation/config/lag-type";
+const MIN_LINKS = "aggregation/config/min-links";
+
+export const lagCapability: Capability<LagSpec> = {
+  read({ root }) {
+    const ports = root.entries(PORTS);
+    const bundled = ports.filter((port) => port.exists(MEMBER_OF));
+    return ports.flatMap((lag) => {
+      const members = bundled.filter((port) => port.value(MEMBER_OF) === lag.key);
+      if (members.length === 0 && !lag.exists(TYPE)) return [];
+      const minLinks = lag.number(MIN_LINKS);
+      const spec = {
+        name: lag.key,
+        members: members.map(({ key }) => key),
+        lacp: lacpOf(root, lag),
+        minLinks: minLinks === 0 ? undefined : minLinks,
+      };
+      const lacp = [root.at(LACP, lag.key)].filter((each) => each.exists());
+      return checked(lagKind, spec, [lag, ...members.map((port) => port.at(MEMBER_OF)), ...lacp]);
+    });
+  },
+  ensure({ root, spec, existing }) {
+    const lag = typedPort(root.for("name"), spec.name, "ieee8023adLag");
+    if (lag.value("config/type")?.endsWith(":ieee8023adLag") === false)
+      root.refuse("InvalidArgument", "name", `${spec.name} exists and is no LAG`);
+    lag.set(MIN_LINKS, spec.minLinks, "minLinks");
+    for (const name of spec.members) typedPort(root.for("members"), name, "ethernetCsmacd").set(MEMBER_OF, spec.name);
+    if (spec.lacp === undefined) return;
+    const isSo = existing !== undefined && lacpOf(root, lag) === spec.lacp;
+    if (!isSo || lag.exists(TYPE)) lag.set(TYPE, spec.lacp === "off" ? "STATIC" : "LACP", "lacp");
+    const lacp = root.for("lacp").at(LACP, spec.name);
+    if (spec.lacp === "off") {
+      if (!isSo && lacp.exists()) lacp.remove();
+    } else if (isSo ? lacp.exists() : spec.lacp === "passive" || root.supports(LACP))
+      ownedEntry(root.for("lacp"), LACP, { name: spec.name }).set("config/lacp-mode", spec.lacp.toUpperCase());
+  },
+  delete: ownedNodesOnly,
+};
+
+function typedPort(root: ConfigNode, name: string, type: string): ConfigNode {
+  const port = sharedEntry(root, PORTS, { name });
+  return port.share("config/type", port.value("config/type") ?? type);
+}
+
+function lacpOf(root: ConfigNode, lag: ConfigNode): LagSpec["lacp"] {
+  const [type, lacp] = [lag.effective(TYPE), root.at(LACP, lag.key)];
+  if (type === "STATIC") return "off";
+  if (type === undefined && !lacp.exists()) return undefined;
+  return lacp.value("config/lacp-mode") === "PASSIVE" ? "passive" : "active";
+}

@@ -1,0 +1,123 @@
+/** User, LLDP and Banner. OpenConfig has no model of SNMP. */
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
+import {
+  type BannerSpec,
+  type LldpSpec,
+  type UserSpec,
+  bannerKind,
+  lldpKind,
+  userKind,
+} from "../../kinds/management.ts";
+import { type ConfigNode, EXISTING_SECRET } from "../../mapping/config-node.ts";
+import { checked, unlessEmpty } from "../../mapping/whole-objects.ts";
+import { ownedEntry, sharedEntry } from "./entries.ts";
+import { requireInterface } from "./references.ts";
+import { isEos } from "./routing/protocols.ts";
+
+const USERS = "openconfig-system:system/aaa/authentication/users/user";
+const SYSTEM = "openconfig-system:system/config";
+const LLDP = "openconfig-lldp:lldp";
+const ADMIN = "SYSTEM_ROLE_ADMIN";
+const EOS_READ_ONLY = "network-operator";
+const BANNERS = ["login", "motd"] as const;
+
+export const userCapability: Capability<UserSpec> = {
+  read: ({ root }) =>
+    root.entries(USERS).map((user) => {
+      const [role, key] = [user.value("config/role"), nonBlank(user.value("config/ssh-key"))];
+      const spec = {
+        name: user.key,
+        role: role && roleOf(root, role),
+        passwordHash: user.secret("config/password-hashed"),
+        sshKeys: key === undefined ? undefined : [key],
+      };
+      return checked(userKind, spec, [user]);
+    }),
+  ensure(request) {
+    const { root, spec, existing } = request;
+    const user = userEntry(request);
+    if (spec.role !== undefined) setRole(root, user, spec.role);
+    else if (existing === undefined) root.refuse("InvalidArgument", "role", "a new user needs a role");
+    user.set("config/password-hashed", spec.passwordHash, "passwordHash");
+    const [key, ...more] = spec.sshKeys ?? [];
+    if (more.length > 0) root.refuse("UnsupportedField", "sshKeys", "an OpenConfig user has one SSH key");
+    if (key !== undefined) user.set("config/ssh-key", user.spelled("config/ssh-key", key, nonBlank), "sshKeys");
+    // An augmentation of EOS, where a user without a password could otherwise log in without one.
+    if (!user.supports("config/password-mode")) return;
+    const setsHash = spec.passwordHash !== undefined && spec.passwordHash.secretRef !== EXISTING_SECRET.secretRef;
+    if (existing === undefined || (setsHash && user.exists("config/password-mode")))
+      user.set("config/password-mode", spec.passwordHash === undefined ? "PASSWORD_DISABLED" : "PASSWORD_REQUIRED");
+  },
+  delete: (request) => [userEntry(request)],
+  notes: { role: "read-only only on EOS", sshKeys: "one key, which replaces the present one" },
+};
+
+function userEntry({ root, spec }: ResourceRequest<UserSpec>): ConfigNode {
+  return ownedEntry(root, USERS, { username: spec.name });
+}
+
+function roleOf(root: ConfigNode, text: string): string {
+  if (text.replace(/^.*:/u, "") === ADMIN) return "admin";
+  return text === EOS_READ_ONLY && isEos(root) ? "read-only" : text;
+}
+
+function setRole(root: ConfigNode, user: ConfigNode, role: string): void {
+  const present = user.value("config/role");
+  if (present !== undefined && roleOf(root, present) === roleOf(root, role)) user.set("config/role", present, "role");
+  else if (role !== "read-only") user.set("config/role", role === "admin" ? ADMIN : role, "role");
+  else if (isEos(root)) user.set("config/role", EOS_READ_ONLY, "role");
+  else root.refuse("UnsupportedField", "role", "OpenConfig defines no read-only role; name a role of the device");
+}
+
+function nonBlank(text: string | undefined): string | undefined {
+  return text?.trimEnd() === "" ? undefined : text?.trimEnd();
+}
+
+export const lldpCapability: Capability<LldpSpec> = {
+  read({ root }) {
+    const lldp = root.at(LLDP);
+    if (lldp.children().length === 0) return [];
+    const disabled = lldp.entries("interfaces/interface").filter((port) => port.value("config/enabled") === "false");
+    const spec = {
+      enabled: lldp.effective("config/enabled") === "true",
+      interval: lldp.number("config/hello-timer"),
+      disabledInterfaces: disabled.length === 0 ? undefined : disabled.map(({ key }) => key),
+    };
+    return [checked(lldpKind, spec, [lldp])];
+  },
+  ensure({ root, spec, existing }) {
+    const lldp = root.at(LLDP);
+    if (existing?.spec?.enabled !== spec.enabled || lldp.exists("config/enabled"))
+      lldp.set("config/enabled", spec.enabled);
+    lldp.set("config/hello-timer", spec.interval, "interval");
+    for (const name of spec.disabledInterfaces ?? []) {
+      requireInterface(root.for("disabledInterfaces"), name);
+      sharedEntry(lldp.for("disabledInterfaces"), "interfaces/interface", { name }).set("config/enabled", false);
+    }
+  },
+  delete: ownedNodesOnly,
+};
+
+export const bannerCapability: Capability<BannerSpec> = {
+  read({ root }) {
+    const nodes = BANNERS.map((field) => root.at(`${SYSTEM}/${field}-banner`));
+    const [login, motd] = nodes.map((node) => nonBlank(node.value("")));
+    const spec = unlessEmpty({ login, motd });
+    return spec === undefined
+      ? []
+      : [
+          checked(
+            bannerKind,
+            spec,
+            nodes.filter((node) => node.exists()),
+          ),
+        ];
+  },
+  ensure({ root, spec }) {
+    for (const field of BANNERS) {
+      const [leaf, text] = [`${SYSTEM}/${field}-banner`, spec[field]];
+      if (text !== undefined) root.set(leaf, root.spelled(leaf, text, nonBlank), field);
+    }
+  },
+  delete: ownedNodesOnly,
+};

@@ -1,0 +1,104 @@
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { areaId } from "../../../kinds/notation.ts";
+import { type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { checked, localValue } from "../../../mapping/whole-objects.ts";
+import { ownedEntry, sharedEntry } from "../entries.ts";
+import { networkInstance } from "../network.ts";
+import { referToInterface, referredInterface, requireInterface } from "../references.ts";
+import { allProtocols, isEos, protocolsIn } from "./protocols.ts";
+
+const AREAS = "ospfv2/areas/area";
+const INTERFACES = "interfaces/interface";
+const POINT_TO_POINT = "POINT_TO_POINT_NETWORK";
+
+type OspfInterface = OspfSpec["areas"][number]["interfaces"][number];
+
+export const ospfCapability: Capability<OspfSpec> = {
+  read: (request) =>
+    allProtocols(request, "OSPF")
+      .filter(({ protocol }) => isConfigured(protocol))
+      .map(({ protocol, vrf }) => {
+        const areas = protocol
+          .entries(AREAS)
+          .map((area) => ({ id: areaId(area.key), interfaces: area.entries(INTERFACES).map(readInterface) }))
+          .filter(({ interfaces }) => interfaces.length > 0);
+        return checked(ospfKind, { vrf, routerId: protocol.value("ospfv2/global/config/router-id"), areas }, [
+          protocol,
+        ]);
+      }),
+  ensure(request) {
+    const { root, spec, existing } = request;
+    const instance = networkInstance(request, spec.vrf).for("");
+    const present = protocolsIn(instance, "OSPF");
+    if (present.filter(isConfigured).length > 1)
+      root.refuse("UnsupportedField", "areas", "the VRF has several OSPF processes; use a service definition");
+    const name =
+      (present.find(isConfigured) ?? present[0])?.keys[1] ??
+      (isEos(root) ? freeProcess(allProtocols(request, "OSPF")) : "DEFAULT");
+    const protocol = sharedEntry(instance, "protocols/protocol", { identifier: "OSPF", name });
+    if (!protocol.supports(AREAS)) {
+      root.refuse("UnsupportedField", "", "the device's modules have no OSPFv2");
+      return;
+    }
+    if (existing === undefined && instance.supports("config/ipv4-routing-enabled"))
+      instance.share("config/ipv4-routing-enabled", true);
+    protocol.set("ospfv2/global/config/router-id", spec.routerId, "routerId");
+    const areas = protocol.for("areas");
+    for (const { id, interfaces } of spec.areas) {
+      const area = sharedEntry(areas, AREAS, { identifier: areas.spelledKey(AREAS, id, areaId) });
+      const others = areas
+        .entries(AREAS)
+        .filter(({ key }) => areaId(key) !== id)
+        .flatMap((each) => each.entries(INTERFACES));
+      for (const wanted of interfaces) {
+        others.find((each) => nameOf(each) === wanted.name)?.remove();
+        setInterface(root.for("areas"), area, wanted);
+      }
+    }
+  },
+  delete: ownedNodesOnly,
+};
+
+function isConfigured(protocol: ConfigNode): boolean {
+  return protocol.entries(AREAS).length > 0 || protocol.exists("ospfv2/global/config/router-id");
+}
+
+/** EOS numbers its processes across VRFs. */
+function freeProcess(all: readonly { readonly protocol: ConfigNode }[]): string {
+  const taken = new Set(all.map(({ protocol }) => protocol.keys[1]));
+  let number = 1;
+  while (taken.has(String(number))) number++;
+  return String(number);
+}
+
+function nameOf(entry: ConfigNode): string {
+  return referredInterface(entry) ?? entry.key;
+}
+
+function readInterface(entry: ConfigNode): OspfInterface {
+  const [passive, type] = [entry.value("config/passive"), localValue(entry, "config/network-type")];
+  return {
+    name: nameOf(entry),
+    passive: passive === undefined ? undefined : passive === "true",
+    cost: entry.number("config/metric"),
+    pointToPoint: type === undefined ? undefined : type === POINT_TO_POINT,
+  };
+}
+
+function setInterface(root: ConfigNode, area: ConfigNode, { name, passive, cost, pointToPoint }: OspfInterface): void {
+  const present = area.entries(INTERFACES).find((each) => nameOf(each) === name);
+  const entry = ownedEntry(area, INTERFACES, { id: present?.key ?? name });
+  const refers =
+    present === undefined ? entry.supports("interface-ref/config/interface") : referredInterface(present) !== undefined;
+  if (present === undefined || refers) requireInterface(root, name);
+  if (refers) referToInterface(root, entry, name);
+  entry.set("config/passive", passive);
+  entry.set("config/metric", cost);
+  if (pointToPoint === undefined) return;
+  const isSo = readInterface(entry).pointToPoint === pointToPoint;
+  entry.set(
+    "config/network-type",
+    isSo ? entry.value("config/network-type") : pointToPoint ? POINT_TO_POINT : "BROADCAST_NETWORK",
+  );
+}
