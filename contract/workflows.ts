@@ -56,8 +56,10 @@ export function attemptId({
 
 /** What a change is made of. */
 export type Submission =
-  | { readonly kind: "put" /** Digest of a SubmissionDocument. */; readonly document: string }
-  | { readonly kind: "remove"; readonly service: string }
+  /** Digest of a SubmissionDocument. With `adopt`, it is refused if a device would change. */
+  | { readonly kind: "put"; readonly document: string; readonly adopt?: true }
+  /** With `keep`, the service's configuration stays. */
+  | { readonly kind: "remove"; readonly service: string; readonly keep?: true }
   | { readonly kind: "remove-definition"; readonly definition: string }
   /** Digest of an EditDocument. */
   | { readonly kind: "edit"; readonly document: string }

@@ -57,6 +57,8 @@ export interface ServiceLink {
   readonly insert?: Placement | undefined;
   readonly scope: LinkScope;
   readonly onRemove: OnRemove;
+  /** The item is or contains configuration that `service remove --keep` released, so it stays when this link ends. */
+  readonly kept?: true | undefined;
   /** The item existed before any service took it; kept on the link so that a removal plan can say so. */
   readonly existedBefore: ExistedBefore | undefined;
   /** True for ancestors that the rule had to create: owned, but asserted by no rule of its own. */

@@ -2,6 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { startChange } from "../../server/changes/start-change.ts";
 import { pageOf } from "../../server/page.ts";
 import type { RequestContext } from "../../server/request-context.ts";
+import { coverage } from "../../server/services/coverage.ts";
 import { getDefinition, listDefinitions } from "../../server/services/definitions.ts";
 import { putServices, removeService, setPaused } from "../../server/services/service-changes.ts";
 import { listServiceNodes } from "../../server/services/service-nodes.ts";
@@ -17,12 +18,13 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext):
   );
   route(app, "POST /v1/services", ({ body, actor }) => putServices(context, body, actor));
   route(app, "POST /v1/services/:service/removal", ({ params, body, actor }) =>
-    removeService(context, params.service, { change: body, actor }),
+    removeService(context, params.service, body, actor),
   );
   route(app, "POST /v1/services/:service/pause", ({ params, actor }) => setPaused(store, params.service, true, actor));
   route(app, "POST /v1/services/:service/resume", ({ params, actor }) =>
     setPaused(store, params.service, false, actor),
   );
+  route(app, "GET /v1/coverage", ({ query }) => coverage(store, query));
 
   route(app, "GET /v1/definitions", ({ query }) => listDefinitions(store, query));
   route(app, "GET /v1/definitions/:definition", ({ params, query }) => getDefinition(store, params.definition, query));

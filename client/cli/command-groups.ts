@@ -89,6 +89,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       },
       load: async () => (await import("./history/read.ts")).addRead,
     },
+    {
+      words: { coverage: "Count owned, unowned and unmanaged nodes" },
+      load: async () => (await import("./services/coverage.ts")).addCoverage,
+    },
   ],
   Team: [
     {

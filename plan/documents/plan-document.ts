@@ -116,6 +116,8 @@ export interface PlanHeader {
   readonly rollout?: Rollout;
   /** Rollbacks: the revision of the first import of each device that is newer than the target. */
   readonly importedLater?: Readonly<Record<string, number>>;
+  /** Present: the plan has no operations, and was made by `service put --adopt` or `service remove --keep`. */
+  readonly ownershipOnly?: "adopt" | "keep";
   /** Present: the plan is a device test. */
   readonly test?: TestTerms;
   /** Section digests by device name. */
@@ -167,8 +169,15 @@ export type ServiceLine =
       }[];
       /** Items that keep it: leafrefs that point at it, or what stays in it, the first few of them. Absent where edges do. */
       readonly heldBy?: readonly string[];
-      /** `holds-others`: something below it stays. `holds-unowned`: it has children that nobody owns (scope node). */
-      readonly reason: "owned" | "depended-on" | "referenced" | "on-remove-keep" | "holds-others" | "holds-unowned";
+      /** `holds-others`: something below it stays. `holds-unowned`: it has children that nobody owns (scope node). `released`: by `service remove --keep`. */
+      readonly reason:
+        | "owned"
+        | "depended-on"
+        | "referenced"
+        | "on-remove-keep"
+        | "holds-others"
+        | "holds-unowned"
+        | "released";
       readonly setBy: string;
       readonly value?: PlainJson;
     }
@@ -379,6 +388,7 @@ export const headerShape = objectOf(
       "Service definitions that are created, updated or deleted.",
     ),
     importedLater: described(recordOf(count), "Rollbacks: first import of each device that is newer than the target."),
+    ownershipOnly: described(oneOf(["adopt", "keep"]), "Made by `service put --adopt` or `service remove --keep`."),
     rollout: rolloutShape,
     test: testTermsShape,
     unread: described(arrayOf(text), "Devices that could not be read when the plan was made: nothing is sent to them."),
@@ -425,7 +435,15 @@ const lineShape = unionOf("kind", {
       kind: text,
       path: text,
       keptBy: arrayOf(objectOf({ service: text, relation: oneOf(["owns", "depends"]) }, { path: text })),
-      reason: oneOf(["owned", "depended-on", "referenced", "on-remove-keep", "holds-others", "holds-unowned"]),
+      reason: oneOf([
+        "owned",
+        "depended-on",
+        "referenced",
+        "on-remove-keep",
+        "holds-others",
+        "holds-unowned",
+        "released",
+      ]),
       setBy: text,
     },
     { heldBy: arrayOf(text), value: anyJson },

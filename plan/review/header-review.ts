@@ -24,11 +24,12 @@ export function planTerms(header: PlanHeader): readonly string[] {
   ];
 }
 
-function policyText({ scope, direction, policy }: PlanHeader): string {
+function policyText({ scope, direction, policy, ownershipOnly }: PlanHeader): string {
   if (scope.kind === "host")
     return scope.exported === undefined
       ? `Exports the first goal file of host ${scope.host}.`
       : `Replaces goal file ${scope.exported} of host ${scope.host}.`;
+  if (ownershipOnly !== undefined) return "Changes ownership only. Nothing is sent to devices.";
   if (direction === "accept") return "Updates desired state only. Nothing is sent to devices.";
   return policy === "all-or-nothing"
     ? "All-or-nothing: if one device fails, the others are rolled back."

@@ -154,6 +154,7 @@ export function ownershipNote(service: string, line: ServiceLine): Note | undefi
 function keptReason({ reason, keptBy, heldBy = [] }: Extract<ServiceLine, { readonly kind: "kept" }>): string {
   const holders = heldBy.map(pathWords).join(", ");
   if (reason === "on-remove-keep") return "onRemove: keep";
+  if (reason === "released") return "released by service remove --keep";
   if (reason === "holds-others") return `contains ${holders}, which is kept`;
   if (reason === "holds-unowned") return `contains ${holders}, which no service owns`;
   return [

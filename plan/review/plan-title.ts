@@ -5,14 +5,24 @@ import { instanceLines } from "./header-review.ts";
 
 const LONGEST_DETAIL = 50;
 
-export function defaultTitle({ scope, direction, instances = [], definitions = [] }: PlanHeader): string {
+export function defaultTitle({
+  scope,
+  direction,
+  instances = [],
+  definitions = [],
+  ownershipOnly,
+}: PlanHeader): string {
   if (scope.kind === "host") return `export the goal file of host ${scope.host}`;
   if (direction !== "change") return direction === "accept" ? "accept drift" : "enforce desired state";
   const services = (["create", "update", "remove"] as const).flatMap((verb) => {
     const names = instances.filter((each) => verbOf(each) === verb).map(({ service }) => service);
-    return names.length === 0 ? [] : `${verb} service${names.length > 1 ? "s" : ""} ${namesText(names)}`;
+    return names.length === 0
+      ? []
+      : `${verb === "create" && ownershipOnly === "adopt" ? "adopt" : verb} service${names.length > 1 ? "s" : ""} ${namesText(names)}`;
   });
+  if (ownershipOnly === "keep") return `${services.join("; ")} and keep its configuration`;
   if (services.length > 0) return services.join("; ") + changedParameters(instances);
+  if (ownershipOnly === "adopt" && definitions.length === 0) return "adopt existing configuration";
   const verb = definitions.every(({ effect }) => effect === "removed") ? "remove" : "put";
   return definitions.length === 0
     ? "change configuration"

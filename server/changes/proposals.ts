@@ -19,6 +19,7 @@ import { storeList } from "../../graph/documents/stored-list.ts";
 import { compileStoredEdit } from "./edit.ts";
 import { withUnsentNodes } from "./unsent-nodes.ts";
 import { inGroups } from "../in-groups.ts";
+import { refuseDesiredChanges } from "./ownership-only.ts";
 import { planTarget } from "./plan-target.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
@@ -45,10 +46,12 @@ async function compile(context: ServerContext, submission: Submission, actor: st
   switch (submission.kind) {
     case "put": {
       const document = await readFormat<SubmissionDocument>(context.read, submission.document, "tenure-submission/1");
-      return compilePut(context, document);
+      const compiled = await compilePut(context, document);
+      if (submission.adopt === true) await refuseDesiredChanges(context, compiled);
+      return compiled;
     }
     case "remove":
-      return compileRemove(context, submission.service);
+      return compileRemove(context, submission);
     case "remove-definition":
       return compileRemoveDefinition(context, submission.definition);
     case "edit":

@@ -4,10 +4,13 @@ import { desiredNow } from "../devices/current-desired.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
 import { narrowState, proposeNarrowly } from "./narrow-state.ts";
 
-export async function compileRemove(context: CompileContext, service: string): Promise<CompiledSubmission> {
+export async function compileRemove(
+  context: CompileContext,
+  { service, keep }: { readonly service: string; readonly keep?: true },
+): Promise<CompiledSubmission> {
   const store = await desiredNow(context.store);
   return proposeNarrowly(store, await narrowState(store, [], [service]), async (state) =>
-    orRefuse(propose(state, await schemasFor(context, state), [{ kind: "remove", name: service }], [])),
+    orRefuse(propose(state, await schemasFor(context, state), [{ kind: "remove", name: service, keep }], [])),
   );
 }
 

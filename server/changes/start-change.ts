@@ -6,6 +6,7 @@ import type { TestTerms } from "../../plan/device-test/terms.ts";
 import { badRequest } from "../request-error.ts";
 import type { RequestContext } from "../request-context.ts";
 import { newSubmission } from "../new-id.ts";
+import { recordTitle, refuseWriteOptions } from "./ownership-only.ts";
 import { checkRollout } from "./rollout-request.ts";
 
 export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
@@ -37,10 +38,12 @@ export async function startChange(
     (change.rollout !== undefined || change.checks !== undefined || change.unrelated === "allow")
   )
     throw badRequest("a device test has no rollout, health checks or --allow-unrelated");
+  refuseWriteOptions(submission, change);
   const options: PlanOptions = {
     policy: change.policy ?? (change.rollout === undefined ? "all-or-nothing" : "per-device"),
     includeDrift: change.includeDrift ?? "leave",
     ...permissionsOf(change),
+    title: change.title ?? (change.mode === "record" ? recordTitle(submission) : undefined),
     ...(change.test === undefined ? {} : { test: change.test }),
   };
   await checkRollout(store, options);

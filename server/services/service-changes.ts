@@ -1,12 +1,12 @@
 import type { StartedSubmission } from "../../contract/api/common.ts";
-import type { PutServicesRequest } from "../../contract/api/services/requests.ts";
+import type { PutServicesRequest, RemoveServiceRequest } from "../../contract/api/services/requests.ts";
 import type { ServiceView } from "../../contract/api/services/views.ts";
 import type { SubmissionDocument } from "../../contract/documents.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import { PAUSED } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { readSubmission } from "../../services/documents/documents.ts";
-import { type ChangeContext, type ChangeRequest, startChange } from "../changes/start-change.ts";
+import { type ChangeContext, startChange } from "../changes/start-change.ts";
 import { deviceNames } from "../devices/device-views.ts";
 import { RequestError } from "../request-error.ts";
 import { findService, serviceView } from "./service-views.ts";
@@ -14,7 +14,7 @@ import { findService, serviceView } from "./service-views.ts";
 /** Syntax errors are reported at once, before anything is stored. */
 export async function putServices(
   context: ChangeContext,
-  { files, directories, prune, ...change }: PutServicesRequest,
+  { files, directories, prune, adopt, ...change }: PutServicesRequest,
   actor: string,
 ): Promise<StartedSubmission> {
   const read = readSubmission(files);
@@ -24,17 +24,22 @@ export async function putServices(
   }
   const submission: SubmissionDocument = { format: "tenure-submission/1", files, directories, prune };
   const document = await context.store.documents.put(canonicalJson(submission));
-  const started = await startChange(context, { kind: "put", document }, { change, actor });
+  const started = await startChange(
+    context,
+    { kind: "put", document, ...(adopt === true && { adopt }) },
+    { change, actor },
+  );
   return read.warnings.length === 0 ? started : { ...started, warnings: read.warnings };
 }
 
 export async function removeService(
   context: ChangeContext,
   service: string,
-  request: ChangeRequest,
+  { keep, ...change }: RemoveServiceRequest,
+  actor: string,
 ): Promise<StartedSubmission> {
   await findService(context.store, service);
-  return startChange(context, { kind: "remove", service }, request);
+  return startChange(context, { kind: "remove", service, ...(keep === true && { keep }) }, { change, actor });
 }
 
 /** A pause is a condition, not a revision: it does not change the desired configuration. */

@@ -75,7 +75,7 @@ export type Explanation =
       readonly device: DeviceId;
       readonly path: string;
       readonly service: string;
-      readonly reason: "linked" | "referenced" | "on-remove-keep" | "holds-others" | "holds-unowned";
+      readonly reason: "linked" | "referenced" | "on-remove-keep" | "holds-others" | "holds-unowned" | "released";
       readonly keepers: readonly Keeper[];
       readonly referrers: readonly string[];
       readonly value: Value | undefined;

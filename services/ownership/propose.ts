@@ -30,6 +30,7 @@ import { type DeviceDraft, draftsOf, writtenPaths } from "./draft/device-draft.t
 import type { Explanation } from "./explanation.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { missingParents } from "./checks/missing-parents.ts";
+import { keepNodes } from "./draft/keep-nodes.ts";
 import { release } from "./draft/release.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual, unmetRequirement } from "../status.ts";
 import { deleteNodes } from "./draft/delete-nodes.ts";
@@ -52,6 +53,8 @@ export interface PutInstance {
 export interface RemoveInstance {
   readonly kind: "remove";
   readonly name: string;
+  /** Its nodes stay, without an owner. */
+  readonly keep?: true | undefined;
 }
 export type Change = PutInstance | RemoveInstance;
 
@@ -163,6 +166,7 @@ export function proposalOf(state: DesiredState, drafted: Drafted): Proposal {
   const names = [
     ...new Set([...changes.map((change) => change.name), ...statusWrites.map((each) => each.service)]),
   ].sort();
+  const keepsAll = changes.length > 0 && changes.every(isKeeping);
   const judged = new Map<DeviceId, Judged>();
   for (const [id, draft] of drafts) {
     const paths = [...(touched.get(id) ?? []), ...judgedPaths(names, draft)];
@@ -170,7 +174,14 @@ export function proposalOf(state: DesiredState, drafted: Drafted): Proposal {
   }
   return {
     explanations,
-    wishes: [...touched.keys()].sort().map((id) => wishOf(draftOf(drafts, id), asserted.get(id) ?? [], cleared(id))),
+    // Releasing a node asks nothing of the device, even if the node has drifted.
+    wishes: [...touched.keys()]
+      .sort()
+      .map((id) =>
+        keepsAll
+          ? { device: id, put: [], remove: [] }
+          : wishOf(draftOf(drafts, id), asserted.get(id) ?? [], cleared(id)),
+      ),
     devices: [...touched.keys()].sort(),
     body: {
       format: "tenure-revision/1",
@@ -185,6 +196,10 @@ export function proposalOf(state: DesiredState, drafted: Drafted): Proposal {
       }),
     },
   };
+}
+
+function isKeeping(change: Change): boolean {
+  return change.kind === "remove" && change.keep === true;
 }
 
 function dependenciesOf(change: Change): readonly SubmittedDependencies[] {
@@ -268,7 +283,8 @@ function applyChanges(
     for (const link of before) draft.removeLink(link);
     for (const link of after) draft.putLink(link);
     const kept = new Set(after.map((link) => `${link.relation} ${link.path}`));
-    released.push(...before.filter((link) => !kept.has(`${link.relation} ${link.path}`)));
+    if (isKeeping(change)) keepNodes(draft, before, explanations);
+    else released.push(...before.filter((link) => !kept.has(`${link.relation} ${link.path}`)));
     for (const each of yields) {
       if (each.relation !== "owns") continue;
       writers.set(`${device} ${each.text}`, change.name);

@@ -89,7 +89,8 @@ export function explanationText(each: Explanation): string {
         ),
         ...each.referrers.map((holder) => `${holder} ${HOLDING[each.reason] ?? ""}`),
       ];
-      const why = keepers.length === 0 ? each.reason : keepers.join("; ");
+      const reason = each.reason === "released" ? "released by service remove --keep" : each.reason;
+      const why = keepers.length === 0 ? reason : keepers.join("; ");
       const value = each.value === undefined ? "" : ` at ${valueText(each.value)}`;
       const setter = each.setBy === undefined ? "" : `; set by ${setByText(each.setBy)}`;
       return `= ${each.path} is kept${value}: ${why}${setter}`;

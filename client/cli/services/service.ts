@@ -15,35 +15,48 @@ import { linesText } from "../output/terminal-text.ts";
 export function addService(program: Command, cli: CliRun): void {
   const service = program.command("service").description("Put, remove, pause, compile and show network services");
 
-  addCommand<ChangeFlags & DirectoryOptions>(service, cli, {
+  addCommand<ChangeFlags & DirectoryOptions & { readonly adopt?: true }>(service, cli, {
     usage: "put <files...>",
     summary: "Create or update services and show the plan. Nothing is applied until it is approved.",
     examples: [
       "tenure service put mtu.yaml",
       "tenure service put network/ --prune",
+      "tenure service put found/ --adopt",
       "tenure service put definition.yaml instance.yaml --preview",
       "tenure service put mtu.yaml --policy per-device --json",
     ],
     options: [
+      option("--adopt", "only take ownership; refuse if any device would change"),
       option("--prune", "also remove instances that came from these directories and are gone"),
       option("--origin <name>", "identify the directory by this name instead of its absolute path"),
       ...changeFlags(),
     ],
     run: async ({ session, args, options }) => {
-      const body = { ...(await changeOptions(options)), ...(await readServiceFiles(args, options)) };
+      const body = {
+        ...(await changeOptions(options)),
+        ...(await readServiceFiles(args, options)),
+        adopt: options.adopt,
+      };
       const started = await session.api.call("POST /v1/services", { body });
       reportWarnings(session, started.warnings ?? []);
       return followChange(session, started, options);
     },
   });
 
-  addCommand<ChangeFlags>(service, cli, {
+  addCommand<ChangeFlags & { readonly keep?: true }>(service, cli, {
     usage: "remove <name>",
     summary: "Plan the removal of a service. Configuration that other services use is kept.",
-    examples: ["tenure service remove mtu-core", "tenure service remove mtu-core --preview"],
-    options: changeFlags(),
+    examples: [
+      "tenure service remove mtu-core",
+      "tenure service remove mtu-core --preview",
+      "tenure service remove mtu-core --keep",
+    ],
+    options: [option("--keep", "leave its configuration on the devices, as unowned nodes"), ...changeFlags()],
     run: async ({ session, args, options }) => {
-      const input = { params: { service: argument(args, 0) }, body: await changeOptions(options) };
+      const input = {
+        params: { service: argument(args, 0) },
+        body: { ...(await changeOptions(options)), keep: options.keep },
+      };
       return followChange(session, await session.api.call("POST /v1/services/:service/removal", input), options);
     },
   });

@@ -7,7 +7,14 @@ export const putServicesRequest = z
     files: z.array(z.strictObject({ name: z.string().min(1), text: z.string(), directory: z.string().optional() })),
     directories: z.array(z.string().min(1)).optional().describe("The directories that were submitted whole."),
     prune: z.boolean().optional().describe("Remove the instances of these directories that no file defines."),
+    adopt: z.boolean().optional().describe("Only take ownership: refuse the request if any device would change."),
     ...changeOptionsShape,
   })
   .refine(({ files, prune }) => files.length > 0 || prune === true, { path: ["files"], error: "at least one file" });
 export type PutServicesRequest = Output<typeof putServicesRequest>;
+
+export const removeServiceRequest = z.strictObject({
+  keep: z.boolean().optional().describe("Leave the service's configuration on the devices, as unowned nodes."),
+  ...changeOptionsShape,
+});
+export type RemoveServiceRequest = Output<typeof removeServiceRequest>;

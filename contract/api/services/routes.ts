@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { changeOptions } from "../changes/requests.ts";
 import { pageQuery, pageShape, startedSubmission } from "../common.ts";
+import { selectorQuery } from "../devices/requests.ts";
 import { revisionQuery } from "../history/requests.ts";
 import type { RouteTable } from "../route.ts";
-import { putServicesRequest } from "./requests.ts";
-import { definitionDetail, definitionView, serviceDetail, serviceNode, serviceView } from "./views.ts";
+import { putServicesRequest, removeServiceRequest } from "./requests.ts";
+import { coverageView, definitionDetail, definitionView, serviceDetail, serviceNode, serviceView } from "./views.ts";
 
 export const serviceRoutes = {
   "GET /v1/services": { role: "viewer", summary: "List services", query: revisionQuery, reply: z.array(serviceView) },
@@ -25,12 +25,18 @@ export const serviceRoutes = {
   "POST /v1/services/:service/removal": {
     role: "operator",
     summary: "Plan the removal of a service",
-    body: changeOptions,
+    body: removeServiceRequest,
     status: 202,
     reply: startedSubmission,
   },
   "POST /v1/services/:service/pause": { role: "operator", summary: "Pause a service", reply: serviceView },
   "POST /v1/services/:service/resume": { role: "operator", summary: "Resume a service", reply: serviceView },
+  "GET /v1/coverage": {
+    role: "viewer",
+    summary: "Count owned, unowned and unmanaged nodes by device and area",
+    query: selectorQuery,
+    reply: coverageView,
+  },
   "GET /v1/definitions": {
     role: "viewer",
     summary: "List service definitions",

@@ -105,3 +105,27 @@ export const definitionView = z
 export const definitionDetail = definitionView.extend({ content: z.unknown() }).meta({ id: "DefinitionDetail" });
 export type DefinitionDetail = Output<typeof definitionDetail>;
 export type DefinitionView = Output<typeof definitionView>;
+
+const coverageShape = {
+  owned: z.int(),
+  dependedOn: z.int().describe("Nodes that services depend on and none owns."),
+  unowned: z.int(),
+  unmanaged: z.int().describe("An unmanaged subtree counts once."),
+  total: z.int().describe("The sum of the four counts."),
+  share: z.number().describe("`owned` divided by `total`; 0 without nodes."),
+};
+
+export const coverageView = z
+  .object({
+    ...coverageShape,
+    devices: z.array(
+      z.object({
+        name: z.string(),
+        ...coverageShape,
+        areas: z.array(z.object({ area: z.string(), ...coverageShape })),
+      }),
+    ),
+    notImported: strings.describe("Selected devices that have no desired state."),
+  })
+  .meta({ id: "Coverage" });
+export type CoverageView = Output<typeof coverageView>;

@@ -3,6 +3,7 @@ import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { storeList } from "../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import { ownershipMode } from "../../changes/ownership-only.ts";
 import { permissionsOf, startChange } from "../../changes/start-change.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { conflict } from "../../request-error.ts";
@@ -52,6 +53,8 @@ export async function refreshPlan(
       "repeat the command that made it: tenure service put, service remove or rollback",
     );
   }
+  if (ownershipMode(contents.submission) !== undefined)
+    throw conflict("wrong-state", `plan ${plan} changed ownership only and is recorded; nothing is left to send`);
   // Desired state has the change already, or there was none: plan what the remaining devices lack.
   const devices = await remainingDevices(store, plan, contents);
   const paths = direction === "change" ? await touchedPaths(store, contents, devices) : contents.paths;

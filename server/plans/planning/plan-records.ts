@@ -29,6 +29,7 @@ import { RefusedError } from "../../refused-error.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
 import { rolloutTerms } from "../../transactions/rollout/rollout-terms.ts";
+import { ownershipMode, refuseOperations } from "../../changes/ownership-only.ts";
 import { testRefusal } from "../../../plan/device-test/terms.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
@@ -53,6 +54,8 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       const { test } = request.options;
       if (test !== undefined) await refuseUnsafeTest(context, named);
       const risks = await reviewSections(context, request.direction, named);
+      await refuseOperations(context, request, named, unread);
+      const ownershipOnly = ownershipMode(request.submission);
       const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
       if (refusal !== undefined) throw new RefusedError(refusal, []);
       const effects = await effectsOf(context, request);
@@ -77,6 +80,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         ...(request.body === undefined ? {} : { revisionBody: request.body }),
         approval,
         ...(test === undefined ? {} : { test }),
+        ...(ownershipOnly === undefined ? {} : { ownershipOnly }),
         ...effects,
         ...(await rolloutTerms(context.store, request)),
         ...(await proposalTerms(context, request)),

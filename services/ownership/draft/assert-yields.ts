@@ -81,6 +81,7 @@ export function assertYields(
       }),
       value: each.value,
       onRemove: each.onRemove,
+      ...(known?.kept && { kept: true }),
     });
     draft.put(yieldItem(draft, each), setBy);
     if (before === undefined) draft.reorder(each.path, "append", setBy);

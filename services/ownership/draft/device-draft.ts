@@ -269,6 +269,7 @@ export function linksEqual(a: ServiceLink | undefined, b: ServiceLink): boolean 
     a !== undefined &&
     a.scope === b.scope &&
     a.onRemove === b.onRemove &&
+    a.kept === b.kept &&
     a.implied === b.implied &&
     a.absent === b.absent &&
     placementsEqual(a.insert, b.insert) &&

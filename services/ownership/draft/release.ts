@@ -54,6 +54,7 @@ function strongest(links: readonly ServiceLink[]): ReadonlyMap<string, ServiceLi
         ...other,
         onRemove: other.onRemove === "keep" || link.onRemove === "keep" ? "keep" : "delete",
         scope: other.scope === "node" || link.scope === "node" ? "node" : "subtree",
+        kept: other.kept ?? link.kept,
         existedBefore: other.existedBefore ?? link.existedBefore,
       });
     }
@@ -126,6 +127,7 @@ function ownReasonToStay(draft: DeviceDraft, link: ServiceLink): Stay | undefine
     const keepers = survivors.map((each) => ({ service: each.service, relation: each.relation, path: each.path }));
     return { reason: "linked", keepers, referrers: [] };
   }
+  if (link.kept === true) return { reason: "released", keepers: [], referrers: [] };
   return link.onRemove === "keep" ? { reason: "on-remove-keep", keepers: [], referrers: [] } : undefined;
 }
 
@@ -156,7 +158,7 @@ function keep(draft: DeviceDraft, link: ServiceLink, stay: Stay, explain: Explan
   // With another owner the item is simply owned. Otherwise it is retained until nothing needs it, unless its owner
   // asked to keep it.
   const owned = stay.keepers.some((each) => each.relation === "owns" && each.path === link.path);
-  if (!owned && link.onRemove !== "keep") draft.retain(link.path);
+  if (!owned && link.onRemove !== "keep" && link.kept !== true) draft.retain(link.path);
   explain.push({
     kind: "kept",
     device: link.device,
