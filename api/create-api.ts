@@ -3,6 +3,7 @@ import Fastify, { type FastifyInstance } from "fastify";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { errorAnswer } from "../server/request-error.ts";
 import { type RequestOptions, requestContext } from "../server/request-context.ts";
+import type { ServerContext } from "../server/server-context.ts";
 import { type SystemOptions, addSystemRoutes } from "./system/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
@@ -27,6 +28,8 @@ export interface ApiOptions extends RequestOptions, SystemOptions, WorkerOptions
   /** Accepted on the routes for workers only. */
   readonly workerToken?: string | undefined;
   readonly auth?: AuthSettings;
+  /** For the routes that need the profiles of devices. */
+  readonly control?: ServerContext;
 }
 
 const MAX_BODY_BYTES = 16 * 1024 * 1024;
@@ -95,7 +98,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
   addSystemRoutes(app, context, options);
   addDeviceRoutes(app, context, options.watches);
-  addServiceRoutes(app, context);
+  addServiceRoutes(app, context, options.control);
   addChangeRoutes(app, context);
   addPlanRoutes(app, context);
   addHistoryRoutes(app, context, logger);

@@ -2,14 +2,16 @@ import type { FastifyInstance } from "fastify";
 import { startChange } from "../../server/changes/start-change.ts";
 import { pageOf } from "../../server/page.ts";
 import type { RequestContext } from "../../server/request-context.ts";
+import type { ServerContext } from "../../server/server-context.ts";
 import { coverage } from "../../server/services/coverage.ts";
 import { getDefinition, listDefinitions } from "../../server/services/definitions.ts";
+import { discoverer } from "../../server/services/discovery.ts";
 import { putServices, removeService, setPaused } from "../../server/services/service-changes.ts";
 import { listServiceNodes } from "../../server/services/service-nodes.ts";
 import { getService, listServices } from "../../server/services/service-views.ts";
 import { route } from "../http/route.ts";
 
-export function addServiceRoutes(app: FastifyInstance, context: RequestContext): void {
+export function addServiceRoutes(app: FastifyInstance, context: RequestContext, control?: ServerContext): void {
   const { store } = context;
   route(app, "GET /v1/services", ({ query }) => listServices(store, query));
   route(app, "GET /v1/services/:service", ({ params, query }) => getService(store, params.service, query));
@@ -25,6 +27,9 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext):
     setPaused(store, params.service, false, actor),
   );
   route(app, "GET /v1/coverage", ({ query }) => coverage(store, query));
+
+  const discover = discoverer(store, control);
+  route(app, "GET /v1/devices/:device/discovery", ({ params, query }) => discover(params.device, query));
 
   route(app, "GET /v1/definitions", ({ query }) => listDefinitions(store, query));
   route(app, "GET /v1/definitions/:definition", ({ params, query }) => getDefinition(store, params.definition, query));

@@ -66,6 +66,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./services/service.ts")).addService,
     },
     {
+      words: { discover: "Write service documents for existing configuration" },
+      load: async () => (await import("./services/discover.ts")).addDiscover,
+    },
+    {
       words: { definition: "List, show and remove service definitions" },
       load: async () => (await import("./services/definition.ts")).addDefinition,
     },

@@ -88,6 +88,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     auth: config.auth,
     webhooks: webhooks.queues,
     watches,
+    control,
     workerToken: workerToken(),
   });
   closers.push(() => served.close());

@@ -18,3 +18,8 @@ export const removeServiceRequest = z.strictObject({
   ...changeOptionsShape,
 });
 export type RemoveServiceRequest = Output<typeof removeServiceRequest>;
+
+export const discoveryQuery = z.object({
+  kinds: z.string().min(1).optional().describe("Resource kinds, separated by commas. The default is all."),
+});
+export type DiscoveryQuery = Output<typeof discoveryQuery>;

@@ -3,8 +3,16 @@ import { pageQuery, pageShape, startedSubmission } from "../common.ts";
 import { selectorQuery } from "../devices/requests.ts";
 import { revisionQuery } from "../history/requests.ts";
 import type { RouteTable } from "../route.ts";
-import { putServicesRequest, removeServiceRequest } from "./requests.ts";
-import { coverageView, definitionDetail, definitionView, serviceDetail, serviceNode, serviceView } from "./views.ts";
+import { discoveryQuery, putServicesRequest, removeServiceRequest } from "./requests.ts";
+import {
+  coverageView,
+  definitionDetail,
+  definitionView,
+  deviceDiscovery,
+  serviceDetail,
+  serviceNode,
+  serviceView,
+} from "./views.ts";
 
 export const serviceRoutes = {
   "GET /v1/services": { role: "viewer", summary: "List services", query: revisionQuery, reply: z.array(serviceView) },
@@ -36,6 +44,12 @@ export const serviceRoutes = {
     summary: "Count owned, unowned and unmanaged nodes by device and area",
     query: selectorQuery,
     reply: coverageView,
+  },
+  "GET /v1/devices/:device/discovery": {
+    role: "viewer",
+    summary: "Find the service documents that describe a device's desired configuration and change nothing",
+    query: discoveryQuery,
+    reply: deviceDiscovery,
   },
   "GET /v1/definitions": {
     role: "viewer",

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { Placement, ServiceStatus } from "../../../services/desired-state.ts";
+import { type Findings, SKIP_REASONS } from "../../../services/discovery/findings.ts";
 import { conditionLine, resourceConditionShape, strings, value } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
 
@@ -129,3 +130,42 @@ export const coverageView = z
   })
   .meta({ id: "Coverage" });
 export type CoverageView = Output<typeof coverageView>;
+
+const subjectShape = {
+  kind: z.string().describe("A resource kind or a definition. Empty for the whole device."),
+  name: z.string().describe("Empty for an object that a device has once."),
+};
+
+export const deviceDiscovery = schemaOf<Findings & { readonly device: string; readonly revision: number }>()(
+  z.object({
+    device: z.string(),
+    revision: z.int(),
+    proved: z.array(
+      z.object({
+        ...subjectShape,
+        head: z.string().describe("The YAML lines of the document before `name` and `targets`."),
+        body: z.string().describe("The YAML lines after them."),
+        nodes: z.int().describe("The number of data nodes that it owns or depends on."),
+      }),
+    ),
+    skipped: z.array(
+      z.object({
+        ...subjectShape,
+        reason: z.enum(SKIP_REASONS),
+        message: z.string(),
+        differences: z
+          .array(
+            z.object({
+              change: z.enum(["create", "update", "delete", "reorder"]),
+              path: z.string(),
+              before: z.string().optional(),
+              after: z.string().optional(),
+            }),
+          )
+          .optional()
+          .describe("The first ten. Secrets have no values."),
+      }),
+    ),
+  }),
+).meta({ id: "DeviceDiscovery" });
+export type DeviceDiscovery = Output<typeof deviceDiscovery>;

@@ -1,0 +1,82 @@
+/** Discovers the service documents of one device. Reads desired state and writes nothing. */
+import { setImmediate } from "node:timers/promises";
+import type { DiscoveryQuery } from "../../contract/api/services/requests.ts";
+import type { DeviceDiscovery } from "../../contract/api/services/views.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { appendTo, grouped } from "../../model/grouped.ts";
+import { withExemptions } from "../../model/validation/policy.ts";
+import { acceptsLiteral } from "../../plan/device/secrets/secret-rule.ts";
+import { KINDS } from "../../resources/families.ts";
+import { discoverDevice } from "../../services/discovery/discover-device.ts";
+import type { PresentService } from "../../services/discovery/owners.ts";
+import type { ProviderConfig } from "../../services/documents/document-types.ts";
+import { providerConfigs } from "../changes/resources/provider-configs.ts";
+import { desiredNow } from "../devices/current-desired.ts";
+import { findDevice } from "../devices/find-device.ts";
+import { badRequest, conflict } from "../request-error.ts";
+import type { ServerContext } from "../server-context.ts";
+
+/** What the requests for all devices of a fleet share. */
+interface Snapshot {
+  readonly revision: number;
+  /** By device id. */
+  readonly services: ReadonlyMap<string, readonly PresentService[]>;
+  readonly providerConfigs: ReadonlyMap<string, ProviderConfig>;
+}
+
+export function discoverer(
+  store: GraphStore,
+  context: ServerContext | undefined,
+): (device: string, query: DiscoveryQuery) => Promise<DeviceDiscovery> {
+  let last: Snapshot | undefined;
+  return async (name, query) => {
+    const kinds = query.kinds?.split(",").map(knownKind);
+    const record = await findDevice(store, name);
+    if (context === undefined) throw conflict("no-discovery", "this server has no device profiles to discover with");
+    const revision = await store.currentRevision();
+    const snapshot = last?.revision === revision ? last : await readSnapshot(store, revision);
+    last = snapshot;
+    const desired = await store.desiredDevice(record.id, { revision });
+    const reply = { device: record.name, revision };
+    if (desired === undefined) {
+      const message = "not imported yet. Run: tenure import";
+      return { ...reply, proved: [], skipped: [{ kind: "", name: "", reason: "not-imported", message }] };
+    }
+    const profile = context.profileOf(record);
+    const findings = await discoverDevice(
+      {
+        id: record.id,
+        device: record.name,
+        metadata: record,
+        schema: await context.schemaOf(desired.moduleSet),
+        desired,
+        services: snapshot.services.get(record.id) ?? [],
+        isSecret: (node) => context.isSecret(record, node),
+        acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
+        readRules: profile,
+        quirks: profile.quirks,
+        policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
+      },
+      { kinds, providerConfigs: snapshot.providerConfigs, breathe: () => setImmediate() },
+    );
+    return { ...reply, ...findings };
+  };
+}
+
+function knownKind(given: string): string {
+  const kind = [...KINDS.keys()].find((each) => each.toLowerCase() === given.toLowerCase());
+  if (kind === undefined) throw badRequest(`unknown kind ${given}; expected ${[...KINDS.keys()].join(", ")}`);
+  return kind;
+}
+
+async function readSnapshot(store: GraphStore, revision: number): Promise<Snapshot> {
+  const services = new Map<string, PresentService[]>();
+  for (const { name, definition, targets, details } of await store.services({ revision })) {
+    const byDevice = grouped(details?.resources ?? [], ({ device }) => device);
+    for (const device of targets) {
+      const resources = byDevice.get(device)?.flatMap((each) => each.resources) ?? [];
+      appendTo(services, device, { name, resources, isResource: KINDS.has(definition.name) });
+    }
+  }
+  return { revision, services, providerConfigs: await providerConfigs(await desiredNow(store), []) };
+}

@@ -1,0 +1,76 @@
+/** Finds the service documents that describe one device's desired configuration as it is. */
+import { pathText } from "../../model/tree.ts";
+import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
+import { FAMILIES, KINDS, familyOf } from "../../resources/families.ts";
+import type { DesiredDevice } from "../desired-state.ts";
+import { itemValue } from "../ownership/draft/assert-yields.ts";
+import { SubmissionView } from "../resources/desired-view.ts";
+import type { Findings, Skipped } from "./findings.ts";
+import { type Candidate, type DiscoveryTarget, type ProofOptions, prove } from "./prove.ts";
+import { type ResourceSource, readObjects, resourceCandidate } from "./resource-candidates.ts";
+
+export interface DiscoveryOptions extends ProofOptions {
+  /** Default: all, or none with a definition. */
+  readonly kinds?: readonly string[] | undefined;
+}
+
+const NO_FAMILY: Skipped = {
+  kind: "",
+  name: "",
+  reason: "no-family",
+  message: `the device's managed modules are of no model family (${FAMILIES.map(({ name }) => name).join(", ")})`,
+};
+
+export async function discoverDevice(target: DiscoveryTarget, options: DiscoveryOptions): Promise<Findings> {
+  const source = resourceSource(target, options);
+  if (source === undefined) return { proved: [], skipped: [NO_FAMILY] };
+  const candidates: Candidate[] = [];
+  const skipped: Skipped[] = [];
+  for (const kind of [...KINDS.keys()].filter((each) => options.kinds?.includes(each) ?? true)) {
+    await options.breathe();
+    const read = readObjects(kind, source);
+    for (const each of read.objects) candidates.push(resourceCandidate(each));
+    for (const each of read.skipped) skipped.push(each);
+  }
+  const proof = await prove(candidates, target, options);
+  return withoutFingerprints({ ...proof, skipped: [...skipped, ...proof.skipped] }, target.desired);
+}
+
+function resourceSource(
+  { schema, readRules, desired, metadata }: DiscoveryTarget,
+  { providerConfigs }: DiscoveryOptions,
+): ResourceSource | undefined {
+  const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
+  if (family === undefined) return undefined;
+  const given = providerConfigs?.get(metadata?.providerConfigRef ?? "");
+  const providerConfig = given?.family === family.name ? given.spec : {};
+  return { family, providerConfig, config: { schema, desired: new SubmissionView(schema, desired) } };
+}
+
+/** A profile may mark any leaf as a secret, also one that a family reads as text or that is part of a path. */
+function withoutFingerprints(findings: Findings, { items }: DesiredDevice): Findings {
+  const secrets = [...items.values()].flatMap(({ item }) => {
+    const value = itemValue(item);
+    return value?.kind === "sealed" ? pathText(value) : [];
+  });
+  const all = JSON.stringify(findings);
+  const keys = new Set(secrets.map((each) => each.slice(0, each.indexOf(":") + 1)));
+  const present = [...keys].some((key) => all.includes(key)) ? secrets.filter((each) => all.includes(each)) : [];
+  if (present.length === 0) return findings;
+  const redact = (text: string): string => present.reduce((rest, each) => rest.replaceAll(each, "(secret)"), text);
+  const message = "a field holds a secret and takes no secretRef";
+  const leaking = new Set(findings.proved.filter(({ body }) => redact(body) !== body));
+  const skipped: readonly Skipped[] = [
+    ...findings.skipped,
+    ...[...leaking].map(({ kind, name }): Skipped => ({ kind, name, reason: "invalid", message })),
+  ];
+  return {
+    proved: findings.proved.filter((each) => !leaking.has(each)),
+    skipped: skipped.map(({ differences, ...each }) => ({
+      ...each,
+      name: redact(each.name),
+      message: redact(each.message),
+      ...(differences && { differences: differences.map((one) => ({ ...one, path: redact(one.path) })) }),
+    })),
+  };
+}

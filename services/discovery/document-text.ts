@@ -1,0 +1,63 @@
+/** Writes service documents as YAML that reads back as the same data. */
+import type { Draft } from "./findings.ts";
+
+const WIDTH = 110;
+
+export function documentText({ head, body }: Draft, name: string, targets: readonly string[]): string {
+  return `${head}name: ${scalarText(name)}\n${fieldText("targets", targets)}${body}`;
+}
+
+/** One top-level field, with a final newline. */
+export function fieldText(key: string, value: unknown): string {
+  return `${memberLines(key, value, 0).join("\n")}\n`;
+}
+
+function memberLines(key: string, value: unknown, depth: number): string[] {
+  const label = `${scalarText(key)}:`;
+  const line = `${label} ${flowText(value)}`;
+  const members = membersOf(value);
+  const isFlat = Array.isArray(value) ? !members.some(isCollection) : depth > 0;
+  if (members.length === 0 || (isFlat && 2 * depth + line.length <= WIDTH)) return [line];
+  return [label, ...blockLines(value, depth + 1).map((each) => `  ${each}`)];
+}
+
+function blockLines(value: unknown, depth: number): string[] {
+  if (!Array.isArray(value)) return entriesOf(value).flatMap(([key, each]) => memberLines(key, each, depth));
+  return value.flatMap((item: unknown) => {
+    const line = flowText(item);
+    if (membersOf(item).length === 0 || 2 * depth + line.length <= WIDTH) return [`- ${line}`];
+    return blockLines(item, depth + 1).map((each, index) => `${index === 0 ? "-" : " "} ${each}`);
+  });
+}
+
+function flowText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(flowText).join(", ")}]`;
+  if (!isCollection(value)) return typeof value === "string" ? scalarText(value) : String(value);
+  const members = entriesOf(value).map(([key, each]) => `${scalarText(key)}: ${flowText(each)}`);
+  return members.length === 0 ? "{}" : `{ ${members.join(", ")} }`;
+}
+
+/** Words, IPv4 addresses and prefixes, and ranges. */
+const PLAIN = /^(?:[A-Za-z][\w./-]*(?: [\w./-]+)*|\d+(?:\.\d+){3}(?:\/\d+)?|\d+-\d+)$/u;
+/** With those of YAML 1.1, for other tools. */
+const KEYWORD = /^(?:true|false|null|yes|no|on|off|y|n)$/iu;
+
+function scalarText(text: string): string {
+  if (PLAIN.test(text) && !KEYWORD.test(text)) return text;
+  return JSON.stringify(text).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, (character) => {
+    const code = (character.codePointAt(0) ?? 0).toString(16);
+    return code.length > 4 ? `\\U${code.padStart(8, "0")}` : `\\u${code.padStart(4, "0")}`;
+  });
+}
+
+export function isCollection(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
+}
+
+export function entriesOf(value: unknown): [string, unknown][] {
+  return isCollection(value) ? Object.entries(value).filter(([, each]) => each !== undefined) : [];
+}
+
+function membersOf(value: unknown): unknown[] {
+  return entriesOf(value).map(([, each]) => each);
+}

@@ -1,0 +1,61 @@
+/** What discovery finds on one device. */
+
+export interface Subject {
+  /** A resource kind, or the name of a definition. */
+  readonly kind: string;
+  /** Empty for an object that a device has once. */
+  readonly name: string;
+}
+
+/** A service document without its name and targets. */
+export interface Draft extends Subject {
+  /** The lines before `name`. */
+  readonly head: string;
+  /** The lines after `targets`. */
+  readonly body: string;
+}
+
+export interface Proved extends Draft {
+  /** The data nodes that it owns or depends on. */
+  readonly nodes: number;
+}
+
+export const SKIP_REASONS = [
+  "not-imported",
+  "no-family",
+  "unread",
+  "invalid",
+  "owned",
+  "waiting",
+  "differs",
+  "refused",
+  "error",
+] as const;
+export type SkipReason = (typeof SKIP_REASONS)[number];
+
+export interface Difference {
+  readonly change: "create" | "update" | "delete" | "reorder";
+  readonly path: string;
+  /** Values are left out for secrets. */
+  readonly before?: string | undefined;
+  readonly after?: string | undefined;
+}
+
+export interface Objection {
+  readonly reason: SkipReason;
+  readonly message: string;
+  /** The first few. */
+  readonly differences?: readonly Difference[] | undefined;
+}
+
+/** The kind is empty if the whole device is skipped. */
+export interface Skipped extends Subject, Objection {}
+
+export interface Findings {
+  readonly proved: readonly Proved[];
+  readonly skipped: readonly Skipped[];
+}
+
+export function defect(error: unknown): Objection {
+  return { reason: "error", message: `internal error: ${error instanceof Error ? error.message : String(error)}` };
+}
