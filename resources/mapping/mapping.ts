@@ -18,6 +18,8 @@ export interface PresentNode {
 /** A device's configuration. During a put, it includes what the submission has yielded so far. */
 export interface ConfigView {
   get(at: Location): PresentNode | undefined;
+  /** A service that is being put again created it. `get` hides such a node, unless another service needs it. */
+  wasOwn?(at: Location): boolean;
   /** Something exists at or below it. */
   has(at: Location): boolean;
   /** Entries of a user-ordered list come in their order. `only` selects one list. */

@@ -56,6 +56,10 @@ export class SubmissionView implements ConfigView {
     return { value: textOf(itemValue(item)), isDefault, isUnowned: !retained && !this.#owned.has(text), isOwn };
   }
 
+  wasOwn({ text }: Location): boolean {
+    return this.#created.has(text);
+  }
+
   has(at: Location): boolean {
     if (this.get(at) !== undefined) return true;
     const prefix = `${at.text}/`;

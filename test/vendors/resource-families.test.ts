@@ -12,6 +12,7 @@ const junos24 = "Juniper/yang/24.4/24.4R1/native/conf-and-rpcs";
 const junos18 = "Juniper/junos-terraform/examples/yang/18.2/18.2R3";
 const eos = {
   family: "openconfig",
+  settings: { defaultInstance: "global", bgpName: "main" },
   implement: /^(?:openconfig|arista|iana)-/u,
   // 4.28 also compares an enumeration with a prefixed name.
   moduleFaults: [families["arista-eos"].dialectMusts, /interface-mode = 'oc-vlan-types:/u],

@@ -1,147 +1,178 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
-import {
-  type BgpSpec,
-  type PeerSpec,
-  instanceLabel,
-  keepaliveOf,
-  peerFamilies,
-  peerPolicies,
-} from "../../kinds/bgp.ts";
-import type { IpVersion } from "../../kinds/fields.ts";
+/** The BGP process of a network instance. */
+import { type Capability, type ReadRequest, ownedNodesOnly } from "../../family.ts";
+import { type BgpSpec, bgpKind } from "../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion } from "../../kinds/fields.ts";
+import { named } from "../../kinds/kind.ts";
+import { asPlain } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
 import { ownedEntry, sharedEntry } from "./entries.ts";
-import { networkInstance } from "./network.ts";
-import { peerStatus } from "./status.ts";
+import { common, flag, foundAs, helper, holds } from "./found.ts";
+import { isEos, networkInstance, routingInstances } from "./network.ts";
 
-const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
+export const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
+export const ACCEPT_ALL = "tenure-accept";
 const SOURCES = { connected: "DIRECTLY_CONNECTED", static: "STATIC" } as const;
+const CONNECTION = "table-connections/table-connection";
+const MAXIMUM = "use-multiple-paths/ebgp/config/maximum-paths";
+const MULTIPATH = "use-multiple-paths/config/enabled";
 
 export const bgpCapability: Capability<BgpSpec> = {
+  read: (request) =>
+    routingInstances(request).flatMap(({ instance, vrf }) => {
+      const { root } = request;
+      const bgp = bgpOf(instance, request);
+      const global = bgp.at("global");
+      const asn = asPlain(global.value("config/as")) ?? 0;
+      const connections = instance.entries(CONNECTION).filter(({ keys }) => keys[1]?.endsWith(":BGP"));
+      if (asn === 0 || (connections.length === 0 && hasOnlyRouteTargets(bgp))) return [];
+      const versions = globalFamilies(root, global);
+      const fields = {
+        asn,
+        vrf,
+        routerId: global.value("config/router-id"),
+        addressFamilies: versions,
+        maximumPaths: common(multipathLevels(global, versions).map(pathsAt)),
+        redistribute: Object.entries(SOURCES)
+          .filter(([, source]) => common(versions.map((each) => redistributes(root, instance, source, each))))
+          .map(([name]) => name),
+      };
+      // The AS number comes first, because EOS has the protocol's entry also without a process.
+      return [foundAs(bgpKind, named(String(asn), vrf), fields, [global.at("config/as"), global, ...connections])];
+    }),
   ensure(request) {
-    const { spec } = request;
+    const { root, spec, existing } = request;
     const instance = networkInstance(request, spec.vrf).for("");
     const global = bgpGlobal(instance, request);
-    global.for("asn").share("config/as", spec.asn);
+    global.for("asn").share("config/as", global.spelled("config/as", spec.asn, asPlain));
     if (spec.routerId !== undefined) global.for("routerId").share("config/router-id", spec.routerId);
-    if (spec.maximumPaths !== undefined)
-      setMultipath(global.for("maximumPaths").at("use-multiple-paths"), spec.maximumPaths);
-    for (const version of spec.addressFamilies) {
-      enableFamily(global, version);
+    const active = existing === undefined ? [] : globalFamilies(root, global);
+    for (const version of spec.addressFamilies ?? []) {
+      const isNew = !active.includes(version);
+      if (isNew || holds(familyAt(global, version), "config/enabled", true)) enableFamily(global, version);
       // An augmentation of EOS, which does not route by default.
-      const routing = `config/${version}-routing-enabled`;
-      if (instance.supports(routing)) instance.share(routing, true);
-      for (const source of spec.redistribute)
-        tableConnection(instance.for("redistribute"), SOURCES[source], version).set(
-          "config/import-policy",
-          acceptAll(request.root.for("redistribute")),
-        );
+      helper(instance, `config/${version}-routing-enabled`, true, isNew);
     }
+    const versions = spec.addressFamilies ?? (active.length > 0 ? active : ["ipv4"]);
+    if (spec.maximumPaths !== undefined) setMultipath(global.for("maximumPaths"), versions, spec.maximumPaths);
+    for (const version of versions)
+      for (const source of spec.redistribute)
+        redistribute(root.for("redistribute"), instance.for("redistribute"), SOURCES[source], version);
   },
   delete: ownedNodesOnly,
 };
 
-export const peerCapability: Capability<PeerSpec> = {
-  ensure(request) {
-    const { root, spec } = request;
-    const peer = neighbor(request);
-    setSession(peer, spec);
-    for (const version of peerFamilies(spec)) {
-      const policies = enableFamily(peer, version).for("").at("apply-policy/config");
-      const config = policies.supports("") ? policies : peer.at("apply-policy/config");
-      for (const { direction, field, policy } of peerPolicies(spec)) {
-        root.for(field).at(POLICY, policy).require(`policy ${policy}`);
-        config.set(`${direction}-policy`, policy, field);
-      }
-      // The model's default is to reject every route.
-      for (const direction of ["import", "export"] as const) {
-        const leaf = `default-${direction}-policy`;
-        if (spec[`${direction}Policy`] === undefined && config.supports(leaf)) config.set(leaf, "ACCEPT_ROUTE");
-      }
-    }
-    acceptAtNeighbor(request, peer);
-  },
-  delete: (request) => [neighbor(request)],
-  status: peerStatus,
-};
-
-/** Some devices read default policies only at the neighbor. EOS, known by its augmentation, reads those of the family. */
-function acceptAtNeighbor(request: ResourceRequest<PeerSpec>, peer: ConfigNode): void {
-  const { spec } = request;
-  if (networkInstance(request, spec.vrf).supports("protocols/protocol/bgp/global/vpn-ipv4")) return;
-  const own = peerFamilies(spec).map((version) => `:${version.toUpperCase()}_UNICAST`);
-  // An address family that the resource does not manage would inherit the policy.
-  if (peer.entries("afi-safis/afi-safi").some(({ key }) => !own.some((name) => key.endsWith(name)))) return;
-  for (const direction of ["import", "export"] as const) {
-    const leaf = `apply-policy/config/default-${direction}-policy`;
-    if (spec[`${direction}Policy`] === undefined && peer.supports(leaf)) peer.set(leaf, "ACCEPT_ROUTE");
-  }
+/** What a VRF resource leaves on EOS. */
+function hasOnlyRouteTargets(bgp: ConfigNode): boolean {
+  const global = bgp.at("global");
+  const parts = [...global.children(), ...global.at("config").children(), ...bgp.entries("neighbors")];
+  return global.exists("vpn-ipv4") && parts.every(({ name }) => /^(?:config|as|vpn-ipv[46])$/u.test(name));
 }
 
-function neighbor(request: ResourceRequest<PeerSpec>): ConfigNode {
-  const instance = networkInstance(request, request.spec.vrf).for("");
-  const protocol = instance.at("protocols/protocol", "BGP", bgpName(instance, request));
-  protocol.at("bgp/global/config/as").require(instanceLabel(request.spec));
-  protocol.dependOn("config/identifier", "config/name");
-  return ownedEntry(protocol.at("bgp").for("address"), "neighbors/neighbor", {
-    "neighbor-address": request.spec.address,
-  });
+export function bgpProtocol(instance: ConfigNode, request: ReadRequest): ConfigNode {
+  return instance.at("protocols/protocol", "BGP", bgpName(instance, request));
 }
 
-function setSession(peer: ConfigNode, spec: PeerSpec): void {
-  peer.set("config/peer-as", spec.peerAs, "peerAs");
-  peer.set("config/description", spec.description, "description");
-  peer.set("config/enabled", spec.enabled, "enabled");
-  peer.set("config/auth-password", spec.password, "password");
-  peer.set("transport/config/local-address", spec.localAddress, "localAddress");
-  peer.set("timers/config/hold-time", spec.holdTime, "holdTime");
-  peer.set("timers/config/keepalive-interval", keepaliveOf(spec), "holdTime");
-  if (spec.multihop !== undefined) peer.set("ebgp-multihop/config/enabled", true, "multihop");
-  peer.set("ebgp-multihop/config/multihop-ttl", spec.multihop, "multihop");
-  if (spec.routeReflectorClient)
-    peer.set("route-reflector/config/route-reflector-client", true, "routeReflectorClient");
+export function bgpOf(instance: ConfigNode, request: ReadRequest): ConfigNode {
+  return bgpProtocol(instance, request).at("bgp");
 }
 
-export function bgpGlobal(instance: ConfigNode, request: ResourceRequest<unknown>): ConfigNode {
+export function bgpGlobal(instance: ConfigNode, request: ReadRequest): ConfigNode {
   const keys = { identifier: "BGP", name: bgpName(instance, request) };
   return sharedEntry(instance, "protocols/protocol", keys).at("bgp/global");
 }
 
-export function bgpName(instance: ConfigNode, { providerConfig }: ResourceRequest<unknown>): string {
+function bgpName(instance: ConfigNode, { providerConfig }: ReadRequest): string {
   return configSchema.parse(providerConfig).bgpName ?? protocolName(instance, "BGP");
 }
 
 function protocolName(instance: ConfigNode, identifier: string): string {
-  const existing = instance.entries("protocols/protocol").find(({ key }) => key.endsWith(`:${identifier}`));
-  return existing?.value("config/name") ?? identifier;
+  return (
+    instance.entries("protocols/protocol").find(({ key }) => key.endsWith(`:${identifier}`))?.keys[1] ?? identifier
+  );
 }
 
-function enableFamily(parent: ConfigNode, version: IpVersion): ConfigNode {
-  const keys = { "afi-safi-name": `${version.toUpperCase()}_UNICAST` };
-  return sharedEntry(parent.for("addressFamilies"), "afi-safis/afi-safi", keys).share("config/enabled", true);
+export function familyAt(parent: ConfigNode, version: IpVersion): ConfigNode {
+  return parent.at("afi-safis/afi-safi", `${version.toUpperCase()}_UNICAST`);
 }
 
-function setMultipath(multipath: ConfigNode, maximumPaths: number): void {
-  multipath.set("ebgp/config/maximum-paths", maximumPaths);
-  for (const leaf of ["config/enabled", "ebgp/config/allow-multiple-as"])
-    if (multipath.supports(leaf)) multipath.set(leaf, maximumPaths > 1);
+export function familyEntry(parent: ConfigNode, version: IpVersion): ConfigNode {
+  return sharedEntry(parent, "afi-safis/afi-safi", { "afi-safi-name": `${version.toUpperCase()}_UNICAST` });
 }
 
-/** A table connection refers to two tables, and each table to its protocol. */
-function tableConnection(instance: ConfigNode, source: string, version: IpVersion): ConfigNode {
+export function enableFamily(parent: ConfigNode, version: IpVersion): void {
+  helper(familyEntry(parent.for("addressFamilies"), version), "config/enabled", true, true);
+}
+
+/** Undefined if this level does not say. NX-OS has no `enabled` leaf: there the entry is the switch. */
+export function isFamilyOn(parent: ConfigNode, version: IpVersion): boolean | undefined {
+  const family = familyAt(parent, version);
+  if (family.supports("config/enabled")) return flag(family.value("config/enabled"));
+  return family.exists() || undefined;
+}
+
+/** EOS activates IPv4 unless it is switched off. */
+export function globalFamilies(root: ConfigNode, global: ConfigNode): IpVersion[] {
+  return IP_VERSIONS.filter((version) => isFamilyOn(global, version) ?? (version === "ipv4" && isEos(root)));
+}
+
+/** IOS-XR and NX-OS have the limit only for each address family, where it also overrides the global one. */
+function multipathLevels(global: ConfigNode, versions: readonly IpVersion[]): ConfigNode[] {
+  const families = versions.map((version) => familyAt(global, version));
+  const levels = families.map((each) => (each.exists(MAXIMUM) || !global.supports(MAXIMUM) ? each : global));
+  return levels.length === 0 ? [global] : [...new Set(levels)];
+}
+
+function pathsAt(level: ConfigNode): number | undefined {
+  const paths = level.number(MAXIMUM);
+  return paths !== 1 && level.effective(MULTIPATH) === "false" ? undefined : paths;
+}
+
+function setMultipath(global: ConfigNode, versions: readonly IpVersion[], maximumPaths: number): void {
+  const levels = multipathLevels(global, versions);
+  const isNew = levels.some((level) => pathsAt(level) !== maximumPaths);
+  for (const version of versions) if (!global.supports(MAXIMUM)) familyEntry(global, version);
+  const flags = [
+    ...levels.map((level) => level.at(MULTIPATH)),
+    global.at("use-multiple-paths/ebgp/config/allow-multiple-as"),
+  ];
+  for (const level of levels) level.set(MAXIMUM, maximumPaths);
+  for (const leaf of flags)
+    if (leaf.supports("") && (isNew || holds(leaf, "", maximumPaths > 1))) leaf.set("", maximumPaths > 1);
+}
+
+/** By the model, a connection without a policy rejects every route. EOS passes them. */
+function redistributes(root: ConfigNode, instance: ConfigNode, source: string, version: IpVersion): boolean {
+  const connection = instance.at(CONNECTION, source, "BGP", version.toUpperCase());
+  const rejects = connection.effective("config/default-import-policy") === "REJECT_ROUTE" && !isEos(root);
+  return connection.exists() && (!rejects || connection.entries("config/import-policy").length > 0);
+}
+
+/** A table connection refers to two tables, and each table to its protocol. An existing one keeps its policies. */
+function redistribute(root: ConfigNode, instance: ConfigNode, source: string, version: IpVersion): void {
   const family = { "address-family": version.toUpperCase() };
+  const connection = ownedEntry(instance, CONNECTION, { "src-protocol": source, "dst-protocol": "BGP", ...family });
+  const isNew =
+    !redistributes(root, instance, source, version) || holds(connection, "config/import-policy", ACCEPT_ALL);
+  if (!isNew) return;
   sharedEntry(instance, "protocols/protocol", { identifier: source, name: protocolName(instance, source) });
   if (instance.supports("tables/table"))
     for (const protocol of [source, "BGP"]) sharedEntry(instance, "tables/table", { protocol, ...family });
-  const keys = { "src-protocol": source, "dst-protocol": "BGP", ...family };
-  return ownedEntry(instance, "table-connections/table-connection", keys);
+  connection.set("config/import-policy", acceptAll(root));
 }
 
-/** A table connection rejects routes by default, and EOS does not let that default be changed. */
-function acceptAll(root: ConfigNode): string {
-  const policy = sharedEntry(root, POLICY, { name: "tenure-accept" });
+/** For places where routes are rejected by default, and the device does not let that default be changed. */
+export function acceptAll(root: ConfigNode): string {
+  const policy = sharedEntry(root, POLICY, { name: ACCEPT_ALL });
   const actions = sharedEntry(policy, "statements/statement", { name: "10" }).at("actions/config");
   if (actions.supports("policy-result")) actions.share("policy-result", "ACCEPT_ROUTE");
   else actions.share("accept-route", true);
-  return policy.key;
+  return ACCEPT_ALL;
+}
+
+/** The policy of `acceptAll` is still as it was written. */
+export function acceptsAll(root: ConfigNode): boolean {
+  const [first] = root.at(POLICY, ACCEPT_ALL).entries("statements/statement");
+  if (first === undefined || first.exists("conditions")) return false;
+  return first.value("actions/config/policy-result") === "ACCEPT_ROUTE" || first.exists("actions/config/accept-route");
 }

@@ -4,7 +4,12 @@ import { name } from "../../kinds/fields.ts";
 export const configSchema = z.strictObject({
   defaultInstance: name
     .optional()
-    .describe("Name of the default network instance. Default: the existing one, else default."),
+    .describe("Name of the default network instance. Default: the existing one, else DEFAULT."),
   bgpName: name.optional().describe("Name of the BGP protocol instance. Default: the existing one, else BGP."),
-  mtuIncludesHeader: z.boolean().default(false).describe("The device counts the Ethernet header in config/mtu."),
+  mtuIncludesHeader: z
+    .boolean()
+    .optional()
+    .describe(
+      "The device counts the Ethernet header in config/mtu. Default: true if its modules have an IP MTU. No effect on EOS.",
+    ),
 });

@@ -1,5 +1,6 @@
 import type { ModelFamily } from "../../family.ts";
-import { bgpCapability, peerCapability } from "./bgp.ts";
+import { bgpCapability } from "./bgp.ts";
+import { peerCapability } from "./bgp-peer.ts";
 import { configSchema } from "./config.ts";
 import { aclCapability } from "./filters/acl.ts";
 import { policyCapability } from "./filters/policy.ts";
@@ -15,7 +16,7 @@ import { vrfCapability } from "./vrf.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",
-  version: 2,
+  version: 3,
   recognises: ({ module }) => /^openconfig-(interfaces|network-instance|system|vlan)$/u.test(module),
   kinds: {
     VRF: vrfCapability,

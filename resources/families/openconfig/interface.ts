@@ -1,86 +1,254 @@
-import { type Capability, ownedNodesOnly } from "../../family.ts";
-import { IP_VERSIONS, splitPrefix } from "../../kinds/fields.ts";
+import {
+  type Capability,
+  type Found,
+  type ReadRequest,
+  type ResourceRequest,
+  type Unread,
+  ownedNodesOnly,
+} from "../../family.ts";
+import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../kinds/fields.ts";
 import {
   type InterfaceSpec,
   type Switchport,
-  carriedVlans,
-  frameSize,
   ianaTypeOf,
+  interfaceKind,
   isRouted,
   splitName,
 } from "../../kinds/interface.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
 import { ownedEntry, sharedEntry } from "./entries.ts";
-import { requireVrf } from "./network.ts";
+import { addressKey, common, flag, foundAs, helper, holds } from "./found.ts";
+import { isEos, requireVrf, routingInstances } from "./network.ts";
 import { interfaceStatus } from "./status.ts";
+import { setSwitchport, switchedVlan, switchportOf } from "./switchport.ts";
+
+const INTERFACES = "openconfig-interfaces:interfaces";
+const SUBINTERFACE = "subinterfaces/subinterface";
+const ADDRESS = "addresses/address";
+const ADDRESS_TYPE = "config/type|addr-type";
+const ROUTED = "ipv4/config/enabled";
+const TAGS = ["vlan/match/single-tagged/config/vlan-id", "vlan/config/vlan-id"] as const;
+
+/** A port (unit 0) or one of its subinterfaces. */
+interface Unit {
+  readonly port: ConfigNode;
+  readonly type: string;
+  readonly index: number;
+  /** Has the description and the administrative state. */
+  readonly own: ConfigNode;
+  /** Has the IP settings. */
+  readonly layer3: ConfigNode;
+}
+
+interface Binding {
+  /** The name of the Interface. */
+  readonly name: string;
+  readonly vrf: string | undefined;
+  readonly entry: ConfigNode;
+}
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
+  read(request) {
+    const bound = new Map(bindings(request).flatMap((each) => (each.vrf === undefined ? [] : [[each.name, each]])));
+    return request.root.entries(`${INTERFACES}/interface`).flatMap((port) => {
+      if (splitName(port.key).port !== port.key)
+        return [{ name: port.key, nodes: [port], reason: "its name has the form of a subinterface" }];
+      const indexes = new Set([0, ...port.entries(SUBINTERFACE).map(({ key }) => Number(key))]);
+      return [...indexes].map((index) => readUnit(request, unitOf(port, index), bound.get(nameOf(port.key, index))));
+    });
+  },
   ensure(request) {
     const { root, spec } = request;
-    const { port: name, unit } = splitName(spec.name);
-    const port = sharedEntry(root.at("openconfig-interfaces:interfaces").for("name"), "interface", { name });
-    const type = port.value("config/type") ?? ianaTypeOf(name);
-    port.share("config/type", type);
-    const own = unit === 0 ? port : taggedSubinterface(port, unit, spec);
+    const { port: name, unit: index } = splitName(spec.name);
+    const port = sharedEntry(root.at(INTERFACES).for("name"), "interface", { name });
+    const unit = unitOf(port, index, name);
+    const { type, own, layer3 } = unit;
+    helper(port, "config/type", type, !port.exists());
+    if (index > 0) setTag(unit, spec);
     own.set("config/description", spec.description, "description");
-    own.for("enabled").share("config/enabled", spec.enabled);
-    if (unit === 0)
-      port.set(
-        "config/mtu",
-        configSchema.parse(request.providerConfig).mtuIncludesHeader ? frameSize(spec) : spec.mtu,
-        "mtu",
-      );
-    if (spec.switchport !== undefined)
-      setSwitchport(
-        port.for("switchport").at(type.endsWith("ieee8023adLag") ? "aggregation" : "ethernet"),
-        spec.switchport,
-      );
-    const isSvi = unit === 0 && type.endsWith("l3ipvlan");
-    if (isSvi)
-      port.share("routed-vlan/config/vlan", port.value("routed-vlan/config/vlan") ?? /\d+$/u.exec(name)?.[0] ?? name);
-    if (isRouted(spec)) setAddresses(isSvi ? port.at("routed-vlan") : subinterface(port, unit), spec);
-    if (spec.vrf === undefined) return;
-    const binding = ownedEntry(requireVrf(root, spec.vrf), "interfaces/interface", { id: spec.name });
-    binding.set("config/interface", name);
-    if (!isSvi) binding.set("config/subinterface", unit);
+    if (spec.enabled !== undefined) own.for("enabled").share("config/enabled", spec.enabled);
+    if (spec.mtu !== undefined) setMtu(request, unit, spec.mtu);
+    if (spec.switchport !== undefined) {
+      setSwitchport(switchedVlan(port.for("switchport"), type), spec.switchport);
+      if (isEos(root) && (layer3.value(ROUTED) === "true" || holds(layer3, ROUTED, false)))
+        layer3.set(ROUTED, false, "switchport");
+    }
+    if (layer3.name === "routed-vlan") {
+      const vlan = layer3.value("config/vlan") ?? /\d+$/u.exec(name)?.[0] ?? name;
+      helper(layer3, "config/vlan", vlan, !port.exists());
+    }
+    if (index > 0 && isRouted(spec)) routeParent(root, unit);
+    for (const version of IP_VERSIONS) if (spec[version].length > 0) setAddresses(unit, version, spec[version]);
+    if (spec.vrf !== undefined) bind(request, unit, spec.vrf);
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
+  notes: { mtu: "IP MTU; port mtu + 14 (trunk: 18), except on EOS and NX-OS" },
 };
 
-function subinterface(port: ConfigNode, index: number): ConfigNode {
-  return sharedEntry(port, "subinterfaces/subinterface", { index });
+function nameOf(port: string, index: number): string {
+  return index === 0 ? port : `${port}.${String(index)}`;
 }
 
-function taggedSubinterface(port: ConfigNode, unit: number, spec: InterfaceSpec): ConfigNode {
-  const entry = subinterface(port, unit);
-  const tag = entry.for("vlan").firstOf("vlan/match/single-tagged/config/vlan-id", "vlan/config/vlan-id");
-  tag.share("", spec.vlan ?? tag.value("") ?? unit);
-  entry.set("ipv4/config/mtu", spec.mtu, "mtu");
-  if (spec.ipv6.length > 0) entry.set("ipv6/config/mtu", spec.mtu, "mtu");
-  return entry;
+function unitOf(port: ConfigNode, index: number, name = port.key): Unit {
+  const type = port.value("config/type") ?? ianaTypeOf(name);
+  const entry = port.at(SUBINTERFACE, index);
+  const isSvi = index === 0 && type.endsWith("l3ipvlan") && !hasAddresses(entry);
+  return { port, type, index, own: index === 0 ? port : entry, layer3: isSvi ? port.at("routed-vlan") : entry };
 }
 
-function setAddresses(parent: ConfigNode, spec: InterfaceSpec): void {
-  for (const version of IP_VERSIONS.filter((each) => spec[each].length > 0)) {
-    // EOS deviates the default to false, and a port stays a switchport without it.
-    const ip = parent.for(version).at(version).share("config/enabled", true);
-    for (const [index, { address, length }] of spec[version].map(splitPrefix).entries()) {
-      const entry = ownedEntry(ip, "addresses/address", { ip: address });
-      entry.set("config/prefix-length", length);
-      if (version === "ipv4" && index > 0 && entry.supports("config/type|addr-type"))
-        entry.set("config/type|addr-type", "SECONDARY");
-    }
+/** For writing below it. */
+function sharedLayer3({ port, index, layer3 }: Unit): ConfigNode {
+  return layer3.name === "routed-vlan" ? layer3 : sharedEntry(port, SUBINTERFACE, { index });
+}
+
+function addressesOf(layer3: ConfigNode, version: IpVersion): string[] {
+  const isSecondary = (entry: ConfigNode): number => Number(entry.value(ADDRESS_TYPE) === "SECONDARY");
+  return layer3
+    .entries(`${version}/${ADDRESS}`)
+    .sort((a, b) => isSecondary(a) - isSecondary(b))
+    .flatMap((entry) => {
+      const length = entry.value("config/prefix-length");
+      return length === undefined ? [] : [`${entry.key}/${length}`];
+    });
+}
+
+function hasAddresses(layer3: ConfigNode): boolean {
+  return IP_VERSIONS.some((version) => layer3.entries(`${version}/${ADDRESS}`).length > 0);
+}
+
+/** A routed port may keep switchport settings, which then have no effect. */
+function activeSwitchport(root: ConfigNode, { port, type, index, layer3 }: Unit): Switchport | undefined {
+  if (index > 0 || hasAddresses(layer3) || (isEos(root) && layer3.value(ROUTED) === "true")) return undefined;
+  return switchportOf(switchedVlan(port, type));
+}
+
+function readUnit(request: ReadRequest, unit: Unit, binding: Binding | undefined): Found<InterfaceSpec> | Unread {
+  const { port, index, own, layer3 } = unit;
+  const name = nameOf(port.key, index);
+  const switchport = binding === undefined ? activeSwitchport(request.root, unit) : undefined;
+  const fields = {
+    name,
+    description: own.value("config/description"),
+    enabled: flag(own.effective("config/enabled")),
+    mtu: mtuOf(request, unit, switchport),
+    ipv4: addressesOf(layer3, "ipv4"),
+    ipv6: addressesOf(layer3, "ipv6"),
+    vrf: binding?.vrf,
+    vlan: index === 0 ? undefined : (own.number(TAGS[0]) ?? own.number(TAGS[1])),
+    switchport,
+  };
+  return foundAs(interfaceKind, { name }, fields, binding === undefined ? [own] : [own, binding.entry]);
+}
+
+function setTag({ port, index, own }: Unit, spec: InterfaceSpec): void {
+  sharedEntry(port, SUBINTERFACE, { index });
+  const present = TAGS.find((path) => own.exists(path));
+  const tag = present === undefined ? own.for("vlan").firstOf(...TAGS) : own.for("vlan").at(present);
+  const isKept = own.exists() && spec.vlan === undefined && present === undefined && !tag.wasOwn("", index);
+  if (!isKept) tag.share("", spec.vlan ?? tag.value("") ?? index);
+}
+
+/** The subinterfaces of a switchport do not route. An EOS port is a switchport until IPv4 is enabled on it. */
+function routeParent(root: ConfigNode, { port, layer3 }: Unit): void {
+  const parent = unitOf(port, 0);
+  const isNew = !layer3.exists() || layer3.isOwn;
+  const switchport = activeSwitchport(root, parent);
+  // Some devices report access VLAN 1 for a port with factory settings.
+  if (isNew && switchport !== undefined && (switchport.mode === "trunk" || (switchport.vlan ?? 1) !== 1))
+    port.refuse(
+      "InvalidArgument",
+      "name",
+      `${port.key} is a switchport, so its subinterfaces cannot route; delete its switchport settings first`,
+    );
+  else if (isEos(root) && (isNew || holds(parent.layer3, ROUTED, true))) sharedLayer3(parent).share(ROUTED, true);
+}
+
+function setAddresses(unit: Unit, version: IpVersion, prefixes: readonly string[]): void {
+  const ip = sharedLayer3(unit).for(version).at(version);
+  const entries = prefixes.map(splitPrefix).map(({ address, length }) => {
+    const entry = ownedEntry(ip, ADDRESS, { ip: addressKey(ip, ADDRESS, address) });
+    entry.set("config/prefix-length", length);
+    return entry;
+  });
+  // EOS deviates the default to false, and a port stays a switchport without it.
+  helper(
+    ip,
+    "config/enabled",
+    true,
+    entries.some((entry) => !entry.exists()),
+  );
+  const [first, ...others] = entries;
+  if (version === "ipv6" || first?.supports(ADDRESS_TYPE) !== true) return;
+  const wasSecondary = first.value(ADDRESS_TYPE) === "SECONDARY";
+  const isNewPrimary =
+    !first.exists() || (wasSecondary && others.some((each) => each.value(ADDRESS_TYPE) !== "SECONDARY"));
+  if ((wasSecondary && isNewPrimary) || holds(first, ADDRESS_TYPE, "PRIMARY")) first.set(ADDRESS_TYPE, "PRIMARY");
+  for (const entry of others)
+    if (isNewPrimary || !entry.exists() || holds(entry, ADDRESS_TYPE, "SECONDARY"))
+      entry.set(ADDRESS_TYPE, "SECONDARY");
+}
+
+/** The bytes that a port's `config/mtu` counts beyond the IP packet. */
+function headerSize({ providerConfig }: ReadRequest, { port }: Unit, switchport: Switchport | undefined): number {
+  const counts =
+    configSchema.parse(providerConfig).mtuIncludesHeader ?? port.supports(`${SUBINTERFACE}/ipv4/config/mtu`);
+  return counts ? (switchport?.mode === "trunk" ? 18 : 14) : 0;
+}
+
+/** On EOS `config/mtu` is a limit for layer 2, which most models cannot set. */
+function mtuOf(request: ReadRequest, unit: Unit, switchport: Switchport | undefined): number | undefined {
+  const ipMtus = IP_VERSIONS.flatMap((version) => unit.layer3.number(`${version}/config/mtu`) ?? []);
+  if (switchport === undefined && ipMtus.length > 0) return common(ipMtus);
+  const size = unit.index > 0 || isEos(request.root) ? undefined : unit.port.number("config/mtu");
+  return size === undefined ? undefined : size - headerSize(request, unit, switchport);
+}
+
+function setMtu(request: ResourceRequest<InterfaceSpec>, unit: Unit, mtu: number): void {
+  const { root, spec } = request;
+  const { port, index, layer3 } = unit;
+  const switchport = spec.switchport ?? (isRouted(spec) ? undefined : activeSwitchport(root, unit));
+  const isNew = mtuOf(request, unit, switchport) !== mtu;
+  const hasPortMtu = index === 0 && !isEos(root);
+  const size = mtu + headerSize(request, unit, switchport);
+  if (hasPortMtu && (isNew || holds(port, "config/mtu", size))) port.set("config/mtu", size, "mtu");
+  if (switchport !== undefined) {
+    if (!hasPortMtu) port.refuse("UnsupportedField", "mtu", "EOS has no MTU for a switchport; omit mtu");
+    return;
+  }
+  const hasIp = (version: IpVersion): boolean => addressesOf(layer3, version).length > 0;
+  const used = IP_VERSIONS.filter(
+    (each) => spec[each].length > 0 || hasIp(each) || layer3.exists(`${each}/config/mtu`),
+  );
+  for (const version of used.length === 0 && !hasPortMtu ? (["ipv4"] as const) : used) {
+    const path = `${version}/config/mtu`;
+    const isNeeded = isNew || (spec[version].length > 0 && !hasIp(version)) || holds(layer3, path, mtu);
+    if (isNeeded && (!hasPortMtu || layer3.supports(path))) sharedLayer3(unit).set(path, mtu, "mtu");
   }
 }
 
-function setSwitchport(parent: ConfigNode, switchport: Switchport): void {
-  const config = parent.at("switched-vlan/config");
-  config.set("interface-mode", switchport.mode.toUpperCase());
-  if (switchport.mode === "access") config.set("access-vlan", switchport.vlan);
-  else {
-    config.set("native-vlan", switchport.nativeVlan);
-    for (const id of carriedVlans(switchport)) config.set("trunk-vlans", id);
-  }
+function bindings(request: ReadRequest): Binding[] {
+  return routingInstances(request).flatMap(({ instance, vrf }) =>
+    instance.entries("interfaces/interface").map((entry) => {
+      const { port, unit } = splitName(entry.value("config/interface") ?? entry.key);
+      return { name: nameOf(port, entry.number("config/subinterface") ?? unit), vrf, entry };
+    }),
+  );
+}
+
+/** An interface is in one instance, under an ID of the device's choice. */
+function bind(request: ResourceRequest<InterfaceSpec>, unit: Unit, vrf: string): void {
+  const { port, index, layer3 } = unit;
+  const all = bindings(request).filter(({ name }) => name === nameOf(port.key, index));
+  const present = all.find((each) => each.vrf === vrf)?.entry;
+  if (present === undefined) for (const { entry } of all) entry.for("vrf").remove();
+  const id = present?.key ?? request.spec.name;
+  const binding = ownedEntry(requireVrf(request.root, vrf), "interfaces/interface", { id });
+  const isNeeded = (path: string, value: string | number): boolean =>
+    present === undefined || holds(binding, path, value);
+  if (isNeeded("config/interface", port.key)) binding.set("config/interface", port.key);
+  if (layer3.name === "routed-vlan" || !isNeeded("config/subinterface", index)) return;
+  binding.set("config/subinterface", index);
+  if (present === undefined || layer3.exists() || layer3.wasOwn()) sharedLayer3(unit);
 }

@@ -1,36 +1,58 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
+import { type Capability, type ReadRequest, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
 import { IP_VERSIONS } from "../../kinds/fields.ts";
-import type { VrfSpec } from "../../kinds/network.ts";
+import { type VrfSpec, vrfKind } from "../../kinds/network.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { bgpGlobal, bgpName } from "./bgp.ts";
+import { bgpGlobal, bgpOf } from "./bgp.ts";
 import { sharedEntry } from "./entries.ts";
-import { INSTANCES, networkInstance } from "./network.ts";
+import { common, foundAs, helper, holds, valuesAt } from "./found.ts";
+import { INSTANCES, isEos, networkInstance, routingInstances } from "./network.ts";
 
 const TARGETS = "inter-instance-policies/import-export-policy/config";
 const TARGET_NOTE = "needs import-export-policy, or on EOS a BGP process";
 
 export const vrfCapability: Capability<VrfSpec> = {
+  read: (request) =>
+    routingInstances(request).flatMap(({ instance, vrf: name }) => {
+      if (name === undefined) return [];
+      const fields = {
+        name,
+        description: instance.value("config/description"),
+        routeDistinguisher: instance.value("config/route-distinguisher"),
+        importTarget: common(targetsOf(request, instance, "import")),
+        exportTarget: common(targetsOf(request, instance, "export")),
+      };
+      return [foundAs(vrfKind, { name }, fields, [instance])];
+    }),
   ensure(request) {
-    const { root, spec } = request;
+    const { root, spec, existing } = request;
     const vrf = sharedEntry(root.at(INSTANCES).for("name"), "network-instance", { name: spec.name });
-    vrf.share("config/type", "L3VRF");
-    if (vrf.supports("config/enabled-address-families"))
-      for (const version of IP_VERSIONS) vrf.share("config/enabled-address-families", version.toUpperCase());
+    helper(vrf, "config/type", "L3VRF", existing === undefined);
+    for (const version of IP_VERSIONS)
+      helper(vrf, "config/enabled-address-families", version.toUpperCase(), existing === undefined);
     vrf.set("config/description", spec.description, "description");
     vrf.set("config/route-distinguisher", spec.routeDistinguisher, "routeDistinguisher");
-    const isInBgp = !vrf.supports(TARGETS) && vrf.supports("protocols/protocol/bgp/global/vpn-ipv4");
+    const isInBgp = !vrf.supports(TARGETS) && isEos(root);
     for (const direction of ["import", "export"] as const) {
       const field = `${direction}Target` as const;
-      if (!isInBgp) vrf.set(`${TARGETS}/${direction}-route-target`, spec[field], field);
-      else if (spec[field] !== undefined) {
+      const target = spec[field];
+      if (!isInBgp) vrf.set(`${TARGETS}/${direction}-route-target`, target, field);
+      else if (target !== undefined) {
+        const isNew = !targetsOf(request, vrf, direction).includes(target);
         const global = bgpOfVrf(request, vrf, field);
-        for (const version of IP_VERSIONS) global.set(`vpn-${version}/${direction}-target`, spec[field], field);
+        for (const path of IP_VERSIONS.map((version) => `vpn-${version}/${direction}-target`))
+          if (isNew || holds(global, path, target)) global.set(path, target, field);
       }
     }
   },
   delete: ownedNodesOnly,
   notes: { importTarget: TARGET_NOTE, exportTarget: TARGET_NOTE },
 };
+
+function targetsOf(request: ReadRequest, vrf: ConfigNode, direction: "import" | "export"): string[] {
+  if (vrf.supports(TARGETS)) return valuesAt(vrf, `${TARGETS}/${direction}-route-target`);
+  const bgp = bgpOf(vrf, request);
+  return IP_VERSIONS.flatMap((version) => valuesAt(bgp, `global/vpn-${version}/${direction}-target`));
+}
 
 /** EOS keeps route targets in the VRF's BGP instance, which must have the AS number of the default instance. */
 function bgpOfVrf(request: ResourceRequest<VrfSpec>, vrf: ConfigNode, field: string): ConfigNode {
@@ -39,7 +61,7 @@ function bgpOfVrf(request: ResourceRequest<VrfSpec>, vrf: ConfigNode, field: str
   if (global.exists("config/as")) global.share("config/as", global.value("config/as"));
   else {
     const main = networkInstance(request, undefined).for(field);
-    const asn = main.at("protocols/protocol", "BGP", bgpName(main, request)).at("bgp/global/config/as");
+    const asn = bgpOf(main, request).at("global/config/as");
     if (asn.exists()) global.set("config/as", asn.value(""));
     else asn.waitFor("BGP");
   }

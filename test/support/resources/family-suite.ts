@@ -27,6 +27,8 @@ export interface FamilyCase extends ModuleSet {
   readonly lacks?: readonly string[];
   /** `KIND.FIELD` whose value the model does not store as it was given. */
   readonly lossy?: readonly string[];
+  /** In place of the family's VENDOR_SETTINGS. */
+  readonly settings?: object;
   /** Match the `must` and `when` expressions that valid configuration fails. */
   readonly moduleFaults?: readonly (RegExp | undefined)[];
   /** `getconfig` checks structure and types only. Default: `config`. */
@@ -161,7 +163,7 @@ export function familySuite(set: FamilyCase): void {
   test("each vendor setting has an effect", async () => {
     const documents = documentsOf(samples.filter(({ name }) => name !== "internal"));
     const plain = (await labWith(documents)).text();
-    for (const setting of Object.entries(VENDOR_SETTINGS[family])) {
+    for (const setting of Object.entries(set.settings ?? VENDOR_SETTINGS[family])) {
       const config = { kind: "providerConfig", name: "vendor", family, spec: Object.fromEntries([setting]) };
       expect((await labWith([config, ...documents], { providerConfigRef: "vendor" })).text(), setting[0]).not.toBe(
         plain,

@@ -17,7 +17,7 @@ export const NAMING = {
 export type FamilyName = keyof typeof NAMING;
 
 export const VENDOR_SETTINGS: Readonly<Record<FamilyName, object>> = {
-  openconfig: { defaultInstance: "DEFAULT", bgpName: "main", mtuIncludesHeader: true },
+  openconfig: { defaultInstance: "global", bgpName: "main", mtuIncludesHeader: false },
   iosxe: { platform: "switch", loadInterval: 30, bfd: true },
   srlinux: { portSpeed: "25G" },
   junos: { peerGroup: "transit", bfd: { minimumInterval: 300, multiplier: 4 } },

@@ -1,0 +1,261 @@
+/** BGP neighbors. A neighbor inherits from its peer group, and an address family from its neighbor. */
+import type { Capability, Found, ReadRequest, ResourceRequest, Unread } from "../../family.ts";
+import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerKind } from "../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../kinds/fields.ts";
+import { asPlain, plainAddress } from "../../kinds/notation.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import type { Scalar } from "../../mapping/location.ts";
+import { peerSubject } from "../../status.ts";
+import {
+  ACCEPT_ALL,
+  POLICY,
+  acceptAll,
+  acceptsAll,
+  bgpOf,
+  bgpProtocol,
+  enableFamily,
+  familyAt,
+  familyEntry,
+  globalFamilies,
+  isFamilyOn,
+} from "./bgp.ts";
+import { ownedEntry } from "./entries.ts";
+import { addressKey, common, flag, foundAs, holds, valuesAt } from "./found.ts";
+import { defaultInstance, isEos, networkInstance, routingInstances } from "./network.ts";
+import { peerStatus } from "./status.ts";
+
+const NEIGHBOR = "neighbors/neighbor";
+const POLICIES = "apply-policy/config";
+const HOLD_TIME = "timers/config/hold-time";
+const KEEPALIVE = "timers/config/keepalive-interval";
+const MULTIHOP = "ebgp-multihop/config/enabled";
+const TTL = "ebgp-multihop/config/multihop-ttl";
+const CLIENT = "route-reflector/config/route-reflector-client";
+const LOCAL_ADDRESS = "transport/config/local-address";
+const DIRECTIONS = ["import", "export"] as const;
+type Direction = (typeof DIRECTIONS)[number];
+
+interface Session {
+  readonly root: ConfigNode;
+  readonly global: ConfigNode;
+  readonly peer: ConfigNode;
+  /** The neighbor, then its peer group if it has one. */
+  readonly levels: readonly ConfigNode[];
+}
+
+export const peerCapability: Capability<PeerSpec> = {
+  read: (request) =>
+    routingInstances(request).flatMap(({ instance, vrf }) => {
+      const bgp = bgpOf(instance, request);
+      return bgp.entries(NEIGHBOR).map((peer) => readPeer(sessionOf(request, bgp, peer), vrf));
+    }),
+  ensure(request) {
+    const { spec, existing } = request;
+    const session = neighbor(request);
+    setSession(session, spec);
+    if (spec.addressFamilies !== undefined) setFamilies(session, spec.addressFamilies, existing === undefined);
+    const versions = spec.addressFamilies ?? filteredFamilies(session, true);
+    for (const direction of DIRECTIONS) {
+      const policy = spec[`${direction}Policy`];
+      if (policy !== undefined) for (const version of versions) attach(session, version, direction, policy);
+      else if (existing === undefined) acceptEverything(session, versions, direction);
+    }
+  },
+  delete: (request) => [neighbor(request).peer],
+  status: peerStatus,
+};
+
+/** EOS keeps the groups of all VRFs in the default instance. */
+function sessionOf(request: ReadRequest, bgp: ConfigNode, peer: ConfigNode): Session {
+  const name = peer.value("config/peer-group");
+  const session = { root: request.root, global: bgp.at("global"), peer };
+  if (name === undefined) return { ...session, levels: [peer] };
+  const own = bgp.at("peer-groups/peer-group", name);
+  const group = own.exists() ? own : bgpOf(defaultInstance(request), request).at("peer-groups/peer-group", name);
+  return { ...session, levels: [peer, group] };
+}
+
+function neighbor(request: ResourceRequest<PeerSpec>): Session {
+  const { spec, existing } = request;
+  const protocol = bgpProtocol(networkInstance(request, spec.vrf).for(""), request);
+  const bgp = protocol.at("bgp");
+  if (existing === undefined) bgp.at("global/config/as").require(instanceLabel(spec));
+  protocol.dependOn("config/identifier", "config/name", "bgp/global/config/as");
+  const keys = { "neighbor-address": addressKey(bgp, NEIGHBOR, spec.address) };
+  return sessionOf(request, bgp, ownedEntry(bgp.for("address"), NEIGHBOR, keys));
+}
+
+function inherited(levels: readonly ConfigNode[], path: string): string | undefined {
+  return levels.map((level) => level.value(path)).find((value) => value !== undefined);
+}
+
+function readPeer(session: Session, vrf: string | undefined): Found<PeerSpec> | Unread {
+  const { peer, levels } = session;
+  const number = (path: string): number | undefined => levels.find((level) => level.exists(path))?.number(path);
+  const filters = filteredFamilies(session, false).flatMap((version) =>
+    DIRECTIONS.map((direction) => filterOf(session, version, direction)),
+  );
+  const policy = (direction: Direction): string | undefined =>
+    common(
+      filters
+        .filter((filter) => filter.direction === direction)
+        .map(({ policies }) => (policies.length === 1 ? policies[0] : undefined)),
+    );
+  const fields = {
+    address: peer.key,
+    peerAs: asPlain(inherited(levels, "config/peer-as")),
+    vrf,
+    description: peer.value("config/description"),
+    enabled: inherited(levels, "config/enabled") !== "false",
+    localAddress: inherited(levels, LOCAL_ADDRESS),
+    password: peer.value("config/auth-password") === "" ? undefined : peer.secret("config/auth-password"),
+    holdTime: number(HOLD_TIME),
+    multihop: !peer.supports(MULTIHOP) || inherited(levels, MULTIHOP) === "true" ? number(TTL) : undefined,
+    routeReflectorClient: flag(inherited(levels, CLIENT)),
+    addressFamilies: IP_VERSIONS.filter((version) => isActive(session, version)),
+    importPolicy: policy("import"),
+    exportPolicy: policy("export"),
+  };
+  const found = foundAs(peerKind, peerSubject(plainAddress(peer.key), vrf), fields, levels);
+  return "reason" in found ? found : { ...found, filters };
+}
+
+/** Undefined if nothing says. Only EOS is known to give a neighbor the families of its process. */
+function isActive({ root, global, levels }: Session, version: IpVersion): boolean | undefined {
+  const stated = levels.map((level) => isFamilyOn(level, version)).find((each) => each !== undefined);
+  return stated ?? (isEos(root) ? globalFamilies(root, global).includes(version) : undefined);
+}
+
+/** If no family is active, devices differ in whether they use that of the address. */
+function filteredFamilies(session: Session, orSwitchedOff: boolean): IpVersion[] {
+  const active = IP_VERSIONS.filter((version) => isActive(session, version));
+  const own = ipVersionOf(session.peer.key);
+  return active.length === 0 && (orSwitchedOff || isActive(session, own) === undefined) ? [own] : active;
+}
+
+/** The `apply-policy/config` containers that apply to a family, the most specific first. */
+function policyLevels({ levels }: Session, version: IpVersion): ConfigNode[] {
+  return levels.flatMap((level) => [familyAt(level, version).at(POLICIES), level.at(POLICIES)]);
+}
+
+function chainHolder(session: Session, version: IpVersion, direction: Direction): ConfigNode | undefined {
+  return policyLevels(session, version).find((level) => valuesAt(level, `${direction}-policy`).length > 0);
+}
+
+/** Where a resource writes policies. */
+function policyConfig(peer: ConfigNode, version: IpVersion): ConfigNode {
+  const config = familyAt(peer, version).at(POLICIES);
+  return config.supports("") ? config : peer.at(POLICIES);
+}
+
+function filterOf(session: Session, family: IpVersion, direction: Direction): RouteFilter {
+  const holder = chainHolder(session, family, direction);
+  const policies = holder === undefined ? [] : valuesAt(holder, `${direction}-policy`);
+  if (policies.at(-1) === ACCEPT_ALL && acceptsAll(session.root))
+    return { family, direction, policies: policies.slice(0, -1), otherwise: "accept" };
+  const leaf = `default-${direction}-policy`;
+  const config = policyConfig(session.peer, family);
+  // Without a policy, IOS-XR rejects the routes of an eBGP neighbor and NX-OS accepts them.
+  if (!config.supports(leaf)) return { family, direction, policies, otherwise: holder ? "reject" : "unknown" };
+  const result = inherited(policyLevels(session, family), leaf) ?? config.effective(leaf);
+  const otherwise = result === "ACCEPT_ROUTE" ? "accept" : result === "REJECT_ROUTE" ? "reject" : "unknown";
+  return { family, direction, policies, otherwise };
+}
+
+function setSession({ peer, levels }: Session, spec: PeerSpec): void {
+  /** Writes nothing if the neighbor inherits the value, or if it is `implied`. Tells whether the value is new. */
+  const set = (
+    path: string,
+    value: Scalar | undefined,
+    field: string,
+    meaning: (text: string) => unknown = String,
+    implied?: string,
+  ): boolean => {
+    if (value === undefined) return false;
+    const present = inherited(levels, path) ?? implied;
+    const isNew = present === undefined || meaning(present) !== meaning(String(value));
+    if (isNew || peer.exists(path) || peer.wasOwn(path, value))
+      peer.set(path, peer.spelled(path, value, meaning), field);
+    return isNew;
+  };
+  set("config/peer-as", spec.peerAs, "peerAs", asPlain);
+  peer.set("config/description", spec.description, "description");
+  const isCreated = !peer.exists() || peer.isOwn;
+  set(
+    "config/enabled",
+    spec.enabled,
+    "enabled",
+    String,
+    isCreated && peer.supports("config/enabled") ? undefined : "true",
+  );
+  peer.set("config/auth-password", spec.password, "password");
+  set(LOCAL_ADDRESS, spec.localAddress, "localAddress", plainAddress);
+  const keepalive = keepaliveOf(spec);
+  if (
+    set(HOLD_TIME, spec.holdTime, "holdTime", Number) ||
+    (keepalive !== undefined && holds(peer, KEEPALIVE, keepalive))
+  )
+    peer.set(KEEPALIVE, keepalive, "holdTime");
+  if (spec.multihop !== undefined && peer.supports(MULTIHOP)) set(MULTIHOP, true, "multihop");
+  set(TTL, spec.multihop, "multihop");
+  set(CLIENT, spec.routeReflectorClient, "routeReflectorClient", String, "false");
+}
+
+/** A family that is not listed is switched off wherever the device might activate it. */
+function setFamilies(session: Session, listed: readonly IpVersion[], isNew: boolean): void {
+  const { root, global, levels } = session;
+  const peer = session.peer.for("addressFamilies");
+  for (const version of IP_VERSIONS) {
+    const family = familyAt(peer, version);
+    const isOn = isActive(session, version) === true;
+    if (listed.includes(version)) {
+      if (isNew || !isOn || holds(family, "config/enabled", true)) enableFamily(peer, version);
+    } else if (family.supports("config/enabled")) {
+      const mayBeOn = isOn || (isNew && globalFamilies(root, global).includes(version));
+      if (mayBeOn || holds(family, "config/enabled", false)) familyEntry(peer, version).set("config/enabled", false);
+    } else if (levels.slice(1).some((group) => isFamilyOn(group, version)))
+      peer.refuse(
+        "UnsupportedField",
+        "addressFamilies",
+        `the peer group activates ${version}, and the device cannot switch it off for one peer; list it too`,
+      );
+    else if (isOn) family.remove();
+  }
+}
+
+/** Appends the policy to the family's chain, unless it is in effect already. */
+function attach(session: Session, version: IpVersion, direction: Direction, policy: string): void {
+  const field = `${direction}Policy`;
+  const list = `${direction}-policy`;
+  const peer = session.peer.for(field);
+  const definition = session.root.for(field).at(POLICY, policy);
+  const holder = chainHolder(session, version, direction);
+  const config = policyConfig(peer, version);
+  if (holder !== undefined && valuesAt(holder, list).includes(policy) && !config.wasOwn(list, policy)) {
+    definition.dependOn("");
+    const isInGroup = holder.path.some(({ name }) => name === "peer-group");
+    if (!isInGroup) holder.set(list, policy, field);
+    return;
+  }
+  definition.require(`policy ${policy}`);
+  if (familyAt(peer, version).supports(POLICIES)) familyEntry(peer, version);
+  config.set(list, policy);
+  // IOS-XR and NX-OS, which have no default policies, take one policy. Elsewhere ours would hide the new one.
+  if (!config.supports(`default-${list}`)) config.at(list).only();
+  else for (const entry of config.entries(list)) if (entry.key === ACCEPT_ALL && policy !== ACCEPT_ALL) entry.remove();
+}
+
+/** The model's default is to reject every route. */
+function acceptEverything({ root, peer }: Session, versions: readonly IpVersion[], direction: Direction): void {
+  const leaf = `default-${direction}-policy`;
+  const configs = versions.map((version) => policyConfig(peer, version));
+  for (const config of configs) {
+    if (config.supports(leaf)) config.set(leaf, "ACCEPT_ROUTE");
+    else if (config.supports(`${direction}-policy`)) config.set(`${direction}-policy`, acceptAll(root));
+  }
+  // Some devices read default policies only at the neighbor; EOS reads those of the family.
+  if (isEos(root) || ![...configs, peer.at(POLICIES)].every((config) => config.supports(leaf))) return;
+  // An address family that the resource does not manage would inherit the policy.
+  if (peer.entries("afi-safis/afi-safi").every(({ key }) => /:IPV[46]_UNICAST$/u.test(key)))
+    peer.set(`${POLICIES}/${leaf}`, "ACCEPT_ROUTE");
+}

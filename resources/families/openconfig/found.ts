@@ -1,0 +1,60 @@
+/** What `read` gives for an object, and the leafs that `ensure` writes only where they are needed. */
+import type { Found, Unread } from "../../family.ts";
+import type { Kind } from "../../kinds/kind.ts";
+import { plainAddress } from "../../kinds/notation.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import type { Scalar } from "../../mapping/location.ts";
+import type { StatusSubject } from "../../status.ts";
+
+/** Leaves out optional fields whose values the kind does not allow, such as an empty description. */
+export function foundAs<Spec>(
+  kind: Kind<Spec>,
+  subject: StatusSubject,
+  fields: Readonly<Record<string, unknown>>,
+  nodes: readonly ConfigNode[],
+): Found<Spec> | Unread {
+  const given = Object.entries(fields).filter(([, value]) => value !== undefined);
+  const whole = kind.schema.safeParse(Object.fromEntries(given));
+  if (whole.success) return { spec: whole.data, nodes };
+  const { issues } = whole.error;
+  const isKept = (field: string): boolean => field === "vrf" || issues.every(({ path }) => path[0] !== field);
+  const rest = kind.schema.safeParse(Object.fromEntries(given.filter(([field]) => isKept(field))));
+  if (rest.success) return { spec: rest.data, nodes };
+  return { ...subject, nodes, reason: issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ") };
+}
+
+/** The value that all have. */
+export function common<Value>(values: readonly Value[]): Value | undefined {
+  return new Set(values).size === 1 ? values[0] : undefined;
+}
+
+export function flag(text: string | undefined): boolean | undefined {
+  return text === undefined ? undefined : text === "true";
+}
+
+/** The values of a leaf-list, or that of a leaf. */
+export function valuesAt(node: ConfigNode, path: string): string[] {
+  const value = node.value(path);
+  return value === undefined ? node.entries(path).map(({ key }) => key) : [value];
+}
+
+export function withoutModule(identity: string): string {
+  return identity.replace(/^.*:/u, "");
+}
+
+/** The key under which a list has this address. OpenConfig's address types have no canonical form. */
+export function addressKey(parent: ConfigNode, list: string, address: string): string {
+  const isPlain = !address.includes(":") || parent.at(list, address).exists();
+  return isPlain ? address : parent.spelledKey(list, address, plainAddress);
+}
+
+/** The leaf has this value, or has it from the service that is being put again. */
+export function holds(node: ConfigNode, path: string, value: Scalar): boolean {
+  const isSame = (text: string): boolean => text === String(value) || text.endsWith(`:${String(value)}`);
+  return node.number(path) === value || valuesAt(node, path).some(isSame) || node.wasOwn(path, value);
+}
+
+/** A leaf that the user did not ask for. It is skipped if the modules lack it, or if nothing needs it. */
+export function helper(node: ConfigNode, path: string, value: Scalar, isNeeded: boolean): void {
+  if (node.supports(path) && (isNeeded || holds(node, path, value))) node.share(path, value);
+}
