@@ -26,11 +26,24 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
       "SNMP",
     ],
     // These `when` expressions have wrong paths or lack the prefix of an identity.
-    moduleFaults: [/^when (?:oc-if:type|interface-mode) =/u, /^when .* = '(?:BGP|L3VRF)'/u],
+    moduleFaults: [/^when (?:oc-if:type|interface-mode) =/u, /^when .* = '(?:BGP|STATIC|L3VRF)'/u],
     yanglint: "getconfig",
   },
   { title: "iosxe-16.9", family: "iosxe", paths: sets("ios-xe", "ietf"), lacks: ["DNS.vrf"] },
-  { title: "ietf-2019", family: "ietf", paths: sets("pyang"), lacks: [...IETF_LACKS, "NTP.sourceAddress", "Syslog"] },
+  {
+    title: "ietf-2019",
+    family: "ietf",
+    paths: sets("pyang"),
+    lacks: [
+      ...IETF_LACKS,
+      "NTP.sourceAddress",
+      "Syslog",
+      "StaticRoute.preference",
+      "OSPF",
+      "PrefixList",
+      "RoutingPolicy",
+    ],
+  },
 ];
 
 for (const each of cases) {

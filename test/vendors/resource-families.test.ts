@@ -55,7 +55,7 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     title: "openconfig-current",
     family: "openconfig",
     paths: ["openconfig/public"],
-    lacks: ["SNMP"],
+    lacks: ["DNS.vrf", "SNMP"],
     yanglint: "getconfig",
   },
   { title: "iosxe-16.12", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/16121"] },

@@ -1,7 +1,9 @@
 import { type Capability, ownedNodesOnly } from "../../family.ts";
-import { IP_VERSIONS, ipVersionOf, splitPrefix } from "../../kinds/fields.ts";
-import { type InterfaceSpec, ianaTypeOf } from "../../kinds/interface.ts";
+import { IP_VERSIONS, type IpVersion, ipVersionOf, splitPrefix } from "../../kinds/fields.ts";
+import { type InterfaceSpec, ianaTypeOf, interfaceKind } from "../../kinds/interface.ts";
+import { maskLength, netmask } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { checked } from "../../mapping/whole-objects.ts";
 import { configSchema } from "./config.ts";
 import { interfaceStatus } from "./status.ts";
 
@@ -10,17 +12,33 @@ const INSTANCE = "ietf-network-instance:network-instances/network-instance";
 const NO_VLANS = "the IETF modules have no VLANs";
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
+  read: ({ root }) =>
+    root.entries(`${INTERFACES}/interface`).map((port) => {
+      const addresses = { ipv4: prefixesOf(port, "ipv4"), ipv6: prefixesOf(port, "ipv6") };
+      const mtus = new Set(mtuVersions(port, addresses).map((version) => port.number(`${version}/mtu`)));
+      const description = port.value("description");
+      const spec = {
+        name: port.key,
+        description: description === "" ? undefined : description,
+        enabled: port.effective("enabled") !== "false",
+        mtu: mtus.size === 1 ? [...mtus][0] : undefined,
+        ...addresses,
+        vrf: port.value("bind-ni-name"),
+      };
+      return checked(interfaceKind, spec, [port]);
+    }),
   ensure({ root, spec, providerConfig }) {
     const port = root.at(INTERFACES).for("name").at("interface", spec.name).share();
     port.share("type", configSchema.parse(providerConfig).interfaceType ?? port.value("type") ?? ianaTypeOf(spec.name));
     port.set("description", spec.description, "description");
-    port.for("enabled").share("enabled", spec.enabled);
-    const versions = IP_VERSIONS.filter((version) => spec[version].length > 0);
-    for (const version of versions.length > 0 ? versions : (["ipv4"] as const)) {
-      port.set(`${version}/mtu`, spec.mtu, "mtu");
-      for (const { address, length } of spec[version].map(splitPrefix))
-        port.for(version).at(`${version}/address`, address).create().set("prefix-length", length);
-    }
+    if (spec.enabled !== undefined) port.for("enabled").share("enabled", spec.enabled);
+    for (const version of mtuVersions(port, spec)) port.set(`${version}/mtu`, spec.mtu, "mtu");
+    for (const version of IP_VERSIONS)
+      for (const { address, length } of spec[version].map(splitPrefix)) {
+        const entry = port.for(version).at(`${version}/address`, address).create();
+        if (entry.exists("netmask")) entry.set("netmask", netmask(length));
+        else entry.set("prefix-length", length);
+      }
     port.set("bind-ni-name", spec.vrf, "vrf");
     if (spec.vrf !== undefined) root.for("vrf").at(INSTANCE, spec.vrf).require(`VRF ${spec.vrf}`);
   },
@@ -30,14 +48,46 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
   unsupported: { vlan: NO_VLANS, switchport: NO_VLANS },
 };
 
+function prefixesOf(port: ConfigNode, version: IpVersion): string[] {
+  return port
+    .entries(`${version}/address`)
+    .map((each) => `${each.key}/${String(each.number("prefix-length") ?? maskLength(each.value("netmask")))}`);
+}
+
+/** The IP versions that the interface has or gets. */
+function mtuVersions(port: ConfigNode, addresses: Pick<InterfaceSpec, IpVersion>): IpVersion[] {
+  const versions = IP_VERSIONS.filter(
+    (version) =>
+      addresses[version].length > 0 || port.exists(`${version}/mtu`) || port.entries(`${version}/address`).length > 0,
+  );
+  return versions.length > 0 ? versions : ["ipv4"];
+}
+
+export function requireInterface(root: ConfigNode, name: string): void {
+  root.at(`${INTERFACES}/interface`, name).require(`interface ${name}`, "type");
+}
+
+/** The address of the source interface that all these entries have, if it identifies that interface. */
+export function commonSource(root: ConfigNode, entries: readonly ConfigNode[], leaf: string): string | undefined {
+  const names = new Set(entries.map((each) => each.value(leaf)));
+  const [name] = names;
+  if (names.size !== 1 || name === undefined) return undefined;
+  const port = root.at(`${INTERFACES}/interface`, name);
+  const address = IP_VERSIONS.flatMap((version) => port.entries(`${version}/address`))[0]?.key;
+  return address !== undefined && holderOf(root, address)?.key === name ? address : undefined;
+}
+
+function holderOf(root: ConfigNode, address: string): ConfigNode | undefined {
+  return root
+    .entries(`${INTERFACES}/interface`)
+    .find((each) => each.at(`${ipVersionOf(address)}/address`, address).exists());
+}
+
 /** The name of the interface that has this address. */
 export function sourceInterface(root: ConfigNode, address: string | undefined): string | undefined {
   if (address === undefined) return undefined;
-  const interfaces = root.for("sourceAddress").at(INTERFACES);
-  const port = interfaces
-    .entries("interface")
-    .find((each) => each.at(`${ipVersionOf(address)}/address`, address).exists());
-  if (port === undefined) interfaces.waitFor(`an interface with address ${address}`);
-  port?.dependOn("type");
+  const port = holderOf(root.for("sourceAddress"), address);
+  if (port === undefined) root.for("sourceAddress").at(INTERFACES).waitFor(`an interface with address ${address}`);
+  port?.dependOn("", "type");
   return port?.key;
 }

@@ -64,7 +64,14 @@ function roleOf(root: ConfigNode, text: string): string {
 function setRole(root: ConfigNode, user: ConfigNode, role: string): void {
   const present = user.value("config/role");
   if (present !== undefined && roleOf(root, present) === roleOf(root, role)) user.set("config/role", present, "role");
-  else if (role !== "read-only") user.set("config/role", role === "admin" ? ADMIN : role, "role");
+  else if (role === "admin") {
+    // The leaf is a union with string, so the identity's prefix is compared as text: use the one that the device returns.
+    const known = root
+      .entries(USERS)
+      .map((each) => each.value("config/role") ?? "")
+      .find((each) => each.endsWith(ADMIN));
+    user.set("config/role", known ?? ADMIN, "role");
+  } else if (role !== "read-only") user.set("config/role", role, "role");
   else if (isEos(root)) user.set("config/role", EOS_READ_ONLY, "role");
   else root.refuse("UnsupportedField", "role", "OpenConfig defines no read-only role; name a role of the device");
 }

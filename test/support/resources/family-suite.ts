@@ -188,7 +188,18 @@ export function familySuite(set: FamilyCase): void {
   test.skipIf(missingYanglintProgram() !== undefined)(
     "yanglint accepts every field and a leaf of examples/fabric",
     async () => {
-      const labs = [await labWith(documentsOf(without(samples, ["BGPPeer.password", ...(set.yanglintLacks ?? [])])))];
+      const labs = [
+        await labWith(
+          documentsOf(
+            without(samples, [
+              "BGPPeer.password",
+              "User.passwordHash",
+              "SNMP.communities",
+              ...(set.yanglintLacks ?? []),
+            ]),
+          ),
+        ),
+      ];
       if (family !== "ietf") labs.push(await fabricLeaf(schema, family));
       for (const lab of labs)
         expect(

@@ -22,7 +22,7 @@ export const RESOURCE_MODULES = {
   iosxe: /^Cisco-IOS-XE-(?:native|features|bgp|vlan|ntp|switch|cdp|vtp|bgp-oper|interfaces-oper)$/u,
   srlinux: /^srl_nokia-(?!tools)/u,
   junos: /conf-(?:root|interfaces|system|vlans|protocols|routing-options|routing-instances|policy-options)$/u,
-  ietf: /^(?:iana-if-type|ietf-(?:interfaces|ip|system|syslog|network-instance|ntp))$/u,
+  ietf: /^(?:iana-if-type|ietf-(?:interfaces|ip|system|syslog|network-instance|ntp|access-control-list|routing|ipv[46]-unicast-routing|rib-extension|routing-policy|ospf))$/u,
 } as const;
 
 const moduleName = ({ name }: YangSource): string => name.replace(/(?:@.*)?\.yang$/u, "");

@@ -205,7 +205,7 @@ export function samplesFor(family: FamilyName): Sample[] {
           {
             name: 10,
             match: { prefixList: "customers" },
-            set: { localPreference: 200, med: 5, prepend: { asn: 65001, count: 2 } },
+            ...(family !== "ietf" && { set: { localPreference: 200, med: 5, prepend: { asn: 65001, count: 2 } } }),
             action: "accept",
           },
           { name: 20, match: { protocol: "static" }, action: "reject" },
@@ -226,6 +226,10 @@ export function samplesFor(family: FamilyName): Sample[] {
     ["LLDP", "lldp", { enabled: true, interval: 20, disabledInterfaces: [`${port}1`] }],
     ["Banner", "banner", { login: "Authorised use only.\nSessions are logged.", motd: "Managed by Tenure." }],
   ];
+  if (family === "ietf")
+    return samples
+      .filter(([, name]) => !["tenant-default", "ospf-red"].includes(name))
+      .map(([kind, name, spec]) => ({ kind, name, spec }));
   if (family === "iosxe") samples.push(["iosxe/CDP", "cdp", { timer: 30, holdTime: 90 }]);
   return samples.map(([kind, name, spec]) => ({ kind, name, spec }));
 }
@@ -239,4 +243,9 @@ export const IETF_LACKS = [
   "NTP.vrf",
   "DNS.vrf",
   "VRF",
+  "LAG",
+  "LLDP",
+  "Banner",
+  "User.role",
+  "SNMP.communities",
 ];

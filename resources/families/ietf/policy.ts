@@ -1,0 +1,132 @@
+/** Prefix sets and policies (RFC 9067). */
+import type { Capability, ResourceRequest } from "../../family.ts";
+import { ipVersionOf } from "../../kinds/fields.ts";
+import {
+  type PolicySpec,
+  type PolicyStatement,
+  type PrefixListSpec,
+  lengthBounds,
+  lengthRange,
+  policyKind,
+  prefixListKind,
+} from "../../kinds/policy.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { checked, localValue, unknownSetting, unlessEmpty } from "../../mapping/whole-objects.ts";
+
+const SETS = "ietf-routing-policy:routing-policy/defined-sets/prefix-sets/prefix-set";
+const POLICIES = "ietf-routing-policy:routing-policy/policy-definitions/policy-definition";
+const PREFIXES = "prefixes/prefix-list";
+const STATEMENTS = "statements/statement";
+/** The statement that holds `otherwise`. */
+const LAST = "otherwise";
+const PREFIX_SET = "conditions/match-prefix-set/prefix-set";
+const PROTOCOL = "conditions/source-protocol";
+const RESULT = "actions/policy-result";
+const SOURCES = { connected: "direct", static: "static" } as const;
+const KNOWN = [
+  PREFIX_SET,
+  "conditions/match-prefix-set/match-set-options=any",
+  `${PROTOCOL}=direct`,
+  `${PROTOCOL}=static`,
+  RESULT,
+];
+
+export const prefixListCapability: Capability<PrefixListSpec> = {
+  read({ root }) {
+    const sets = root.entries(SETS);
+    return sets.map((set) => {
+      const entries = set.entries(PREFIXES).map(({ keys: [prefix = "", from, to] }) => ({
+        action: "permit" as const,
+        prefix,
+        ...lengthBounds(prefix, Number(from), Number(to)),
+      }));
+      const hasTwin = sets.some((other) => other !== set && other.key === set.key);
+      return checked(
+        prefixListKind,
+        { name: set.key, entries },
+        [set],
+        hasTwin ? "it has both IP versions" : undefined,
+      );
+    });
+  },
+  ensure(request) {
+    const { root, spec } = request;
+    const set = prefixSet(request).for("entries").only();
+    for (const twin of root.entries(SETS)) if (twin.key === spec.name && twin.keys[1] !== set.keys[1]) twin.remove();
+    for (const entry of spec.entries) {
+      if (entry.action === "deny" || entry.sequence !== undefined)
+        root.refuse(
+          "UnsupportedField",
+          "entries",
+          "an IETF prefix set has no deny entries or sequence numbers; reject prefixes in a RoutingPolicy",
+        );
+      const { from, to } = lengthRange(entry);
+      set.at(PREFIXES, entry.prefix, from, to).create();
+    }
+  },
+  delete: (request) => [prefixSet(request)],
+  notes: { entries: "permit only, without sequence" },
+};
+
+function prefixSet({ root, spec }: ResourceRequest<PrefixListSpec>): ConfigNode {
+  return root.at(SETS, spec.name, ipVersionOf(spec.entries[0]?.prefix ?? ""));
+}
+
+export const policyCapability: Capability<PolicySpec> = {
+  read: ({ root }) =>
+    root.entries(POLICIES).map((policy) => {
+      const entries = policy.entries(STATEMENTS);
+      const last = lastAction(policy);
+      const statements = (last === undefined ? entries : entries.slice(0, -1)).map(readStatement);
+      const [problem] = entries.flatMap((each) => problemOf(each) ?? []);
+      return checked(policyKind, { name: policy.key, statements, otherwise: last ?? "continue" }, [policy], problem);
+    }),
+  ensure({ root, spec }) {
+    const policy = root.at(POLICIES, spec.name).for("statements");
+    policy.at("statements").only();
+    const otherwise = spec.otherwise ?? lastAction(policy) ?? "continue";
+    const statements = [...spec.statements];
+    if (otherwise !== "continue") {
+      if (statements.some(({ name }) => name === LAST))
+        root.refuse("InvalidArgument", "statements", `the statement name ${LAST} is reserved; choose another`);
+      else statements.push({ name: LAST, action: otherwise });
+    }
+    for (const { name, match: { prefixList, protocol } = {}, set = {}, action } of statements) {
+      if (unlessEmpty(set) !== undefined)
+        root.refuse("UnsupportedField", "statements", "RFC 9067 cannot set BGP attributes");
+      const entry = policy.at(STATEMENTS, name).create();
+      if (prefixList !== undefined) {
+        const sets = root.for("statements");
+        const present = sets.entries(SETS).find(({ key }) => key === prefixList);
+        (present ?? sets.at(SETS, prefixList, "ipv4")).require(`prefix list ${prefixList}`);
+      }
+      entry.set(PREFIX_SET, prefixList);
+      entry.set(PROTOCOL, protocol && SOURCES[protocol]);
+      entry.set(RESULT, `${action}-route`);
+    }
+  },
+  delete: ({ root, spec }) => [root.at(POLICIES, spec.name)],
+  notes: { statements: "without set", otherwise: `a statement named ${LAST}` },
+};
+
+function lastAction(policy: ConfigNode): PolicyStatement["action"] | undefined {
+  const entry = policy.entries(STATEMENTS).at(-1);
+  if (entry?.key !== LAST || problemOf(entry) !== undefined) return undefined;
+  const { match, action } = readStatement(entry);
+  return match === undefined ? action : undefined;
+}
+
+function problemOf(entry: ConfigNode): string | undefined {
+  const unknown = unknownSetting(entry, KNOWN);
+  if (unknown !== undefined) return `statement ${entry.key} has ${unknown}`;
+  return entry.exists(RESULT) ? undefined : `statement ${entry.key} neither accepts nor rejects`;
+}
+
+function readStatement(entry: ConfigNode): PolicyStatement {
+  const protocol = (["connected", "static"] as const).find((each) => SOURCES[each] === localValue(entry, PROTOCOL));
+  return {
+    name: entry.key,
+    match: unlessEmpty({ prefixList: entry.value(PREFIX_SET), protocol }),
+    action: entry.value(RESULT) === "accept-route" ? "accept" : "reject",
+  };
+}

@@ -1,0 +1,143 @@
+/** Static routes (RFC 8349, with the preference of RFC 9403) and OSPFv2 (RFC 9129). */
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
+import { IP_VERSIONS, ipVersionOf } from "../../kinds/fields.ts";
+import { type OspfSpec, type RouteSpec, ospfKind, routeKind } from "../../kinds/routing.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { checked, isSameSpec, restate } from "../../mapping/whole-objects.ts";
+import { requireInterface } from "./interface.ts";
+
+const PROTOCOLS = "ietf-routing:routing/control-plane-protocols/control-plane-protocol";
+const HOPS = "next-hop-list/next-hop";
+const AREAS = "ospf/areas/area";
+const INTERFACES = "interfaces/interface";
+const unsupported = { vrf: "the routing of a network instance is schema-mounted data" };
+
+type Hop = NonNullable<RouteSpec["nextHops"]>[number];
+
+function protocols(root: ConfigNode, type: string): ConfigNode[] {
+  return root.entries(PROTOCOLS).filter(({ key }) => key.endsWith(`:${type}`));
+}
+
+function protocolEntry(root: ConfigNode, type: string, present = protocols(root, type)[0]): ConfigNode {
+  return root.at(PROTOCOLS, type, present?.keys[1] ?? "default").share();
+}
+
+export const routeCapability: Capability<RouteSpec> = {
+  read: ({ root }) =>
+    protocols(root, "static")
+      .flatMap((protocol) => IP_VERSIONS.flatMap((version) => protocol.entries(`static-routes/${version}/route`)))
+      .map((route) => {
+        const special = route.value("next-hop/special-next-hop");
+        const hops = hopsOf(route);
+        const preferences = new Set(hops.map((each) => each.number("preference")));
+        const spec = {
+          prefix: route.key,
+          ...(special === undefined ? { nextHops: hops.map(readHop) } : { discard: true as const }),
+          preference: hops[0]?.number("preference"),
+          description: route.value("description"),
+        };
+        if (preferences.size > 1) return checked(routeKind, spec, [route], "its next hops differ in preference");
+        return checked(
+          routeKind,
+          spec,
+          [route],
+          special === "blackhole" ? undefined : special && `its next hop is ${special}`,
+        );
+      }),
+  ensure(request) {
+    const { root, spec, existing } = request;
+    const route = routeEntry(request);
+    route.set("description", spec.description, "description");
+    const parent = route
+      .for(spec.discard ? "discard" : "nextHops")
+      .at("next-hop")
+      .only();
+    if (spec.discard) parent.set("special-next-hop", "blackhole");
+    if (spec.discard && spec.preference !== undefined)
+      root.refuse("UnsupportedField", "preference", "the IETF modules give a discard route no preference");
+    const { nextHops = [] } = spec;
+    const present = hopsOf(route);
+    const isSimple = nextHops.length === 1 && parent.entries(HOPS).length === 0;
+    const taken = new Set(present.map(({ key }) => key));
+    let index = 1;
+    for (const hop of nextHops) {
+      const kept = present.find((each) => (isSimple || each.keys.length > 0) && isSameSpec(readHop(each), hop));
+      while (taken.has(String(index))) index++;
+      const entry = isSimple ? parent : parent.at(HOPS, kept?.key ?? index++).create();
+      if (kept !== undefined) for (const leaf of entry.children()) if (leaf.name !== "preference") restate(leaf);
+      if (kept === undefined) entry.set("next-hop-address", hop.address);
+      if (kept === undefined) entry.set("outgoing-interface", hop.interface);
+      if (hop.interface !== undefined) requireInterface(root.for("nextHops"), hop.interface);
+      entry.set(
+        "preference",
+        spec.preference ?? kept?.number("preference") ?? existing?.spec?.preference,
+        "preference",
+      );
+    }
+  },
+  delete: (request) => [routeEntry(request)],
+  unsupported,
+  notes: { preference: "needs ietf-rib-extension" },
+};
+
+function routeEntry({ root, spec }: ResourceRequest<RouteSpec>): ConfigNode {
+  const list = `static-routes/${ipVersionOf(spec.prefix)}/route`;
+  const holder = protocols(root, "static").find((each) => each.at(list, spec.prefix).exists());
+  return protocolEntry(root, "static", holder).at(list, spec.prefix);
+}
+
+/** A single next hop can stand directly in the container. */
+function hopsOf(route: ConfigNode): ConfigNode[] {
+  const parent = route.at("next-hop");
+  return parent.exists("next-hop-address") || parent.exists("outgoing-interface") ? [parent] : parent.entries(HOPS);
+}
+
+function readHop(entry: ConfigNode): Hop {
+  return { address: entry.value("next-hop-address"), interface: entry.value("outgoing-interface") };
+}
+
+export const ospfCapability: Capability<OspfSpec> = {
+  read: ({ root }) =>
+    protocols(root, "ospfv2").map((protocol) => {
+      const areas = protocol.entries(AREAS).map((area) => ({
+        id: area.key,
+        interfaces: area.entries(INTERFACES).map((entry) => ({
+          name: entry.key,
+          passive: entry.exists("passive") ? entry.value("passive") === "true" : undefined,
+          cost: entry.number("cost"),
+          pointToPoint: entry.exists("interface-type") ? entry.value("interface-type") === "point-to-point" : undefined,
+        })),
+      }));
+      const spec = {
+        routerId: protocol.value("ospf/explicit-router-id"),
+        areas: areas.filter(({ interfaces }) => interfaces.length > 0),
+      };
+      return checked(ospfKind, spec, [protocol]);
+    }),
+  ensure({ root, spec }) {
+    if (!root.supports(`${PROTOCOLS}/${AREAS}`)) {
+      root.refuse("UnsupportedField", "", "the device's modules lack ietf-ospf");
+      return;
+    }
+    if (protocols(root, "ospfv2").length > 1)
+      root.refuse("UnsupportedField", "areas", "the device has several OSPF processes; use a service definition");
+    const protocol = protocolEntry(root, "ospfv2").for("areas");
+    protocol.set("ospf/explicit-router-id", spec.routerId, "routerId");
+    for (const { id, interfaces } of spec.areas) {
+      const area = protocol.at(AREAS, id).share();
+      for (const { name, passive, cost, pointToPoint } of interfaces) {
+        for (const other of protocol.entries(AREAS))
+          if (other.key !== id && other.at(INTERFACES, name).exists()) other.at(INTERFACES, name).remove();
+        requireInterface(root.for("areas"), name);
+        const entry = area.at(INTERFACES, name).create();
+        entry.set("passive", passive);
+        entry.set("cost", cost);
+        const type = entry.value("interface-type") ?? "broadcast";
+        if (pointToPoint === true) entry.set("interface-type", "point-to-point");
+        if (pointToPoint === false) entry.set("interface-type", type === "point-to-point" ? "broadcast" : type);
+      }
+    }
+  },
+  delete: ownedNodesOnly,
+  unsupported,
+};
