@@ -17,6 +17,8 @@ import { appendTo } from "../model/grouped.ts";
 export interface ManagementAccess {
   /** Address that the session leads to; a host name is resolved by then. */
   readonly address: string | undefined;
+  /** The worker's end of the session, if it is known. */
+  readonly localAddress?: string | undefined;
   readonly user: string;
 }
 

@@ -31,6 +31,10 @@ export type OperationCause =
 export const IMPACT_CLASSES = ["management-path", "whole-device", "session-reset", "delete", "ordinary"] as const;
 export type ImpactClass = (typeof IMPACT_CLASSES)[number];
 
+/** The classes that a policy can match. The operations behind an effect are `disruptive` in addition to their own class. */
+export const POLICY_CLASSES = [...IMPACT_CLASSES, "disruptive"] as const;
+export type PolicyClass = (typeof POLICY_CLASSES)[number];
+
 /**
  * Where an entry of a user-ordered list or leaf-list goes (RFC 7950, 7.7.7 and 7.8.6). The anchor is the path of an entry of the same list
  * that stands at its final place when the operation is carried out in plan order: it is neither moved later nor deleted.

@@ -156,6 +156,8 @@ export interface DeviceConnection {
   readonly target: string;
   /** The address that the session leads to, whatever name it was asked for by. */
   readonly address: string | undefined;
+  /** The address of the worker's end. Unknown through a jump host. */
+  readonly localAddress?: string | undefined;
   readonly ssh?: SshFacts | undefined;
   /** What the device says of itself, in a stable order: another text means another module set or other capabilities. */
   readonly announcement: readonly string[];

@@ -34,7 +34,7 @@ export function createDeviceReadActivities({ registry, documents }: DeviceReadOp
     const knowledge = await documents.knowledgeOf(device);
     return withDevice({ registry, device, profile: knowledge.profile, documents }, async (connection, { user }) => {
       const observed = await documents.observe(device, connection, knowledge);
-      const access = { address: connection.address, user };
+      const access = { address: connection.address, localAddress: connection.localAddress, user };
       const write = writeOf(device, connection, knowledge.profile);
       return {
         planned: await makeSection({ ...wish, knowledge, access, observed, write, documents }),

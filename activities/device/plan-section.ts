@@ -17,6 +17,7 @@ import { canonicalText, contentText, readFormat, treeOfContent } from "../../gra
 import { withOwners } from "../../server/plans/planning/missing-owners.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../../server/validation-policy.ts";
+import { changeReader } from "../../services/resources/read-change.ts";
 import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
 import { sectionChecks } from "./health/section-checks.ts";
 import { attributions, causeOfAll, secretLiterals, servicesOf } from "./proposal-causes.ts";
@@ -101,6 +102,7 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
     profile,
     device,
     access,
+    readChange: changeReader(profile),
     policy: await readPolicyDocument((digest) => documents.get(digest), target.validationPolicy),
     observed: { ...observed.read, tree: observed.tree },
     goalBefore,
@@ -151,6 +153,7 @@ async function storeSection(
     defaultsMode: observed.read.basicMode,
     completeness: "complete",
     operations,
+    effects: plan.effects,
     ...sectionChecks(assigned, {
       schema: observed.tree.schema,
       profile: request.knowledge.profile,

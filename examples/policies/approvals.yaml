@@ -14,7 +14,7 @@ rules:
   # These can cut management access or take the device down.
   - impact: [management-path, whole-device]
     groups: { netops: 2 }
-  - impact: [session-reset, delete]
+  - impact: [session-reset, delete, disruptive]
     devices: ["core-*"]
     approvals: 2
   # Accepting out-of-band changes.

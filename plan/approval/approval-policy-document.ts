@@ -7,7 +7,7 @@ import { type PolicyDiagnosticCode, type PositionOf, fieldProblem, readFields } 
 import { type ApprovalPolicy, type ApprovalRule, groupsOf, strictest } from "./approval-policy.ts";
 import { stillNeeded } from "./approvals.ts";
 import { PLAN_DIRECTIONS } from "../documents/plan-document.ts";
-import { IMPACT_CLASSES } from "../operation.ts";
+import { POLICY_CLASSES } from "../operation.ts";
 
 const name = z
   .string()
@@ -44,7 +44,7 @@ const policySchema = z
         z
           .strictObject({
             impact: z
-              .array(z.enum(IMPACT_CLASSES))
+              .array(z.enum(POLICY_CLASSES))
               .min(1)
               .optional()
               .describe("Plans with an operation of one of these classes."),

@@ -3,7 +3,7 @@
  * network, by the direction of the plan, by its devices. What it asks of a plan stands in the plan's header, so the digest covers it.
  */
 import { type SelectableDevice, selects } from "../../model/device-selector.ts";
-import type { ImpactClass } from "../operation.ts";
+import type { PolicyClass } from "../operation.ts";
 import type { ApprovalRequirement, PlanDirection } from "../documents/plan-document.ts";
 
 export interface ApprovalPolicy {
@@ -20,7 +20,7 @@ export interface ApprovalPolicy {
 /** Applies to a plan where each given condition holds; impact and devices at one device together. */
 export interface ApprovalRule extends ApprovalNeeds {
   /** An operation of one of these classes. */
-  readonly impact?: readonly ImpactClass[];
+  readonly impact?: readonly PolicyClass[];
   readonly direction?: readonly PlanDirection[];
   /** Names or selectors. */
   readonly devices?: readonly string[];
@@ -36,7 +36,7 @@ export interface ApprovalNeeds {
 /** What a policy looks at. */
 export interface PlanInQuestion {
   readonly direction: PlanDirection;
-  readonly devices: readonly (SelectableDevice & { readonly impact: readonly ImpactClass[] })[];
+  readonly devices: readonly (SelectableDevice & { readonly impact: readonly PolicyClass[] })[];
 }
 
 /** The policy where none is configured: one person approves everything. */

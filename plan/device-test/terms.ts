@@ -23,13 +23,13 @@ export function testTermsText({ timerSeconds }: TestTerms): string {
 export function testRefusal(
   device: string,
   operations: readonly Pick<OperationDocument, "op" | "path" | "impact">[],
+  effects: readonly { readonly message: string }[] = [],
 ): string | undefined {
   const [only, ...more] = operations;
   const other = `Choose another leaf: tenure device test ${device} --path PATH`;
   if (only === undefined) return `${device} already has the test value. Choose another with --value`;
   if (more.length > 0 || (only.op !== "create" && only.op !== "replace"))
     return `the test would change more than one leaf on ${device}. Check for pending changes with: tenure drift ${device}. ${other}`;
-  return only.impact === "ordinary"
-    ? undefined
-    : `a test does not change ${only.path} on ${device}: its impact is ${only.impact}. ${other}`;
+  const reason = only.impact === "ordinary" ? effects[0]?.message : `its impact is ${only.impact}`;
+  return reason === undefined ? undefined : `a test does not change ${only.path} on ${device}: ${reason}. ${other}`;
 }

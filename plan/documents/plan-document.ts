@@ -24,7 +24,7 @@ import {
 } from "./document-shape.ts";
 import { type Finding, sortFindings } from "../finding.ts";
 import { countImpact } from "../impact.ts";
-import { IMPACT_CLASSES, type ImpactClass, type Operation } from "../operation.ts";
+import { IMPACT_CLASSES, type Operation, POLICY_CLASSES, type PolicyClass } from "../operation.ts";
 import { type OperationDocument, operationToDocument } from "./operation-json.ts";
 import type { PlainJson } from "./plain-json.ts";
 import { findingShape, insertShape } from "./finding-shape.ts";
@@ -203,6 +203,15 @@ export interface SectionService {
   readonly lines: readonly ServiceLine[];
 }
 
+/** Something that the plan takes away or opens, in vendor-neutral words. */
+export interface SectionEffect {
+  /** A resource kind. */
+  readonly kind: string;
+  readonly message: string;
+  /** The paths of the operations behind it, which are `disruptive`. None if it affects nothing that existed. */
+  readonly operations: readonly string[];
+}
+
 export interface PlanSection {
   readonly format: typeof sectionFormat;
   /** Immutable id and present name of the device. */
@@ -229,7 +238,9 @@ export interface PlanSection {
   readonly operations: readonly OperationDocument[];
   readonly services: readonly SectionService[];
   /** How many operations of each class; classes that do not occur are absent. */
-  readonly impact: Readonly<Partial<Record<ImpactClass, number>>>;
+  readonly impact: Readonly<Partial<Record<PolicyClass, number>>>;
+  /** Absent: none. */
+  readonly effects?: readonly SectionEffect[];
   readonly findings: readonly Finding[];
 }
 
@@ -239,19 +250,25 @@ export interface SectionInput extends Omit<PlanSection, "format" | "operations" 
 }
 
 /** The section with everything derivable derived and everything unordered sorted, so that equal inputs give equal bytes. */
-export function planSection(input: SectionInput): PlanSection {
+export function planSection({ effects = [], ...input }: SectionInput): PlanSection {
   const impact = Object.fromEntries(countImpact(input.operations).map((each) => [each.impact, each.count]));
+  const disruptive = disruptivePaths({ effects }).size;
   return {
     ...input,
+    ...(effects.length === 0 ? {} : { effects }),
     format: sectionFormat,
     operations: input.operations.map(operationToDocument),
     services: sortBy(input.services, ({ service }) => service).map((each) => ({
       ...each,
       lines: sortBy(each.lines, ({ path, kind }) => `${path} ${kind}`),
     })),
-    impact,
+    impact: disruptive === 0 ? impact : { ...impact, disruptive },
     findings: sortFindings(input.findings),
   };
+}
+
+export function disruptivePaths({ effects = [] }: Pick<PlanSection, "effects">): ReadonlySet<string> {
+  return new Set(effects.flatMap(({ operations }) => operations));
 }
 
 /** The header with devices and paths of its scope sorted. */
@@ -474,12 +491,16 @@ export const sectionShape = objectOf(
     services: arrayOf(
       objectOf({ service: text, effect: oneOf(["put", "removed", "affected"]), lines: arrayOf(lineShape) }),
     ),
-    impact: objectOf({}, Object.fromEntries(IMPACT_CLASSES.map((impact) => [impact, count]))),
+    impact: objectOf({}, Object.fromEntries(POLICY_CLASSES.map((impact) => [impact, count]))),
     findings: arrayOf(findingShape),
   },
   {
     validationPolicy: described(digest, "The validation policy applied to the findings."),
     write: sectionWriteShape,
+    effects: described(
+      arrayOf(objectOf({ kind: text, message: text, operations: arrayOf(text) })),
+      "What the plan takes away or opens. The operations at the listed paths also have the impact class disruptive.",
+    ),
     checks: healthChecksShape,
   },
 );

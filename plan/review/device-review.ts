@@ -1,7 +1,7 @@
 /** One device's section as a diff with its notes. */
 import { isWithin, parentPathText } from "../../model/path.ts";
 import { causeText } from "../attribute.ts";
-import type { PlanDirection, PlanSection } from "../documents/plan-document.ts";
+import { type PlanDirection, type PlanSection, disruptivePaths } from "../documents/plan-document.ts";
 import type { Finding } from "../finding.ts";
 import { IMPACT_CLASSES, type ImpactClass } from "../operation.ts";
 import { checkText } from "../text/check-text.ts";
@@ -42,6 +42,7 @@ export function reviewDevice(section: PlanSection, direction: PlanDirection): De
     notes: [
       ...section.services.flatMap(({ service, lines }) => lines.flatMap((line) => ownershipNote(service, line) ?? [])),
       ...notes,
+      ...(section.effects ?? []).map(({ message }) => warning(`${message}.`)),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
       ...writeNotes(section),
@@ -49,12 +50,14 @@ export function reviewDevice(section: PlanSection, direction: PlanDirection): De
   };
 }
 
-function written({ operations, findings }: PlanSection, direction: PlanDirection): Changes {
+function written(section: PlanSection, direction: PlanDirection): Changes {
+  const { operations, findings } = section;
+  const disruptive = disruptivePaths(section);
   const causes = operations.map((operation) => operation.causes.map(causeText).join(" and "));
   const cause = new Set(causes).size === 1 ? causes[0] : undefined;
   const changes = operations.map((operation, index) => ({
     ...operation,
-    risk: RISKS[operation.impact]?.label,
+    risk: riskLabel(operation.impact, disruptive.has(operation.path)),
     remark: cause === undefined ? causes[index] : undefined,
   }));
   const isWritten = touches(findings.some(isTouchedDrift) ? changes : []);
@@ -67,6 +70,12 @@ function written({ operations, findings }: PlanSection, direction: PlanDirection
       : note(`Already on the device: ${path} ${valueText(finding.found)}`);
   });
   return { cause, changes, notes };
+}
+
+function riskLabel(impact: ImpactClass, isDisruptive: boolean): string | undefined {
+  const label = RISKS[impact]?.label;
+  if (!isDisruptive) return label;
+  return label === undefined ? "disruptive" : `${label}, disruptive`;
 }
 
 /** Is there a change at, above or below a path? */

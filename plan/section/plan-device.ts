@@ -11,6 +11,7 @@ import { type Comparison, compareGoal } from "../device/compare-device.ts";
 import { DesiredScope } from "../device/scope/desired-scope.ts";
 import { withoutImportedState } from "../device/imported-state.ts";
 import { endangeredNodes } from "../device/scope/unmanaged-guard.ts";
+import type { SectionEffect } from "../documents/plan-document.ts";
 import type { AcceptedDrift } from "../drift.ts";
 import type { Finding } from "../finding.ts";
 import { classifyOperations } from "../impact.ts";
@@ -18,6 +19,7 @@ import { type Operation, impliedDeletes } from "../operation.ts";
 import { orderOperations } from "../order/order.ts";
 import { tellRecorded, tellUndone } from "../recorded.ts";
 import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../validation-findings.ts";
+import { sectionEffects } from "./effects.ts";
 import { managementOf } from "./management-access.ts";
 import type { PlanningInput } from "./planning-input.ts";
 import { readFindings, unmanagedDeletes, unmanagedWrites } from "./scope-checks.ts";
@@ -27,6 +29,7 @@ import { type Planning, wantedOperations } from "./wanted-operations.ts";
 export interface DevicePlan extends Comparison {
   /** The running configuration after the operations. */
   readonly expected: DataTree;
+  readonly effects: readonly SectionEffect[];
   /** Set if the plan accepts drift. */
   readonly accepted: AcceptedDrift | undefined;
   /** Violations for which the validation policy refuses the plan. */
@@ -47,10 +50,11 @@ export function planDevice(input: PlanningInput): DevicePlan {
     input.protocol,
   );
   const management = operations.length === 0 ? { paths: [], findings: [] } : managementOf(input, expected);
+  const meaning = operations.length === 0 ? undefined : input.readChange?.(observed.tree, expected);
   const validation = validate(planning, expected, accepted);
   return {
     operations: classifyOperations(operations, {
-      managementPaths: management.paths,
+      managementPaths: [...management.paths, ...(meaning?.managementPaths(input.access, management.paths) ?? [])],
       sessionReset: new Set(profile.quirks.sessionReset),
       wholeDevice: new Set(profile.quirks.wholeDevice),
     }),
@@ -62,6 +66,7 @@ export function planDevice(input: PlanningInput): DevicePlan {
       ...readFindings(input),
     ],
     expected,
+    effects: meaning === undefined ? [] : sectionEffects(meaning, operations),
     accepted,
     violations: validation.violations,
     scopeErrors: [

@@ -10,6 +10,7 @@ import type { ScopedRead } from "../device/scope/scope-report.ts";
 import type { ManagementAccess } from "../management-path.ts";
 import type { OperationCause } from "../operation.ts";
 import type { DeviceChange } from "../target.ts";
+import type { ReadChange } from "./effects.ts";
 
 export interface PlanningInput {
   readonly direction: "change" | "enforce" | "accept";
@@ -22,6 +23,8 @@ export interface PlanningInput {
   readonly profile: DeviceProfile;
   readonly device: KnownDevice;
   readonly access: ManagementAccess;
+  /** Absent: the plan shows no effects. */
+  readonly readChange?: ReadChange;
   readonly policy: ValidationPolicy | undefined;
   /** With secrets encrypted. */
   readonly observed: ScopedRead & { readonly basicMode: ServerDefaultsMode };

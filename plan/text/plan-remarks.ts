@@ -1,6 +1,6 @@
 /** What a person has to know of a fresh plan before anything else. */
 import type { PlanSection } from "../documents/plan-document.ts";
-import type { ImpactClass } from "../operation.ts";
+import type { PolicyClass } from "../operation.ts";
 import { counted, namesText } from "./value-text.ts";
 import { type SectionRisk, writeWarnings } from "./write-text.ts";
 
@@ -19,10 +19,11 @@ export function countSection({ device, name, impact, write, operations, findings
   return { device, name, impact, write, operations: operations.length, broken, undone };
 }
 
-const DANGERS: readonly (readonly [ImpactClass, string])[] = [
+const DANGERS: readonly (readonly [PolicyClass, string])[] = [
   ["management-path", "on management access"],
   ["whole-device", "on a whole device"],
   ["session-reset", "that may end sessions"],
+  ["disruptive", "that may remove or open connectivity"],
 ];
 
 /** A line for each danger, with the devices that it is about; none where nothing is special about the plan. */

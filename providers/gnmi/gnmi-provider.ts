@@ -48,6 +48,7 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
   return {
     target: channel.target,
     address: channel.address,
+    localAddress: channel.localAddress,
     announcement: announcementOf(capabilities ?? {}),
     listModules: () => listModules(session),
     readConfig: (schema) => read(session, schema),

@@ -40,6 +40,7 @@ async function connectNetconf(request: ConnectRequest): Promise<NetconfConnectio
   return {
     target: session.target,
     address: session.address,
+    localAddress: session.localAddress,
     ssh: session.ssh,
     announcement: [...capabilities.uris].sort(),
     close: () => session.close(),

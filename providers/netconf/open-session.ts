@@ -53,7 +53,15 @@ async function openOverTls(endpoint: TlsEndpoint, options: SessionOptions & Sess
   };
   try {
     return await startNetconfSession(
-      { target, address: socket.remoteAddress, stream: socket, ended, close, destroy },
+      {
+        target,
+        address: socket.remoteAddress,
+        localAddress: socket.localAddress,
+        stream: socket,
+        ended,
+        close,
+        destroy,
+      },
       options,
     );
   } catch (error) {

@@ -48,6 +48,7 @@ async function connect({ endpoint, profile, ...request }: ConnectRequest): Promi
   return {
     target: channel.target,
     address: channel.address,
+    localAddress: channel.localAddress,
     announcement: [...capabilities, ...(contentId === undefined ? [] : [`content-id=${contentId}`])].sort(),
     ...restconfDiscovery(session),
     readConfig: (schema) => readConfig(session, schema),

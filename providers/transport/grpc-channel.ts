@@ -62,6 +62,7 @@ export class GrpcChannel {
   #socket: Socket | undefined;
   #socketError: unknown;
   #address: string | undefined;
+  #localAddress: string | undefined;
 
   /** Connects with the first call. */
   constructor(options: GrpcChannelOptions) {
@@ -91,6 +92,10 @@ export class GrpcChannel {
   /** The peer's IP address, once connected. */
   get address(): string | undefined {
     return this.#address;
+  }
+
+  get localAddress(): string | undefined {
+    return this.#localAddress;
   }
 
   /** Calls in flight fail. */
@@ -179,6 +184,7 @@ export class GrpcChannel {
   async #handshake(tcp: Socket): Promise<Socket> {
     this.#socketError = undefined;
     this.#address = tcp.remoteAddress;
+    this.#localAddress = tcp.localAddress;
     // TCP keepalive finds a dead subscription; devices drop clients that send HTTP/2 pings too often.
     tcp.setKeepAlive(true, 30_000);
     try {

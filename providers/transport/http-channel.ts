@@ -50,6 +50,7 @@ export class HttpChannel {
   readonly #login: Readonly<Record<string, string>>;
   readonly #client: Client;
   #address: string | undefined;
+  #localAddress: string | undefined;
   #connectTimeoutMs = CONNECT_TIMEOUT_MS;
   #hasAnswered = false;
 
@@ -68,6 +69,7 @@ export class HttpChannel {
         connectTls(endpoint, { ...options, alpn: ["http/1.1"], timeoutMs: this.#connectTimeoutMs }).then(
           (socket) => {
             this.#address = socket.remoteAddress;
+            this.#localAddress = socket.localAddress;
             done(null, socket);
           },
           (error: unknown) => done(connectionError(endpoint, error), null),
@@ -79,6 +81,10 @@ export class HttpChannel {
   /** The device's IP address, once connected. */
   get address(): string | undefined {
     return this.#address;
+  }
+
+  get localAddress(): string | undefined {
+    return this.#localAddress;
   }
 
   /** Resolves with a complete reply of any status. Throws only ProviderError. */

@@ -19,6 +19,7 @@ export interface SshConnection {
   readonly ssh: SshFacts;
   /** The address behind the host's name; undefined where the connection was lost already. */
   readonly address: string | undefined;
+  readonly localAddress: string | undefined;
   /** Opens a subsystem (RFC 4254, 6.5). Its octets are not touched: no encoding, no line ends. */
   readonly openSubsystem: (name: string, options?: { readonly timeoutMs?: number }) => Promise<Duplex>;
   /** Why the connection ended, once it did; for the message of whoever notices first. Never rejects. */
@@ -41,11 +42,12 @@ const closeTimeoutMs = 2_000;
  */
 export async function connectSsh(options: SshConnectOptions): Promise<SshConnection> {
   const hop = await routeTo(options);
-  const { client, hostKey, address, ended, destroy, jumpHostKeys } = await logInThrough(hop, options);
+  const { client, hostKey, address, localAddress, ended, destroy, jumpHostKeys } = await logInThrough(hop, options);
   return {
     target: hop.target,
     ssh: { user: hop.credentials.username, port: hop.port, hostKey, jumpHostKeys },
     address,
+    localAddress,
     ended,
     destroy,
     openSubsystem: (name, { timeoutMs = defaultSubsystemTimeoutMs } = {}) =>

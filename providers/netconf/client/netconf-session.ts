@@ -67,6 +67,7 @@ export interface NetconfTransport {
   readonly target: string;
   /** Address of the other end, where there is one. */
   readonly address?: string | undefined;
+  readonly localAddress?: string | undefined;
   readonly ssh?: SshFacts;
   readonly stream: Duplex;
   /** Why the connection below ended, once it did. */
@@ -151,6 +152,7 @@ export async function startNetconfSession(
 export class NetconfSession {
   readonly target: string;
   readonly address: string | undefined;
+  readonly localAddress: string | undefined;
   readonly ssh: SshFacts | undefined;
   /** Why the session ended, once it did; also after an orderly close. Never rejects. */
   readonly ended: Promise<ProviderError>;
@@ -168,6 +170,7 @@ export class NetconfSession {
   constructor(transport: NetconfTransport, options: SessionOptions) {
     this.target = transport.target;
     this.address = transport.address;
+    this.localAddress = transport.localAddress;
     this.ssh = transport.ssh;
     this.#transport = transport;
     this.#options = options;

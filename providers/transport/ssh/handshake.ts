@@ -24,6 +24,8 @@ export interface Login {
   readonly client: Client;
   readonly hostKey: PresentedHostKey;
   readonly address: string | undefined;
+  /** Undefined through a jump host. */
+  readonly localAddress: string | undefined;
   readonly ended: Promise<ProviderError>;
   readonly destroy: () => void;
 }
@@ -120,12 +122,12 @@ async function handshake(
   options.signal?.addEventListener("abort", abort, { once: true });
   const error = await Promise.race([ready, ended]);
   options.signal?.removeEventListener("abort", abort);
-  if (!(error instanceof ProviderError)) return { client, hostKey, ended, destroy, address: peerAddress(hop, stream) };
+  if (!(error instanceof ProviderError)) return { client, hostKey, ended, destroy, ...addressesOf(hop, stream) };
   const offered = offer().serverHostKey;
   return { error, otherKeys: hostKeys.filter((name) => offered.includes(name) && keyTypeOf(name) !== hostKey.type) };
 }
 
-function peerAddress({ host }: Hop, stream: Duplex): string | undefined {
-  if (stream instanceof Socket) return stream.remoteAddress;
-  return isIP(host) === 0 ? undefined : host;
+function addressesOf({ host }: Hop, stream: Duplex): Record<"address" | "localAddress", string | undefined> {
+  if (stream instanceof Socket) return { address: stream.remoteAddress, localAddress: stream.localAddress };
+  return { address: isIP(host) === 0 ? undefined : host, localAddress: undefined };
 }

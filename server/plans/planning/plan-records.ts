@@ -7,7 +7,7 @@ import { journalledEnd } from "../../transactions/end-plan.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import { requirementOf } from "../../../plan/approval/approval-policy.ts";
-import { IMPACT_CLASSES } from "../../../plan/operation.ts";
+import { POLICY_CLASSES } from "../../../plan/operation.ts";
 import {
   type PlanHeader,
   type PlanSection,
@@ -64,7 +64,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         devices: risks.map(({ name, impact }, index) => ({
           name,
           labels: named[index]?.labels,
-          impact: IMPACT_CLASSES.filter((each) => each in impact),
+          impact: POLICY_CLASSES.filter((each) => each in impact),
         })),
       });
       const header = planHeader({
@@ -145,7 +145,8 @@ async function refuseUnsafeTest(
   sections: readonly { readonly name: string; readonly section: string }[],
 ): Promise<void> {
   for (const { name, section } of sections) {
-    const refusal = testRefusal(name, (await readFormat<PlanSection>(read, section, sectionFormat)).operations);
+    const { operations, effects } = await readFormat<PlanSection>(read, section, sectionFormat);
+    const refusal = testRefusal(name, operations, effects);
     if (refusal !== undefined) throw new RefusedError(refusal, []);
   }
 }

@@ -1,0 +1,29 @@
+/** What a plan takes away or opens on one device, and the operations behind it. */
+import type { InstancePath } from "../../model/path.ts";
+import type { DataTree } from "../../model/tree.ts";
+import type { SectionEffect } from "../documents/plan-document.ts";
+import type { ManagementAccess } from "../management-path.ts";
+import { type Operation, impliedDeletes, operationPath } from "../operation.ts";
+import { PathIndex } from "../path-index.ts";
+
+/** A change as the device's model family reads it. */
+export interface ChangeMeaning {
+  readonly effects: readonly (Omit<SectionEffect, "operations"> & { readonly paths: readonly InstancePath[] })[];
+  /** Management access beside the `known` paths. */
+  readonly managementPaths: (access: ManagementAccess, known: readonly InstancePath[]) => readonly InstancePath[];
+}
+
+/** Undefined for a device without a model family. */
+export type ReadChange = (before: DataTree, after: DataTree) => ChangeMeaning | undefined;
+
+export function sectionEffects({ effects }: ChangeMeaning, operations: readonly Operation[]): readonly SectionEffect[] {
+  if (effects.length === 0) return [];
+  const index = new PathIndex<string>();
+  for (const operation of operations)
+    for (const { path } of [operation, ...impliedDeletes(operation)]) index.add(path, operationPath(operation));
+  return effects.map(({ kind, message, paths }) => ({
+    kind,
+    message,
+    operations: [...new Set(paths.flatMap((path) => [...index.atOrAbove(path), ...index.below(path)]))].sort(),
+  }));
+}

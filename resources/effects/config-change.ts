@@ -1,0 +1,172 @@
+/** A device's resources before and after a change. A kind is read again only if its first read met a changed node. */
+import { getOrCreate } from "../../model/grouped.ts";
+import { type InstancePath, segmentKey } from "../../model/path.ts";
+import type { DataSchemaNode } from "../../model/schema.ts";
+import {
+  type Children,
+  type DataNode,
+  type DataTree,
+  findNode,
+  hasChildren,
+  isUserOrdered,
+  pathText,
+  segmentOf,
+} from "../../model/tree.ts";
+import type { z } from "zod";
+import type { ModelFamily } from "../family.ts";
+import type { CORE_KINDS } from "../kinds.ts";
+import type { RouteFilter } from "../kinds/bgp.ts";
+import type { ConfigView } from "../mapping/mapping.ts";
+import { treeView } from "../mapping/tree-view.ts";
+import { readResources, subjectKey, subjectOf } from "../read-resources.ts";
+import type { StatusSubject } from "../status.ts";
+
+export type KindName = keyof typeof CORE_KINDS;
+export type SpecOf<Kind extends KindName> = z.output<(typeof CORE_KINDS)[Kind]["schema"]>;
+export const SIDES = ["before", "after"] as const;
+export type Side = (typeof SIDES)[number];
+
+export interface DeviceObject<Spec = unknown> extends StatusSubject {
+  /** Undefined if the kind cannot express the object. */
+  readonly spec: Spec | undefined;
+  /** Its own entry comes first. */
+  readonly paths: readonly InstancePath[];
+  readonly filters?: readonly RouteFilter[] | undefined;
+}
+
+type Objects<Spec> = ReadonlyMap<string, DeviceObject<Spec>>;
+
+/** The objects are keyed by `subjectKey`. */
+export interface KindChange<Spec = unknown> extends Readonly<Record<Side, Objects<Spec>>> {
+  /** The changed nodes that `read` looked at. */
+  readonly differences: readonly InstancePath[];
+  /** `read` threw an exception, so both sides are empty. */
+  readonly hasFailed: boolean;
+}
+
+export class ConfigChange {
+  readonly #family: ModelFamily;
+  readonly #kinds = new Map<KindName, KindChange>();
+  readonly trees: Readonly<Record<Side, DataTree>>;
+
+  /** Fastest if the trees share their unchanged subtrees. */
+  constructor(family: ModelFamily, before: DataTree, after: DataTree) {
+    this.#family = family;
+    this.trees = { before, after };
+  }
+
+  of<Kind extends KindName>(kind: Kind): KindChange<SpecOf<Kind>> {
+    return getOrCreate(this.#kinds, kind, () => this.#readBoth(kind)) as KindChange<SpecOf<Kind>>;
+  }
+
+  /** Descriptions do not count. */
+  changesAt(path: InstancePath): boolean {
+    return !isSame(findNode(this.trees.before, path), findNode(this.trees.after, path));
+  }
+
+  #readBoth(kind: KindName): KindChange {
+    const differences = new Map<string, InstancePath>();
+    const read = (side: Side): Objects<unknown> => this.#read(kind, this.#watched(side, differences));
+    try {
+      const before = read("before");
+      const after = differences.size === 0 ? before : read("after");
+      return { before, after, differences: [...differences.values()], hasFailed: false };
+    } catch {
+      return { before: new Map(), after: new Map(), differences: [...differences.values()], hasFailed: true };
+    }
+  }
+
+  #read(kind: KindName, desired: ConfigView): Objects<unknown> {
+    const { found, unread } = readResources(kind, this.#family, { schema: this.trees.before.schema, desired });
+    const objects = new Map<string, DeviceObject>();
+    for (const [key, { spec, nodes, filters }] of found)
+      objects.set(key, { ...subjectOf(kind, spec), spec, paths: pathsOf(nodes), filters });
+    for (const each of unread) {
+      const key = subjectKey(kind, each);
+      const paths = [...(objects.get(key)?.paths ?? []), ...pathsOf(each.nodes)];
+      objects.set(key, { ...each, spec: undefined, paths });
+    }
+    return objects;
+  }
+
+  /** A view that records the nodes for which the other side would give another answer. */
+  #watched(side: Side, differences: Map<string, InstancePath>): ConfigView {
+    const view = treeView(this.trees[side]);
+    const record = (path: InstancePath): void => void differences.set(path.map(segmentKey).join("/"), path);
+    const watch = (path: InstancePath): void => {
+      const pair = this.#unshared(path);
+      if (pair !== undefined && !pair.every((node) => node !== undefined && hasChildren(node))) record(path);
+    };
+    return {
+      get: (at) => {
+        watch(at.path);
+        return view.get(at);
+      },
+      has: (at) => {
+        watch(at.path);
+        return view.has(at);
+      },
+      children: (parent, only) => {
+        const [before, after] =
+          parent.path.length === 0
+            ? SIDES.map((each) => this.trees[each].roots)
+            : (this.#unshared(parent.path)?.map(childrenOf) ?? []);
+        for (const node of changedMembers(before, after, only)) record([...parent.path, segmentOf(node)]);
+        return view.children(parent, only);
+      },
+    };
+  }
+
+  /** The node on both sides, unless they share it. */
+  #unshared(path: InstancePath): readonly (DataNode | undefined)[] | undefined {
+    let [before, after]: (DataNode | undefined)[] = [];
+    for (const [depth, segment] of path.entries()) {
+      const key = segmentKey(segment);
+      before = (depth === 0 ? this.trees.before.roots : childrenOf(before))?.get(key);
+      after = (depth === 0 ? this.trees.after.roots : childrenOf(after))?.get(key);
+      if (before === after) return undefined;
+    }
+    return [before, after];
+  }
+}
+
+function pathsOf(nodes: readonly { readonly path: InstancePath }[]): InstancePath[] {
+  return nodes.map(({ path }) => path).filter(({ length }) => length > 0);
+}
+
+function childrenOf(node: DataNode | undefined): Children | undefined {
+  return node !== undefined && hasChildren(node) ? node.children : undefined;
+}
+
+/** The children that only one side has, and those that change their place in a user-ordered list. */
+function changedMembers(before?: Children, after?: Children, only?: DataSchemaNode): DataNode[] {
+  const members = (children?: Children): [string, DataNode][] =>
+    [...(children ?? [])].filter(([, { schema }]) => only === undefined || schema === only);
+  const ordered = (own?: Children, other?: Children): [string, DataNode][] =>
+    members(own).filter(([key, { schema }]) => isUserOrdered(schema) && other?.has(key) === true);
+  const newOrder = ordered(after, before);
+  return [
+    ...members(before).filter(([key]) => after?.has(key) !== true),
+    ...members(after).filter(([key]) => before?.has(key) !== true),
+    ...ordered(before, after).filter(([key], index) => newOrder[index]?.[0] !== key),
+  ].map(([, node]) => node);
+}
+
+function isSame(before: DataNode | undefined, after: DataNode | undefined): boolean {
+  const node = before ?? after;
+  if (node === undefined || before === after || node.schema.name === "description") return true;
+  if (node.kind === "anydata")
+    return after?.kind === "anydata" && before !== undefined && node.content === after.content;
+  if (!hasChildren(node))
+    return (
+      before !== undefined && after !== undefined && "value" in after && pathText(node.value) === pathText(after.value)
+    );
+  const isImplicit = node.kind === "container" && !node.schema.presence;
+  if (!isImplicit && (before === undefined || after === undefined)) return false;
+  const [old, now] = [childrenOf(before), childrenOf(after)];
+  const keys = new Set([...(old?.keys() ?? []), ...(now?.keys() ?? [])]);
+  return (
+    [...keys].every((key) => isSame(old?.get(key), now?.get(key))) &&
+    !changedMembers(old, now).some(({ schema }) => isUserOrdered(schema))
+  );
+}

@@ -1,0 +1,160 @@
+/** Says in vendor-neutral words what a change takes away or opens. It claims only what `read` knows. */
+import { appendTo } from "../../model/grouped.ts";
+import { type InstancePath, segmentKey } from "../../model/path.ts";
+import { CORE_KINDS } from "../kinds.ts";
+import type { AclSpec } from "../kinds/acl.ts";
+import {
+  type ConfigChange,
+  type DeviceObject,
+  type KindChange,
+  type KindName,
+  SIDES,
+  type SpecOf,
+} from "./config-change.ts";
+import { type FilterKind, definitionOf, filterName, filterUses, isFilterKind } from "./filter-uses.ts";
+import { changedFilterPaths, filterEffects, newPeerEffects } from "./route-filters.ts";
+import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
+import { labelOf, when } from "./wording.ts";
+
+export interface Effect {
+  readonly kind: string;
+  readonly message: string;
+  /** The changes at, above or below these paths cause it. None if it affects nothing that existed. */
+  readonly paths: readonly InstancePath[];
+}
+
+/** An object on at least one side. */
+interface Pair<Spec = unknown> {
+  readonly label: string;
+  readonly object: DeviceObject<Spec>;
+  readonly before: DeviceObject<Spec> | undefined;
+  readonly after: DeviceObject<Spec> | undefined;
+  /** The changed nodes that its spec was read from. */
+  readonly differences: () => readonly InstancePath[];
+}
+
+type Sentence = Omit<Effect, "kind">;
+
+export function findEffects(change: ConfigChange): readonly Effect[] {
+  return (Object.keys(CORE_KINDS) as KindName[]).flatMap((kind) => {
+    const { hasFailed, differences } = change.of(kind);
+    const sentences = hasFailed
+      ? causedBy(when(differences.length > 0, `the effect on ${kind} resources is unknown`), () => differences)
+      : isFilterKind(kind)
+        ? filterSentences(change, kind)
+        : pairsOf(change, kind).flatMap((pair) => objectSentences(change, kind, pair));
+    return sentences.map((sentence) => ({ kind, ...sentence }));
+  });
+}
+
+function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf<KindName>>): Sentence[] {
+  const { label, object, before, after, differences } = pair;
+  if (before === undefined) return causedBy(kind === "BGPPeer" ? newPeerEffects(change, label, object) : [], () => []);
+  if (after === undefined) return causedBy(removalEffects(label, before.spec), differences);
+  if (before.spec === undefined || after.spec === undefined) {
+    const changed = [...before.paths, ...after.paths].filter((path) => change.changesAt(path));
+    const isChanged = changed.length > 0 || before.spec !== after.spec;
+    return causedBy(when(isChanged, `${label} changes`), () => (changed.length > 0 ? changed : differences()));
+  }
+  return [
+    ...causedBy(before === after ? [] : specEffects(kind, label, before.spec, after.spec), differences),
+    ...causedBy(filterEffects(change, label, before, after), () => [
+      ...changedFilterPaths(change, after),
+      ...(JSON.stringify(before.filters) === JSON.stringify(after.filters) ? [] : differences()),
+    ]),
+  ];
+}
+
+function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
+  const pairs: readonly Pair[] = pairsOf(change, kind);
+  const objects = pairs.flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
+  const [oldUses, newUses] = SIDES.map((side) => filterUses(change.trees[side], kind, objects));
+  const known = namesInSpecs(change, kind);
+  return pairs.flatMap(({ label, object, before, after, differences }) => {
+    const name = filterName(object);
+    const [old = [], now = []] = [oldUses?.get(name), newUses?.get(name)];
+    const [oldAcl, acl] = kind === "ACL" ? ([before?.spec, after?.spec] as (AclSpec | undefined)[]) : [];
+    const isRead = [before, after].every((each) => each === undefined || each.spec !== undefined);
+    const attachments = isRead ? attachmentEffects(label, oldAcl, acl) : [];
+    const wasUsed = old.length > 0 || (oldAcl?.attach ?? []).length > 0;
+    const isUsed = now.length > 0 || (acl?.attach ?? []).length > 0;
+    const changed = [before, after]
+      .flatMap((each) => (each !== undefined && wasUsed && isUsed ? definitionOf(kind, each) : []))
+      .filter((path) => change.changesAt(path));
+    const outcome =
+      after === undefined
+        ? "is removed"
+        : permitsAll(acl) && !permitsAll(oldAcl)
+          ? "now permits all traffic"
+          : "changes";
+    // A use that no spec shows. Any new use of an ACL may drop traffic.
+    const otherUses = [...old, ...(kind === "ACL" ? now : [])].filter((path) => change.changesAt(path));
+    const isExplained = attachments.length > 0 || known.has(name);
+    return [
+      ...causedBy(attachments, differences),
+      ...causedBy(when(changed.length > 0, `${label}, which is in use, ${outcome}`), () => changed),
+      ...causedBy(
+        when(
+          otherUses.length > 0 && !isExplained,
+          isUsed ? `the use of ${label} changes` : `${label} is no longer in use`,
+        ),
+        () => otherUses,
+      ),
+    ];
+  });
+}
+
+/** The filters whose users report a detachment themselves. */
+function namesInSpecs(change: ConfigChange, kind: FilterKind): ReadonlySet<string | undefined> {
+  if (kind === "ACL") return new Set();
+  if (kind === "RoutingPolicy") {
+    const filters = [...change.of("BGPPeer").before.values()].flatMap((peer) => peer.filters ?? []);
+    return new Set(filters.flatMap(({ policies }) => policies));
+  }
+  const statements = [...change.of("RoutingPolicy").before.values()].flatMap(({ spec }) => spec?.statements ?? []);
+  return new Set(statements.map(({ match }) => match?.prefixList));
+}
+
+function permitsAll(acl: AclSpec | undefined): boolean {
+  const decisive = acl?.entries.find(
+    ({ action, protocol, source, destination }) =>
+      action === "deny" || (protocol ?? source ?? destination) === undefined,
+  );
+  return (decisive?.action ?? acl?.otherwise) === "permit";
+}
+
+function causedBy(messages: readonly string[], pathsOf: () => readonly InstancePath[]): Sentence[] {
+  const paths = messages.length === 0 ? [] : pathsOf();
+  return messages.map((message) => ({ message, paths }));
+}
+
+function pairsOf<Kind extends KindName>(change: ConfigChange, kind: Kind): Pair<SpecOf<Kind>>[] {
+  const read = change.of(kind);
+  let byObject: ReadonlyMap<string | undefined, readonly InstancePath[]> | undefined;
+  return [...new Map([...read.before, ...read.after])].map(([key, object]) => ({
+    label: labelOf(kind, object),
+    object,
+    before: read.before.get(key),
+    after: read.after.get(key),
+    differences: () => {
+      byObject ??= differencesByObject(read);
+      // An object that did not change itself inherits the change, as from a peer group.
+      return byObject.get(key) ?? byObject.get(undefined) ?? read.differences;
+    },
+  }));
+}
+
+/** Each difference belongs to the innermost objects that contain it, or to `undefined`. */
+function differencesByObject({ before, after, differences }: KindChange): Map<string | undefined, InstancePath[]> {
+  const owners = new Map<string, string[]>();
+  for (const [key, { paths }] of [...before, ...after])
+    for (const path of paths) appendTo(owners, path.map(segmentKey).join("/"), key);
+  const result = new Map<string | undefined, InstancePath[]>();
+  for (const path of differences) {
+    if (path.at(-1)?.name === "description") continue;
+    const steps = path.map(segmentKey);
+    while (steps.length > 0 && !owners.has(steps.join("/"))) steps.pop();
+    for (const key of new Set(owners.get(steps.join("/")) ?? [undefined])) appendTo(result, key, path);
+  }
+  return result;
+}

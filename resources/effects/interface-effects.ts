@@ -1,0 +1,62 @@
+/** What an interface loses or opens. */
+import type { InterfaceSpec, Switchport } from "../kinds/interface.ts";
+import { vlanRanges } from "../kinds/notation.ts";
+import { missing, replaced, shutdown, when } from "./wording.ts";
+
+const ALL_VLANS = Array.from({ length: 4094 }, (_, index) => index + 1);
+
+export function interfaceEffects(before: InterfaceSpec, after: InterfaceSpec): string[] {
+  const { name } = after;
+  const addresses = [...before.ipv4, ...before.ipv6];
+  const vrfOf = ({ vrf }: InterfaceSpec): string => (vrf === undefined ? "the default VRF" : `VRF ${vrf}`);
+  return [
+    ...shutdown(name, before.enabled, after.enabled),
+    ...missing(addresses, [...after.ipv4, ...after.ipv6]).map((address) => `${name} loses address ${address}`),
+    ...when(
+      before.vrf !== after.vrf && (before.vrf !== undefined || addresses.length > 0),
+      `${name} moves from ${vrfOf(before)} to ${vrfOf(after)}`,
+    ),
+    ...replaced(name, "VLAN tag", before.vlan, after.vlan),
+    ...switchportEffects(name, before.switchport, after.switchport),
+  ];
+}
+
+function switchportEffects(name: string, before: Switchport | undefined, after: Switchport | undefined): string[] {
+  if (after === undefined) return when(before !== undefined, `${name} is no longer a switchport`);
+  if (before === undefined) return when(vlansOf(after)?.length === ALL_VLANS.length, `${name} now carries all VLANs`);
+  const [oldNative, native] = [before, after].map((port) => (port.mode === "trunk" ? port.nativeVlan : port.vlan));
+  const isSameMode = before.mode === after.mode;
+  return [
+    ...replaced(name, "mode", before.mode, after.mode),
+    ...vlanEffects(name, vlansOf(before), vlansOf(after), isSameMode && oldNative === native ? undefined : native),
+    ...(isSameMode && after.mode === "trunk"
+      ? [
+          ...replaced(name, "native VLAN", oldNative, native),
+          ...when(oldNative === undefined && native !== undefined, `${name} now has native VLAN ${String(native)}`),
+        ]
+      : []),
+  ];
+}
+
+/** Undefined if they are not known. */
+function vlansOf(port: Switchport): readonly number[] | undefined {
+  if (port.mode === "access") return port.vlan === undefined ? undefined : [port.vlan];
+  return port.vlans === "all" ? ALL_VLANS : port.vlans;
+}
+
+function vlanEffects(
+  name: string,
+  before?: readonly number[],
+  after?: readonly number[],
+  newNative?: number,
+): string[] {
+  if (after === undefined) return when(before !== undefined && before.length > 0, `the VLANs of ${name} change`);
+  if (after.length === ALL_VLANS.length) return when(before?.length !== after.length, `${name} now carries all VLANs`);
+  const kept = [...new Set(after.concat(newNative ?? []))].sort((a, b) => a - b);
+  const lost = missing(before, kept).sort((a, b) => a - b);
+  if (lost.length === 0) return [];
+  if (kept.length === 0) return [`${name} no longer carries any VLAN`];
+  return before?.length === ALL_VLANS.length && kept.length < lost.length
+    ? [`${name} no longer carries any VLAN but ${vlanRanges(kept)}`]
+    : [`${name} no longer carries ${lost.length === 1 ? "VLAN" : "VLANs"} ${vlanRanges(lost)}`];
+}

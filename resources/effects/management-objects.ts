@@ -1,0 +1,97 @@
+/** The user, ACLs and static routes that Tenure's session depends on, on any model family. */
+import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import { ipVersionOf, splitPrefix } from "../kinds/fields.ts";
+import type { InterfaceSpec } from "../kinds/interface.ts";
+import { plainAddress, prefixContains } from "../kinds/notation.ts";
+import type { RouteSpec } from "../kinds/routing.ts";
+import { subjectKey } from "../read-resources.ts";
+import { type ConfigChange, type DeviceObject, SIDES, type Side } from "./config-change.ts";
+
+export interface Session {
+  /** The device's end. */
+  readonly address: string | undefined;
+  /** The worker's end. */
+  readonly localAddress?: string | undefined;
+  readonly user: string;
+  /** Already known as management access. They identify an interface whose address is not configured. */
+  readonly paths: readonly InstancePath[];
+}
+
+type Port = DeviceObject<InterfaceSpec>;
+
+export function managementObjects(change: ConfigChange, session: Session): readonly InstancePath[] {
+  const ports = SIDES.flatMap((side) => managementPorts(change, side, session));
+  return SIDES.flatMap((side) => [
+    ...(change.of("User")[side].get(subjectKey("User", { name: session.user }))?.paths ?? []),
+    ...aclPaths(change, side, ports),
+    ...[...change.of("StaticRoute")[side].values()]
+      .filter((route) => mayCarry(route, ports, session))
+      .flatMap(({ paths }) => paths),
+  ]);
+}
+
+function managementPorts(change: ConfigChange, side: Side, { address, paths }: Session): Port[] {
+  const ports = [...change.of("Interface")[side].values()];
+  const wanted = address === undefined ? undefined : hostOf(address);
+  const addressed = ports.filter((port) => subnetsOf(port).some((each) => hostOf(each) === wanted));
+  if (addressed.length > 0) return addressed;
+  return ports.filter(({ paths: [own] }) => own !== undefined && paths.some((path) => isAtOrBelow(own, path)));
+}
+
+/** The entries of an ACL on a management interface, and that attachment. */
+function aclPaths(change: ConfigChange, side: Side, ports: readonly Port[]): InstancePath[] {
+  const keys = new Set(ports.map((port) => subjectKey("Interface", { name: port.name })));
+  const interfaces = change.of("Interface")[side];
+  return [...change.of("ACL")[side].values()].flatMap(({ spec, paths }) => {
+    const attached = spec?.attach?.map((each) => subjectKey("Interface", { name: each.interface })) ?? [];
+    const isOnPort = (path: InstancePath): boolean => ports.some((port) => belongsTo(path, port));
+    if (!attached.some((key) => keys.has(key)) && !paths.slice(1).some(isOnPort)) return [];
+    const others = attached.flatMap((key) => interfaces.get(key) ?? []);
+    return paths.filter(
+      (path, index) => index === 0 || isOnPort(path) || !others.some((port) => belongsTo(path, port)),
+    );
+  });
+}
+
+/** The node is in the interface's entry, or in an entry that is named after the interface. */
+function belongsTo(path: InstancePath, { name, paths: [own] }: Port): boolean {
+  const isNamed = path.some(
+    (step) =>
+      step.kind === "entry" && step.name === "interface" && step.keys.some(({ value }) => isSameInterface(value, name)),
+  );
+  return isNamed || (own !== undefined && isAtOrBelow(path, own));
+}
+
+/** With source NAT the device sees another address than the worker's, so that address only adds routes. */
+function mayCarry({ name, vrf, spec }: DeviceObject<RouteSpec>, ports: readonly Port[], session: Session): boolean {
+  const { address, localAddress } = session;
+  if (!/^[\d.:a-f]+\/\d+$/iu.test(name)) return false;
+  if (address !== undefined && ipVersionOf(address) !== ipVersionOf(name)) return false;
+  const isThroughPort = (spec?.nextHops ?? []).some((hop) =>
+    ports.some((port) => {
+      if (hop.interface !== undefined) return isSameInterface(hop.interface, port.name);
+      return port.spec?.vrf === vrf && subnetsOf(port).some((subnet) => prefixContains(subnet, hop.address ?? ""));
+    }),
+  );
+  const vrfs = ports.flatMap((port) => (port.spec === undefined ? [] : [port.spec.vrf]));
+  const covers =
+    splitPrefix(name).length === 0 || (localAddress !== undefined && prefixContains(name, hostOf(localAddress)));
+  return isThroughPort || (vrfs.includes(vrf) ? covers || vrf !== undefined : covers && vrfs.length === 0);
+}
+
+function subnetsOf({ spec }: Port): string[] {
+  return spec === undefined ? [] : [...spec.ipv4, ...spec.ipv6];
+}
+
+/** Without prefix length and zone. */
+function hostOf(address: string): string {
+  return plainAddress(address.replace(/[/%].*$/u, ""));
+}
+
+function isSameInterface(one: string, other: string): boolean {
+  return subjectKey("Interface", { name: one }) === subjectKey("Interface", { name: other });
+}
+
+function isAtOrBelow(path: InstancePath, above: InstancePath): boolean {
+  return formatInstancePath(path.slice(0, above.length)) === formatInstancePath(above);
+}

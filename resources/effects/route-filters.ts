@@ -1,0 +1,106 @@
+/** Which routes a BGP session lets through, before and after a change. */
+import { grouped } from "../../model/grouped.ts";
+import type { InstancePath } from "../../model/path.ts";
+import type { RouteFilter } from "../kinds/bgp.ts";
+import { type IpVersion, ipVersionOf } from "../kinds/fields.ts";
+import { type PolicyStatement, lengthRange } from "../kinds/policy.ts";
+import { subjectKey } from "../read-resources.ts";
+import type { ConfigChange, DeviceObject, KindName, Side, SpecOf } from "./config-change.ts";
+import { IP_NAMES } from "./wording.ts";
+
+/** `some` includes the case that nothing is known. */
+type Passed = "all" | "none" | "some";
+
+const VERBS = { import: "accepts", export: "advertises" } as const;
+
+export function newPeerEffects(change: ConfigChange, label: string, { filters = [] }: DeviceObject): string[] {
+  const open = filters.filter((filter) => passed(change, "after", filter) === "all");
+  const verbs = (["import", "export"] as const).flatMap((direction) => {
+    const families = open.filter((each) => each.direction === direction).map(({ family }) => family);
+    const isEvery = families.length === filters.filter((each) => each.direction === direction).length;
+    return families.length === 0 ? [] : `${VERBS[direction]} all ${routesOf(isEvery ? undefined : families[0])}`;
+  });
+  return verbs.length === 0 ? [] : [`new ${label} ${verbs.join(" and ")}`];
+}
+
+/** A sentence that holds for every address family names none. */
+export function filterEffects(
+  change: ConfigChange,
+  label: string,
+  before: DeviceObject,
+  after: DeviceObject,
+): string[] {
+  return [...grouped(after.filters ?? [], ({ direction }) => direction).values()].flatMap((filters) => {
+    const sentence = (filter: RouteFilter, family?: IpVersion): string | undefined => {
+      const old = before.filters?.find((each) => each.direction === filter.direction && each.family === filter.family);
+      return filterSentence(change, old, filter, family);
+    };
+    const general = new Set(filters.map((filter) => sentence(filter)));
+    const sentences = general.size === 1 ? [...general] : filters.map((filter) => sentence(filter, filter.family));
+    return sentences.flatMap((each) => (each === undefined ? [] : `${label} ${each}`));
+  });
+}
+
+/** The changed policies that a peer names, and their changed prefix lists. */
+export function changedFilterPaths(change: ConfigChange, { filters = [] }: DeviceObject): InstancePath[] {
+  const both = <Kind extends KindName>(kind: Kind, name: string): DeviceObject<SpecOf<Kind>>[] =>
+    [change.of(kind).before, change.of(kind).after].flatMap((each) => each.get(subjectKey(kind, { name })) ?? []);
+  const policies = [...new Set(filters.flatMap((each) => each.policies))].flatMap((name) =>
+    both("RoutingPolicy", name),
+  );
+  const lists = policies
+    .flatMap(({ spec }) => spec?.statements ?? [])
+    .flatMap(({ match }) => (match?.prefixList === undefined ? [] : both("PrefixList", match.prefixList)));
+  return [...policies, ...lists].flatMap(({ paths }) => paths).filter((path) => change.changesAt(path));
+}
+
+function filterSentence(
+  change: ConfigChange,
+  before: RouteFilter | undefined,
+  after: RouteFilter,
+  family: IpVersion | undefined,
+): string | undefined {
+  const { direction } = after;
+  const [old, now] = [before === undefined ? "none" : passed(change, "before", before), passed(change, "after", after)];
+  if (now === "all") return old === now ? undefined : `now ${VERBS[direction]} all ${routesOf(family)}`;
+  if (now === "none") return old === now ? undefined : `no longer ${VERBS[direction]} any ${routesOf(family)}`;
+  if (before === undefined) return undefined;
+  const [oldNames, names] = [before.policies.join(", "), after.policies.join(", ")];
+  const scope = family === undefined ? "" : ` for ${IP_NAMES[family]}`;
+  if (oldNames === names)
+    return old === now && before.otherwise === after.otherwise ? undefined : `changes its ${direction} filter${scope}`;
+  if (names === "") return `no longer uses ${direction} policy ${oldNames}${scope}`;
+  return `now uses ${direction} policy ${names}${oldNames === "" ? "" : ` in place of ${oldNames}`}${scope}`;
+}
+
+function routesOf(family: IpVersion | undefined): string {
+  return family === undefined ? "routes" : `${IP_NAMES[family]} routes`;
+}
+
+function passed(change: ConfigChange, side: Side, { family, policies, otherwise }: RouteFilter): Passed {
+  const actions = new Set<string>();
+  const decided = (last: string): Passed =>
+    actions.add(last).size > 1 || last === "unknown" ? "some" : last === "accept" ? "all" : "none";
+  for (const name of policies) {
+    const policy = change.of("RoutingPolicy")[side].get(subjectKey("RoutingPolicy", { name }))?.spec;
+    if (policy === undefined) return "some";
+    for (const statement of policy.statements) {
+      if (matchesAll(change, side, statement, family)) return decided(statement.action);
+      actions.add(statement.action);
+    }
+    if (policy.otherwise !== "continue") return decided(policy.otherwise ?? "unknown");
+  }
+  return decided(otherwise);
+}
+
+function matchesAll(change: ConfigChange, side: Side, { match }: PolicyStatement, family: IpVersion): boolean {
+  if (match?.protocol !== undefined) return false;
+  if (match?.prefixList === undefined) return true;
+  const list = change.of("PrefixList")[side].get(subjectKey("PrefixList", { name: match.prefixList }));
+  const decisive = list?.spec?.entries.find((entry) => {
+    const { from, to } = lengthRange(entry);
+    const isEverything = from === 0 && to === (family === "ipv4" ? 32 : 128) && ipVersionOf(entry.prefix) === family;
+    return isEverything || entry.action === "deny";
+  });
+  return decisive?.action === "permit";
+}

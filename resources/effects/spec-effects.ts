@@ -1,0 +1,151 @@
+/** For each kind, what an object loses or opens when its spec changes. */
+import type { AclSpec } from "../kinds/acl.ts";
+import type { BgpSpec, PeerSpec } from "../kinds/bgp.ts";
+import type { IpVersion } from "../kinds/fields.ts";
+import type { OspfSpec, RouteSpec } from "../kinds/routing.ts";
+import type { KindName, SpecOf } from "./config-change.ts";
+import { interfaceEffects } from "./interface-effects.ts";
+import { IP_NAMES, missing, replaced, shutdown, when } from "./wording.ts";
+
+type Compare<Spec> = (before: Spec, after: Spec, label: string) => readonly string[];
+
+const SPEC_EFFECTS: { readonly [Kind in KindName]?: Compare<SpecOf<Kind>> } = {
+  VRF: (before, after, label) => [
+    ...replaced(label, "route distinguisher", before.routeDistinguisher, after.routeDistinguisher),
+    ...replaced(label, "import target", before.importTarget, after.importTarget),
+    ...replaced(label, "export target", before.exportTarget, after.exportTarget),
+  ],
+  LAG: (before, after, label) => [
+    ...missing(before.members, after.members).map((member) => `${label} loses member ${member}`),
+    ...replaced(label, "LACP mode", before.lacp, after.lacp),
+    ...when((after.minLinks ?? 1) > (before.minLinks ?? 1), `${label} now needs ${String(after.minLinks)} links`),
+  ],
+  Interface: interfaceEffects,
+  StaticRoute: routeEffects,
+  OSPF: ospfEffects,
+  BGP: bgpEffects,
+  BGPPeer: peerEffects,
+  NTP: serverEffects,
+  DNS: (before, after, label) => [
+    ...serverEffects(before, after, label),
+    ...missing(before.searchDomains, after.searchDomains).map((domain) => `${label} loses search domain ${domain}`),
+  ],
+  Syslog: (before, after, label) => [
+    ...serverEffects(before, after, label),
+    ...replaced(label, "severity", before.severity, after.severity),
+  ],
+  User: (before, after, label) => [
+    ...replaced(label, "role", before.role, after.role),
+    ...when(before.passwordHash !== undefined && after.passwordHash === undefined, `${label} loses its password`),
+    ...when(missing(before.sshKeys, after.sshKeys).length > 0, `${label} loses an SSH key`),
+  ],
+  SNMP: (before, after) => {
+    // On some devices the name is the secret, so it is not shown.
+    const [old, now] = [before, after].map(({ communities }) => communities?.map(({ name }) => name));
+    return when(missing(old, now).length > 0, "SNMP loses a community");
+  },
+  LLDP: (before, after) =>
+    after.enabled
+      ? missing(after.disabledInterfaces, before.disabledInterfaces).flatMap((port) =>
+          when(before.enabled, `LLDP is disabled on ${port}`),
+        )
+      : when(before.enabled, "LLDP is disabled"),
+  Banner: (before, after) =>
+    (["login", "motd"] as const).flatMap((field) =>
+      when(before[field] !== undefined && after[field] === undefined, `the ${field} banner is removed`),
+    ),
+};
+
+export function specEffects<Kind extends KindName>(
+  kind: Kind,
+  label: string,
+  before: SpecOf<Kind>,
+  after: SpecOf<Kind>,
+): readonly string[] {
+  return SPEC_EFFECTS[kind]?.(before, after, label) ?? [];
+}
+
+interface Servers {
+  readonly servers: readonly { readonly address: string }[];
+}
+
+function serverEffects(before: Servers, after: Servers, label: string): string[] {
+  const [old, now] = [before, after].map(({ servers }) => servers.map(({ address }) => address));
+  return missing(old, now).map((address) => `${label} no longer uses server ${address}`);
+}
+
+export function removalEffects(label: string, spec: unknown): string[] {
+  const hasServers = typeof spec === "object" && spec !== null && "servers" in spec;
+  return hasServers ? serverEffects(spec as Servers, { servers: [] }, label) : [`${label} is removed`];
+}
+
+export function attachmentEffects(label: string, before?: AclSpec, after?: AclSpec): string[] {
+  const [old, now] = [before, after].map((spec) =>
+    spec?.attach?.map((each) => `${each.direction === "in" ? "incoming" : "outgoing"} traffic on ${each.interface}`),
+  );
+  return [
+    ...missing(old, now).map((traffic) => `${label} no longer filters ${traffic}`),
+    ...missing(now, old).map((traffic) => `${label} now filters ${traffic}`),
+  ];
+}
+
+function routeEffects(before: RouteSpec, after: RouteSpec, label: string): string[] {
+  if (before.discard !== after.discard) return [`${label} ${after.discard ? "now" : "no longer"} discards its traffic`];
+  const [old, now] = [before, after].map(({ nextHops }) =>
+    nextHops?.map((hop) => [hop.address, hop.interface].filter((part) => part !== undefined).join(" on ")),
+  );
+  return [
+    ...missing(old, now).map((hop) => `${label} loses next hop ${hop}`),
+    ...when(before.preference !== after.preference, `${label} changes its preference`),
+  ];
+}
+
+function ospfEffects(before: OspfSpec, after: OspfSpec, label: string): string[] {
+  const interfacesOf = ({ areas }: OspfSpec): (OspfSpec["areas"][number]["interfaces"][number] & { area: string })[] =>
+    areas.flatMap(({ id, interfaces }) => interfaces.map((each) => ({ ...each, area: id })));
+  const remaining = new Map(interfacesOf(after).map((each) => [each.name, each]));
+  return [
+    ...replaced(label, "router ID", before.routerId, after.routerId),
+    ...interfacesOf(before).flatMap(({ name, area, passive = false, pointToPoint = false }) => {
+      const now = remaining.get(name);
+      if (now === undefined) return [`${label} no longer runs on ${name}`];
+      return [
+        ...replaced(name, "OSPF area", area, now.area),
+        ...when(passive !== (now.passive ?? false), `${name} is ${passive ? "no longer" : "now"} passive in OSPF`),
+        ...when(pointToPoint !== (now.pointToPoint ?? false), `${name} changes its OSPF network type`),
+      ];
+    }),
+  ];
+}
+
+function bgpEffects(before: BgpSpec, after: BgpSpec, label: string): string[] {
+  return [
+    ...replaced(label, "AS number", before.asn, after.asn),
+    ...replaced(label, "router ID", before.routerId, after.routerId),
+    ...familyEffects(label, before.addressFamilies, after.addressFamilies),
+    ...missing(before.redistribute, after.redistribute).map(
+      (each) => `${label} no longer redistributes ${each} routes`,
+    ),
+    ...missing(after.redistribute, before.redistribute).map((each) => `${label} now redistributes ${each} routes`),
+  ];
+}
+
+function peerEffects(before: PeerSpec, after: PeerSpec, label: string): string[] {
+  const toggled = (old: boolean, now: boolean, state: string): string[] =>
+    when(old !== now, `${label} is ${now ? "now" : "no longer"} ${state}`);
+  return [
+    ...shutdown(label, before.enabled, after.enabled),
+    ...replaced(label, "AS number", before.peerAs, after.peerAs),
+    ...replaced(label, "local address", before.localAddress, after.localAddress),
+    ...toggled(before.password !== undefined, after.password !== undefined, "authenticated"),
+    ...toggled(before.routeReflectorClient === true, after.routeReflectorClient === true, "a route reflector client"),
+    ...familyEffects(label, before.addressFamilies, after.addressFamilies),
+  ];
+}
+
+function familyEffects(label: string, before?: readonly IpVersion[], after?: readonly IpVersion[]): string[] {
+  return [
+    ...missing(before, after).map((family) => `${label} no longer exchanges ${IP_NAMES[family]} routes`),
+    ...missing(after, before).map((family) => `${label} now exchanges ${IP_NAMES[family]} routes`),
+  ];
+}

@@ -1,0 +1,46 @@
+/** The parts that the sentences of effects share. */
+import type { StatusSubject } from "../status.ts";
+import type { KindName } from "./config-change.ts";
+
+const NOUNS: Readonly<Partial<Record<KindName, string>>> = {
+  Interface: "interface",
+  StaticRoute: "static route",
+  PrefixList: "prefix list",
+  RoutingPolicy: "routing policy",
+  BGPPeer: "peer",
+  Syslog: "syslog",
+  User: "user",
+  Banner: "the banner",
+};
+
+/** Such as `peer 192.0.2.1 in VRF red`. */
+export function labelOf(kind: KindName, { name, vrf }: StatusSubject): string {
+  const noun = NOUNS[kind] ?? kind;
+  return `${name === "" || kind === "BGP" ? noun : `${noun} ${name}`}${vrf === undefined ? "" : ` in VRF ${vrf}`}`;
+}
+
+export const IP_NAMES = { ipv4: "IPv4", ipv6: "IPv6" } as const;
+
+export function when(condition: boolean, sentence: string): string[] {
+  return condition ? [sentence] : [];
+}
+
+export function missing<Item>(items: readonly Item[] = [], from: readonly Item[] = []): Item[] {
+  const kept = new Set(from);
+  return items.filter((each) => !kept.has(each));
+}
+
+/** Nothing for a value that was not set before. */
+export function replaced(label: string, what: string, before?: string | number, after?: string | number): string[] {
+  if (before === undefined || before === after) return [];
+  return after === undefined
+    ? [`${label} loses ${what} ${String(before)}`]
+    : [`${label} changes its ${what} from ${String(before)} to ${String(after)}`];
+}
+
+export function shutdown(label: string, before?: boolean, after?: boolean): string[] {
+  return [
+    ...when(before !== false && after === false, `${label} is shut down`),
+    ...when(before === false && after === true, `${label} is no longer shut down`),
+  ];
+}

@@ -1,0 +1,20 @@
+/** Lets the planner read a change through the device's model family. */
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
+import type { ReadChange } from "../../plan/section/effects.ts";
+import { ConfigChange } from "../../resources/effects/config-change.ts";
+import { findEffects } from "../../resources/effects/find-effects.ts";
+import { managementObjects } from "../../resources/effects/management-objects.ts";
+import { familyOf } from "../../resources/families.ts";
+
+export function changeReader(profile: DeviceProfile): ReadChange {
+  return (before, after) => {
+    const family = familyOf(managedRoots(before.schema, profile));
+    if (family === undefined) return undefined;
+    const change = new ConfigChange(family, before, after);
+    return {
+      effects: findEffects(change),
+      managementPaths: (access, paths) => managementObjects(change, { ...access, paths }),
+    };
+  };
+}
