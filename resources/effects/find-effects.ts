@@ -151,7 +151,8 @@ function differencesByObject({ before, after, differences }: KindChange): Map<st
     for (const path of paths) appendTo(owners, path.map(segmentKey).join("/"), key);
   const result = new Map<string | undefined, InstancePath[]>();
   for (const path of differences) {
-    if (path.at(-1)?.name === "description") continue;
+    // No effect is derived from these.
+    if (/description|mtu/u.test(path.at(-1)?.name ?? "")) continue;
     const steps = path.map(segmentKey);
     while (steps.length > 0 && !owners.has(steps.join("/"))) steps.pop();
     for (const key of new Set(owners.get(steps.join("/")) ?? [undefined])) appendTo(result, key, path);

@@ -96,7 +96,7 @@ export function addCompare(program: Command, cli: CliRun): void {
         defaultsMode: options.defaults,
         profile,
       });
-      const { observed, clear, shown, scopeErrors } = compareFiles(desired, read, profile, options);
+      const { observed, expected, clear, shown, scopeErrors } = compareFiles(desired, read, profile, options);
       if (options.as === "ops") printOperations(session, shown);
       else if (scopeErrors.length > 0) {
         throw new CliError({
@@ -109,6 +109,10 @@ export function addCompare(program: Command, cli: CliRun): void {
       const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
       for (const finding of shown.findings) session.remark(findingNote(finding, (path) => path).text);
+      if (shown.operations.length > 0) {
+        const { effectMessages } = await import("../../../services/resources/read-change.ts");
+        for (const message of effectMessages(profile, observed, expected)) session.remark(`warning: ${message}`);
+      }
       return differs ? ExitCode.drift : ExitCode.ok;
     },
   });
@@ -127,6 +131,7 @@ async function readConfiguration(
 
 interface FileComparison {
   readonly observed: DataTree;
+  readonly expected: DataTree;
   readonly clear: Compared;
   /** With secrets redacted. */
   readonly shown: Compared;
@@ -152,11 +157,8 @@ function compareFiles(
   const { operations } = clear;
   const conceal = secretConcealer([desired, observed], profile);
   const shown = operations.length + clear.findings.length === 0 ? clear : between(conceal(desired), conceal(observed));
-  const endangered = endangeredNodes(
-    { planned: observed, expected: applyOperations(observed, operations), operations },
-    unmanaged,
-    options.as,
-  );
+  const expected = applyOperations(observed, operations);
+  const endangered = endangeredNodes({ planned: observed, expected, operations }, unmanaged, options.as);
   const findings = [
     ...shown.findings,
     ...scope.findings(whole, new Set(endangered.keys())),
@@ -164,6 +166,7 @@ function compareFiles(
   ];
   return {
     observed,
+    expected,
     clear,
     shown: { ...shown, findings },
     scopeErrors: unmanagedDeletes(endangered, options.allowDeleteUnmanaged ?? [], observed.schema),

@@ -42,6 +42,7 @@ import type { DeviceMetadata } from "../../../model/device-metadata.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
 import { readServiceFiles } from "../services/service-files.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
+import { effectMessages } from "../../../services/resources/read-change.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 import { linesText } from "../output/terminal-text.ts";
 import type { InstanceDocument } from "../../../services/documents/document-types.ts";
@@ -76,6 +77,8 @@ export interface CompiledDevice {
   readonly explanations: readonly Explanation[];
   /** Rules of the modules that the base keeps and the result breaks. */
   readonly findings: readonly ValidationFinding[];
+  /** What the base loses or opens. Absent: nothing. */
+  readonly effects?: readonly string[];
 }
 
 export interface CompiledServices {
@@ -137,7 +140,7 @@ export async function compileOffline(
     return change.refusals(put, configuration);
   });
   if (unsendable.length > 0) throw refusal(unsendable);
-  const result = resultOf({ base, changes, state, proposal }, exempting);
+  const result = resultOf({ base, profile, changes, state, proposal }, exempting);
   const findings = result.devices.flatMap((each) => each.findings);
   const refused = policy !== undefined && findings.some((each) => each.severity === "error");
   return { result, text: textOf(result, refused ? policy.name : undefined), refused };
@@ -219,6 +222,7 @@ async function compileChanges(
 
 interface Compilation {
   readonly base: DataTree;
+  readonly profile: DeviceProfile | undefined;
   readonly changes: readonly PutInstance[];
   readonly state: DesiredState;
   readonly proposal: Proposal;
@@ -271,7 +275,7 @@ function resultOf(compilation: Compilation, policy: ValidationPolicy | undefined
 
 function deviceOf(
   device: string,
-  { base, changes, proposal }: Compilation,
+  { base, profile, changes, proposal }: Compilation,
   policy: ValidationPolicy | undefined,
 ): CompiledDevice {
   const writes = proposal.body.devices.find((each) => each.device === device);
@@ -289,11 +293,13 @@ function deviceOf(
     rule: formatPlace({ kind: "source", position: each.writer }),
   });
   const after = afterWrites(base, writes);
+  const effects = after === undefined || base.roots.size === 0 ? [] : effectMessages(profile, base, after);
   return {
     device,
     items: changes.flatMap((change) => change.yields.get(device) ?? []).map(itemOf),
     explanations: proposal.explanations.filter((each) => each.device === device),
     findings: after === undefined ? [] : judgeChange(base, after, policy).introduced,
+    ...(effects.length > 0 && { effects }),
   };
 }
 
@@ -309,7 +315,7 @@ function textOf({ devices, services }: CompiledServices, refusedBy: string | und
   const lines = services.map(
     ({ name, definition, version, status }) => `service ${name}, definition ${definition} ${version}: ${status}`,
   );
-  for (const { device, items, explanations, findings } of devices) {
+  for (const { device, items, explanations, findings, effects = [] } of devices) {
     const rows = items.map((each) => [
       each.absent === true ? "absent" : each.relation,
       each.value === undefined ? each.path : `${each.path} = ${shown(each.value)}`,
@@ -326,6 +332,7 @@ function textOf({ devices, services }: CompiledServices, refusedBy: string | und
         ? ["  no changes to the base configuration"]
         : ["  changes", ...changes.map((each) => `    ${each}`)]),
     );
+    if (effects.length > 0) lines.push("  effects", ...effects.map((each) => `    ${each}`));
     if (findings.length > 0) lines.push("  breaks", ...findings.map((each) => `    ${findingLine(each)}`));
   }
   if (services.length === 0) lines.push("no instances: the definitions are valid, but their rules were not evaluated");

@@ -1,0 +1,153 @@
+/** What plans say on every model family. Each side of a change is made from resources on an empty device. */
+import { beforeAll, expect, test } from "vitest";
+import type { Schema } from "../../../model/schema.ts";
+import { type Specs, changeOf, configured } from "./effects.ts";
+import { type ModuleSet, compileSet } from "./module-set.ts";
+import { type FamilyName, NAMING } from "./samples.ts";
+
+export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): void {
+  const { port, lag } = NAMING[set.family];
+  const [p1, p2] = [`${port}1`, `${port}2`];
+  let schema: Schema;
+  beforeAll(async () => {
+    schema = await compileSet(set);
+  });
+
+  const vlans: Specs = [10, 11, 12, 30].map((id) => ["VLAN", { id }]);
+  const trunk = (more: object): Specs => [
+    ...vlans,
+    ["Interface", { name: p1, switchport: { mode: "trunk", ...more } }],
+  ];
+  const routed = (more: object = {}): Specs => [
+    ["Interface", { name: p1, ipv4: ["192.0.2.2/24"], ...more }],
+    ["Interface", { name: p2, ipv4: ["198.51.100.2/24"] }],
+  ];
+  const bgp: Specs = [["BGP", { asn: 65001, addressFamilies: ["ipv4", "ipv6"] }]];
+  const some = [{ name: "10", match: { prefixList: "own" }, action: "accept" }];
+  const peer = (more: object, statements: object[] = some, entry: object = { prefix: "10.0.0.0/8" }): Specs => [
+    ...bgp,
+    ["PrefixList", { name: "own", entries: [entry] }],
+    ["RoutingPolicy", { name: "edge", statements }],
+    ["BGPPeer", { address: "192.0.2.1", peerAs: 65002, ...more }],
+  ];
+  const edge = { importPolicy: "edge" };
+  const acl = (ports: string[], source = "10.0.0.0/8"): Specs => {
+    const attach = ports.map((each) => ({ interface: each, direction: "in" }));
+    return [...routed(), ["ACL", { name: "guard", entries: [{ action: "permit", source }], attach }]];
+  };
+  const route = (prefix: string, address: string): Specs => [
+    ...routed(),
+    ["StaticRoute", { prefix, nextHops: [{ address }] }],
+  ];
+  const users = (...names: string[]): Specs => [
+    ...routed(),
+    ...names.map((name) => ["User", { name, role: "admin" }] as const),
+  ];
+  const members = (...names: string[]): Specs => [["LAG", { name: lag, members: names }]];
+  const ntp = (...addresses: string[]): Specs => [["NTP", { servers: addresses.map((address) => ({ address })) }]];
+
+  // The first three are cases 211 and 212.
+  const lost: [Specs, Specs, ...string[]][] = [
+    [trunk({ vlans: ["10-12"] }), trunk({ vlans: [30] }), `${p1} no longer carries VLANs 10-12`],
+    [trunk({}), trunk({ vlans: [30] }), `${p1} no longer carries any VLAN but 30`],
+    [trunk({ vlans: [30] }), trunk({}), `${p1} now carries all VLANs`],
+    [routed(), routed({ enabled: false }), `${p1} is shut down`],
+    [routed(), routed({ ipv4: ["192.0.2.3/24"] }), `${p1} loses address 192.0.2.2/24`],
+    [peer(edge), peer({}), "peer 192.0.2.1 now accepts all routes"],
+    [peer({}), peer(edge), "peer 192.0.2.1 now uses import policy edge"],
+    [peer(edge), peer({ ...edge, enabled: false }), "peer 192.0.2.1 is shut down"],
+    [peer({ addressFamilies: ["ipv4", "ipv6"] }), peer({}), "peer 192.0.2.1 no longer exchanges IPv6 routes"],
+    [
+      peer(edge),
+      peer(edge, [{ name: "10", action: "accept" }]),
+      "routing policy edge, which is in use, changes",
+      "peer 192.0.2.1 now accepts all routes",
+    ],
+    [
+      peer(edge),
+      peer(edge, []),
+      "routing policy edge, which is in use, changes",
+      "peer 192.0.2.1 no longer accepts any routes",
+    ],
+    [
+      peer(edge),
+      peer(edge, some, { prefix: "0.0.0.0/0", le: 32 }),
+      "prefix list own, which is in use, changes",
+      "peer 192.0.2.1 now accepts all routes",
+    ],
+    [peer(edge), peer(edge).slice(0, -1), "peer 192.0.2.1 is removed"],
+    [acl([p1]), acl([]), `ACL guard no longer filters incoming traffic on ${p1}`],
+    [acl([]), acl([p1]), `ACL guard now filters incoming traffic on ${p1}`],
+    [acl([p1]), acl([p1], "10.1.0.0/16"), "ACL guard, which is in use, changes"],
+    [route("10.0.0.0/8", "192.0.2.1"), routed(), "static route 10.0.0.0/8 is removed"],
+    [
+      route("10.0.0.0/8", "192.0.2.1"),
+      route("10.0.0.0/8", "192.0.2.9"),
+      "static route 10.0.0.0/8 loses next hop 192.0.2.1",
+    ],
+    [members(p1, p2), members(p1), `LAG ${lag} loses member ${p2}`],
+    [users("anna", "ben"), users("anna"), "user ben is removed"],
+    [ntp("192.0.2.7", "192.0.2.8"), ntp("192.0.2.7"), "NTP no longer uses server 192.0.2.8"],
+  ];
+
+  const change = async (before: Specs, after: Specs, localAddress?: string) =>
+    changeOf(await configured(schema, before), await configured(schema, after), {
+      address: "192.0.2.2",
+      localAddress,
+      user: "anna",
+    });
+
+  test.each(lost.map(([before, after, ...said]) => [said.join("; "), before, after, said] as const))(
+    "%s",
+    async (_, before, after, said) => {
+      const { effects } = await change(before, after);
+      const messages = effects.map(({ message }) => message.replace(/ in place of .*/u, ""));
+      expect(messages).toEqual(expect.arrayContaining(said));
+      expect(messages.filter((each) => !said.includes(each) && !each.startsWith("interface "))).toEqual([]);
+      expect(effects.filter(({ operations }) => operations.length === 0)).toEqual([]);
+    },
+  );
+
+  test.each<[string, Specs, Specs]>([
+    ["a VLAN on a trunk", trunk({ vlans: [10] }), trunk({ vlans: [10, 30] })],
+    ["a description", peer(edge), peer({ ...edge, description: "transit" })],
+    ["an unused policy", peer({}), peer({}, [])],
+    ["an unattached ACL", acl([]), acl([], "10.1.0.0/16")],
+    ["a route", routed(), route("10.0.0.0/8", "192.0.2.1")],
+    ["a LAG member", members(p1), members(p1, p2)],
+  ])("no effect: %s", async (_, before, after) => {
+    const { operations, effects } = await change(before, after);
+    expect(operations).not.toEqual([]);
+    expect(effects).toEqual([]);
+  });
+
+  test("a new peer without policies is reported, but no operation is disruptive", async () => {
+    expect((await change(peer(edge).slice(0, -1), peer({ exportPolicy: "edge" }))).effects).toEqual([
+      { kind: "BGPPeer", message: "new peer 192.0.2.1 accepts all routes", operations: [] },
+    ]);
+  });
+
+  test("only the operation behind an effect is disruptive", async () => {
+    const { operations, effects } = await change(routed(), routed({ enabled: false, description: "spare" }));
+    expect(effects.map((each) => each.operations)).toEqual([
+      operations.filter((path) => !path.endsWith("description")),
+    ]);
+  });
+
+  test.each<[string, boolean, Specs, Specs]>([
+    ["the login user", true, users("anna", "ben"), users("ben")],
+    ["another user", false, users("anna", "ben"), users("anna")],
+    ["a new ACL on the interface", true, routed(), acl([p1])],
+    ["the entries of that ACL", true, acl([p1]), acl([p1], "10.1.0.0/16")],
+    ["that ACL on another interface", false, acl([p1]), acl([p1, p2])],
+    ["the entries of another ACL", false, acl([p2]), acl([p2], "10.1.0.0/16")],
+    ["the default route", true, route("0.0.0.0/0", "198.51.100.1"), routed()],
+    ["a route through the interface's subnet", true, route("10.0.0.0/8", "192.0.2.1"), routed()],
+    ["a new route to the worker", true, routed(), route("203.0.113.0/24", "198.51.100.1")],
+    ["another route", false, route("10.0.0.0/8", "198.51.100.1"), routed()],
+  ])("management access: %s: %s", async (_, isManagement, before, after) => {
+    const { operations, management } = await change(before, after, "203.0.113.5");
+    expect(operations).not.toEqual([]);
+    expect(management).toEqual(isManagement ? operations : []);
+  });
+}

@@ -1,0 +1,37 @@
+/** The effects and management access of a change from one configuration to another. */
+import type { Schema } from "../../../model/schema.ts";
+import type { DataTree } from "../../../model/tree.ts";
+import { applyOperations } from "../../../plan/compare/apply-operations.ts";
+import { compare } from "../../../plan/compare/compare.ts";
+import { classifyOperations } from "../../../plan/impact.ts";
+import type { ManagementAccess } from "../../../plan/management-path.ts";
+import { operationPath } from "../../../plan/operation.ts";
+import { sectionEffects } from "../../../plan/section/effects.ts";
+import { changeReader } from "../../../services/resources/read-change.ts";
+import { noImpactRules } from "../no-impact-rules.ts";
+import { ResourceLab, resource } from "./lab.ts";
+
+export type Specs = readonly (readonly [kind: string, spec: object])[];
+
+export async function configured(schema: Schema, specs: Specs): Promise<DataTree> {
+  const lab = new ResourceLab(schema);
+  await lab.put(specs.map(([kind, spec], index) => resource(kind, `r${String(index)}`, spec)));
+  return lab.tree();
+}
+
+export function changeOf(
+  before: DataTree,
+  after: DataTree,
+  access: ManagementAccess = { address: undefined, user: "" },
+) {
+  const { operations } = compare(after, before, { defaultsMode: "explicit" });
+  const meaning = changeReader(undefined)(before, applyOperations(before, operations))!;
+  const managementPaths = meaning.managementPaths(access, []);
+  return {
+    operations: operations.map(operationPath),
+    effects: sectionEffects(meaning, operations),
+    management: classifyOperations(operations, { ...noImpactRules, managementPaths })
+      .filter(({ impact }) => impact === "management-path")
+      .map(operationPath),
+  };
+}
