@@ -26,6 +26,8 @@ managementPaths:
 secrets:
   - { typedef: "srl_nokia-*:*-password", returned: encoded-once }
   - { leaf: "*password", returned: encoded-once }
+  - { leaf: community-entry/community, returned: encoded-once }
+  - { leaf: snmp/community, returned: encoded-once }
   - { leaf: private-key, returned: encoded-once }
   - { leaf: server-profile/key, returned: encoded-once }
 

@@ -1,4 +1,5 @@
 import { formatInstancePath } from "../../model/path.ts";
+import { simpleTypesOf } from "../../model/values/canonical-value.ts";
 import {
   type Location,
   type Problem,
@@ -115,6 +116,15 @@ export class ConfigNode {
   number(path: string): number | undefined {
     const text = this.value(path);
     return text !== undefined && /^\d+(?:\.0+)?$/u.test(text) ? Number(text) : undefined;
+  }
+
+  /** The same for a leaf that also takes names for its numbers, as an enumeration. */
+  numeric(path: string): number | undefined {
+    const at = this.at(path).#at;
+    const types = "schema" in at && at.schema?.kind === "leaf" ? simpleTypesOf(at.schema.type) : [];
+    const names = types.flatMap((type) => (type.kind === "enumeration" ? type.enums : []));
+    const text = this.value(path);
+    return this.number(path) ?? names.find(({ name }) => name === text)?.value;
   }
 
   /** What `read` gives for a secret leaf. */

@@ -66,9 +66,14 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     paths: ["nokia/srlinux-yang-models@v23.3.1"],
     // With the features of this test, a leafref points at a disabled node.
     yanglint: "cannot-load",
-    lacks: ["NTP.sourceAddress", "Syslog.sourceAddress"],
+    lacks: ["NTP.sourceAddress", "Syslog.sourceAddress", "StaticRoute.description", "SNMP.communities"],
   },
-  { title: "srlinux-24.10", ...srlinux, paths: ["nokia/srlinux-yang-models@v24.10.1"] },
+  {
+    title: "srlinux-24.10",
+    ...srlinux,
+    paths: ["nokia/srlinux-yang-models@v24.10.1"],
+    lacks: ["StaticRoute.description"],
+  },
   {
     title: "junos-18.2",
     family: "junos",

@@ -9,5 +9,5 @@ export const configSchema = z.strictObject({
     .string()
     .regex(/^\d+[MGT]$/u, "expected a speed such as 25G")
     .optional()
-    .describe("`port-speed` of an Ethernet Interface, such as 25G."),
+    .describe("`port-speed` of an Ethernet Interface and `member-speed` of a LAG, such as 25G."),
 });

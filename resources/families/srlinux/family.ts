@@ -1,23 +1,39 @@
 import type { ModelFamily } from "../../family.ts";
-import { bgpCapability, peerCapability } from "./bgp.ts";
+import { aclCapability } from "./acl.ts";
+import { bgpCapability } from "./bgp.ts";
 import { configSchema } from "./config.ts";
 import { interfaceCapability } from "./interface.ts";
+import { lagCapability } from "./lag.ts";
+import { bannerCapability, lldpCapability, snmpCapability, userCapability } from "./management.ts";
 import { vlanCapability, vrfCapability } from "./network.ts";
+import { peerCapability } from "./peer.ts";
+import { policyCapability, prefixListCapability } from "./policy.ts";
+import { ospfCapability, routeCapability } from "./routing.ts";
 import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
 
 export const srlinux: ModelFamily = {
   name: "srlinux",
-  version: 1,
+  version: 2,
   recognises: ({ module }) => module.startsWith("srl_nokia-"),
   kinds: {
     VRF: vrfCapability,
     VLAN: vlanCapability,
+    LAG: lagCapability,
     Interface: interfaceCapability,
+    ACL: aclCapability,
+    StaticRoute: routeCapability,
+    OSPF: ospfCapability,
+    PrefixList: prefixListCapability,
+    RoutingPolicy: policyCapability,
     BGP: bgpCapability,
     BGPPeer: peerCapability,
     NTP: ntpCapability,
     DNS: dnsCapability,
     Syslog: syslogCapability,
+    User: userCapability,
+    SNMP: snmpCapability,
+    LLDP: lldpCapability,
+    Banner: bannerCapability,
   },
   configSchema,
 };

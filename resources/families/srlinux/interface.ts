@@ -1,97 +1,128 @@
-import { type Capability, ownedNodesOnly } from "../../family.ts";
-import { IP_VERSIONS } from "../../kinds/fields.ts";
-import {
-  type InterfaceSpec,
-  type Switchport,
-  carriedVlans,
-  frameSize,
-  ianaTypeOf,
-  isRouted,
-  splitName,
-} from "../../kinds/interface.ts";
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../family.ts";
+import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../kinds/fields.ts";
+import { type InterfaceSpec, ianaTypeOf, isRouted, splitName } from "../../kinds/interface.ts";
+import { addressBits } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
-import { adminState, attach, bridgeOf, networkInstance } from "./network.ts";
+import { PortMtu } from "./mtu.ts";
+import { INTERFACE, Instances, TAG, vrfOf } from "./network.ts";
 import { interfaceStatus } from "./status.ts";
-
-const TAG = "vlan/encap/single-tagged/vlan-id";
+import { enableTagging, isBridged, isTagging, nameIn, readSwitchport, setSwitchport, trunkVlan } from "./switchport.ts";
+import { adminState, isEnabled } from "./values.ts";
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
-  ensure({ root, spec, providerConfig }) {
+  read({ root }) {
+    const instances = new Instances(root);
+    return root.entries(INTERFACE).flatMap((port) => readPort(port, new PortMtu(root, port), instances));
+  },
+  ensure(request) {
+    const { root, spec, providerConfig } = request;
     const { port: name, unit } = splitName(spec.name);
-    const port = root.for("name").at("srl_nokia-interfaces:interface", name).share();
+    const port = root.for("name").at(INTERFACE, name).share();
     const subinterface = port.at("subinterface", unit);
     const own = unit === 0 ? port : subinterface.share();
     own.set("description", spec.description, "description");
-    own.for("enabled").share("admin-state", adminState(spec.enabled));
+    if (spec.enabled !== undefined) own.for("enabled").share("admin-state", adminState(spec.enabled));
     if (unit === 0 && name.startsWith("ethernet-"))
       port.set("ethernet/port-speed", configSchema.parse(providerConfig).portSpeed);
-    setMtu(port, spec);
-    if (unit > 0) joinVlan(root, port, spec);
-    if (spec.switchport !== undefined) setSwitchport(root.for("switchport"), port.for("switchport"), spec.switchport);
+    if (unit > 0) setVlan(port, request);
+    const bridged = spec.switchport && setSwitchport(port.for("switchport"), spec.switchport, new Instances(root));
+    new PortMtu(root, port).set(spec, bridged ?? []);
     if (!isRouted(spec)) return;
-    setAddresses(subinterface.share(), spec);
-    attach(root, networkInstance(root, spec.vrf), `${name}.${String(unit)}`);
+    const switched = isTagging(port) ? [subinterface] : port.entries("subinterface");
+    if (switched.some(isBridged))
+      root.refuse("InvalidArgument", "name", `${spec.name} is a switchport; delete its bridged subinterface first`);
+    for (const version of IP_VERSIONS) setAddresses(subinterface.share().for(version).at(version), spec[version]);
+    new Instances(root).joinVrf(spec.vrf, nameIn(port, subinterface));
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
-  notes: { mtu: "ip-mtu; port mtu + 14 (trunk: 18)", switchport: "bridged subinterfaces" },
+  notes: { mtu: "ip-mtu or l2-mtu; port mtu + 14 (trunk: 18)", switchport: "bridged subinterfaces; not vlans: all" },
 };
 
-/** The IP MTU does not follow the port's MTU; it stays at 1500. */
-function setMtu(port: ConfigNode, spec: InterfaceSpec): void {
-  if (spec.mtu === undefined) return;
-  const { unit } = splitName(spec.name);
-  const type = ianaTypeOf(port.key);
-  if (type === "softwareLoopback") {
-    port.refuse("UnsupportedField", "mtu", "an SR Linux loopback has no MTU");
-    return;
-  }
-  const hasPortMtu = unit === 0 && type !== "l3ipvlan";
-  // The IP MTU can be lower than the smallest MTU of a port.
-  const isIpOnly = isRouted(spec) && spec.mtu < 1500 && !port.supports("mtu", frameSize(spec));
-  if (hasPortMtu && !isIpOnly) port.set("mtu", frameSize(spec), "mtu");
-  if (!hasPortMtu || isRouted(spec)) port.at("subinterface", unit).set("ip-mtu", spec.mtu, "mtu");
+function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<InterfaceSpec> | Unread)[] {
+  const subinterfaces = port.entries("subinterface");
+  const memberships = (subinterface: ConfigNode): ConfigNode[] =>
+    [instances.routed, instances.bridged].flatMap((members) => members.get(nameIn(port, subinterface))?.entry ?? []);
+  const plain: InterfaceSpec = {
+    name: port.key,
+    ...basics(port),
+    ...routing(port, port.at("subinterface", 0), instances),
+  };
+  const switchport = isRouted(plain) ? undefined : readSwitchport(port, instances);
+  const isMixed = switchport !== undefined && subinterfaces.some((each) => each.key === "0" && !isBridged(each));
+  const parts = subinterfaces.filter((each) => each.key === "0" || isBridged(each));
+  const own = {
+    spec: { ...plain, mtu: isMixed ? undefined : mtu.read(), switchport },
+    nodes: [port, ...parts.flatMap(memberships)],
+  };
+  const others = subinterfaces.flatMap((each): (Found<InterfaceSpec> | Unread)[] => {
+    const name = nameIn(port, each);
+    const nodes = [each, ...memberships(each)];
+    if (each.key === "0") return [];
+    const spec = { name, ...basics(each), ...routing(port, each, instances) };
+    const vlan = ianaTypeOf(port.key) === "l3ipvlan" ? instances.vlanOf(name) : each.number(TAG);
+    if (!isBridged(each)) return [{ spec: { ...spec, mtu: mtu.readIp(each), vlan }, nodes }];
+    if (switchport === undefined || (switchport.mode === "trunk" && trunkVlan(port, each, instances) === undefined))
+      return [{ name, nodes, reason: "it is bridged, but not as one VLAN of a switchport" }];
+    return spec.description === undefined && spec.enabled === true ? [] : [{ spec, nodes }];
+  });
+  return [own, ...others];
 }
 
-function joinVlan(root: ConfigNode, port: ConfigNode, spec: InterfaceSpec): void {
+function basics(node: ConfigNode): Pick<InterfaceSpec, "description" | "enabled"> {
+  return { description: node.value("description"), enabled: isEnabled(node) };
+}
+
+/** Addresses have no effect outside a network instance, or while their IP version is disabled. */
+function routing(
+  port: ConfigNode,
+  subinterface: ConfigNode,
+  instances: Instances,
+): Pick<InterfaceSpec, IpVersion | "vrf"> {
+  const instance = instances.routed.get(nameIn(port, subinterface))?.instance;
+  const active = (ip: ConfigNode): string[] => (instance !== undefined && isEnabled(ip) ? addressesOf(ip) : []);
+  return {
+    ipv4: active(subinterface.at("ipv4")),
+    ipv6: active(subinterface.at("ipv6")),
+    vrf: instance && vrfOf(instance),
+  };
+}
+
+/** The primary address comes first: the marked one, else the lowest. */
+function addressesOf(ip: ConfigNode): string[] {
+  const rank = (each: ConfigNode): string => (each.exists("primary") ? "" : addressBits(splitPrefix(each.key).address));
+  return ip
+    .entries("address")
+    .sort((a, b) => (rank(a) < rank(b) ? -1 : 1))
+    .map(({ key }) => key);
+}
+
+function setVlan(port: ConfigNode, { root, spec, existing }: ResourceRequest<InterfaceSpec>): void {
   const { unit } = splitName(spec.name);
   const type = ianaTypeOf(port.key);
   const subinterface = port.at("subinterface", unit).for("vlan");
-  if (type === "l3ipvlan") joinBridge(root.for("vlan"), spec.vlan ?? unit, spec.name);
-  else if (type !== "softwareLoopback") {
-    port.share("vlan-tagging", true);
+  if (type === "softwareLoopback" || (existing !== undefined && spec.vlan === undefined)) return;
+  if (type === "l3ipvlan") new Instances(root).joinVlan("vlan", spec.vlan ?? unit, spec.name);
+  else {
+    enableTagging(port, "name", subinterface);
     subinterface.share(TAG, spec.vlan ?? subinterface.value(TAG) ?? unit);
   }
 }
 
-function joinBridge(root: ConfigNode, id: number, subinterface: string): void {
-  const bridge = bridgeOf(root, id).require(`VLAN ${String(id)}`, "type");
-  if (bridge.exists()) attach(root, bridge, subinterface);
-}
-
-function setAddresses(subinterface: ConfigNode, spec: InterfaceSpec): void {
-  for (const version of IP_VERSIONS.filter((each) => spec[each].length > 0)) {
-    const ip = subinterface.for(version).at(version);
-    if (ip.supports("admin-state")) ip.share("admin-state", "enable");
-    for (const [index, prefix] of spec[version].entries()) {
-      const address = ip.at("address", prefix).create();
-      if (version === "ipv4" && index === 0 && spec.ipv4.length > 1) address.set("primary", true);
-      if (prefix.startsWith("fe80:")) address.set("type", "link-local-unicast");
-    }
+function setAddresses(ip: ConfigNode, prefixes: readonly string[]): void {
+  const [first] = prefixes;
+  if (first === undefined) return;
+  if (ip.supports("admin-state")) ip.share("admin-state", "enable");
+  for (const prefix of prefixes) {
+    const address = ip.at("address", prefix).create();
+    if (prefix.startsWith("fe80:") && !address.exists()) address.set("type", "link-local-unicast");
   }
-}
-
-function setSwitchport(root: ConfigNode, port: ConfigNode, switchport: Switchport): void {
-  port.share("vlan-tagging", switchport.mode === "trunk");
-  for (const id of carriedVlans(switchport)) {
-    const subinterface = port
-      .at("subinterface", switchport.mode === "trunk" ? id : 0)
-      .share()
-      .share("type", "bridged");
-    joinBridge(root, id, `${port.key}.${subinterface.key}`);
-    if (switchport.mode === "access") continue;
-    if (id === switchport.nativeVlan) subinterface.share("vlan/encap/untagged");
-    else subinterface.share(TAG, id);
-  }
+  if (ip.name !== "ipv4" || prefixes.length === 1) return;
+  const primary = ip.at("address", first);
+  const present = addressesOf(ip);
+  if (present[0] === first && !primary.exists("primary") && prefixes.every((each) => present.includes(each))) return;
+  primary.set("primary", true);
+  for (const other of ip.entries("address"))
+    if (other.key !== first && other.exists("primary")) other.remove("primary");
 }

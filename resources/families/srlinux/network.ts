@@ -1,41 +1,174 @@
-import { type Capability, ownedNodesOnly } from "../../family.ts";
+/** Network instances: VRFs, and MAC-VRFs as VLANs. */
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../family.ts";
+import { splitName } from "../../kinds/interface.ts";
 import type { VlanSpec, VrfSpec } from "../../kinds/network.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { common } from "./values.ts";
 
-const INSTANCE = "srl_nokia-network-instance:network-instance";
+export const INSTANCE = "srl_nokia-network-instance:network-instance";
+export const INTERFACE = "srl_nokia-interfaces:interface";
+export const TAG = "vlan/encap/single-tagged/vlan-id";
 
 /** A new device has no default network instance. */
 export function networkInstance(root: ConfigNode, vrf: string | undefined): ConfigNode {
-  if (vrf === undefined) return root.at(INSTANCE, "default").share();
-  return root.for("vrf").at(INSTANCE, vrf).require(`VRF ${vrf}`, "type");
+  if (vrf !== undefined) return root.for("vrf").at(INSTANCE, vrf).require(`VRF ${vrf}`, "type");
+  const usual = root.at(INSTANCE, "default");
+  return (usual.exists() ? usual : (root.entries(INSTANCE).find(isDefault) ?? usual)).share();
 }
 
-/** SR Linux has no device-wide VLANs. A VLAN is a MAC-VRF that bridged subinterfaces join. */
-export function bridgeOf(root: ConfigNode, id: number): ConfigNode {
-  return root.at(INSTANCE, `vlan-${String(id)}`);
+function isDefault(instance: ConfigNode): boolean {
+  return instance.key === "default" || (instance.exists() && instance.effective("type") === "default");
+}
+
+export function vrfOf(instance: ConfigNode): string | undefined {
+  return isDefault(instance) ? undefined : instance.key;
+}
+
+function isBridge(instance: ConfigNode): boolean {
+  return instance.effective("type") === "mac-vrf";
+}
+
+/** `PORT` stands for `PORT.0`. */
+export function subinterfaceName(name: string): string {
+  const { port, unit } = splitName(name);
+  return `${port}.${String(unit)}`;
+}
+
+export function subinterfaceOf(root: ConfigNode, name: string): ConfigNode {
+  const { port, unit } = splitName(name);
+  return root.at(INTERFACE, port).at("subinterface", unit);
+}
+
+/** The subinterface that a list entry names, by `interface-ref` or else by its key. */
+export function referredName(entry: ConfigNode): string {
+  const port = entry.value("interface-ref/interface");
+  return port === undefined ? entry.key : `${port}.${entry.value("interface-ref/subinterface") ?? "0"}`;
+}
+
+interface Member {
+  readonly instance: ConfigNode;
+  readonly entry: ConfigNode;
+}
+
+/** Which subinterface is in which network instance, and which MAC-VRF is which VLAN. */
+export class Instances {
+  readonly routed = new Map<string, Member>();
+  readonly bridged = new Map<string, Member>();
+  readonly bridges: ConfigNode[] = [];
+  readonly #root: ConfigNode;
+  readonly #ids = new Map<string, number>();
+  readonly #claims = new Map<number, string[]>();
+
+  constructor(root: ConfigNode) {
+    this.#root = root;
+    for (const instance of root.entries(INSTANCE)) {
+      const entries = instance.entries("interface");
+      const members = isBridge(instance) ? this.bridged : this.routed;
+      for (const entry of entries) members.set(referredName(entry), { instance, entry });
+      if (members === this.routed) continue;
+      this.bridges.push(instance);
+      const tags = entries.flatMap((entry) => subinterfaceOf(root, referredName(entry)).number(TAG) ?? []);
+      const id = idInName(instance.key) ?? common(tags);
+      if (id === undefined) continue;
+      this.#ids.set(instance.key, id);
+      const claims = this.#claims.get(id) ?? [];
+      claims.push(instance.key);
+      this.#claims.set(id, claims);
+    }
+  }
+
+  /** The MAC-VRFs that may be this VLAN. */
+  candidates(id: number): readonly string[] {
+    const claims = this.#claims.get(id) ?? [];
+    return claims.length > 1 && this.#root.at(INSTANCE, bridgeName(id)).exists() ? [bridgeName(id)] : claims;
+  }
+
+  /** The ID in its name, else the one tag of its subinterfaces. Other MAC-VRFs may claim it too. */
+  claimOf(bridge: ConfigNode): number | undefined {
+    return this.#ids.get(bridge.key);
+  }
+
+  idOf(bridge: ConfigNode | undefined): number | undefined {
+    const id = bridge && this.claimOf(bridge);
+    const names = id === undefined ? [] : this.candidates(id);
+    return names.length === 1 && names[0] === bridge?.key ? id : undefined;
+  }
+
+  vlanOf(subinterface: string): number | undefined {
+    return this.idOf(this.bridged.get(subinterface)?.instance);
+  }
+
+  /** Puts a subinterface into the MAC-VRF of a VLAN. `moves` takes it out of another one. */
+  joinVlan(field: string, id: number, subinterface: string, moves = false): void {
+    const root = this.#root.for(field);
+    const [name = bridgeName(id), other] = this.candidates(id);
+    if (other !== undefined) root.refuse("InvalidArgument", field, ambiguity(id, [name, other]));
+    const bridge = root.at(INSTANCE, name).require(`VLAN ${String(id)}`, "type");
+    if (!bridge.exists()) return;
+    const present = this.bridged.get(subinterface);
+    const leaves = moves && present !== undefined && present.instance.key !== name;
+    if (leaves) present.entry.for(field).remove();
+    attach(bridge, subinterface, leaves ? undefined : present);
+  }
+
+  /** Without `vrf`, a subinterface stays in its network instance. */
+  joinVrf(vrf: string | undefined, subinterface: string): void {
+    const present = this.routed.get(subinterface);
+    attach(networkInstance(this.#root, vrf ?? (present && vrfOf(present.instance))), subinterface, present);
+  }
 }
 
 /** A subinterface belongs to at most one routing instance and one MAC-VRF. */
-export function attach(root: ConfigNode, instance: ConfigNode, subinterface: string): void {
-  const isBridge = (each: ConfigNode): boolean => each.value("type")?.endsWith(":mac-vrf") === true;
-  for (const other of root
-    .entries(INSTANCE)
-    .filter((each) => each.key !== instance.key && isBridge(each) === isBridge(instance))) {
-    if (other.at("interface", subinterface).exists())
-      root.refuse(
-        "InvalidArgument",
-        "name",
-        `${subinterface} is in network instance ${other.key}; name it as vrf, or remove the subinterface from it first`,
-      );
-  }
-  instance.at("interface", subinterface).share();
+function attach(instance: ConfigNode, subinterface: string, present: Member | undefined): void {
+  if (present !== undefined && present.instance.key !== instance.key)
+    instance.refuse(
+      "InvalidArgument",
+      "name",
+      `${subinterface} is in network instance ${present.instance.key}; remove the subinterface from it first`,
+    );
+  instance.at("interface", present?.entry.key ?? subinterface).share();
+}
+
+function bridgeName(id: number): string {
+  return `vlan-${String(id)}`;
+}
+
+function idInName(name: string): number | undefined {
+  const id = Number(/^vlan[-_]?(\d+)$/iu.exec(name)?.[1]);
+  return id >= 1 && id <= 4094 ? id : undefined;
+}
+
+function ambiguity(id: number, names: readonly string[]): string {
+  return `the MAC-VRFs ${names.slice(0, 2).join(" and ")} both use VLAN ${String(id)}; configure them with rules`;
+}
+
+function vpnOf(vrf: ConfigNode): ConfigNode {
+  return vrf.at("protocols/bgp-vpn/bgp-instance", vrf.entries("protocols/bgp-vpn/bgp-instance")[0]?.key ?? 1);
 }
 
 export const vrfCapability: Capability<VrfSpec> = {
+  read: ({ root }) =>
+    root
+      .entries(INSTANCE)
+      .filter((vrf) => vrf.key !== "default" && vrf.effective("type") === "ip-vrf")
+      .map((vrf) => {
+        const vpn = vpnOf(vrf);
+        const pair = (path: string): string | undefined =>
+          /^(?:target:)?([\d.]+:\d+)$/u.exec(vpn.value(path) ?? "")?.[1];
+        const spec = {
+          name: vrf.key,
+          description: vrf.value("description"),
+          routeDistinguisher: pair("route-distinguisher/rd"),
+          importTarget: pair("route-target/import-rt"),
+          exportTarget: pair("route-target/export-rt"),
+        };
+        return { spec, nodes: [vrf] };
+      }),
   ensure({ root, spec }) {
     const vrf = root.for("name").at(INSTANCE, spec.name).share().share("type", "ip-vrf");
+    if (isBridge(vrf)) root.refuse("InvalidArgument", "name", `${spec.name} is a MAC-VRF; choose another name`);
     vrf.set("description", spec.description, "description");
-    const vpn = (field: string): ConfigNode => vrf.for(field).at("protocols/bgp-vpn/bgp-instance", 1);
+    const vpn = (field: string): ConfigNode => vpnOf(vrf.for(field));
     vpn("routeDistinguisher").set("route-distinguisher/rd", spec.routeDistinguisher);
     for (const direction of ["import", "export"] as const) {
       const target = spec[`${direction}Target`];
@@ -45,16 +178,36 @@ export const vrfCapability: Capability<VrfSpec> = {
   delete: ownedNodesOnly,
 };
 
+/** SR Linux has no device-wide VLANs. A VLAN is a MAC-VRF that bridged subinterfaces join. */
 export const vlanCapability: Capability<VlanSpec> = {
-  ensure({ root, spec }) {
-    const bridge = bridgeOf(root, spec.id).create();
+  read({ root }) {
+    const instances = new Instances(root);
+    return instances.bridges.map((bridge): Found<VlanSpec> | Unread => {
+      const [id, claim] = [instances.idOf(bridge), instances.claimOf(bridge)];
+      const nodes = [bridge];
+      if (id !== undefined)
+        return { spec: { id, name: /^[!-~]+$/u.exec(bridge.value("description") ?? "")?.[0] }, nodes };
+      if (claim === undefined || instances.candidates(claim).length === 1)
+        return {
+          name: `MAC-VRF ${bridge.key}`,
+          nodes,
+          reason: "neither its name nor its tags give it a VLAN ID of its own",
+        };
+      return { name: String(claim), nodes, reason: ambiguity(claim, instances.candidates(claim)) };
+    });
+  },
+  ensure(request) {
+    const { root, spec, existing } = request;
+    if (existing !== undefined && existing.spec === undefined)
+      root.refuse("InvalidArgument", "id", ambiguity(spec.id, new Instances(root).candidates(spec.id)));
+    const bridge = bridgeOf(request).create();
     bridge.set("type", "mac-vrf");
     bridge.set("description", spec.name, "name");
   },
-  delete: ({ root, spec }) => [bridgeOf(root, spec.id)],
-  notes: { id: "MAC-VRF vlan-ID", name: "as description" },
+  delete: (request) => [bridgeOf(request)],
+  notes: { id: "the MAC-VRF with that tag, else vlan-ID", name: "as description" },
 };
 
-export function adminState(isEnabled: boolean): string {
-  return isEnabled ? "enable" : "disable";
+function bridgeOf({ root, spec, existing }: ResourceRequest<VlanSpec>): ConfigNode {
+  return root.at(INSTANCE, existing?.nodes?.[0]?.key ?? bridgeName(spec.id));
 }

@@ -27,7 +27,11 @@ export const VENDOR_SETTINGS: Readonly<Record<FamilyName, object>> = {
 const POLICY_RULES = {
   openconfig: { path: "/routing-policy/policy-definitions/policy-definition[name='edge']/config/name", value: "edge" },
   iosxe: { path: "/native/route-map[name='edge']" },
-  srlinux: { path: "/srl_nokia-routing-policy:routing-policy/policy[name='edge']" },
+  srlinux: [
+    { path: "/srl_nokia-routing-policy:routing-policy/policy[name='edge']" },
+    // Release 23.3 has no superusers.
+    { path: "/srl_nokia-system:system/srl_nokia-aaa:aaa/authorization/role[rolename='admin']" },
+  ],
   junos: { path: "/configuration/policy-options/policy-statement[name='edge']/then/accept" },
 };
 
@@ -35,7 +39,7 @@ const POLICY_RULES = {
 export function policyService(family: FamilyName): object[] {
   if (family === "ietf") return [];
   return [
-    { kind: "definition", name: "policy", version: "1", rules: [POLICY_RULES[family]] },
+    { kind: "definition", name: "policy", version: "1", rules: [POLICY_RULES[family]].flat() },
     { kind: "service", name: "policy", definition: "policy", targets: ["r1"] },
   ];
 }

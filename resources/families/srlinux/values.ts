@@ -1,0 +1,27 @@
+import type { ConfigNode } from "../../mapping/config-node.ts";
+
+export function adminState(isEnabled: boolean | undefined): string | undefined {
+  return isEnabled === undefined ? undefined : isEnabled ? "enable" : "disable";
+}
+
+export function isEnabled(node: ConfigNode): boolean {
+  return node.effective("admin-state") !== "disable";
+}
+
+/** The value that all have. */
+export function common<T>(values: readonly T[]): T | undefined {
+  return new Set(values).size === 1 ? values[0] : undefined;
+}
+
+/** The leafs below a node, by their paths without keys. */
+export function leafsOf(node: ConfigNode, prefix = ""): [path: string, value: string][] {
+  return node.children().flatMap((child): [string, string][] => {
+    const value = child.value("");
+    return value === undefined ? leafsOf(child, `${prefix}${child.name}/`) : [[prefix + child.name, value]];
+  });
+}
+
+/** The path of a leaf below the node that is not one of `known`. */
+export function unknownLeaf(node: ConfigNode, known: RegExp): string | undefined {
+  return leafsOf(node).find(([path]) => !known.test(path))?.[0];
+}
