@@ -20,7 +20,7 @@ export function mapResource(
   family: ModelFamily,
   device: DeviceConfig,
   before: Reading,
-): Pick<Mapping, "items" | "errors"> {
+): Pick<Mapping, "items" | "errors"> & { readonly staysDisabled?: boolean } {
   const capability = capabilitiesOf(family).get(kind);
   if (capability === undefined) {
     const message = `model family ${family.name} has no kind ${kind}`;
@@ -36,7 +36,17 @@ export function mapResource(
   const request = { spec: existing ? spec : withDefaults(kind, spec), root, providerConfig, existing };
   for (const entry of capability.delete(request)) entry.create("subtree");
   capability.ensure(request);
-  return { items: [...mapping.items, ...unlistedNodes(mapping)], errors: distinct(mapping.errors) };
+  return {
+    items: [...mapping.items, ...unlistedNodes(mapping)],
+    errors: distinct(mapping.errors),
+    staysDisabled: staysDisabled(kind, spec, existing),
+  };
+}
+
+/** A resource that omits `enabled` leaves an object that is shut down as it is. */
+function staysDisabled(kind: string, spec: unknown, existing: Partial<Found> | undefined): boolean {
+  const isGiven = Object.entries(spec ?? {}).some(([field, value]) => field === "enabled" && value !== undefined);
+  return !isGiven && existing?.spec !== undefined && KINDS.get(kind)?.identify(existing.spec).disabled === true;
 }
 
 /** An object that the service itself created does not count, even if another service has come to share it. */

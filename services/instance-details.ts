@@ -30,6 +30,7 @@ export interface ResourceSummary {
   readonly name: string;
   /** Only outside the default VRF. */
   readonly vrf?: string;
+  /** The resource shuts it down, or leaves it shut down. */
   readonly disabled?: true;
 }
 

@@ -67,6 +67,7 @@ async function compileDevice(
   );
   if (mapped.kind === "error") return mapped;
   const byService = grouped(mapped.value, ({ service }) => service);
+  const summaries = new Map(mapped.value.map(({ resource, summary }) => [resource, summary]));
   const results: Result<InstanceOnDevice>[] = [];
   for (const [service, own] of grouped(resources, (each) => each.service)) {
     const parts = byService.get(service) ?? [];
@@ -75,7 +76,7 @@ async function compileDevice(
       device,
       family: family.name,
       familyVersion: family.version,
-      resources: own.map(({ summary }) => summary),
+      resources: own.map((each) => summaries.get(each) ?? each.summary),
       ...(preconditions.length > 0 && { preconditions }),
     };
     const sealed = await sealYields(distinctYields(parts.flatMap(({ yields }) => yields)), target);

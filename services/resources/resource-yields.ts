@@ -20,7 +20,7 @@ import type { ResourceError } from "../../resources/mapping/errors.ts";
 import type { ResourceReader } from "../../resources/read-resources.ts";
 import { secretReferenceOf } from "../compile/secret-reference.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
-import type { FailedPrecondition } from "../instance-details.ts";
+import type { FailedPrecondition, ResourceSummary } from "../instance-details.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
 import { providerConfigFor } from "./provider-config.ts";
 import { fieldName, specError } from "./resource-spec.ts";
@@ -28,6 +28,8 @@ import type { ProviderConfig } from "../documents/document-types.ts";
 
 export interface MappedResource {
   readonly service: string;
+  readonly resource: ExpandedResource;
+  readonly summary: ResourceSummary;
   readonly yields: readonly Yield[];
   readonly preconditions: readonly FailedPrecondition[];
 }
@@ -50,7 +52,7 @@ export function resourceYields(
     providerConfigs,
   );
   if (config.kind === "error") return config;
-  const { items, errors } = mapResource(
+  const { items, errors, staysDisabled } = mapResource(
     { kind: rule.kind, spec, providerConfig: config.value },
     family,
     { schema: target.schema, desired: view },
@@ -65,6 +67,8 @@ export function resourceYields(
   }));
   return mapOk(allOk(items.map((item) => yieldOf(item, resource, target))), (yields) => ({
     service,
+    resource,
+    summary: staysDisabled === true ? { ...resource.summary, disabled: true } : resource.summary,
     yields: KINDS.get(rule.kind)?.isOrdered === true ? inListedOrder(yields) : yields,
     preconditions,
   }));

@@ -41,9 +41,28 @@ describe("one error with its location", () => {
   });
 });
 
-test.each(['"65001"', "6500${1}"])("the number %s is a string, and the error says so", async (asn) => {
-  const errors = diagnosticsOf(await new ResourceLab(schema).compile(written("BGP", `asn: ${asn}`)));
+test.each(['"9001"', "900${1}"])("the number %s is a string, and the error says so", async (mtu) => {
+  const errors = diagnosticsOf(await new ResourceLab(schema).compile(written("Interface", `name: eth0; mtu: ${mtu}`)));
   expect(errors.map(({ expected }) => expected)).toEqual([expect.stringContaining("not a string")]);
+});
+
+test("an unquoted dotted AS number is refused with advice to quote it", async () => {
+  const errors = diagnosticsOf(await new ResourceLab(schema).compile(written("BGP", "asn: 500.65083")));
+  expect(errors.map(({ expected }) => expected)).toEqual(["the number in quotes"]);
+});
+
+test.each([
+  [undefined, true],
+  [true, undefined],
+  [false, true],
+])("with enabled: %s, an interface that was shut down has disabled: %s", async (enabled, disabled) => {
+  const lab = new ResourceLab(schema);
+  await lab.put([resource("Interface", "port", { name: "eth0", enabled: false })]);
+  lab.forgetServices();
+  for (const mtu of [1500, 9000]) {
+    const [put] = await lab.put([resource("Interface", "port", { name: "eth0", mtu, enabled })]);
+    expect(put?.details?.resources?.[0]?.resources).toEqual([{ kind: "Interface", name: "eth0", disabled }]);
+  }
 });
 
 test("a resource's vendor document overrides the device's, field by field", async () => {
