@@ -35,7 +35,8 @@ export class SubmissionView implements ConfigView {
       this.#released.add(path);
       if (replaced.has(service)) this.#created.add(path);
     }
-    for (const { path, service } of links) if (!replaced.has(service)) this.#released.delete(path);
+    for (const { path, service, kept } of links)
+      if (kept === true || !replaced.has(service)) this.#released.delete(path);
   }
 
   add(yields: readonly Yield[]): void {

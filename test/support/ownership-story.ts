@@ -153,6 +153,12 @@ export class OwnershipStory {
     return this;
   }
 
+  /** `service remove --keep`. */
+  release(name: string): this {
+    this.#accept(valueOf(propose(this.#state, this.#schemas(), [{ kind: "remove", name, keep: true }], [])));
+    return this;
+  }
+
   /** Somebody changes the device, starting from desired state, and it is imported. */
   import(device: string, edit: DeviceEdit = {}): this {
     return this.#observe(device, edit, { kind: "import" });

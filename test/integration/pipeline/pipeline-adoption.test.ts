@@ -1,0 +1,142 @@
+/** `service put --adopt`, `service remove --keep` and `coverage` through the command line. */
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
+import { type Site, mtuOn, startSite } from "../../support/pipeline-site.ts";
+import { runInProcess } from "../../support/run-cli.ts";
+
+let site: Site;
+beforeAll(async () => {
+  site = await startSite();
+});
+afterAll(() => site.stop());
+
+const MTU = "/interfaces/interface[name=eth0]/mtu";
+const mtuXml = (mtu: number): string =>
+  `<interfaces xmlns="urn:tenure:demo:interfaces"><interface><name>eth0</name><type>ethernet</type><mtu>${mtu}</mtu></interface></interfaces>`;
+const EXISTING = {
+  initialConfigXml: `${mtuXml(9000)}<system xmlns="urn:tenure:demo:system"><dns-server>a</dns-server><dns-server>b</dns-server></system>`,
+};
+const SAME_MTU = `{path: "${MTU}", value: 9000}`;
+
+async function tenure(expected: number, ...argv: readonly string[]): Promise<string> {
+  const { code, out, err } = await runInProcess(argv, { TENURE_HOME: site.folder, TENURE_ACTOR: "operator1" });
+  expect(code, out + err).toBe(expected);
+  return code === 0 ? out : out + err;
+}
+
+const json = async <T = PlanSummary>(...argv: readonly string[]): Promise<T> =>
+  JSON.parse(await tenure(0, ...argv, "--json")) as T;
+
+async function appliedWithoutOperation(...argv: readonly string[]): Promise<string> {
+  const plan = await json(...argv);
+  expect(plan.operations).toBe(0);
+  expect(await site.apply(plan)).toMatchObject({ state: "applied" });
+  return plan.plan;
+}
+
+async function file(name: string, text: string): Promise<string> {
+  const path = join(site.folder, "input", name);
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(path, text);
+  return path;
+}
+
+/** The service has the name of its device. */
+const service = (name: string, rule: string): Promise<string> =>
+  file(
+    `${name}/service.yaml`,
+    `{kind: definition, name: ${name}, version: 1, rules: [${rule}]}\n---\n{kind: service, name: ${name}, definition: ${name}, targets: [${name}]}`,
+  );
+
+describe.concurrent("ownership-only plans", () => {
+  test("case 231: a service is adopted and released, and both are undone, without an operation", async () => {
+    const [device] = await site.imported(["cycle"], EXISTING);
+    const owned = async (): Promise<number> => (await json<{ owned: number }>("coverage", "cycle")).owned;
+    const adoption = await appliedWithoutOperation("service", "put", await service("cycle", SAME_MTU), "--adopt");
+    expect(await tenure(0, "plan", "show", adoption)).toMatch(/adopt service cycle.*Changes ownership only/su);
+    expect(await tenure(0, "coverage", "cycle")).toMatch(/cycle +interfaces +1 +0 +2 +0 +33%/u);
+
+    const release = await appliedWithoutOperation("service", "remove", "cycle", "--keep");
+    expect(await tenure(0, "plan", "show", release)).toContain("mtu 9000 (released by service remove --keep)");
+    expect(await tenure(0, "history")).toContain("remove service cycle and keep its configuration");
+    expect(await owned()).toBe(0);
+    await appliedWithoutOperation("plan", "revert", release);
+    expect(await owned()).toBe(1);
+    await appliedWithoutOperation("plan", "revert", adoption);
+    expect(await owned()).toBe(0);
+    const revision = String((await site.plan(adoption)).revision);
+    await appliedWithoutOperation("rollback", "--to", revision, "--device", "cycle");
+    expect(await owned()).toBe(1);
+    expect(mtuOn(device)).toBe("9000");
+  });
+
+  test.each([
+    ["value", `{path: "${MTU}", value: 1400}`, "change"],
+    ["entry", "{path: '/system/dns-server[.=c]'}", "create"],
+    ["order", "{path: '/system/dns-server[.=b]', insert: first}", "reorder"],
+    ["absent", `{path: "${MTU}", absent: true}`, "delete"],
+  ])("an adoption that changes desired state (%s) is refused in every mode", async (name, rule, verb) => {
+    await site.imported([name], EXISTING);
+    const path = await service(name, rule);
+    for (const mode of [[], ["--preview"], ["--record"]]) {
+      const refusal = await tenure(1, "service", "put", path, "--adopt", ...mode);
+      expect(refusal).toContain(`cannot adopt: the configuration of ${name} would change`);
+      expect(refusal).toContain(`would ${verb} this node`);
+    }
+    expect((await site.show(name)).services).toEqual([]);
+  });
+
+  test("an adoption may not prune a service", async () => {
+    await site.imported(["pruned"], EXISTING);
+    const path = await service("pruned", SAME_MTU);
+    await tenure(0, "service", "put", dirname(path), "--adopt", "--record");
+    await rm(path);
+    expect(await tenure(1, "service", "put", dirname(path), "--adopt", "--prune")).toContain(
+      "service pruned would delete",
+    );
+  });
+
+  test("drift on an adopted node refuses a refresh, and a release leaves it alone", async () => {
+    const [device] = await site.imported(["drifted"], EXISTING);
+    const path = await service("drifted", SAME_MTU);
+    const { plan } = await json("service", "put", path, "--adopt");
+    device.edit(mtuXml(1400));
+    expect(await tenure(1, "plan", "refresh", plan)).toMatch(
+      /cannot adopt: the running configuration of drifted differs.*mtu/su,
+    );
+    await tenure(0, "service", "put", path, "--adopt", "--record");
+    const release = await json("service", "remove", "drifted", "--keep");
+    await appliedWithoutOperation("plan", "refresh", release.plan);
+    expect(mtuOn(device)).toBe("1400");
+  });
+
+  test("a service that would wait is not adopted", async () => {
+    const initialConfigXml =
+      '<interfaces xmlns="urn:test:openconfig-interfaces"><interface><name>eth0</name><config><name>eth0</name></config></interface></interfaces>';
+    await site.imported(["waits"], { modules: SMALL_MODULES, initialConfigXml });
+    const path = await file(
+      "waits.yaml",
+      "{kind: Interface, name: waits, targets: [waits], spec: {name: eth0, vrf: red}}",
+    );
+    expect(await tenure(1, "service", "put", path, "--adopt")).toMatch(
+      /would wait on waits.*VRF red is not configured/su,
+    );
+  });
+
+  test("options for writing to devices are refused", async () => {
+    const path = await service("options", SAME_MTU);
+    const { err } = await runInProcess(["service", "put", path, "--adopt", "--include-drift"], {
+      TENURE_HOME: site.folder,
+    });
+    expect(err).toContain("--adopt writes to no device, so it cannot be combined with --include-drift");
+  });
+
+  test("coverage names a device that is not imported", async () => {
+    await site.add({ name: "fresh", address: `127.0.0.1:${String((await site.start("fresh")).port)}` });
+    expect(await json("coverage", "fresh")).toMatchObject({ total: 0, devices: [], notImported: ["fresh"] });
+    expect(await tenure(0, "coverage", "fresh")).toContain("Not imported, so not counted: fresh");
+  });
+});
