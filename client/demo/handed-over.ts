@@ -4,7 +4,11 @@ import type { SimulatedDevice } from "./simulated-device.ts";
 const quoted = (text: string): string => (/^[\w@:./-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
 /** The shell commands that connect another terminal to the lab. */
-export function handedOver(devices: readonly SimulatedDevice[], dataFolder: string): string {
+export function handedOver(
+  devices: readonly SimulatedDevice[],
+  dataFolder: string,
+  { page, workFolder }: { readonly page: string; readonly workFolder?: string },
+): string {
   const lines = [
     "",
     "The lab runs until you press Ctrl-C. In another terminal:",
@@ -12,9 +16,10 @@ export function handedOver(devices: readonly SimulatedDevice[], dataFolder: stri
     `  cd ${quoted(packageRoot)}`,
     ...(isClone() ? ['  export PATH="$PWD/bin:$PATH"'] : []),
     `  export TENURE_HOME=${quoted(dataFolder)}`,
+    ...(workFolder === undefined ? [] : [`  export LAB=${quoted(workFolder)}`]),
     ...devices.map(({ name, editUrl }) => `  export ${name.toUpperCase()}_EDIT=${editUrl}`),
     "",
-    "Then run tenure status, or follow docs/tutorial.md.",
+    `Then run tenure status, or follow docs/${page}.`,
   ];
   return lines.map((line) => `${line}\n`).join("");
 }

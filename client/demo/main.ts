@@ -12,6 +12,7 @@ import { errorMessage } from "../../runtime/error-message.ts";
 import { obtainProgram } from "../../runtime/temporal/install/obtain-program.ts";
 import { TEMPORAL_CLI } from "../../runtime/temporal/install/programs.ts";
 import { TemporalServerError } from "../../runtime/temporal/temporal-server-error.ts";
+import { brownfieldDevices, brownfieldOpening } from "./brownfield.ts";
 import { BrokenStory } from "./fact.ts";
 import { handedOver } from "./handed-over.ts";
 import { credentialVariables } from "./initial-config.ts";
@@ -22,14 +23,14 @@ import { labDevices, opening, story, storyDevices } from "./story.ts";
 import { startTenure } from "./tenure-up.ts";
 
 const help =
-  "Usage: tenure demo [--yes] [--by-hand] [--keep]\n  --yes      approve every plan without asking\n  --by-hand  skip the tour; run Tenure and two NETCONF devices until Ctrl-C\n  --keep     keep the data directory\n";
+  "Usage: tenure demo [--yes] [--by-hand] [--brownfield] [--keep]\n  --yes         approve every plan without asking\n  --by-hand     skip the tour; run Tenure and two NETCONF devices until Ctrl-C\n  --brownfield  like --by-hand, with two switches that are configured and not yet imported\n  --keep        keep the data directory\n";
 
 /** Things to put away, newest first. */
 type Closer = () => Promise<void> | void;
 
 async function runDemo(
   options: {
-    readonly by: "story" | "hand";
+    readonly by: "story" | "hand" | "brownfield";
     readonly approver: Approver;
     readonly folder: string;
     readonly signal: AbortSignal;
@@ -42,7 +43,7 @@ async function runDemo(
     narrator.close();
   });
   await obtainProgram(TEMPORAL_CLI, { signal, report: (line) => process.stderr.write(`setup: ${line}\n`) });
-  const lab = by === "story" ? storyDevices : labDevices;
+  const lab = { story: storyDevices, hand: labDevices, brownfield: brownfieldDevices }[by];
   narrator.say(`Starting Tenure and ${String(lab.length)} simulated devices.`);
   const tracked = async <T extends { stop(): Promise<void> }>(starting: Promise<T>): Promise<T> => {
     const started = await starting;
@@ -59,15 +60,18 @@ async function runDemo(
   narrator.say("Each command runs with --json; the demo checks that output and summarises it.");
   const stage = createStage({ narrator, devices, signal });
   if (by === "story") return play(story, stage);
-  await play([opening(lab)], stage);
-  process.stdout.write(handedOver(devices, tenure.dataFolder));
+  await play([by === "hand" ? opening(lab) : brownfieldOpening], stage);
+  const guide = by === "hand" ? { page: "tutorial.md" } : { page: "adopting.md", workFolder: folder };
+  process.stdout.write(handedOver(devices, tenure.dataFolder, guide));
   if (!signal.aborted) await once(signal, "abort");
 }
 
-function readOptions(): Partial<Record<"yes" | "by-hand" | "keep" | "help", boolean>> {
+function readOptions(): Partial<Record<"yes" | "by-hand" | "brownfield" | "keep" | "help", boolean>> {
   const flag = { type: "boolean" } as const;
   try {
-    return parseArgs({ options: { yes: flag, "by-hand": flag, keep: flag, help: { ...flag, short: "h" } } }).values;
+    return parseArgs({
+      options: { yes: flag, "by-hand": flag, brownfield: flag, keep: flag, help: { ...flag, short: "h" } },
+    }).values;
   } catch (error) {
     process.stderr.write(`${errorMessage(error)}\n${help}`);
     process.exit(2);
@@ -94,10 +98,10 @@ async function main(): Promise<number> {
   const closers: Closer[] = [];
   let code = 1;
   try {
-    const by = values["by-hand"] === true ? "hand" : "story";
-    const approver = values.yes === true || by === "hand" ? "yes" : "person";
+    const by = values.brownfield === true ? "brownfield" : values["by-hand"] === true ? "hand" : "story";
+    const approver = values.yes === true || by !== "story" ? "yes" : "person";
     await runDemo({ by, approver, folder, signal: interrupt.signal }, closers);
-    process.stdout.write(by === "hand" ? "\n" : `\nThe demo is complete (${seconds(started)} s).\n`);
+    process.stdout.write(by !== "story" ? "\n" : `\nThe demo is complete (${seconds(started)} s).\n`);
     code = 0;
   } catch (error) {
     if (interruptedBy !== undefined) code = 128 + constants.signals[interruptedBy];

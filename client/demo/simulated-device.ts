@@ -10,6 +10,8 @@ import { DEMO_USER, initialConfig, moduleFiles } from "./initial-config.ts";
 export interface DemoDevice {
   readonly name: string;
   readonly protocol: "netconf" | "gnmi" | "restconf";
+  /** Paths of its modules and of its XML configuration. Default: those of the demo's routers. */
+  readonly files?: { readonly modules: readonly string[]; readonly config: string };
 }
 
 export interface SimulatedDevice extends DemoDevice {
@@ -40,14 +42,17 @@ const rpcsSchema = z.array(z.object({ operation: z.string(), role: z.string().op
 const READY_LIMIT_MS = 20_000;
 
 /** Starts the device and returns when it listens. Its files go to `folder`. */
-export async function startSimulatedDevice({ name, protocol }: DemoDevice, folder: string): Promise<SimulatedDevice> {
+export async function startSimulatedDevice(
+  { name, protocol, files }: DemoDevice,
+  folder: string,
+): Promise<SimulatedDevice> {
   const configFile = join(folder, `${name}.json`);
-  await writeFile(join(folder, `${name}.xml`), initialConfig(name));
+  if (files === undefined) await writeFile(join(folder, `${name}.xml`), initialConfig(name));
   const config = {
     name,
-    modules: moduleFiles,
+    modules: files?.modules ?? moduleFiles,
     users: [DEMO_USER],
-    initialConfigFile: `${name}.xml`,
+    initialConfigFile: files?.config ?? `${name}.xml`,
     ...(protocol === "netconf" ? {} : { [protocol]: {} }),
   };
   await writeFile(configFile, JSON.stringify(config), { mode: 0o600 });

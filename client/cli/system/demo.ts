@@ -5,6 +5,7 @@ import type { CliRun } from "../command.ts";
 const FLAGS = {
   yes: ["--yes", "approve every plan without asking"],
   byHand: ["--by-hand", "skip the tour: run Tenure and two NETCONF devices until Ctrl-C"],
+  brownfield: ["--brownfield", "like --by-hand, with two switches that are configured and not yet imported"],
   keep: ["--keep", "keep the data directory"],
 } as const;
 

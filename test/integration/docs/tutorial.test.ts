@@ -1,4 +1,4 @@
-/** Runs each command of the tutorial in a shell. The comments `# shows TEXT` and `# exits with N` are assertions. */
+/** Runs each command of the tutorial and of the adoption guide in a shell. The comments `# shows TEXT` and `# exits with N` are assertions. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -9,9 +9,9 @@ import { expect, onTestFinished, test } from "vitest";
 import { packageRoot } from "../../../runtime/package-root.ts";
 
 /** Returns the lines that the lab asks the user to paste. */
-async function startLab(): Promise<string> {
+async function startLab(flag: string, name: string): Promise<string> {
   const main = join(packageRoot, "dist", "client", "demo", "main.js");
-  const lab = spawn(process.execPath, [main, "--by-hand"], { stdio: ["ignore", "pipe", "inherit"] });
+  const lab = spawn(process.execPath, [main, flag], { stdio: ["ignore", "pipe", "inherit"] });
   const exited = once(lab, "exit");
   onTestFinished(async () => {
     lab.kill("SIGINT");
@@ -20,7 +20,7 @@ async function startLab(): Promise<string> {
   let setup = "";
   for await (const line of createInterface(lab.stdout)) {
     if (/^ {2}(cd|export) /u.test(line)) setup += `${line}\n`;
-    if (line.includes("tutorial.md")) return setup;
+    if (line.includes(name)) return setup;
   }
   throw new Error("the lab did not start");
 }
@@ -31,11 +31,14 @@ async function shell(script: string): Promise<{ readonly code: number | null; re
   return { code: child.exitCode, output };
 }
 
-test("every command of docs/tutorial.md works in the lab", async () => {
-  const page = readFileSync(join(packageRoot, "docs", "tutorial.md"), "utf8");
+test.each([
+  ["tutorial.md", "--by-hand"],
+  ["adopting.md", "--brownfield"],
+])("every command of docs/%s works in the lab", async (name, flag) => {
+  const page = readFileSync(join(packageRoot, "docs", name), "utf8");
   const commands = [...page.matchAll(/```sh\n(.*?)\n```/gsu)].flatMap(([, block = ""]) => block.split("\n"));
-  expect(commands.length).toBeGreaterThan(15);
-  const setup = await startLab();
+  expect(commands.length).toBeGreaterThan(10);
+  const setup = await startLab(flag, name);
   let last = "";
   for (const command of commands) {
     const [, plan = "", digest = ""] = /plan approve (\S+) --digest (\w+)/u.exec(last) ?? [];

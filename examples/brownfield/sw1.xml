@@ -1,0 +1,53 @@
+<data>
+  <interfaces xmlns="urn:tenure:lab:interfaces">
+    <interface>
+      <name>Ethernet1</name>
+      <config><name>Ethernet1</name><type>ethernetCsmacd</type><description>uplink</description></config>
+      <ethernet>
+        <switched-vlan>
+          <config>
+            <interface-mode>TRUNK</interface-mode>
+            <trunk-vlans>10</trunk-vlans><trunk-vlans>20</trunk-vlans><trunk-vlans>30</trunk-vlans>
+          </config>
+        </switched-vlan>
+      </ethernet>
+    </interface>
+    <interface>
+      <name>Ethernet2</name>
+      <config><name>Ethernet2</name><type>ethernetCsmacd</type><description>desks</description></config>
+      <ethernet>
+        <switched-vlan>
+          <config>
+            <interface-mode>ACCESS</interface-mode><access-vlan>10</access-vlan>
+          </config>
+        </switched-vlan>
+      </ethernet>
+    </interface>
+    <interface>
+      <name>Ethernet3</name>
+      <config><name>Ethernet3</name><type>ethernetCsmacd</type><description>old printer</description></config>
+      <ethernet>
+        <config><auto-negotiate>false</auto-negotiate></config>
+        <switched-vlan>
+          <config>
+            <interface-mode>ACCESS</interface-mode><access-vlan>30</access-vlan>
+          </config>
+        </switched-vlan>
+      </ethernet>
+    </interface>
+  </interfaces>
+  <vlans xmlns="urn:tenure:lab:vlan">
+    <vlan><vlan-id>10</vlan-id><config><vlan-id>10</vlan-id><name>office</name></config></vlan>
+    <vlan><vlan-id>20</vlan-id><config><vlan-id>20</vlan-id><name>voice</name></config></vlan>
+    <vlan><vlan-id>30</vlan-id><config><vlan-id>30</vlan-id><name>printers</name></config></vlan>
+  </vlans>
+  <system xmlns="urn:tenure:lab:system">
+    <config><hostname>sw1</hostname></config>
+    <ntp>
+      <config><enabled>true</enabled></config>
+      <servers>
+        <server><address>192.0.2.123</address><config><address>192.0.2.123</address></config></server>
+      </servers>
+    </ntp>
+  </system>
+</data>
