@@ -3,7 +3,7 @@ name: cisco-iosxr
 description: Cisco IOS-XR, native models
 announces: ["http://cisco.com/ns/yang/Cisco-IOS-XR-", module=Cisco-IOS-XR-]
 
-# The native, unified and OpenConfig models overlap and must not be mixed. See cisco-iosxr-unified.
+# The native, unified and OpenConfig models overlap and must not be mixed. See cisco-iosxr-unified and -openconfig.
 managedModules: [Cisco-IOS-XR-*]
 unmanagedModules: [Cisco-IOS-XR-um-*, Cisco-IOS-XR-sysadmin-*]
 

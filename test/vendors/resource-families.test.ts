@@ -5,6 +5,7 @@ import { families } from "../../simulator/families/families.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
 import { IETF_LACKS } from "../support/resources/samples.ts";
+import { OPENCONFIG_SETS } from "./openconfig-sets.ts";
 import { vendorPath } from "./recordings.ts";
 import { ietfModules } from "./vendor-devices.ts";
 
@@ -56,6 +57,36 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     family: "openconfig",
     paths: ["openconfig/public"],
     lacks: ["DNS.vrf", "SNMP"],
+    yanglint: "getconfig",
+  },
+  {
+    ...OPENCONFIG_SETS.iosxr,
+    title: "iosxr-24.4",
+    family: "openconfig",
+    lacks: ["VLAN", "NTP.sourceAddress", "DNS.vrf", "Syslog.vrf", "User.sshKeys", "SNMP"],
+    adapted: { svi: "omit" },
+    yanglint: "getconfig",
+  },
+  {
+    ...OPENCONFIG_SETS.nxos,
+    title: "nxos-10.5",
+    family: "openconfig",
+    lacks: [
+      "VRF.importTarget",
+      "VRF.exportTarget",
+      "BGPPeer.localAddress",
+      "NTP",
+      "DNS",
+      "Syslog",
+      "StaticRoute.preference",
+      "StaticRoute.description",
+      "SNMP",
+    ],
+    adapted: {
+      tagged: { mtu: undefined },
+      inbound: { entries: [{ action: "permit", protocol: "tcp", destinationPort: 22 }] },
+    },
+    settings: { defaultInstance: "default", bgpName: "bgp", mtuIncludesHeader: true },
     yanglint: "getconfig",
   },
   { title: "iosxe-16.12", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/16121"] },

@@ -155,11 +155,14 @@ function filterOf(session: Session, family: IpVersion, direction: Direction): Ro
     return { family, direction, policies: policies.slice(0, -1), otherwise: "accept" };
   const leaf = `default-${direction}-policy`;
   const config = policyConfig(session.peer, family);
-  // Without a policy, IOS-XR rejects the routes of an eBGP neighbor and NX-OS accepts them.
-  if (!config.supports(leaf)) return { family, direction, policies, otherwise: holder ? "reject" : "unknown" };
-  const result = inherited(policyLevels(session, family), leaf) ?? config.effective(leaf);
-  const otherwise = result === "ACCEPT_ROUTE" ? "accept" : result === "REJECT_ROUTE" ? "reject" : "unknown";
-  return { family, direction, policies, otherwise };
+  const result = config.supports(leaf)
+    ? (inherited(policyLevels(session, family), leaf) ?? config.effective(leaf))
+    : undefined;
+  if (result !== undefined)
+    return { family, direction, policies, otherwise: result === "ACCEPT_ROUTE" ? "accept" : "reject" };
+  // A vendor's route map ends with a denial. Without one, EOS and NX-OS accept all routes, and IOS-XR only from iBGP.
+  if (holder !== undefined) return { family, direction, policies, otherwise: "reject" };
+  return { family, direction, policies, otherwise: isEos(session.root) ? "accept" : "unknown" };
 }
 
 function setSession({ peer, levels }: Session, spec: PeerSpec): void {

@@ -9,6 +9,7 @@ import { configSchema } from "./config.ts";
 import { ownedEntry, sharedEntry } from "./entries.ts";
 import { common, flag, foundAs, helper, holds } from "./found.ts";
 import { isEos, networkInstance, routingInstances } from "./network.ts";
+import { protocolsIn, staticName } from "./routing/protocols.ts";
 
 export const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
 export const ACCEPT_ALL = "tenure-accept";
@@ -87,9 +88,7 @@ function bgpName(instance: ConfigNode, { providerConfig }: ReadRequest): string 
 }
 
 function protocolName(instance: ConfigNode, identifier: string): string {
-  return (
-    instance.entries("protocols/protocol").find(({ key }) => key.endsWith(`:${identifier}`))?.keys[1] ?? identifier
-  );
+  return protocolsIn(instance, identifier)[0]?.keys[1] ?? identifier;
 }
 
 export function familyAt(parent: ConfigNode, version: IpVersion): ConfigNode {
@@ -155,7 +154,8 @@ function redistribute(root: ConfigNode, instance: ConfigNode, source: string, ve
   const isNew =
     !redistributes(root, instance, source, version) || holds(connection, "config/import-policy", ACCEPT_ALL);
   if (!isNew) return;
-  sharedEntry(instance, "protocols/protocol", { identifier: source, name: protocolName(instance, source) });
+  const name = source === SOURCES.static ? staticName(root, instance) : protocolName(instance, source);
+  sharedEntry(instance, "protocols/protocol", { identifier: source, name });
   if (instance.supports("tables/table"))
     for (const protocol of [source, "BGP"]) sharedEntry(instance, "tables/table", { protocol, ...family });
   connection.set("config/import-policy", acceptAll(root));

@@ -37,7 +37,7 @@ export const ntpCapability: Capability<NtpSpec> = {
       if (prefer === true || server.exists("config/prefer")) server.set("config/prefer", prefer);
       setVrf(root, server, spec.vrf);
       const isGlobal = ntp.supports(NTP_SOURCE) && (ntp.exists(NTP_SOURCE) || !server.exists(SOURCE));
-      setSource(isGlobal ? ntp.at(NTP_SOURCE) : server.at(SOURCE), spec.sourceAddress);
+      setSource(isGlobal ? ntp : server, isGlobal ? NTP_SOURCE : SOURCE, spec.sourceAddress);
       return server;
     });
     helper(ntp, "config/enabled", true, ntp.exists("config/enabled") || servers.some((each) => !each.exists()));
@@ -90,7 +90,7 @@ export const syslogCapability: Capability<SyslogSpec> = {
     for (const { address, port } of spec.servers) {
       const server = serverEntry(remote, "remote-server", "host", address);
       server.set(PORT, port);
-      setSource(server.at(SOURCE), spec.sourceAddress);
+      setSource(server, SOURCE, spec.sourceAddress);
       setVrf(root, server, spec.vrf);
       // A server that is added gets the severity of the others.
       const isKept = server.exists() && !server.isOwn;
@@ -135,8 +135,8 @@ function severityOf(selector: ConfigNode): string | undefined {
   return selector.keys[1]?.toLowerCase();
 }
 
-function setSource(leaf: ConfigNode, address: string | undefined): void {
-  if (address !== undefined) leaf.set("", leaf.spelled("", address, plainAddress), "sourceAddress");
+function setSource(parent: ConfigNode, path: string, address: string | undefined): void {
+  if (address !== undefined) parent.set(path, parent.spelled(path, address, plainAddress), "sourceAddress");
 }
 
 function setVrf(root: ConfigNode, parent: ConfigNode, vrf: string | undefined): void {

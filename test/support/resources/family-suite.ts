@@ -27,6 +27,8 @@ export interface FamilyCase extends ModuleSet {
   readonly lacks?: readonly string[];
   /** `KIND.FIELD` whose value the model does not store as it was given. */
   readonly lossy?: readonly string[];
+  /** By sample name: fields in place of values that these modules cannot express, or `omit` for the whole sample. */
+  readonly adapted?: Readonly<Record<string, Sample["spec"] | "omit">>;
   /** In place of the family's VENDOR_SETTINGS. */
   readonly settings?: object;
   /** Match the `must` and `when` expressions that valid configuration fails. */
@@ -53,7 +55,11 @@ function without(samples: readonly Sample[], lacks: readonly string[]): Sample[]
 
 export function familySuite(set: FamilyCase): void {
   const { title, family, lacks = [] } = set;
-  const samples = without(samplesFor(family), lacks);
+  const all = samplesFor(family).flatMap((each) => {
+    const fields = set.adapted?.[each.name];
+    return fields === "omit" ? [] : [{ ...each, spec: { ...each.spec, ...fields } }];
+  });
+  const samples = without(all, lacks);
   let schema: Schema;
   beforeAll(async () => {
     schema = await compileSet(set);
@@ -130,7 +136,7 @@ export function familySuite(set: FamilyCase): void {
 
   test.each(lacks)("%s is refused", async (lack) => {
     const others = lacks.filter((each) => each !== lack);
-    const errors = diagnosticsOf(await (await labWith([])).compile(documentsOf(without(samplesFor(family), others))));
+    const errors = diagnosticsOf(await (await labWith([])).compile(documentsOf(without(all, others))));
     expect(new Set(errors.map(({ code }) => code))).toEqual(
       new Set([lack.includes(".") ? "UnsupportedField" : "CapabilityMissing"]),
     );

@@ -71,6 +71,16 @@ test("case 111: a leaf rule matches the end of the path, and strings only", asyn
   expect(await secretsOf("netconf-generic", "box", body)).toEqual([]);
 });
 
+test.each(["cisco-iosxr", "cisco-nxos"])(
+  "case 218: %s-openconfig manages OpenConfig and is never chosen automatically",
+  async (base) => {
+    const profile = await loadProfile(`${base}-openconfig`);
+    expect(profile.managedModules).toEqual(["openconfig-*"]);
+    const advertised = [...(await loadProfile(base)).announces, "module=openconfig-interfaces"];
+    expect(chooseProfile({ profiles: netconfProfiles }, netconf, advertised).profile.name).toBe(base);
+  },
+);
+
 test("case 112: SR Linux exempts its own must rules and nothing else", async () => {
   const policy = withExemptions(undefined, (await loadProfile("nokia-srlinux")).quirks.exemptions);
   const finding = (code, module) => ({ code, module, severity: "warning", message: "", places: [] });

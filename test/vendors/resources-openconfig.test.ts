@@ -1,0 +1,133 @@
+/** What the OpenConfig family does differently on EOS, IOS-XR and NX-OS. */
+import { existsSync } from "node:fs";
+import { beforeAll, describe, expect, test } from "vitest";
+import { loadProfile } from "../../client/cli/offline/profile-file.ts";
+import { type DataSchemaNode, type Schema, isParentSchema } from "../../model/schema.ts";
+import { isSecretLeaf } from "../../plan/device/device-profile.ts";
+import { resource } from "../support/resources/lab.ts";
+import { compileSet } from "../support/resources/module-set.ts";
+import {
+  BGP,
+  PEER,
+  ensure,
+  expectNoChange,
+  family,
+  first,
+  labWith,
+  policy,
+  port,
+} from "../support/resources/openconfig.ts";
+import { diagnosticsOf } from "../support/results.ts";
+import { OPENCONFIG_SETS } from "./openconfig-sets.ts";
+import { vendorPath } from "./recordings.ts";
+
+const process = { [`${BGP}/global/config/as`]: 65001 };
+const peer = { address: "10.1.1.2", peerAs: 65100 };
+const routed = { name: "Ethernet1", mtu: 9000, ipv4: ["192.0.2.0/31"] };
+
+function on(system: keyof typeof OPENCONFIG_SETS, tests: (schema: () => Schema) => void): void {
+  const paths = OPENCONFIG_SETS[system].paths.map(vendorPath);
+  describe(system, () => {
+    if (!paths.every((path) => existsSync(path))) {
+      test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/simulator.md)", () => undefined);
+      return;
+    }
+    let schema: Schema;
+    beforeAll(async () => {
+      schema = await compileSet({ ...OPENCONFIG_SETS[system], paths });
+    });
+    tests(() => schema);
+  });
+}
+
+function leafsOf(node: DataSchemaNode): DataSchemaNode[] {
+  if (!node.config) return [];
+  return isParentSchema(node) ? [...node.children.values()].flatMap(leafsOf) : [node];
+}
+
+on("eos", (schema) => {
+  test("case 215: IPv4 is active by default, so an IPv6 peer switches it off", async () => {
+    const existing = await labWith(schema(), { ...process, [`${PEER}/config/peer-as`]: 65100 });
+    expect(first(existing, "BGPPeer")).toMatchObject({
+      spec: { addressFamilies: ["ipv4"] },
+      filters: [{ otherwise: "accept" }, { otherwise: "accept" }],
+    });
+    await expectNoChange(existing, "BGPPeer", first(existing, "BGPPeer").spec);
+    await expectNoChange(existing, "BGP", first(existing, "BGP").spec);
+    const text = await ensure(await labWith(schema(), process), "BGPPeer", { ...peer, addressFamilies: ["ipv6"] });
+    expect(text).toContain("afi-safi-name IPV4_UNICAST enabled false");
+  });
+
+  test("case 216: only the IP MTU is set, and a switchport has none", async () => {
+    const lab = await labWith(schema(), { [`${port("Ethernet1")}/config/mtu`]: 0 });
+    expect(await ensure(lab, "Interface", routed)).toMatch(/config mtu 0 .* ipv4 .* mtu 9000/u);
+    const access = resource("Interface", "access", { name: "Ethernet2", mtu: 9000, switchport: { mode: "access" } });
+    expect(diagnosticsOf(await lab.compile([access]))).toMatchObject([{ code: "UnsupportedField" }]);
+  });
+
+  test("case 217: a subinterface makes its parent routed until it is removed", async () => {
+    const lab = await labWith(schema(), { [`${port("Ethernet2")}/config/enabled`]: true });
+    const before = lab.text();
+    expect(await ensure(lab, "Interface", { name: "Ethernet2.7", ipv4: ["192.0.2.0/31"] })).toContain(
+      "subinterface 0 ipv4 config enabled true",
+    );
+    lab.remove("interface");
+    expect(lab.text()).toBe(before);
+  });
+
+  test("the route targets of a VRF are no BGP process, so a later one gets its defaults", async () => {
+    const lab = await labWith(schema(), process);
+    await ensure(lab, "VRF", { name: "red", importTarget: "65001:1" });
+    expect(await ensure(lab, "BGP", { asn: 65001, vrf: "red" })).toContain("ipv4-routing-enabled true");
+  });
+});
+
+for (const system of ["iosxr", "nxos"] as const)
+  on(system, (schema) => {
+    test("case 218: addresses and maximumPaths need no leaf that the modules lack", async () => {
+      const lab = await labWith(schema());
+      expect(await ensure(lab, "Interface", routed)).toContain(system === "nxos" ? "mtu 9000" : "mtu 9014");
+      expect(await ensure(lab, "BGP", { asn: 65001, maximumPaths: 4 })).toMatch(
+        /IPV4_UNICAST .*maximum-paths 4 .*as 65001/u,
+      );
+    });
+
+    test("case 219: a peer without policies gets tenure-accept, which a later policy replaces", async () => {
+      const lab = await labWith(schema(), { ...process, ...policy("edge") });
+      expect(await ensure(lab, "BGPPeer", peer)).toContain("export-policy tenure-accept import-policy tenure-accept");
+      lab.forgetServices();
+      await ensure(lab, "BGPPeer", { ...peer, importPolicy: "edge" });
+      expect(first(lab, "BGPPeer").filters).toEqual([
+        { family: "ipv4", direction: "import", policies: ["edge"], otherwise: "reject" },
+        { family: "ipv4", direction: "export", policies: [], otherwise: "accept" },
+      ]);
+    });
+
+    test("case 215: a family that a peer does not list is switched off", async () => {
+      const enabled =
+        system === "nxos" ? { [`${PEER}/${family(4)}`]: undefined } : { [`${PEER}/${family(4)}/config/enabled`]: true };
+      const lab = await labWith(schema(), { ...process, [`${PEER}/config/peer-as`]: 65100, ...enabled });
+      await ensure(lab, "BGPPeer", { ...peer, addressFamilies: ["ipv6"] });
+      expect(first(lab, "BGPPeer").spec).toMatchObject({ addressFamilies: ["ipv6"] });
+    });
+
+    test("the profile knows the secrets, and its references and user leaf exist", async () => {
+      const profile = await loadProfile(`cisco-${system}-openconfig`);
+      const leafs = [...schema().roots.values()].flatMap(leafsOf);
+      const secrets = leafs.filter(({ name }) =>
+        /(?:password|secret-key|authentication-key|key-value)(?:-hashed)?$/u.test(name),
+      );
+      expect(secrets.length).toBeGreaterThan(2);
+      expect(
+        secrets
+          .filter((leaf) => leaf.kind === "leaf" && !isSecretLeaf(profile, leaf))
+          .map(({ schemaPath }) => schemaPath),
+      ).toEqual([]);
+      const known = new Set(leafs.map(({ schemaPath }) => schemaPath));
+      const named = [
+        profile.userLeafs.find((path) => path.startsWith("/openconfig"))!,
+        ...profile.quirks.softReferences.flatMap(({ from, to }) => [from, to]),
+      ];
+      expect(named.filter((path) => !known.has(path))).toEqual([]);
+    });
+  });
