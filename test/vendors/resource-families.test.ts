@@ -65,7 +65,10 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     family: "openconfig",
     lacks: ["VLAN", "NTP.sourceAddress", "DNS.vrf", "Syslog.vrf", "User.sshKeys", "SNMP"],
     adapted: { svi: "omit" },
-    yanglint: "getconfig",
+    // Cisco put this `must` on leafs that have a default.
+    moduleFaults: [/^\.\.\/max-prefixes$/u],
+    // The deviations remove the target of a leafref.
+    yanglint: "cannot-load",
   },
   {
     ...OPENCONFIG_SETS.nxos,
@@ -84,6 +87,9 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     ],
     adapted: {
       tagged: { mtu: undefined },
+      "from-customers": {
+        statements: [{ name: 10, match: { prefixList: "customers" }, set: { localPreference: 200 }, action: "accept" }],
+      },
       inbound: { entries: [{ action: "permit", protocol: "tcp", destinationPort: 22 }] },
     },
     settings: { defaultInstance: "default", bgpName: "bgp", mtuIncludesHeader: true },

@@ -4,7 +4,7 @@ import { name } from "../../kinds/fields.ts";
 export const configSchema = z.strictObject({
   defaultInstance: name
     .optional()
-    .describe("Name of the default network instance. Default: the existing one, else DEFAULT."),
+    .describe("Name of the default network instance. Default: the existing one, else DEFAULT (EOS: default)."),
   bgpName: name.optional().describe("Name of the BGP protocol instance. Default: the existing one, else BGP."),
   mtuIncludesHeader: z
     .boolean()
