@@ -18,3 +18,10 @@ softReferences:
     to: /openconfig-interfaces:interfaces/interface/name
   - from: /openconfig-network-instance:network-instances/network-instance/protocols/protocol/bgp/peer-groups/peer-group/transport/config/local-address
     to: /openconfig-interfaces:interfaces/interface/name
+
+exemptions:
+  - schemaPaths:
+      - /openconfig-network-instance:network-instances/network-instance/protocols/protocol/bgp/neighbors/neighbor/afi-safis
+      - /openconfig-network-instance:network-instances/network-instance/protocols/protocol/bgp/peer-groups/peer-group/afi-safis
+    codes: [must-false]
+    reason: The deviations require max-prefixes for leafs that have a default, so every address family fails
