@@ -26,6 +26,8 @@ const srlinux = {
   moduleFaults: [families["nokia-srlinux"].dialectMusts],
   yanglint: "getconfig",
 } as const;
+/** Multipath has no number of paths. */
+const junos = { family: "junos", lacks: ["SNMP.communities"], lossy: ["BGP.maximumPaths"] } as const;
 /** yanglint refuses deprecated nodes inside obsolete ones. */
 const iosxe = { family: "iosxe", yanglint: "cannot-load" } as const;
 
@@ -113,11 +115,11 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
   },
   {
     title: "junos-18.2",
-    family: "junos",
+    ...junos,
     paths: [`${junos18}/common`, `${junos18}/junos-qfx`, ...ietfModules],
-    lacks: ["BGPPeer.enabled", "Syslog.vrf"],
+    lacks: [...junos.lacks, "BGPPeer.enabled", "Syslog.vrf", "StaticRoute.description"],
   },
-  { title: "junos-24.4", family: "junos", paths: [`${junos24}/common`, `${junos24}/junos-qfx/conf`, ...ietfModules] },
+  { title: "junos-24.4", ...junos, paths: [`${junos24}/common`, `${junos24}/junos-qfx/conf`, ...ietfModules] },
   {
     title: "ietf-2025",
     family: "ietf",

@@ -1,29 +1,40 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
-import { type BgpSpec, type PeerSpec, instanceLabel, peerFamilies, peerPolicies } from "../../kinds/bgp.ts";
+import { type Capability, ownedNodesOnly } from "../../family.ts";
+import { type BgpSpec, bgpKind } from "../../kinds/bgp.ts";
+import { IP_VERSIONS } from "../../kinds/fields.ts";
+import { named } from "../../kinds/kind.ts";
+import { asPlain } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { configSchema } from "./config.ts";
-import { INET } from "./interface.ts";
-import { policyStatement, routingInstance } from "./network.ts";
-import { peerStatus } from "./status.ts";
+import { INET } from "./switchport.ts";
+import { type Instance, instancesOf, policyStatement, routingInstance } from "./network.ts";
+import { SOURCES } from "./policy.ts";
+import { type Read, described, inheritedFrom, keysOf } from "./reading.ts";
 
-const AS_NUMBER = "routing-options/autonomous-system/as-number";
-const ROUTER_ID = "routing-options/router-id";
-const SOURCES = { connected: "direct", static: "static" } as const;
+export const AS_NUMBER = "routing-options/autonomous-system/as-number";
+export const ROUTER_ID = "routing-options/router-id";
 
 export const bgpCapability: Capability<BgpSpec> = {
-  ensure({ root, spec }) {
+  read: ({ root }) =>
+    instancesOf(root)
+      .filter(({ node }) => node.exists(AS_NUMBER) || node.exists("protocols/bgp"))
+      .map((instance) => readBgp(root, instance)),
+  ensure({ root, spec, existing }) {
     const instance = routingInstance(root, spec.vrf);
-    instance.for("asn").share(AS_NUMBER, spec.asn);
+    if (!instance.exists(AS_NUMBER) && existing?.spec?.asn === spec.asn) root.at("configuration").dependOn(AS_NUMBER);
+    else instance.for("asn").share(AS_NUMBER, instance.spelled(AS_NUMBER, spec.asn, asPlain));
     if (spec.routerId !== undefined) instance.for("routerId").share(ROUTER_ID, spec.routerId);
-    if (spec.redistribute.length > 0)
-      instance.set("protocols/bgp/export", redistribution(root.for("redistribute"), spec).key, "redistribute");
-    if ((spec.maximumPaths ?? 1) === 1) return;
-    instance.set("protocols/bgp/multipath/multiple-as", true, "maximumPaths");
-    // Without this policy the forwarding table gets only one of the next hops.
-    const ecmp = policyStatement(root.for("maximumPaths"), "tenure-ecmp")
-      .share()
-      .share("then/load-balance/per-packet", true);
-    root.for("maximumPaths").share("configuration/routing-options/forwarding-table/export", ecmp.key);
+    if (spec.redistribute.length > 0) {
+      const policy = policyStatement(root.for("redistribute"), redistributionPolicy(spec.vrf)).create();
+      for (const version of spec.addressFamilies ?? existing?.spec?.addressFamilies ?? ["ipv4" as const]) {
+        const term = policy.at("term", version).create();
+        term.set("from/family", INET[version]);
+        for (const source of spec.redistribute) term.set("from/protocol", SOURCES[source]);
+        term.set("then/accept", true);
+      }
+      instance.set("protocols/bgp/export", policy.key, "redistribute");
+    }
+    if (spec.maximumPaths === undefined) return;
+    if (spec.maximumPaths > 1) setMultipath(root.for("maximumPaths"), instance);
+    else if (instance.exists("protocols/bgp/multipath")) instance.for("maximumPaths").remove("protocols/bgp/multipath");
   },
   delete: ownedNodesOnly,
   notes: {
@@ -33,71 +44,47 @@ export const bgpCapability: Capability<BgpSpec> = {
   },
 };
 
-function redistribution(root: ConfigNode, spec: BgpSpec): ConfigNode {
-  const policy = policyStatement(root, `tenure-export-${spec.vrf ?? "default"}`).create();
-  for (const version of spec.addressFamilies) {
-    const term = policy.at("term", version).create();
-    term.set("from/family", INET[version]);
-    for (const source of spec.redistribute) term.set("from/protocol", SOURCES[source]);
-    term.set("then/accept", true);
-  }
-  return policy;
+export function redistributionPolicy(vrf: string | undefined): string {
+  return `tenure-export-${vrf ?? "default"}`;
 }
 
-export const peerCapability: Capability<PeerSpec> = {
-  ensure(request) {
-    const { root, spec } = request;
-    const peer = neighbor(request);
-    setSession(peer, request);
-    for (const version of peerFamilies(spec))
-      peer.for("addressFamilies").at(`family/${INET[version]}/unicast`).create();
-    if (spec.routeReflectorClient) {
-      const routerId = inherited(request, ROUTER_ID).for("routeReflectorClient").require("a router ID");
-      peer.set("cluster", routerId.value(""), "routeReflectorClient");
-    }
-    for (const { direction, field, policy } of peerPolicies(spec)) {
-      policyStatement(root.for(field), policy).require(`policy ${policy}`);
-      peer.set(direction, policy, field);
-    }
-  },
-  delete: (request) => [neighbor(request)],
-  status: peerStatus,
-  notes: { routeReflectorClient: "the cluster ID is the router ID" },
-};
-
-/** A leaf of the peer's routing instance, or else of the default instance. */
-function inherited({ root, spec }: ResourceRequest<PeerSpec>, leaf: string): ConfigNode {
-  const own = routingInstance(root, spec.vrf).for("").at(leaf);
-  const global = routingInstance(root, undefined).at(leaf);
-  return own.exists() || !global.exists() ? own : global;
+/** A leaf of the instance, or else of the default instance. */
+export function instanceLeaf(root: ConfigNode, instance: ConfigNode, leaf: string): ConfigNode {
+  const global = root.at("configuration").at(leaf);
+  return instance.exists(leaf) || !global.exists() ? instance.at(leaf) : global;
 }
 
-/** Every neighbor is in one group, and a group is either internal or external. */
-function neighbor(request: ResourceRequest<PeerSpec>): ConfigNode {
-  const { root, spec, providerConfig } = request;
-  const bgp = routingInstance(root, spec.vrf).for("").at("protocols/bgp");
-  const present = bgp.entries("group").find((each) => each.at("neighbor", spec.address).exists());
-  const { peerGroup = present?.key } = configSchema.parse(providerConfig);
-  if (present !== undefined && peerGroup !== present.key)
-    root.refuse("InvalidArgument", "address", `the neighbor exists in group ${present.key}; remove it there first`);
-  const asn = inherited(request, AS_NUMBER).require(instanceLabel(spec)).value("");
-  const type = asn === String(spec.peerAs) ? "internal" : "external";
-  const group = bgp.at("group", peerGroup ?? `tenure-${type}`).share();
-  return group
-    .share("type", group.value("type") ?? type)
-    .for("address")
-    .at("neighbor", spec.address);
+function setMultipath(root: ConfigNode, instance: ConfigNode): void {
+  instance.set("protocols/bgp/multipath/multiple-as", true, "maximumPaths");
+  // Without this policy the forwarding table gets only one of the next hops.
+  const ecmp = policyStatement(root, "tenure-ecmp").share().share("then/load-balance/per-packet", true);
+  root.share("configuration/routing-options/forwarding-table/export", ecmp.key);
 }
 
-function setSession(peer: ConfigNode, { spec, providerConfig }: ResourceRequest<PeerSpec>): void {
-  peer.set("peer-as", spec.peerAs, "peerAs");
-  peer.set("description", spec.description, "description");
-  peer.toggle("shutdown", !spec.enabled, "enabled");
-  peer.set("authentication-key", spec.password, "password");
-  peer.set("local-address", spec.localAddress, "localAddress");
-  peer.set("hold-time", spec.holdTime, "holdTime");
-  peer.set("multihop/ttl", spec.multihop, "multihop");
-  const { bfd } = configSchema.parse(providerConfig);
-  peer.set("bfd-liveness-detection/minimum-interval", bfd?.minimumInterval);
-  peer.set("bfd-liveness-detection/multiplier", bfd?.multiplier);
+function readBgp(root: ConfigNode, { node, vrf }: Instance): Read<BgpSpec> {
+  const asn = asPlain(instanceLeaf(root, node, AS_NUMBER).value(""));
+  const policy = policyStatement(root, redistributionPolicy(vrf));
+  const isExported = keysOf(node, "protocols/bgp/export").includes(policy.key);
+  const versions = IP_VERSIONS.filter((version) => isExported && policy.at("term", version).exists("then/accept"));
+  const redistribute = Object.entries(SOURCES).filter(
+    ([, protocol]) =>
+      versions.length > 0 &&
+      versions.every((each) => keysOf(policy.at("term", each), "from/protocol").includes(protocol)),
+  );
+  const obstacle = node.exists(AS_NUMBER)
+    ? undefined
+    : (inheritedFrom(root, node, [AS_NUMBER]) ??
+      (asn === undefined ? "it has no routing-options autonomous-system" : undefined));
+  const nodes = [node.at(AS_NUMBER), node.at("protocols/bgp"), node.at(ROUTER_ID)].filter((each) => each.exists());
+  return described(
+    bgpKind,
+    { subject: named(String(asn ?? ""), vrf), nodes, obstacle },
+    {
+      asn,
+      vrf,
+      routerId: node.value(ROUTER_ID),
+      addressFamilies: versions.length > 0 ? versions : undefined,
+      redistribute: redistribute.map(([source]) => source),
+    },
+  );
 }

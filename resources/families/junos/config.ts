@@ -5,6 +5,9 @@ export const configSchema = z.strictObject({
   peerGroup: name
     .optional()
     .describe("The group of a BGPPeer. Default: its present group, else tenure-external or tenure-internal."),
+  aggregatedDevices: integer(1, 4096)
+    .optional()
+    .describe("`device-count` for LAGs. Default: the present count if it suffices, else the next multiple of 32."),
   bfd: z
     .strictObject({ minimumInterval: integer(1, 255_000), multiplier: integer(1, 255).optional() })
     .optional()

@@ -1,13 +1,19 @@
 import type { ModelFamily } from "../../family.ts";
-import { bgpCapability, peerCapability } from "./bgp.ts";
+import { aclCapability } from "./acl.ts";
+import { bgpCapability } from "./bgp.ts";
 import { configSchema } from "./config.ts";
 import { interfaceCapability } from "./interface.ts";
+import { lagCapability } from "./lag.ts";
+import { bannerCapability, lldpCapability, snmpCapability, userCapability } from "./management.ts";
 import { vlanCapability, vrfCapability } from "./network.ts";
+import { peerCapability } from "./peer.ts";
+import { policyCapability, prefixListCapability } from "./policy.ts";
+import { ospfCapability, routeCapability } from "./routing.ts";
 import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
 
 export const junos: ModelFamily = {
   name: "junos",
-  version: 1,
+  version: 2,
   recognises: ({ module }) => /^junos-.*conf-root$/u.test(module),
   kinds: {
     VRF: vrfCapability,
@@ -18,6 +24,16 @@ export const junos: ModelFamily = {
     NTP: ntpCapability,
     DNS: dnsCapability,
     Syslog: syslogCapability,
+    PrefixList: prefixListCapability,
+    RoutingPolicy: policyCapability,
+    StaticRoute: routeCapability,
+    OSPF: ospfCapability,
+    LAG: lagCapability,
+    ACL: aclCapability,
+    User: userCapability,
+    SNMP: snmpCapability,
+    LLDP: lldpCapability,
+    Banner: bannerCapability,
   },
   configSchema,
 };

@@ -1,77 +1,251 @@
-import { type Capability, ownedNodesOnly } from "../../family.ts";
-import { IP_VERSIONS } from "../../kinds/fields.ts";
-import {
-  type InterfaceSpec,
-  type Switchport,
-  carriedVlans,
-  frameSize,
-  ianaTypeOf,
-  isRouted,
-  splitName,
-} from "../../kinds/interface.ts";
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
+import { compareText } from "../../../model/compare-text.ts";
+import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../kinds/fields.ts";
+import { type InterfaceSpec, ianaTypeOf, interfaceKind, isRouted, splitName } from "../../kinds/interface.ts";
+import { named } from "../../kinds/kind.ts";
+import { addressBits } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { requireVlans, routingInstance } from "./network.ts";
+import { INSTANCE, VLAN, isVrf, requireVlans, routingInstance } from "./network.ts";
+import { type Read, described, inheritedFrom, plainPrefix, rangeOf, unitName } from "./reading.ts";
 import { interfaceStatus } from "./status.ts";
+import { INET, SWITCHING, isTrunk, readSwitchport, removeFactoryUnit, setSwitchport } from "./switchport.ts";
 
-export const INET = { ipv4: "inet", ipv6: "inet6" } as const;
+export const INTERFACE = "configuration/interfaces/interface";
+const ETHERNET = /^(?:[fgx]e-|et-|mge-|ae|reth)/u;
+const IP_MTUS = ["family/inet/mtu", "family/inet6/mtu"];
+const PORT_STATEMENTS = ["disable", "mtu", "native-vlan-id"];
+const UNIT_STATEMENTS = [
+  ...["disable", "vlan-id", "family/inet/address", "family/inet6/address", ...IP_MTUS],
+  ...["vlan", "interface-mode", "port-mode"].map((each) => `${SWITCHING}/${each}`),
+];
+
+type Request = ResourceRequest<InterfaceSpec>;
+
+/** What refers to a unit, by its name. */
+interface References {
+  readonly instances: ReadonlyMap<string, { readonly instance: ConfigNode; readonly entry: ConfigNode }>;
+  readonly vlans: ReadonlyMap<string | undefined, ConfigNode>;
+}
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
-  ensure({ root, spec }) {
+  read({ root }) {
+    const references = { instances: instancesByUnit(root), vlans: vlansByUnit(root) };
+    return root.entries(INTERFACE).flatMap((port) => {
+      const units = port.entries("unit").filter(({ key }) => /^[1-9]\d*$/u.test(key));
+      return [readPort(root, port, references), ...units.map((unit) => readUnit(root, port, unit, references))];
+    });
+  },
+  ensure(request) {
+    const { root, spec } = request;
     const { port: name, unit: number } = splitName(spec.name);
     const port = root.at("configuration/interfaces").for("name").at("interface", name);
     const unit = port.at("unit", number);
-    const own = number === 0 ? port : unit.share();
-    own.set("description", spec.description, "description");
-    own.toggle("disable", !spec.enabled, "enabled");
-    if (number === 0) port.set("mtu", frameSize(spec), "mtu");
-    else setUnit(root, port, spec);
-    if (spec.switchport !== undefined) setSwitchport(root.for("switchport"), port.for("switchport"), spec.switchport);
+    if (number === 0) setPort(port, request);
+    else setUnit(port, unit.share(), request);
+    if (spec.switchport !== undefined) {
+      const isInherited = inheritance(root, port, unit) !== undefined;
+      setSwitchport(root.for("switchport"), port.for("switchport"), spec.switchport, isInherited);
+    }
+    if (spec.switchport !== undefined || spec.vrf !== undefined) setVrf(request);
     if (!isRouted(spec)) return;
     // Switches ship with this family on every port, and it excludes all others.
-    if (number === 0) unit.toggle("family/ethernet-switching", false, "name");
-    setAddresses(unit.share(), spec);
-    if (spec.vrf !== undefined)
-      routingInstance(root, spec.vrf)
-        .at("interface", `${name}.${String(number)}`)
-        .share();
+    if (number === 0) unit.toggle(SWITCHING, false, "name");
+    if (spec.vrf === undefined || unit.exists() || request.existing?.spec?.vrf !== spec.vrf) unit.share();
+    setAddresses(unit, spec);
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
-  notes: { mtu: "port mtu + 14 (trunk: 18)", switchport: "ELS syntax" },
+  notes: { mtu: "port mtu + 14 (trunk: 18)", switchport: "ELS syntax, unless the port has port-mode" },
 };
 
-function setUnit(root: ConfigNode, port: ConfigNode, spec: InterfaceSpec): void {
-  const number = splitName(spec.name).unit;
-  const unit = port.at("unit", number);
-  unit.set("family/inet/mtu", spec.mtu, "mtu");
-  if (spec.ipv6.length > 0) unit.set("family/inet6/mtu", spec.mtu, "mtu");
-  if (ianaTypeOf(port.key) === "l3ipvlan") {
-    for (const vlan of requireVlans(root.for("vlan"), [spec.vlan ?? number])) vlan.share("l3-interface", spec.name);
-  } else if (spec.vlan !== undefined || /^(?:[fgx]e-|et-|mge-|ae|reth)/u.test(port.key)) {
-    if (!port.exists("flexible-vlan-tagging")) port.share("vlan-tagging", true);
-    unit.for("vlan").share("vlan-id", spec.vlan ?? unit.value("vlan-id") ?? number);
+function instancesByUnit(root: ConfigNode): References["instances"] {
+  return new Map(
+    root
+      .entries(INSTANCE)
+      .flatMap((instance) => instance.entries("interface").map((entry) => [unitName(entry.key), { instance, entry }])),
+  );
+}
+
+function vlansByUnit(root: ConfigNode): References["vlans"] {
+  return new Map(root.entries(VLAN).map((vlan) => [vlan.value("l3-interface"), vlan]));
+}
+
+function inheritance(root: ConfigNode, port: ConfigNode, unit: ConfigNode): string | undefined {
+  const isPort = unit.key === "0";
+  return (
+    (isPort ? inheritedFrom(root, port, PORT_STATEMENTS) : undefined) ??
+    inheritedFrom(root, unit, UNIT_STATEMENTS) ??
+    rangeOf(root, port.key, isPort ? [...PORT_STATEMENTS, "unit"] : ["unit"])
+  );
+}
+
+function headerOf(isTagged: boolean): number {
+  return isTagged ? 18 : 14;
+}
+
+function ipMtuOf(unit: ConfigNode): number | undefined {
+  return IP_MTUS.map((path) => unit.number(path)).find((mtu) => mtu !== undefined);
+}
+
+/** The primary address is the one so marked, else the lowest. */
+function addressesOf(unit: ConfigNode, version: IpVersion): string[] {
+  const rank = (entry: ConfigNode): string =>
+    entry.exists("primary") ? "" : addressBits(splitPrefix(entry.key).address);
+  return unit
+    .entries(`family/${INET[version]}/address`)
+    .sort((a, b) => compareText(rank(a), rank(b)))
+    .map(({ key }) => plainPrefix(key));
+}
+
+function readPort(root: ConfigNode, port: ConfigNode, { instances }: References): Read<InterfaceSpec> {
+  const unit = port.at("unit", 0);
+  const member = instances.get(`${port.key}.0`);
+  const vrf = member && isVrf(member.instance) ? member.instance.key : undefined;
+  const switchport =
+    member !== undefined && vrf === undefined && unit.exists(SWITCHING)
+      ? `it is switched in instance ${member.instance.key}`
+      : readSwitchport(root, port);
+  const frame = port.number("mtu");
+  const obstacle =
+    inheritance(root, port, unit) ??
+    (typeof switchport === "string" ? switchport : undefined) ??
+    (unit.exists("disable") && port.entries("unit").length > 1 ? "only its unit 0 is disabled" : undefined);
+  return described(
+    interfaceKind,
+    { subject: named(port.key), nodes: [port, ...(member ? [member.entry] : [])], obstacle },
+    {
+      name: port.key,
+      description: port.value("description") ?? unit.value("description"),
+      enabled: !port.exists("disable") && !unit.exists("disable"),
+      mtu: ipMtuOf(unit) ?? (frame === undefined ? undefined : frame - headerOf(isTrunk(port))),
+      ipv4: addressesOf(unit, "ipv4"),
+      ipv6: addressesOf(unit, "ipv6"),
+      vrf,
+      switchport,
+    },
+  );
+}
+
+function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, references: References): Read<InterfaceSpec> {
+  const name = `${port.key}.${unit.key}`;
+  const member = references.instances.get(name);
+  const vlan = references.vlans.get(name);
+  const nodes = [unit, member?.entry, vlan?.at("l3-interface")].filter((each) => each !== undefined);
+  const obstacle = unit.exists(SWITCHING) ? "it is switched, and not unit 0" : inheritance(root, port, unit);
+  return described(
+    interfaceKind,
+    { subject: named(name), nodes, obstacle },
+    {
+      name,
+      description: unit.value("description"),
+      enabled: !unit.exists("disable"),
+      mtu: ipMtuOf(unit),
+      ipv4: addressesOf(unit, "ipv4"),
+      ipv6: addressesOf(unit, "ipv6"),
+      vrf: member && isVrf(member.instance) ? member.instance.key : undefined,
+      vlan: (vlan ?? unit).number("vlan-id"),
+    },
+  );
+}
+
+function setPort(port: ConfigNode, request: Request): void {
+  const { root, spec } = request;
+  const unit = port.at("unit", 0);
+  const holderOf = (path: string): ConfigNode => (!port.exists(path) && unit.exists(path) ? unit : port);
+  holderOf("description").set("description", spec.description, "description");
+  if (spec.enabled === false)
+    (port.entries("unit").length > 1 ? port : holderOf("disable")).toggle("disable", true, "enabled");
+  if (spec.enabled === true) {
+    port.toggle("disable", false, "enabled");
+    if (unit.exists("disable")) unit.toggle("disable", false, "enabled");
+    const source = inheritedFrom(root, port, ["disable"]) ?? rangeOf(root, port.key, ["disable"]);
+    if (source !== undefined && request.existing !== undefined)
+      root.refuse("InvalidArgument", "enabled", `${source}, which may disable it; change it there`);
   }
+  if (spec.mtu !== undefined) setPortMtu(port, spec.mtu, request);
+}
+
+function setPortMtu(port: ConfigNode, mtu: number, { root, spec, existing }: Request): void {
+  const unit = port.at("unit", 0);
+  const limits = spec.switchport === undefined ? IP_MTUS.filter((path) => unit.exists(path)) : [];
+  const isSame = existing?.spec?.mtu === mtu;
+  for (const path of limits) if (!isSame || unit.number(path) === mtu) unit.set(path, mtu, "mtu");
+  const staysTrunk = isTrunk(port) && !isRouted(spec);
+  const frame = mtu + headerOf(spec.switchport === undefined ? staysTrunk : spec.switchport.mode === "trunk");
+  if (limits.length > 0 && (isSame || (port.number("mtu") ?? 0) > frame)) return;
+  port.set("mtu", frame, "mtu");
+  const larger = port.entries("unit").find((each) => each.key !== "0" && (ipMtuOf(each) ?? 0) > mtu);
+  if (larger !== undefined && !isSame)
+    root.refuse("InvalidArgument", "mtu", `${port.key}.${larger.key} has a larger MTU; lower that first`);
+}
+
+function setUnit(port: ConfigNode, unit: ConfigNode, request: Request): void {
+  const { root, spec, existing } = request;
+  unit.set("description", spec.description, "description");
+  if (spec.enabled !== undefined) unit.toggle("disable", !spec.enabled, "enabled");
+  if (spec.mtu !== undefined) setUnitMtu(port, unit, spec.mtu, request);
+  if (existing !== undefined && spec.vlan === undefined) return;
+  const id = spec.vlan ?? unit.number("vlan-id") ?? Number(unit.key);
+  if (ianaTypeOf(port.key) === "l3ipvlan") {
+    const previous = vlansByUnit(root).get(spec.name);
+    if (previous !== undefined && previous.number("vlan-id") !== id) previous.for("vlan").remove("l3-interface");
+    for (const vlan of requireVlans(root.for("vlan"), [id])) vlan.share("l3-interface", spec.name);
+  } else if (spec.vlan !== undefined || ETHERNET.test(port.key)) {
+    if (port.exists("vlan-tagging") || !unit.exists("vlan-id")) setTagging(port);
+    unit.for("vlan").share("vlan-id", id);
+  }
+}
+
+/** A tagged port takes no untagged unit. */
+function setTagging(port: ConfigNode): void {
+  if (port.exists("flexible-vlan-tagging")) return;
+  const untagged = port.at("unit", 0);
+  if (!port.exists("vlan-tagging") && untagged.exists() && !removeFactoryUnit(untagged)) {
+    const settings = untagged.exists(SWITCHING) ? "switchport settings" : "an untagged unit 0";
+    port.refuse("InvalidArgument", "name", `${port.key} has ${settings}; delete that first`);
+  }
+  port.share("vlan-tagging", true);
+}
+
+function setUnitMtu(port: ConfigNode, unit: ConfigNode, mtu: number, { root, spec, existing }: Request): void {
+  const isSame = existing?.spec?.mtu === mtu;
+  const isIpv6Only = unit.exists("family/inet6") && !unit.exists("family/inet") && spec.ipv4.length === 0;
+  const needs = [!isIpv6Only, spec.ipv6.length > 0 || unit.exists("family/inet6")];
+  for (const [index, path] of IP_MTUS.entries())
+    if (isSame ? unit.number(path) === mtu : needs[index] === true) unit.set(path, mtu, "mtu");
+  if (isSame || !ETHERNET.test(port.key)) return;
+  const frame = mtu + headerOf(true);
+  const isInherited = (inheritedFrom(root, port, ["mtu"]) ?? rangeOf(root, port.key, ["mtu"])) !== undefined;
+  if (frame > (port.number("mtu") ?? (isInherited ? frame : 1518)))
+    port.for("mtu").waitFor(`an MTU of at least ${String(frame - headerOf(false))} on ${port.key}`);
+}
+
+/** A unit is in one instance. */
+function setVrf({ root, spec }: Request): void {
+  const name = unitName(spec.name);
+  const present = instancesByUnit(root).get(name);
+  if (present !== undefined && present.instance.key !== spec.vrf && (spec.vrf !== undefined || isVrf(present.instance)))
+    present.entry.for("vrf").remove();
+  if (spec.vrf === undefined) return;
+  const instance = routingInstance(root, spec.vrf);
+  instance.at("interface", instance.spelledKey("interface", name, unitName)).share();
 }
 
 function setAddresses(unit: ConfigNode, spec: InterfaceSpec): void {
+  const [present] = addressesOf(unit, "ipv4");
+  const isComplete = spec.ipv4.every((prefix) => addressesOf(unit, "ipv4").includes(prefix));
   for (const version of IP_VERSIONS) {
+    const list = `family/${INET[version]}/address`;
     for (const [index, prefix] of spec[version].entries()) {
-      const address = unit.for(version).at(`family/${INET[version]}/address`, prefix).create();
-      if (version === "ipv4" && index === 0 && spec.ipv4.length > 1) address.set("primary", true);
+      const address = unit
+        .for(version)
+        .at(list, unit.spelledKey(list, prefix, plainPrefix))
+        .create();
+      if (version !== "ipv4" || index > 0 || spec.ipv4.length === 1) continue;
+      if (prefix === present && isComplete && !address.exists("primary")) continue;
+      address.set("primary", true);
+      for (const other of unit.entries(list))
+        if (other.key !== address.key && other.exists("primary")) other.for(version).remove("primary");
     }
   }
-}
-
-function setSwitchport(root: ConfigNode, port: ConfigNode, switchport: Switchport): void {
-  const family = port.at("unit", 0).at("family");
-  for (const version of IP_VERSIONS) family.toggle(INET[version], false, "switchport");
-  const switching = family.at("ethernet-switching");
-  switching.set("interface-mode", switchport.mode);
-  const names = requireVlans(root, carriedVlans(switchport)).map(({ key }) => key);
-  for (const name of names) switching.set("vlan/members", name);
-  if (switchport.mode === "trunk") port.set("native-vlan-id", switchport.nativeVlan);
-  // An access port has exactly one member.
-  else
-    for (const member of switching.entries("vlan/members"))
-      if (!names.includes(member.key)) member.toggle("", false, "switchport");
 }

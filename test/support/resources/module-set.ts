@@ -21,7 +21,8 @@ export const RESOURCE_MODULES = {
     /^(?:iana-if-type|openconfig-(?:interfaces|if-(?:ip|ethernet|aggregate)|vlan|network-instance|routing-policy|bgp-policy|acl|lacp|lldp|system|system-logging|(?:aaa-|ospf-|packet-match-|bgp-|policy-|network-instance-|vlan-)?types))$/u,
   iosxe: /^Cisco-IOS-XE-(?:native|features|bgp|vlan|ntp|switch|cdp|vtp|bgp-oper|interfaces-oper)$/u,
   srlinux: /^srl_nokia-(?!tools)/u,
-  junos: /conf-(?:root|interfaces|system|vlans|protocols|routing-options|routing-instances|policy-options)$/u,
+  junos:
+    /conf-(?:root|interfaces|system|vlans|protocols|routing-options|routing-instances|policy-options|firewall|snmp|chassis)$/u,
   ietf: /^(?:iana-if-type|ietf-(?:interfaces|ip|system|syslog|network-instance|ntp|access-control-list|routing|ipv[46]-unicast-routing|rib-extension|routing-policy|ospf))$/u,
 } as const;
 

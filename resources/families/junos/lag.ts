@@ -1,0 +1,86 @@
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
+import { named } from "../../kinds/kind.ts";
+import { type LagSpec, lagKind } from "../../kinds/lag.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { configSchema } from "./config.ts";
+import { INTERFACE } from "./interface.ts";
+import { choose, described, inheritedFrom, interfaceTemplates } from "./reading.ts";
+import { removeFactoryUnit } from "./switchport.ts";
+
+const ON_SWITCHES = "ether-options/ieee-802.3ad/bundle";
+const ON_ROUTERS = "gigether-options/ieee-802.3ad/bundle";
+const OPTIONS = "aggregated-ether-options";
+const NAME = /^ae(\d+)$/u;
+
+export const lagCapability: Capability<LagSpec> = {
+  read({ root }) {
+    const ports = root.entries(INTERFACE);
+    const bundled = ports.flatMap((port) => bundleOf(port).map((leaf) => ({ port, leaf, lag: leaf.value("") })));
+    const templates = interfaceTemplates(root, "interface", "interface-range").flatMap(bundleOf);
+    const configured = ports.filter((port) => port.exists(OPTIONS)).map(({ key }) => key);
+    const names = new Set([...configured, ...bundled.flatMap(({ lag }) => lag ?? [])]);
+    return [...names]
+      .filter((name) => NAME.test(name))
+      .map((name) => {
+        const lag = root.at(INTERFACE, name);
+        const members = bundled.filter((each) => each.lag === name);
+        const obstacle = templates.some((leaf) => leaf.value("") === name)
+          ? "it gets members from an interface-range or a group"
+          : inheritedFrom(root, lag, [OPTIONS]);
+        const nodes = [lag.at(OPTIONS), ...members.map(({ leaf }) => leaf)].filter((each) => each.exists());
+        const mode = lag.exists(`${OPTIONS}/lacp/active`) ? "active" : "passive";
+        return described(
+          lagKind,
+          { subject: named(name), nodes, obstacle },
+          {
+            name,
+            members: members.map(({ port }) => port.key),
+            lacp: lag.exists(`${OPTIONS}/lacp`) ? mode : "off",
+            minLinks: lag.number(`${OPTIONS}/minimum-links`),
+          },
+        );
+      });
+  },
+  ensure(request) {
+    const { root, spec, existing } = request;
+    const number = NAME.exec(spec.name)?.[1];
+    if (number === undefined) root.refuse("InvalidArgument", "name", "expected a name such as ae0");
+    else if (existing?.spec === undefined) setDeviceCount(Number(number) + 1, request);
+    const lag = root.at("configuration/interfaces").for("name").at("interface", spec.name);
+    if (existing === undefined) lag.share();
+    const lacp = lag.for("lacp").at(`${OPTIONS}/lacp`);
+    if (spec.lacp === "off") for (const each of lacp.children()) each.remove();
+    else if (spec.lacp !== undefined && (spec.lacp !== existing?.spec?.lacp || lacp.exists(spec.lacp)))
+      choose(lacp, spec.lacp, ["active", "passive"], "lacp");
+    lag.set(`${OPTIONS}/minimum-links`, spec.minLinks, "minLinks");
+    for (const member of spec.members) addMember(root.for("members").at(INTERFACE, member), spec.name);
+  },
+  delete: ownedNodesOnly,
+  notes: { name: "aeN" },
+};
+
+function bundleOf(port: ConfigNode): ConfigNode[] {
+  return [port.at(ON_SWITCHES), port.at(ON_ROUTERS)].filter((leaf) => leaf.exists());
+}
+
+function addMember(port: ConfigNode, lag: string): void {
+  const [present] = bundleOf(port);
+  const isSwitch = /^junos-(?:qfx|ex)-/u.test(port.path[0]?.module ?? "") || port.exists("ether-options");
+  (present ?? port.firstOf(isSwitch ? ON_SWITCHES : ON_ROUTERS, ON_SWITCHES)).set("", lag);
+  if (present !== undefined) return;
+  for (const unit of port.entries("unit"))
+    if (!removeFactoryUnit(unit))
+      port.refuse("InvalidArgument", "members", `a member cannot have units; delete ${port.key}.${unit.key} first`);
+}
+
+/** Junos creates only ae0 to ae(count - 1). The count is rounded up so that several LAGs agree on it. */
+function setDeviceCount(needed: number, { root, providerConfig }: ResourceRequest<LagSpec>): void {
+  const ethernet = root.at("configuration/chassis/aggregated-devices/ethernet");
+  const present = ethernet.number("device-count") ?? 0;
+  if (!ethernet.supports("device-count") || inheritedFrom(root, ethernet, ["device-count"]) !== undefined) return;
+  const { aggregatedDevices = present >= needed ? present : Math.ceil(needed / 32) * 32 } =
+    configSchema.parse(providerConfig);
+  if (aggregatedDevices < needed)
+    root.refuse("InvalidArgument", "name", `it needs aggregatedDevices of at least ${String(needed)}`);
+  ethernet.share("device-count", aggregatedDevices);
+}

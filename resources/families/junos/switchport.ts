@@ -1,0 +1,115 @@
+/** `family ethernet-switching` on unit 0. */
+import { IP_VERSIONS } from "../../kinds/fields.ts";
+import { type Switchport, carriedVlans } from "../../kinds/interface.ts";
+import { parseVlans } from "../../kinds/notation.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { VLAN, requireVlans } from "./network.ts";
+import { keysOf, unknownStatement } from "./reading.ts";
+
+export const INET = { ipv4: "inet", ipv6: "inet6" } as const;
+export const SWITCHING = "family/ethernet-switching";
+
+/** A member is the name of a VLAN, an ID or a range. */
+function idsOf(root: ConfigNode, member: string): number[] | undefined {
+  const vlan = root.at(VLAN, member);
+  if (!vlan.exists()) return member === "default" ? [1] : parseVlans(member);
+  return parseVlans(vlan.value("vlan-id") ?? keysOf(vlan, "vlan-id-list").join());
+}
+
+/** Releases before ELS call it `port-mode`. */
+function modeLeaf(switching: ConfigNode): string {
+  return switching.exists("port-mode") ? "port-mode" : "interface-mode";
+}
+
+export function isTrunk(port: ConfigNode): boolean {
+  const switching = port.at("unit", 0).at(SWITCHING);
+  return switching.value(modeLeaf(switching)) === "trunk";
+}
+
+function nativeLeaf(port: ConfigNode): ConfigNode {
+  const switching = port.at("unit", 0).at(SWITCHING);
+  return (switching.exists("port-mode") ? switching : port).at("native-vlan-id");
+}
+
+function nativeVlanOf(root: ConfigNode, port: ConfigNode): number | undefined {
+  const native = nativeLeaf(port).value("");
+  return native === undefined ? undefined : idsOf(root, native)?.[0];
+}
+
+/** A string says why the kind cannot express it. */
+export function readSwitchport(root: ConfigNode, port: ConfigNode): Switchport | string | undefined {
+  const switching = port.at("unit", 0).at(SWITCHING);
+  if (!switching.exists()) return undefined;
+  const mode = switching.value(modeLeaf(switching)) ?? "access";
+  const members = keysOf(switching, "vlan/members");
+  const unknown = members.find((member) => member !== "all" && idsOf(root, member) === undefined);
+  if (unknown !== undefined) return `its VLAN ${unknown} has no ID`;
+  const ids = [...new Set(members.flatMap((member) => idsOf(root, member) ?? []))].sort((a, b) => a - b);
+  if (mode === "trunk") {
+    if (members.length === 0) return "it is a trunk without VLAN members";
+    return { mode, vlans: members.includes("all") ? "all" : ids, nativeVlan: nativeVlanOf(root, port) };
+  }
+  if (mode !== "access") return `its mode is ${mode}`;
+  if (ids.length > 1 || members.includes("all")) return "it is an access port with several VLANs";
+  return { mode, vlan: ids[0] ?? idsOf(root, "default")?.[0] };
+}
+
+export function setSwitchport(root: ConfigNode, port: ConfigNode, switchport: Switchport, isInherited: boolean): void {
+  const unit = port.at("unit", 0);
+  const switching = unit.at(SWITCHING);
+  const wasTrunk = isTrunk(port);
+  for (const version of IP_VERSIONS) unit.remove(`family/${INET[version]}`);
+  if (switchport.mode === "trunk" || !switching.exists() || switching.exists(modeLeaf(switching)) || isInherited)
+    switching.set(modeLeaf(switching), switchport.mode);
+  else switching.create();
+  if (switchport.mode === "access") {
+    if (wasTrunk && nativeLeaf(port).exists()) nativeLeaf(port).remove();
+    setAccessVlan(root, switching, switchport.vlan, wasTrunk);
+    return;
+  }
+  const isNativeSet = switchport.nativeVlan === nativeVlanOf(root, port);
+  if (switchport.nativeVlan !== undefined)
+    nativeLeaf(port).set("", isNativeSet ? nativeLeaf(port).value("") : switchport.nativeVlan);
+  const members = switching.entries("vlan/members");
+  const all = members.find(({ key }) => key === "all");
+  if ((switchport.vlans ?? (wasTrunk || isInherited ? undefined : "all")) === "all") {
+    switching.set("vlan/members", "all");
+    if (all === undefined) for (const member of members) member.remove();
+  } else if (all !== undefined) all.dependOn("");
+  else addMembers(root, switching, carriedVlans(isNativeSet ? { ...switchport, nativeVlan: undefined } : switchport));
+}
+
+function addMembers(root: ConfigNode, switching: ConfigNode, ids: readonly number[]): void {
+  const wanted = new Set(ids);
+  const missing = new Set(ids);
+  for (const member of switching.entries("vlan/members")) {
+    const carried = idsOf(root, member.key) ?? [];
+    if (!carried.some((id) => wanted.has(id))) continue;
+    for (const id of carried) missing.delete(id);
+    root.at(VLAN, member.key).dependOn("vlan-id");
+    if (carried.every((id) => wanted.has(id))) switching.set("vlan/members", member.key);
+    else member.dependOn("");
+  }
+  for (const { key } of requireVlans(root, [...missing])) switching.set("vlan/members", key);
+}
+
+/** An access port has one member, or none for the default VLAN. */
+function setAccessVlan(root: ConfigNode, switching: ConfigNode, vlan: number | undefined, wasTrunk: boolean): void {
+  if (vlan === undefined && !wasTrunk) return;
+  const members = switching.entries("vlan/members");
+  const isVlan = (member: string): boolean => vlan !== undefined && idsOf(root, member)?.join() === String(vlan);
+  const kept = members.find(({ key }) => isVlan(key));
+  for (const member of members) if (member !== kept) member.remove();
+  if (vlan === undefined || (switching.exists() && members.length === 0 && isVlan("default"))) return;
+  if (kept !== undefined) root.at(VLAN, kept.key).dependOn("vlan-id");
+  for (const { key } of kept ? [kept] : requireVlans(root, [vlan])) switching.set("vlan/members", key);
+}
+
+/** Deletes a unit that has only the factory settings of a switch. False if it has more. */
+export function removeFactoryUnit(unit: ConfigNode): boolean {
+  const isFactory =
+    unknownStatement(unit, /^family\/ethernet-switching(?:$|\/storm-control|\/vlan\/members$)/u) === undefined &&
+    keysOf(unit, `${SWITCHING}/vlan/members`).every((member) => member === "default");
+  if (isFactory) unit.remove();
+  return isFactory;
+}
