@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
 import { dataFromXml } from "../../codec/xml/data-from-xml.ts";
-import { readXml } from "../../codec/xml/read-xml.ts";
+import { parseXml } from "../../codec/xml/read-xml.ts";
 import type { Schema } from "../../model/schema.ts";
 import { KINDS } from "../../resources/families.ts";
 import { waitingConditions } from "../../services/resources/conditions.ts";
@@ -46,6 +46,9 @@ const filters = (lab: ResourceLab): unknown => [...lab.read("BGPPeer").found.val
 
 async function put(lab: ResourceLab, kind: string, spec: object): Promise<string> {
   expect((await lab.put([resource(kind, "it", spec)])).flatMap(waitingConditions)).toEqual([]);
+  const first = lab.text();
+  await lab.put([resource(kind, "it", spec)]);
+  expect(lab.text(), "after a second put").toBe(first);
   lab.forgetServices();
   return lab.text();
 }
@@ -85,10 +88,10 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
     const xmlDialect = { namespaces: [""], keywordKeys: { keyword: "choice-ident", value: "choice-value" } };
     for (const file of files) {
       const xml = /<configuration.*<\/configuration>/su.exec(readConfiguration(`${recordings}/${file}`))![0];
-      const root = readXml(xml.replaceAll(/ junos:[\w-]+="[^"]*"/gu, ""));
+      const root = parseXml(xml.replaceAll(/ junos:[\w-]+="[^"]*"/gu, ""));
       const options = { unknown: "warn", nodes: "config", defaultsMode: "explicit", encoding: { xmlDialect } } as const;
       const lab = new ResourceLab(schema);
-      lab.load(valueOf(dataFromXml(schema, [valueOf(root)], options)));
+      lab.load(valueOf(dataFromXml(schema, [root.kind === "failed" ? expect.fail(file) : root.value], options)));
       expect(await expectAdoptable(lab), file).toBeGreaterThan(5);
       console.log(
         "SEEN",
@@ -166,7 +169,8 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
       await expectNoChange(await trunk("all"), "Interface", { name, switchport: { mode: "trunk", vlans: [30] } });
       const all = { name, switchport: { mode: "trunk", vlans: "all" } };
       expect(await put(await trunk("v10"), "Interface", all)).toContain("vlan members all");
-      expect(await put(await labWith(), "Interface", { name, switchport: { mode: "trunk" } })).toContain("members all");
+      const access = await labWith(`${SWITCHING}/interface-mode=access`);
+      expect(await put(access, "Interface", { name, switchport: { mode: "trunk" } })).toContain("members all");
     });
 
     test("a native VLAN outside the members is not added, and an access port has none", async () => {

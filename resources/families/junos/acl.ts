@@ -120,7 +120,7 @@ function setTerm(term: ConfigNode, entry: AclEntry, version: IpVersion, isKept: 
   const logs = LOGS.filter((path) => term.exists(path));
   if (entry.log === true) for (const path of logs.length > 0 ? logs : ["then/syslog"]) term.set(path, true);
   if (entry.action === "deny") term.at("then/discard").create();
-  else if (!isKept || term.exists("then/accept")) term.set("then/accept", true);
+  else if (!isKept || term.exists("then/accept") || term.wasOwn("then/accept")) term.set("then/accept", true);
   if (isKept) term.dependOn("then/count");
 }
 

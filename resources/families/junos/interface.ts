@@ -172,7 +172,7 @@ function setPortMtu(port: ConfigNode, mtu: number, { root, spec, existing }: Req
   for (const path of limits) if (!isSame || unit.number(path) === mtu) unit.set(path, mtu, "mtu");
   const staysTrunk = isTrunk(port) && !isRouted(spec);
   const frame = mtu + headerOf(spec.switchport === undefined ? staysTrunk : spec.switchport.mode === "trunk");
-  if (limits.length > 0 && (isSame || (port.number("mtu") ?? 0) > frame)) return;
+  if (limits.length > 0 && !port.wasOwn("mtu") && (isSame || (port.number("mtu") ?? 0) > frame)) return;
   port.set("mtu", frame, "mtu");
   const larger = port.entries("unit").find((each) => each.key !== "0" && (ipMtuOf(each) ?? 0) > mtu);
   if (larger !== undefined && !isSame)
@@ -212,7 +212,7 @@ function setUnitMtu(port: ConfigNode, unit: ConfigNode, mtu: number, { root, spe
   const isIpv6Only = unit.exists("family/inet6") && !unit.exists("family/inet") && spec.ipv4.length === 0;
   const needs = [!isIpv6Only, spec.ipv6.length > 0 || unit.exists("family/inet6")];
   for (const [index, path] of IP_MTUS.entries())
-    if (isSame ? unit.number(path) === mtu : needs[index] === true) unit.set(path, mtu, "mtu");
+    if (isSame ? unit.number(path) === mtu || unit.wasOwn(path) : needs[index] === true) unit.set(path, mtu, "mtu");
   if (isSame || !ETHERNET.test(port.key)) return;
   const frame = mtu + headerOf(true);
   const isInherited = (inheritedFrom(root, port, ["mtu"]) ?? rangeOf(root, port.key, ["mtu"])) !== undefined;
@@ -242,7 +242,7 @@ function setAddresses(unit: ConfigNode, spec: InterfaceSpec): void {
         .at(list, unit.spelledKey(list, prefix, plainPrefix))
         .create();
       if (version !== "ipv4" || index > 0 || spec.ipv4.length === 1) continue;
-      if (prefix === present && isComplete && !address.exists("primary")) continue;
+      if (prefix === present && isComplete && !address.exists("primary") && !address.wasOwn("primary")) continue;
       address.set("primary", true);
       for (const other of unit.entries(list))
         if (other.key !== address.key && other.exists("primary")) other.for(version).remove("primary");

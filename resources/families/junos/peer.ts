@@ -204,7 +204,8 @@ function setFamilies(levels: Levels, { spec: { addressFamilies }, existing }: Re
   const holder = nearest(levels, "family");
   const present = familiesOf(levels);
   const isSame = IP_VERSIONS.every((each) => present.includes(each) === addressFamilies.includes(each));
-  if (isSame && holder !== peer && (holder ?? existing) !== undefined) return;
+  const isOwn = addressFamilies.some((each) => peer.wasOwn(`family/${INET[each]}/unicast`));
+  if (isSame && !isOwn && holder !== peer && (holder ?? existing) !== undefined) return;
   if (
     existing &&
     holder &&

@@ -72,11 +72,16 @@ export function setSwitchport(root: ConfigNode, port: ConfigNode, switchport: Sw
     nativeLeaf(port).set("", isNativeSet ? nativeLeaf(port).value("") : switchport.nativeVlan);
   const members = switching.entries("vlan/members");
   const all = members.find(({ key }) => key === "all");
-  if ((switchport.vlans ?? (wasTrunk || isInherited ? undefined : "all")) === "all") {
+  const isNewTrunk = (!wasTrunk && !isInherited) || switching.wasOwn("vlan/members", "all");
+  const hasOwnNative = root
+    .entries(VLAN)
+    .some((vlan) => vlan.number("vlan-id") === switchport.nativeVlan && switching.wasOwn("vlan/members", vlan.key));
+  const listed = isNativeSet && !hasOwnNative ? { ...switchport, nativeVlan: undefined } : switchport;
+  if (switchport.vlans === undefined ? isNewTrunk : switchport.vlans === "all") {
     switching.set("vlan/members", "all");
     if (all === undefined) for (const member of members) member.remove();
   } else if (all !== undefined) all.dependOn("");
-  else addMembers(root, switching, carriedVlans(isNativeSet ? { ...switchport, nativeVlan: undefined } : switchport));
+  else addMembers(root, switching, carriedVlans(listed));
 }
 
 function addMembers(root: ConfigNode, switching: ConfigNode, ids: readonly number[]): void {
