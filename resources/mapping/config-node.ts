@@ -94,6 +94,12 @@ export class ConfigNode {
     return "text" in item && this.#mapping.desired.wasOwn?.(item) === true;
   }
 
+  /** `exists` hides something below it, so an entry of a filter may match less than it seems to. */
+  hidesBelow(path = ""): boolean {
+    const at = this.at(path).#at;
+    return "text" in at && this.#mapping.desired.hidesBelow?.(at) === true;
+  }
+
   exists(path = ""): boolean {
     const at = this.at(path).#at;
     return "text" in at && this.#mapping.desired.has(at);

@@ -20,6 +20,8 @@ export interface ConfigView {
   get(at: Location): PresentNode | undefined;
   /** A service that is being put again created it. `get` hides such a node, unless another service needs it. */
   wasOwn?(at: Location): boolean;
+  /** Something below it exists only for a service that is being put again. */
+  hidesBelow?(at: Location): boolean;
   /** Something exists at or below it. */
   has(at: Location): boolean;
   /** Entries of a user-ordered list come in their order. `only` selects one list. */

@@ -61,6 +61,13 @@ export class SubmissionView implements ConfigView {
     return this.#created.has(text);
   }
 
+  hidesBelow({ text }: Location): boolean {
+    if (this.#released.size === 0) return false;
+    return SortedPaths.of(this.#items)
+      .startingWith(`${text}/`)
+      .some((path) => this.#released.has(path));
+  }
+
   has(at: Location): boolean {
     if (this.get(at) !== undefined) return true;
     const prefix = `${at.text}/`;

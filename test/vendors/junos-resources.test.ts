@@ -17,7 +17,7 @@ const paths = [`${modules}/common`, `${modules}/junos-qfx/conf`, ...ietfModules]
 const recordings = vendorPath("Juniper/junos-terraform/examples/evpn-vxlan-dc");
 let schema: Schema;
 
-/** `list[key]`, `leaf-list{value}` and `leaf=value`, below `configuration`. Ends by checking that all of it is adoptable. */
+/** `list[key]`, `leaf-list{value}` and `leaf=value`, below `configuration`. Also checks that it can be adopted. */
 async function labWith(...lines: readonly string[]): Promise<ResourceLab> {
   const lab = new ResourceLab(schema);
   for (const line of lines) {
@@ -93,12 +93,6 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
       const lab = new ResourceLab(schema);
       lab.load(valueOf(dataFromXml(schema, [root.kind === "failed" ? expect.fail(file) : root.value], options)));
       expect(await expectAdoptable(lab), file).toBeGreaterThan(5);
-      console.log(
-        "SEEN",
-        file,
-        await expectAdoptable(lab),
-        [...KINDS.keys()].flatMap((k) => reasons(lab, k).map((r) => `${k}: ${r}`)).join("; "),
-      );
     }
   });
 
@@ -279,6 +273,13 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
       ["StaticRoute", ["routing-options/static/route[10.0.0.0/8]/reject"], "reject"],
     ])("%s %j is not read", async (kind, lines, reason) => {
       expect(reasons(await labWith(...lines), kind).join()).toContain(reason);
+    });
+
+    test("a term whose match the resource replaced is not taken for the last rule", async () => {
+      const lab = await labWith(`${POLICY}[p]/term[a]/from/protocol{static}`, `${POLICY}[p]/term[a]/then/accept`);
+      const statements = [{ name: "a", match: { protocol: "connected" }, action: "accept" }];
+      await put(lab, "RoutingPolicy", { name: "p", statements });
+      expect(specs(lab, "RoutingPolicy")).toEqual([{ name: "p", statements, otherwise: "continue" }]);
     });
 
     test("a policy keeps its last term, behind new statements", async () => {

@@ -62,14 +62,14 @@ export const aclCapability: Capability<AclSpec> = {
     const { terms, last } = termsOf(filter);
     const before = existing?.spec?.entries.map(meaningOf) ?? [];
     const isSame = before.join() === spec.entries.map(meaningOf).join();
-    const otherwise = spec.otherwise ?? (last === undefined || last.exists("then/discard") ? "deny" : "permit");
+    const otherwise = spec.otherwise ?? otherwiseOf(last);
     for (const [index, entry] of spec.entries.entries()) {
       const name = String(entry.sequence ?? (isSame ? terms[index]?.key : undefined) ?? 10 * (index + 1));
       const isKept = before[terms.findIndex(({ key }) => key === name)] === meaningOf(entry);
       setTerm(filter.at("term", name), entry, spec.version, isKept);
     }
     if (last !== undefined || otherwise === "permit") {
-      const isKept = last?.exists("then/discard") === (otherwise === "deny");
+      const isKept = otherwiseOf(last) === otherwise;
       setTerm(last ?? filter.at("term", "otherwise"), { action: otherwise }, spec.version, isKept);
     }
     for (const attachment of spec.attach ?? []) attach(root.for("attach"), spec, attachment);
@@ -94,9 +94,14 @@ function meaningOf({ action, protocol, source, sourcePort, destination, destinat
 function termsOf(filter: ConfigNode): { readonly terms: readonly ConfigNode[]; readonly last?: ConfigNode } {
   const terms = filter.entries("term");
   const last = terms.at(-1);
-  if (last === undefined || terms.length === 1 || /^\d+$/u.test(last.key)) return { terms };
+  const isAlone = terms.length === 1 && !filter.hidesBelow();
+  if (last === undefined || isAlone || /^\d+$/u.test(last.key)) return { terms };
   const isBare = unknownStatement(last, /^then\/(?:accept|discard|count)$/u) === undefined;
   return isBare ? { terms: terms.slice(0, -1), last } : { terms };
+}
+
+function otherwiseOf(last: ConfigNode | undefined): AclEntry["action"] {
+  return last === undefined || last.exists("then/discard") || last.wasOwn("then/discard") ? "deny" : "permit";
 }
 
 /** A term that keeps its meaning also keeps its counter and its notation. */
@@ -207,7 +212,7 @@ function readFilter(root: ConfigNode, filter: ConfigNode, version: IpVersion, al
     name: filter.key,
     version,
     entries: terms.map((term) => readTerm(term, hasSequence)),
-    otherwise: last === undefined || last.exists("then/discard") ? "deny" : "permit",
+    otherwise: otherwiseOf(last),
     attach: uses.length > 0 ? uses.map(({ at }) => at) : undefined,
   };
   const subject = aclKind.identify({ name: filter.key, version, entries: [] });

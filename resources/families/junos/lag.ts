@@ -50,7 +50,10 @@ export const lagCapability: Capability<LagSpec> = {
     if (existing === undefined) lag.share();
     const lacp = lag.for("lacp").at(`${OPTIONS}/lacp`);
     if (spec.lacp === "off") for (const each of lacp.children()) each.remove();
-    else if (spec.lacp !== undefined && (spec.lacp !== existing?.spec?.lacp || lacp.exists(spec.lacp) || lacp.wasOwn(spec.lacp)))
+    else if (
+      spec.lacp !== undefined &&
+      (spec.lacp !== existing?.spec?.lacp || lacp.exists(spec.lacp) || lacp.wasOwn(spec.lacp))
+    )
       choose(lacp, spec.lacp, ["active", "passive"], "lacp");
     lag.set(`${OPTIONS}/minimum-links`, spec.minLinks, "minLinks");
     for (const member of spec.members) addMember(root.for("members").at(INTERFACE, member), spec.name);

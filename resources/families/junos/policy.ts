@@ -158,13 +158,15 @@ export const policyCapability: Capability<PolicySpec> = {
 };
 
 function actionOf(term: ConfigNode): (typeof ACTIONS)[number] | undefined {
-  return ACTIONS.find((action) => term.exists(`then/${action}`));
+  return ACTIONS.find((action) => term.exists(`then/${action}`) || term.wasOwn(`then/${action}`));
 }
 
 /** A last term that only accepts or rejects everything takes the place of the policy's own `then`. */
 function finalTerm(policy: ConfigNode): ConfigNode | undefined {
   const last = policy.entries("term").at(-1);
-  if (last === undefined || policy.exists("then") || actionOf(last) === undefined) return undefined;
+  if (last === undefined || policy.exists("then") || policy.hidesBelow("then")) return undefined;
+  const isChanged = last.hidesBelow("from") || [LOCAL_PREFERENCE, MED, PREPEND].some((path) => last.wasOwn(path));
+  if (isChanged || actionOf(last) === undefined) return undefined;
   return unknownStatement(last, /^then\/(?:accept|reject)$/u) === undefined ? last : undefined;
 }
 
