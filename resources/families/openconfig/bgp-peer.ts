@@ -57,8 +57,10 @@ export const peerCapability: Capability<PeerSpec> = {
     const versions = spec.addressFamilies ?? filteredFamilies(session, true);
     for (const direction of DIRECTIONS) {
       const policy = spec[`${direction}Policy`];
-      if (policy !== undefined) for (const version of versions) attach(session, version, direction, policy);
-      else if (existing === undefined) acceptEverything(session, versions, direction);
+      if (policy !== undefined) {
+        for (const version of versions) attach(session, version, direction, policy);
+        attachAtNeighbor(session, versions, direction, policy);
+      } else if (existing === undefined) acceptEverything(session, versions, direction);
     }
   },
   delete: (request) => [neighbor(request).peer],
@@ -248,17 +250,41 @@ function attach(session: Session, version: IpVersion, direction: Direction, poli
   else for (const entry of config.entries(list)) if (entry.key === ACCEPT_ALL && policy !== ACCEPT_ALL) entry.remove();
 }
 
+/** Some devices read policies only at the neighbor. On the others, the policies of a family take precedence. */
+function attachAtNeighbor(
+  session: Session,
+  versions: readonly IpVersion[],
+  direction: Direction,
+  policy: string,
+): void {
+  const list = `${direction}-policy`;
+  const config = session.peer.at(POLICIES);
+  const isInEffect = versions.every((version) => {
+    const holder = chainHolder(session, version, direction);
+    return holder !== undefined && valuesAt(holder, list).includes(policy);
+  });
+  if (repeatsAtNeighbor(session, direction) && (!isInEffect || holds(config, list, policy)))
+    config.set(list, policy, `${direction}Policy`);
+}
+
+/** EOS reads the policies of the family. A family that resources do not manage would inherit those of the neighbor. */
+function repeatsAtNeighbor({ root, peer }: Session, direction: Direction): boolean {
+  return (
+    !isEos(root) &&
+    peer.supports(`${POLICIES}/default-${direction}-policy`) &&
+    peer.supports(`afi-safis/afi-safi/${POLICIES}/default-${direction}-policy`) &&
+    peer.entries("afi-safis/afi-safi").every(({ key }) => /:IPV[46]_UNICAST$/u.test(key))
+  );
+}
+
 /** The model's default is to reject every route. */
-function acceptEverything({ root, peer }: Session, versions: readonly IpVersion[], direction: Direction): void {
+function acceptEverything(session: Session, versions: readonly IpVersion[], direction: Direction): void {
+  const { root, peer } = session;
   const leaf = `default-${direction}-policy`;
   const configs = versions.map((version) => policyConfig(peer, version));
   for (const config of configs) {
     if (config.supports(leaf)) config.set(leaf, "ACCEPT_ROUTE");
     else if (config.supports(`${direction}-policy`)) config.set(`${direction}-policy`, acceptAll(root));
   }
-  // Some devices read default policies only at the neighbor; EOS reads those of the family.
-  if (isEos(root) || ![...configs, peer.at(POLICIES)].every((config) => config.supports(leaf))) return;
-  // An address family that the resource does not manage would inherit the policy.
-  if (peer.entries("afi-safis/afi-safi").every(({ key }) => /:IPV[46]_UNICAST$/u.test(key)))
-    peer.set(`${POLICIES}/${leaf}`, "ACCEPT_ROUTE");
+  if (repeatsAtNeighbor(session, direction)) peer.set(`${POLICIES}/${leaf}`, "ACCEPT_ROUTE");
 }

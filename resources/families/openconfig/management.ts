@@ -12,7 +12,7 @@ import { type ConfigNode, EXISTING_SECRET } from "../../mapping/config-node.ts";
 import { checked, unlessEmpty } from "../../mapping/whole-objects.ts";
 import { ownedEntry, sharedEntry } from "./entries.ts";
 import { requireInterface } from "./references.ts";
-import { isEos } from "./routing/protocols.ts";
+import { isEos } from "./network.ts";
 
 const USERS = "openconfig-system:system/aaa/authentication/users/user";
 const SYSTEM = "openconfig-system:system/config";

@@ -11,7 +11,7 @@ import {
   unlessEmpty,
 } from "../../../mapping/whole-objects.ts";
 import { ownedEntry } from "../entries.ts";
-import { isEos } from "../routing/protocols.ts";
+import { isEos } from "../network.ts";
 import { PREFIX_SETS } from "./prefix-list.ts";
 
 const POLICIES = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";

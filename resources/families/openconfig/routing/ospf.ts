@@ -4,9 +4,9 @@ import { type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked, localValue } from "../../../mapping/whole-objects.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
-import { networkInstance } from "../network.ts";
+import { isEos, networkInstance } from "../network.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
-import { allProtocols, isEos, protocolsIn } from "./protocols.ts";
+import { allProtocols, protocolsIn } from "./protocols.ts";
 
 const AREAS = "ospfv2/areas/area";
 const INTERFACES = "interfaces/interface";
