@@ -1,5 +1,6 @@
 /** For models whose ACLs deny by default, and state another last rule as an entry that matches every packet. */
 import type { AclEntry, AclSpec } from "../kinds/acl.ts";
+import type { ConfigNode } from "./config-node.ts";
 import { isSameSpec } from "./whole-objects.ts";
 
 type Rules = Pick<AclSpec, "entries" | "otherwise">;
@@ -13,6 +14,7 @@ export function aclRules(all: readonly AclEntry[]): Rules {
 export function aclEntries(
   { entries, otherwise }: Rules,
   present: readonly AclEntry[] | undefined,
+  nodeAt: (sequence: number) => ConfigNode,
 ): (AclEntry & { readonly sequence: number })[] {
   const before = aclRules(present ?? []);
   const unnumbered = (all: readonly AclEntry[]): AclEntry[] => all.map((each) => ({ ...each, sequence: undefined }));
@@ -23,14 +25,21 @@ export function aclEntries(
   }));
   const action = otherwise ?? before.otherwise ?? "deny";
   const last = lastRule(present ?? []);
-  if (present !== undefined && last === undefined && action === "deny" && lastRule(entries) === undefined)
-    return numbered;
+
   const highest = numbered.at(-1)?.sequence ?? 0;
-  const free = Math.min(highest + 10, 2 ** 32 - 1);
-  return [
-    ...numbered,
-    { action, sequence: last?.sequence !== undefined && last.sequence > highest ? last.sequence : free },
-  ];
+  if (last?.sequence !== undefined && last.sequence > highest)
+    return [...numbered, { action, sequence: last.sequence }];
+  const sequence = Math.min(highest + 10, 2 ** 32 - 1);
+  // The service would own the new entry, so its next put could not tell what the device had.
+  if (otherwise === undefined && action === "permit")
+    nodeAt(sequence).refuse(
+      "InvalidArgument",
+      "otherwise",
+      "the ACL's last entry permits all packets and must be renumbered; state otherwise",
+    );
+  const staysImplied =
+    present !== undefined && last === undefined && action === "deny" && lastRule(entries) === undefined;
+  return staysImplied && !nodeAt(sequence).wasOwn() ? numbered : [...numbered, { action, sequence }];
 }
 
 function lastRule(all: readonly AclEntry[]): AclEntry | undefined {

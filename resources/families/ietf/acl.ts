@@ -49,14 +49,22 @@ export const aclCapability: Capability<AclSpec> = {
     acl.set("type", `${version}-acl-type`);
     const list = acl.for("entries").at("aces").only();
     const present = list.entries("ace");
-    const rules = existing?.spec && readEntries(acl, version);
-    if (existing !== undefined && rules === undefined && spec.otherwise === undefined)
+    const matches = ["protocol", ...ENDS.map((end) => `${end}-${version}-network`)].map(
+      (leaf) => `matches/${version}/${leaf}`,
+    );
+    // An entry whose matches come from an earlier put must not pass for the last rule.
+    const rules =
+      existing?.spec &&
+      readEntries(acl, version).map((each, index) =>
+        matches.some((leaf) => present[index]?.wasOwn(leaf)) ? { ...each, description: "" } : each,
+      );
+    if (existing !== undefined && present.length > 0 && rules === undefined && spec.otherwise === undefined)
       root.refuse(
         "InvalidArgument",
         "otherwise",
         "the present ACL has entries that a resource cannot express; state otherwise",
       );
-    const wanted = aclEntries(spec, rules);
+    const wanted = aclEntries(spec, rules, (sequence) => list.at("ace", sequence));
     const isNumbered = spec.entries.some(({ sequence }) => sequence !== undefined);
     const plain = (each: AclEntry): AclEntry => ({
       ...each,
@@ -140,6 +148,11 @@ function setEntry(entry: ConfigNode, version: IpVersion, wanted: AclEntry): void
   for (const end of ENDS) {
     entry.set(`matches/${version}/${end}-${version}-network`, wanted[end]);
     const ports = wanted[`${end}Port`];
+    // `only` leaves a leaf that has its default value, and this one would keep its case of the choice.
+    for (const transport of TRANSPORTS) {
+      const operator = entry.at(`matches/${transport}/${end}-port/operator`);
+      if (operator.exists() && (transport !== protocol || typeof ports !== "number")) operator.remove();
+    }
     if (ports === undefined) continue;
     const { from, to } = portRange(ports);
     const leafs = from === to ? { operator: "eq", port: from } : { "lower-port": from, "upper-port": to };

@@ -59,11 +59,15 @@ export const routeCapability: Capability<RouteSpec> = {
     const present = hopsOf(route);
     const isSimple = nextHops.length === 1 && parent.entries(HOPS).length === 0;
     const taken = new Set(present.map(({ key }) => key));
+    const reusable = parent.entries(HOPS).filter((each) => !nextHops.some((hop) => isSameSpec(readHop(each), hop)));
+    const becomesList = nextHops.length > 1 && parent.entries(HOPS).length === 0;
+    if (becomesList && spec.preference === undefined && (existing?.spec?.preference ?? 1) !== 1)
+      root.refuse("InvalidArgument", "preference", "the route's next hop becomes a list; state its preference");
     let index = 1;
     for (const hop of nextHops) {
       const kept = present.find((each) => (isSimple || each.keys.length > 0) && isSameSpec(readHop(each), hop));
       while (taken.has(String(index))) index++;
-      const entry = isSimple ? parent : parent.at(HOPS, kept?.key ?? index++).create();
+      const entry = isSimple ? parent : parent.at(HOPS, (kept ?? reusable.shift())?.key ?? index++).create();
       if (kept !== undefined) for (const leaf of entry.children()) if (leaf.name !== "preference") restate(leaf);
       if (kept === undefined) entry.set("next-hop-address", hop.address);
       if (kept === undefined) entry.set("outgoing-interface", hop.interface);

@@ -36,11 +36,11 @@ export const lagCapability: Capability<LagSpec> = {
     for (const name of spec.members) typedPort(root.for("members"), name, "ethernetCsmacd").set(MEMBER_OF, spec.name);
     if (spec.lacp === undefined) return;
     const isSo = existing !== undefined && lacpOf(root, lag) === spec.lacp;
-    if (!isSo || lag.exists(TYPE)) lag.set(TYPE, spec.lacp === "off" ? "STATIC" : "LACP", "lacp");
+    if (!isSo || lag.exists(TYPE) || lag.wasOwn(TYPE)) lag.set(TYPE, spec.lacp === "off" ? "STATIC" : "LACP", "lacp");
     const lacp = root.for("lacp").at(LACP, spec.name);
     if (spec.lacp === "off") {
       if (!isSo && lacp.exists()) lacp.remove();
-    } else if (isSo ? lacp.exists() : spec.lacp === "passive" || root.supports(LACP))
+    } else if (isSo ? lacp.exists() || lacp.wasOwn() : spec.lacp === "passive" || root.supports(LACP))
       ownedEntry(root.for("lacp"), LACP, { name: spec.name }).set("config/lacp-mode", spec.lacp.toUpperCase());
   },
   delete: ownedNodesOnly,

@@ -94,7 +94,7 @@ export const lldpCapability: Capability<LldpSpec> = {
   },
   ensure({ root, spec, existing }) {
     const lldp = root.at(LLDP);
-    if (existing?.spec?.enabled !== spec.enabled || lldp.exists("config/enabled"))
+    if (existing?.spec?.enabled !== spec.enabled || lldp.exists("config/enabled") || lldp.wasOwn("config/enabled"))
       lldp.set("config/enabled", spec.enabled);
     lldp.set("config/hello-timer", spec.interval, "interval");
     for (const name of spec.disabledInterfaces ?? []) {

@@ -61,12 +61,15 @@ export const aclCapability: Capability<AclSpec> = {
     const { version } = spec;
     const set = aclSet(request);
     const list = set.for("entries").at("acl-entries").only();
-    // An entry with other matches must not pass for the last rule.
+    // An entry with unknown matches, or with those of an earlier put, must not pass for the last rule.
     const present = sortedEntries(set).map((each) => ({
       ...readEntry(each, version),
-      ...(problemOf(each, version) !== undefined && { description: "" }),
+      ...((problemOf(each, version) !== undefined || matchLeafs(version).some((leaf) => each.wasOwn(leaf))) && {
+        description: "",
+      }),
     }));
-    for (const wanted of aclEntries(spec, existing && present.length > 0 ? present : undefined)) {
+    const nodeAt = (sequence: number): ConfigNode => list.at("acl-entry", sequence);
+    for (const wanted of aclEntries(spec, existing && present.length > 0 ? present : undefined, nodeAt)) {
       const entry = ownedEntry(list, "acl-entry", { "sequence-id": wanted.sequence });
       const isKept = existing !== undefined && entry.exists() && problemOf(entry, version) === undefined;
       if (isKept && isSameSpec(readEntry(entry, version), { ...wanted, log: wanted.log ?? false })) restate(entry);
@@ -125,14 +128,20 @@ function attach({ root, spec }: ResourceRequest<AclSpec>, { interface: name, dir
   ownedEntry(port, ATTACHED[direction], { "set-name": spec.name, type: `ACL_${spec.version.toUpperCase()}` });
 }
 
+function matchLeafs(version: IpVersion): string[] {
+  return [
+    ...["protocol", "source-address", "destination-address"].map((leaf) => `${version}/config/${leaf}`),
+    ...["source-port", "destination-port"].map((leaf) => `transport/config/${leaf}`),
+  ];
+}
+
 function problemOf(entry: ConfigNode, version: IpVersion): string | undefined {
   const unknown = unknownSetting(entry, [
     "config/sequence-id",
     "config/description",
     ...["ACCEPT", "DROP"].map((action) => `actions/config/forwarding-action=${action}`),
     "actions/config/log-action",
-    ...["protocol", "source-address", "destination-address"].map((leaf) => `${version}/config/${leaf}`),
-    ...["source-port", "destination-port"].map((leaf) => `transport/config/${leaf}`),
+    ...matchLeafs(version),
   ]);
   if (unknown !== undefined) return `entry ${entry.key} has ${unknown}`;
   return entry.exists("actions/config/forwarding-action") ? undefined : `entry ${entry.key} has no action`;

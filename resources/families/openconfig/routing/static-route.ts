@@ -38,19 +38,43 @@ export const routeCapability: Capability<RouteSpec> = {
     const parent = route.for(spec.discard ? "discard" : "nextHops");
     const present = parent.entries(HOPS);
     const taken = new Set(present.map(({ key }) => key));
-    const others = new Set(present);
-    for (const hop of spec.nextHops ?? [{ address: DROP }]) {
+    const hops = spec.nextHops ?? [{ address: DROP }];
+    const others = present.filter((each) => !hops.some((hop) => isSameSpec(readHop(each), hop)));
+    // A new next hop takes the entry of a replaced one, with its preference. EOS derives AUTO_ indexes from the address.
+    const reusable = others.filter(({ key }) => !key.startsWith("AUTO_"));
+    const inherited = existing?.spec?.preference === 1 ? undefined : existing?.spec?.preference;
+    if (
+      spec.preference === undefined &&
+      inherited !== undefined &&
+      others.length === present.length &&
+      reusable.length === 0
+    )
+      root.refuse(
+        "InvalidArgument",
+        "preference",
+        `all next hops are replaced; state the preference, now ${String(inherited)}`,
+      );
+    const stated = hops.map((hop) => {
       const kept = present.find((each) => isSameSpec(readHop(each), hop));
-      if (kept !== undefined) others.delete(kept);
-      const entry = ownedEntry(parent, HOPS, { index: kept?.key ?? takeIndex(taken) });
+      const old = kept ?? reusable.shift();
+      const entry = ownedEntry(parent, HOPS, { index: old?.key ?? takeIndex(taken) });
+      if (kept === undefined) entry.only();
       entry.set("config/next-hop", kept === undefined ? hop.address : kept.value("config/next-hop"));
       if (hop.interface !== undefined) {
         requireInterface(root.for("nextHops"), hop.interface);
         referToInterface(root, entry, hop.interface);
       }
-      entry.set("config/preference", spec.preference ?? (kept ? undefined : existing?.spec?.preference), "preference");
-    }
-    for (const other of others) other.remove();
+      const model = old ?? present[0];
+      if (kept === undefined)
+        for (const leaf of ["config/metric", "config/recurse"]) entry.set(leaf, model?.value(leaf));
+      entry.set(
+        "config/preference",
+        spec.preference ?? (kept ? undefined : (old?.value("config/preference") ?? inherited)),
+        "preference",
+      );
+      return entry.key;
+    });
+    for (const other of others) if (!stated.includes(other.key)) other.remove();
   },
   delete: (request) => [routeEntry(request)],
   notes: { preference: "not in older modules", description: "not in older modules or on EOS" },
