@@ -99,15 +99,18 @@ function yieldOf(
 /** Places each entry of a user-ordered list after the previous one of the resource. */
 function inListedOrder(yields: readonly Yield[]): Yield[] {
   const previous = new Map<string, string>();
+  const anchors = new Map<string, string | undefined>();
   return yields.map((each) => {
     const entry = each.path.at(-1);
     if (entry === undefined || each.relation !== "owns" || each.absent || !isUserOrdered(each.schema)) return each;
     const list = `${parentPathText(each.text)} ${each.schema.id}`;
-    const anchor = previous.get(list);
-    previous.set(list, segmentKey(entry));
-    return anchor === undefined || anchor === segmentKey(entry)
-      ? each
-      : { ...each, insert: { where: "after", anchor } };
+    // An entry that is yielded again keeps its position.
+    if (!anchors.has(each.text)) {
+      anchors.set(each.text, previous.get(list));
+      previous.set(list, segmentKey(entry));
+    }
+    const anchor = anchors.get(each.text);
+    return anchor === undefined ? each : { ...each, insert: { where: "after", anchor } };
   });
 }
 
