@@ -10,7 +10,6 @@ import { ownedEntry, sharedEntry } from "./entries.ts";
 import { common, flag, foundAs, helper, holds } from "./found.ts";
 import { isEos, networkInstance, routingInstances } from "./network.ts";
 import { protocolsIn, staticName } from "./routing/protocols.ts";
-import { staticName } from "./routing/protocols.ts";
 
 export const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
 export const ACCEPT_ALL = "tenure-accept";
@@ -156,7 +155,6 @@ function redistribute(root: ConfigNode, instance: ConfigNode, source: string, ve
     !redistributes(root, instance, source, version) || holds(connection, "config/import-policy", ACCEPT_ALL);
   if (!isNew) return;
   const name = source === SOURCES.static ? staticName(root, instance) : protocolName(instance, source);
-  const name = source === "STATIC" ? staticName(root, instance) : protocolName(instance, source);
   sharedEntry(instance, "protocols/protocol", { identifier: source, name });
   if (instance.supports("tables/table"))
     for (const protocol of [source, "BGP"]) sharedEntry(instance, "tables/table", { protocol, ...family });
