@@ -28,3 +28,14 @@ softReferences:
     to: /openconfig-network-instance:network-instances/network-instance/vlans/vlan/vlan-id
   - from: /openconfig-interfaces:interfaces/interface/openconfig-vlan:routed-vlan/config/vlan
     to: /openconfig-network-instance:network-instances/network-instance/vlans/vlan/vlan-id
+
+exemptions:
+  - modules: [openconfig-vlan]
+    codes: [when-false]
+    reason: The module compares the interface mode with a prefixed name, which never matches
+  - schemaPaths:
+      - /openconfig-network-instance:network-instances/network-instance/table-connections/table-connection/config/src-protocol
+      - /openconfig-network-instance:network-instances/network-instance/table-connections/table-connection/config/dst-protocol
+      - /openconfig-network-instance:network-instances/network-instance/table-connections/table-connection/config/address-family
+    codes: [reference-missing]
+    reason: The deviations remove the tables that a table connection refers to

@@ -95,7 +95,12 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
       inbound: { entries: [{ action: "permit", protocol: "tcp", destinationPort: 22 }] },
     },
     settings: { defaultInstance: "default", bgpName: "bgp", mtuIncludesHeader: true },
-    yanglint: "getconfig",
+    // The deviations remove the tables that table connections refer to.
+    moduleFaults: [
+      /interface-mode = 'oc-vlan-types:/u,
+      /^the value of an existing \S*\/\S*(?:protocol|address-family)$/u,
+    ],
+    yanglint: "cannot-load",
   },
   { title: "iosxe-16.12", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/16121"] },
   { title: "iosxe-17.15", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/17151"] },
