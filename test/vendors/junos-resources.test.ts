@@ -222,6 +222,13 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
       expect(reasons(lab, "Interface")).toHaveLength(count);
     });
 
+    test("a VRF membership or a peer that only a group has is not overlooked", async () => {
+      const inherited = [`${PEER}/peer-as=65002`, "routing-instances/instance[a]/interface[xe-0/0/1.0]"];
+      const lab = await labWith(AS, PORT, "apply-groups{g}", ...inherited.map((line) => `groups[g]/${line}`));
+      expect(reasons(lab, "Interface").join()).toContain("routing instance");
+      expect(await refusal(lab, "BGPPeer", peer)).toContain("apply-groups");
+    });
+
     test("a member of an interface range is not read", async () => {
       const range = "interfaces/interface-range[r]";
       const lab = await labWith(

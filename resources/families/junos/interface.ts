@@ -6,7 +6,7 @@ import { named } from "../../kinds/kind.ts";
 import { addressBits } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { INSTANCE, VLAN, isVrf, requireVlans, routingInstance } from "./network.ts";
-import { type Read, described, inheritedFrom, plainPrefix, rangeOf, unitName } from "./reading.ts";
+import { type Read, described, inGroups, inheritedFrom, keysOf, plainPrefix, rangeOf, unitName } from "./reading.ts";
 import { interfaceStatus } from "./status.ts";
 import { INET, SWITCHING, isTrunk, readSwitchport, removeFactoryUnit, setSwitchport } from "./switchport.ts";
 
@@ -18,18 +18,24 @@ const UNIT_STATEMENTS = [
   ...["disable", "vlan-id", "family/inet/address", "family/inet6/address", ...IP_MTUS],
   ...["vlan", "interface-mode", "port-mode"].map((each) => `${SWITCHING}/${each}`),
 ];
+const INHERITS_INSTANCE = "it inherits its routing instance (apply-groups)";
 
 type Request = ResourceRequest<InterfaceSpec>;
 
 /** What refers to a unit, by its name. */
 interface References {
   readonly instances: ReadonlyMap<string, { readonly instance: ConfigNode; readonly entry: ConfigNode }>;
+  /** Units that a group puts into an instance. */
+  readonly inherited: ReadonlySet<string>;
   readonly vlans: ReadonlyMap<string | undefined, ConfigNode>;
 }
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
   read({ root }) {
-    const references = { instances: instancesByUnit(root), vlans: vlansByUnit(root) };
+    const inherited = inGroups(root, root.at("configuration/routing-instances"))
+      .flatMap((each) => each.entries("instance"))
+      .flatMap((instance) => keysOf(instance, "interface").map(unitName));
+    const references = { instances: instancesByUnit(root), inherited: new Set(inherited), vlans: vlansByUnit(root) };
     return root.entries(INTERFACE).flatMap((port) => {
       const units = port.entries("unit").filter(({ key }) => /^[1-9]\d*$/u.test(key));
       return [readPort(root, port, references), ...units.map((unit) => readUnit(root, port, unit, references))];
@@ -97,7 +103,7 @@ function addressesOf(unit: ConfigNode, version: IpVersion): string[] {
     .map(({ key }) => plainPrefix(key));
 }
 
-function readPort(root: ConfigNode, port: ConfigNode, { instances }: References): Read<InterfaceSpec> {
+function readPort(root: ConfigNode, port: ConfigNode, { instances, inherited }: References): Read<InterfaceSpec> {
   const unit = port.at("unit", 0);
   const member = instances.get(`${port.key}.0`);
   const vrf = member && isVrf(member.instance) ? member.instance.key : undefined;
@@ -108,6 +114,7 @@ function readPort(root: ConfigNode, port: ConfigNode, { instances }: References)
   const frame = port.number("mtu");
   const obstacle =
     inheritance(root, port, unit) ??
+    (inherited.has(`${port.key}.0`) ? INHERITS_INSTANCE : undefined) ??
     (typeof switchport === "string" ? switchport : undefined) ??
     (unit.exists("disable") && port.entries("unit").length > 1 ? "only its unit 0 is disabled" : undefined);
   return described(
@@ -131,7 +138,10 @@ function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, referenc
   const member = references.instances.get(name);
   const vlan = references.vlans.get(name);
   const nodes = [unit, member?.entry, vlan?.at("l3-interface")].filter((each) => each !== undefined);
-  const obstacle = unit.exists(SWITCHING) ? "it is switched, and not unit 0" : inheritance(root, port, unit);
+  const obstacle =
+    inheritance(root, port, unit) ??
+    (references.inherited.has(name) ? INHERITS_INSTANCE : undefined) ??
+    (unit.exists(SWITCHING) ? "it is switched, and not unit 0" : undefined);
   return described(
     interfaceKind,
     { subject: named(name), nodes, obstacle },

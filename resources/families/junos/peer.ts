@@ -9,7 +9,7 @@ import { AS_NUMBER, ROUTER_ID, instanceLeaf, redistributionPolicy } from "./bgp.
 import { configSchema } from "./config.ts";
 import { INET } from "./switchport.ts";
 import { instancesOf, policyStatement, routingInstance } from "./network.ts";
-import { type Read, described, inheritedFrom, keysOf, unknownStatement } from "./reading.ts";
+import { type Read, described, inGroups, inheritedFrom, keysOf, unknownStatement } from "./reading.ts";
 import { peerStatus } from "./status.ts";
 
 type Levels = readonly [neighbor: ConfigNode, group: ConfigNode, bgp: ConfigNode];
@@ -143,6 +143,9 @@ function levelsOf({ root, spec, providerConfig, existing }: ResourceRequest<Peer
   const { peerGroup = present?.key } = configSchema.parse(providerConfig);
   if (present !== undefined && peerGroup !== present.key)
     root.refuse("InvalidArgument", "address", `the neighbor exists in group ${present.key}; remove it there first`);
+  const isInherited = inGroups(root, bgp).some((each) => each.entries("group").some((one) => neighborOf(one).exists()));
+  if (present === undefined && isInherited)
+    root.refuse("InvalidArgument", "address", "the neighbor comes from apply-groups; change it in that group");
   const chosen = peerGroup === undefined ? [] : [neighborOf(bgp.at("group", peerGroup)), bgp.at("group", peerGroup)];
   const asn =
     nearest([...chosen, bgp], "local-as/as-number")?.at("local-as/as-number") ??
@@ -205,7 +208,7 @@ function setFamilies(levels: Levels, { spec: { addressFamilies }, existing }: Re
   const present = familiesOf(levels);
   const isSame = IP_VERSIONS.every((each) => present.includes(each) === addressFamilies.includes(each));
   const isOwn = addressFamilies.some((each) => peer.wasOwn(`family/${INET[each]}/unicast`));
-  if (isSame && !isOwn && holder !== peer && (holder ?? existing) !== undefined) return;
+  if (isSame && !isOwn && holder !== peer && (holder ?? existing?.spec) !== undefined) return;
   if (
     existing &&
     holder &&

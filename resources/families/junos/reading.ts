@@ -104,6 +104,14 @@ export function inheritedFrom(root: ConfigNode, node: ConfigNode, paths: readonl
   return group && `it inherits from group ${group.key} (apply-groups)`;
 }
 
+/** The nodes that correspond to `node` in the groups that apply to it. */
+export function inGroups(root: ConfigNode, node: ConfigNode): ConfigNode[] {
+  return root.entries("configuration/groups").flatMap((group) => {
+    const found = counterparts(group, node);
+    return found.length > 0 && isApplied(root, node, group.key) ? found : [];
+  });
+}
+
 function has(node: ConfigNode, path: string): boolean {
   return node.exists(path) || node.entries(path).length > 0;
 }
