@@ -172,6 +172,11 @@ export class ConfigNode {
     else node.refuse("InvalidArgument", field, "the device has no secret to keep; give a reference such as env:NAME");
   }
 
+  /** Writes a leaf even with its default value, for a default that the device does not apply. */
+  setExplicitly(path: string, value: Scalar): void {
+    this.#yield(this.at(path).#item(value));
+  }
+
   /** Deletes a node if it exists, and requires it to stay absent. */
   remove(path = ""): void {
     const node = this.at(path);

@@ -4,7 +4,7 @@ import { peerPath } from "../support/peer-folder.ts";
 import { describePeer } from "../support/peer-suite.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
-import { IETF_LACKS } from "../support/resources/samples.ts";
+import { IETF_LACKS, IOSXE_LACKS } from "../support/resources/samples.ts";
 
 const sets = (...names: readonly string[]): string[] => names.map((name) => peerPath("yang-sets", name));
 const missing = existsSync(peerPath("yang-sets", "pyang")) ? undefined : "run scripts/install-peers yang-sets";
@@ -29,7 +29,7 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
     moduleFaults: [/^when (?:oc-if:type|interface-mode) =/u, /^when .* = '(?:BGP|STATIC|L3VRF)'/u],
     yanglint: "getconfig",
   },
-  { title: "iosxe-16.9", family: "iosxe", paths: sets("ios-xe", "ietf"), lacks: ["DNS.vrf"] },
+  { title: "iosxe-16.9", family: "iosxe", paths: sets("ios-xe", "ietf"), lacks: [...IOSXE_LACKS, "DNS.vrf", "LLDP.interval"] },
   {
     title: "ietf-2019",
     family: "ietf",

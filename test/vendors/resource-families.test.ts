@@ -4,7 +4,7 @@ import { describe, test } from "vitest";
 import { families } from "../../simulator/families/families.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
-import { IETF_LACKS } from "../support/resources/samples.ts";
+import { IETF_LACKS, IOSXE_LACKS } from "../support/resources/samples.ts";
 import { OPENCONFIG_SETS } from "./openconfig-sets.ts";
 import { vendorPath } from "./recordings.ts";
 import { ietfModules } from "./vendor-devices.ts";
@@ -29,7 +29,7 @@ const srlinux = {
 /** Multipath has no number of paths. */
 const junos = { family: "junos", lacks: ["SNMP.communities"], lossy: ["BGP.maximumPaths"] } as const;
 /** yanglint refuses deprecated nodes inside obsolete ones. */
-const iosxe = { family: "iosxe", yanglint: "cannot-load" } as const;
+const iosxe = { family: "iosxe", lacks: IOSXE_LACKS, yanglint: "cannot-load" } as const;
 
 const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = [
   {

@@ -8,4 +8,5 @@ export const configSchema = z.strictObject({
     .describe("A switch needs `no switchport` and `ip routing`. Default: switch if it has `switch N provision`."),
   loadInterval: integer(30, 600).multipleOf(30).optional().describe("`load-interval` of an Interface, in seconds."),
   bfd: z.boolean().default(false).describe("`fall-over bfd` for a BGPPeer."),
+  secretType: z.literal([5, 8, 9]).default(9).describe("The type of a User's passwordHash: 5, 8 or 9 (default)."),
 });

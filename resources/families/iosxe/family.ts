@@ -1,24 +1,43 @@
 import type { ModelFamily } from "../../family.ts";
-import { bgpCapability, peerCapability } from "./bgp.ts";
 import { cdpKind } from "./cdp.ts";
 import { configSchema } from "./config.ts";
+import { aclCapability } from "./filters/acl.ts";
+import { prefixListCapability } from "./filters/prefix-list.ts";
+import { policyCapability } from "./filters/route-map.ts";
 import { interfaceCapability } from "./interface.ts";
+import { lagCapability } from "./lag.ts";
+import { bannerCapability, lldpCapability, snmpCapability, userCapability } from "./management.ts";
 import { vlanCapability, vrfCapability } from "./network.ts";
-import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
+import { bgpCapability } from "./routing/bgp.ts";
+import { ospfCapability } from "./routing/ospf.ts";
+import { peerCapability } from "./routing/peer.ts";
+import { routeCapability } from "./routing/static-route.ts";
+import { syslogCapability } from "./syslog.ts";
+import { dnsCapability, ntpCapability } from "./system.ts";
 
 export const iosxe: ModelFamily = {
   name: "iosxe",
-  version: 2,
+  version: 3,
   recognises: ({ module }) => module === "Cisco-IOS-XE-native",
   kinds: {
     VRF: vrfCapability,
     VLAN: vlanCapability,
+    LAG: lagCapability,
     Interface: interfaceCapability,
+    ACL: aclCapability,
+    StaticRoute: routeCapability,
+    OSPF: ospfCapability,
+    PrefixList: prefixListCapability,
+    RoutingPolicy: policyCapability,
     BGP: bgpCapability,
     BGPPeer: peerCapability,
     NTP: ntpCapability,
     DNS: dnsCapability,
     Syslog: syslogCapability,
+    User: userCapability,
+    SNMP: snmpCapability,
+    LLDP: lldpCapability,
+    Banner: bannerCapability,
   },
   vendorKinds: { CDP: cdpKind },
   configSchema,

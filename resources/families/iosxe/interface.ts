@@ -1,50 +1,126 @@
-import { type Capability, ownedNodesOnly } from "../../family.ts";
+import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
 import { splitPrefix } from "../../kinds/fields.ts";
-import { type InterfaceSpec, type Switchport, carriedVlans, isRouted, splitName } from "../../kinds/interface.ts";
+import { type InterfaceSpec, isRouted, splitName } from "../../kinds/interface.ts";
+import { netmask, plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
-import { isSwitch, native, typeAndNumber } from "./native.ts";
+import { membersOf } from "./lag.ts";
+import {
+  allInterfaces,
+  interfaceNamed,
+  isSwitch,
+  nameOf,
+  native,
+  plainPrefix,
+  prefixesOf,
+  typeAndNumber,
+  vrfOf,
+} from "./native.ts";
 import { requireVrf } from "./network.ts";
 import { interfaceStatus } from "./status.ts";
+import { SWITCHPORT, hasSwitchportSettings, readSwitchport, setSwitchport } from "./switchport.ts";
+import { setUnlessDefault } from "./values.ts";
 
-const SWITCHPORT = "switchport-conf/switchport";
+const TAG = "encapsulation/dot1Q/vlan-id";
+const ETHERNET = /Ethernet$|GigE$|^Port-channel$/u;
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
+  read: ({ root }) => allInterfaces(root).map((port) => readInterface(root, port)),
   ensure(request) {
-    const { root, spec } = request;
-    const { port: portName, unit } = splitName(spec.name);
-    const [type, number] = typeAndNumber(unit === 0 ? portName : spec.name);
-    const interfaces = native(root).at("interface").for("name");
-    if (type === "" || !interfaces.supports(type)) {
-      root.refuse(
-        "InvalidArgument",
-        "name",
-        "expected a full interface name, such as GigabitEthernet1/0/1 or Loopback0",
-      );
-      return;
-    }
-    const port = interfaces.at(type, number).share();
-    const isPort = unit === 0 && /Ethernet$|GigE$|^Port-channel$/u.test(type);
+    const { root, spec, existing } = request;
+    const { unit } = splitName(spec.name);
+    const port = interfaceNamed(root, spec.name, "name")?.share();
+    if (port === undefined) return;
     port.set("description", spec.description, "description");
-    port.toggle("shutdown", !spec.enabled, "enabled");
-    port.set(isPort ? "mtu" : "ip/mtu", spec.mtu, "mtu");
-    if (!isPort && spec.ipv6.length > 0) port.set("ipv6/mtu", spec.mtu, "mtu");
+    port.toggle("shutdown", spec.enabled === undefined ? undefined : !spec.enabled, "enabled");
+    if (spec.mtu !== undefined) setMtu(root, port.for("mtu"), spec.mtu, spec.ipv6.length > 0);
     if (unit === 0) port.set("load-interval", configSchema.parse(request.providerConfig).loadInterval);
-    else
-      port
-        .for("vlan")
-        .share("encapsulation/dot1Q/vlan-id", spec.vlan ?? port.value("encapsulation/dot1Q/vlan-id") ?? unit);
-    // The management port of a switch, 0/0, has no switchport command.
-    if (isPort && isRouted(spec) && (port.exists(SWITCHPORT) || (isSwitch(request) && number !== "0/0")))
-      port.share(SWITCHPORT, false);
+    else if (spec.vlan !== undefined || existing === undefined || port.exists(TAG))
+      port.for("vlan").share(TAG, spec.vlan ?? port.value(TAG) ?? unit);
+    if (isRouted(spec) && ETHERNET.test(port.name)) makeRouted(request, port);
     if (spec.switchport !== undefined) setSwitchport(port.for("switchport"), spec.switchport);
-    if (spec.vrf !== undefined) requireVrf(root, spec.vrf);
-    port.set("vrf/forwarding", spec.vrf, "vrf");
+    if (spec.vrf !== undefined) setVrf(root, port.for("vrf"), spec.vrf);
     setAddresses(port, spec);
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
 };
+
+function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec> {
+  const linkLocal = port.entries("ipv6/address/link-local-address").map(({ key }) => `${plainAddress(key)}/64`);
+  const ipv6 = [...prefixesOf(port, "ipv6"), ...linkLocal];
+  const [mtu, ipv6Mtu] = ["ip/mtu", "ipv6/mtu"].map((path) => port.number(path) ?? linkMtu(root, port));
+  const spec: InterfaceSpec = {
+    name: nameOf(port),
+    description: port.value("description"),
+    enabled: !port.exists("shutdown"),
+    mtu: mtu === ipv6Mtu || (ipv6.length === 0 && !port.exists("ipv6/mtu")) ? mtu : undefined,
+    ipv4: prefixesOf(port, "ipv4"),
+    ipv6,
+    vrf: vrfOf(port),
+    vlan: isSubinterface(port) ? port.number(TAG) : undefined,
+  };
+  return { spec: isRouted(spec) || isSubinterface(port) ? spec : { ...spec, switchport: readSwitchport(port) }, nodes: [port] };
+}
+
+function isSubinterface(port: ConfigNode): boolean {
+  return splitName(nameOf(port)).unit > 0;
+}
+
+/** The port of a subinterface, or the port itself. */
+function portOf(root: ConfigNode, port: ConfigNode): ConfigNode {
+  const [type, number] = typeAndNumber(splitName(nameOf(port)).port);
+  return native(root).at(`interface/${type}`, number);
+}
+
+function systemMtu(root: ConfigNode): number {
+  return native(root).number("system/mtu/size") ?? 1500;
+}
+
+/** The default of `ip mtu`. That of a loopback or tunnel depends on the platform. */
+function linkMtu(root: ConfigNode, port: ConfigNode): number | undefined {
+  const implied = ETHERNET.test(port.name) || port.name === "Vlan" ? systemMtu(root) : undefined;
+  return port.number("mtu") ?? portOf(root, port).number("mtu") ?? implied;
+}
+
+function setMtu(root: ConfigNode, port: ConfigNode, mtu: number, getsIpv6: boolean): void {
+  const isPort = ETHERNET.test(port.name) && !isSubinterface(port);
+  const hasIpMtu = port.exists("ip/mtu") || port.exists("ipv6/mtu");
+  const present = linkMtu(root, port);
+  const setsLink = isPort && (!hasIpMtu || mtu > (present ?? 0) || port.at("mtu").isOwn);
+  if (setsLink) setUnlessDefault(port.at("mtu"), mtu, systemMtu(root));
+  if (isPort && !hasIpMtu) return;
+  const link = setsLink ? mtu : present;
+  setUnlessDefault(port.at("ip/mtu"), mtu, link);
+  if (getsIpv6 || port.exists("ipv6/mtu") || prefixesOf(port, "ipv6").length > 0)
+    setUnlessDefault(port.at("ipv6/mtu"), mtu, link);
+}
+
+/** `no switchport` for the port or the parent of a subinterface, and for the members of a port channel. */
+function makeRouted(request: ResourceRequest<InterfaceSpec>, port: ConfigNode): void {
+  const { root, existing } = request;
+  const parent = portOf(root, port).for("name");
+  const wasRouted = existing?.spec !== undefined && isRouted(existing.spec);
+  if (isSubinterface(port) && !wasRouted && hasSwitchportSettings(parent)) {
+    const message = `${nameOf(parent)} has switchport settings; delete them before adding a routed subinterface`;
+    root.refuse("InvalidArgument", "name", message);
+    return;
+  }
+  for (const each of [parent, ...(parent.name === "Port-channel" ? membersOf(root, parent) : [])]) {
+    // The management port of a switch, 0/0, has no switchport command.
+    const isSwitched = each.exists(SWITCHPORT) || (isSwitch(request) && each.key !== "0/0");
+    if (wasRouted ? each.value(SWITCHPORT) === "false" : isSwitched) each.share().share(SWITCHPORT, false);
+  }
+}
+
+function setVrf(root: ConfigNode, port: ConfigNode, vrf: string): void {
+  const isLegacy = requireVrf(root, vrf).name === "vrf";
+  const forms = ["vrf/forwarding", "ip-vrf/ip/vrf/forwarding", "ip/vrf/forwarding/word"];
+  const used = forms.filter((path) => port.exists(path));
+  const wanted = vrfOf(port) === vrf ? used : [isLegacy ? "ip-vrf/ip/vrf/forwarding" : "vrf/forwarding"];
+  for (const path of wanted) port.set(path, vrf);
+  for (const path of used) if (!wanted.includes(path)) port.remove(path);
+}
 
 function setAddresses(port: ConfigNode, spec: InterfaceSpec): void {
   const ipv4 = port.for("ipv4").at("ip/address");
@@ -56,41 +132,11 @@ function setAddresses(port: ConfigNode, spec: InterfaceSpec): void {
   }
   const ipv6 = port.for("ipv6").at("ipv6/address");
   for (const prefix of spec.ipv6) {
-    if (prefix.startsWith("fe80:"))
-      ipv6.at("link-local-address", splitPrefix(prefix).address).create().set("link-local", true);
+    if (prefix.startsWith("fe80:")) {
+      const key = ipv6.spelledKey("link-local-address", splitPrefix(prefix).address, plainAddress);
+      ipv6.at("link-local-address", key).create().set("link-local", true);
+    }
     // The key is a plain string, and IOS prints addresses in upper case.
-    else ipv6.at("prefix-list", prefix.toUpperCase()).create();
+    else ipv6.at("prefix-list", ipv6.spelledKey("prefix-list", prefix.toUpperCase(), plainPrefix)).create();
   }
-}
-
-function netmask(length: number): string {
-  return [0, 8, 16, 24].map((offset) => 256 - 2 ** (8 - Math.min(Math.max(length - offset, 0), 8))).join(".");
-}
-
-function setSwitchport(port: ConfigNode, switchport: Switchport): void {
-  if (port.exists(SWITCHPORT)) port.share(SWITCHPORT, true);
-  const config = port.firstOf("switchport-config/switchport", "switchport");
-  config.at(`mode/${switchport.mode}`).create();
-  if (switchport.mode === "access") config.set("access/vlan/vlan", switchport.vlan);
-  else {
-    config
-      .at("trunk/allowed")
-      .firstOf("vlan-v2/vlan-choices/vlans", "vlan/vlans")
-      .set("", vlanRanges(carriedVlans(switchport)));
-    config
-      .at("trunk/native")
-      .firstOf("vlan/vlan-id", "vlan-id/vlan-id", "vlan-config/vlan-id", "vlan")
-      .set("", switchport.nativeVlan);
-  }
-}
-
-/** As IOS prints it: three or more consecutive IDs form a range. */
-function vlanRanges(sorted: readonly number[]): string {
-  const runs: number[][] = [];
-  for (const id of sorted) {
-    const run = runs.at(-1);
-    if (run?.at(-1) === id - 1) run.push(id);
-    else runs.push([id]);
-  }
-  return runs.map((run) => (run.length > 2 ? [run[0], run.at(-1)].join("-") : run.join(","))).join(",");
 }

@@ -1,89 +1,83 @@
+/** NTP and DNS. */
 import { type Capability, ownedNodesOnly } from "../../family.ts";
 import { ipVersionOf } from "../../kinds/fields.ts";
-import { type DnsSpec, type NtpSpec, SYSLOG_PORT, type SyslogSpec } from "../../kinds/system.ts";
+import { plainAddress } from "../../kinds/notation.ts";
+import type { DnsSpec, NtpSpec } from "../../kinds/system.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { interfaceWith, native, typeAndNumber } from "./native.ts";
+import { chooseInterface, chosenInterface, interfaceWith, native, sourceAddressOf } from "./native.ts";
 import { requireVrf } from "./network.ts";
 
-const notes = { sourceAddress: "as its interface" };
+const DOMAINS = "domain/list/domain-name";
+
+/** The default VRF, then the entries of the list `vrf`. */
+function perVrf(parent: ConfigNode): { readonly vrf: string | undefined; readonly node: ConfigNode }[] {
+  return [{ vrf: undefined, node: parent }, ...parent.entries("vrf").map((node) => ({ vrf: node.key, node }))];
+}
+
+function ntpServers(parent: ConfigNode): ConfigNode[] {
+  return ["server-list", "ip", "ipv6"].flatMap((list) => parent.entries(list));
+}
 
 export const ntpCapability: Capability<NtpSpec> = {
+  read({ root }) {
+    const source = chosenInterface(native(root).at("ntp/source"));
+    return perVrf(native(root).at("ntp/server")).flatMap(({ vrf, node }) => {
+      const nodes = ntpServers(node);
+      const servers = nodes.map((each) => ({ address: plainAddress(each.key), prefer: each.exists("prefer") }));
+      const version = servers.every(({ address }) => ipVersionOf(address) === "ipv6") ? "ipv6" : "ipv4";
+      const sourceAddress = sourceAddressOf(root, source, version);
+      return nodes.length === 0 ? [] : [{ spec: { servers, vrf, sourceAddress }, nodes }];
+    });
+  },
   ensure({ root, spec }) {
-    const all = native(root).at("ntp/server");
-    const servers = spec.vrf === undefined ? all : all.at("vrf", requireVrf(root, spec.vrf).key);
+    const all = native(root).for("servers").at("ntp/server");
+    const parent = spec.vrf === undefined ? all : all.at("vrf", requireVrf(root, spec.vrf).key);
     for (const { address, prefer } of spec.servers) {
-      const server = servers.for("servers").at("server-list", address).create();
-      if (prefer) server.set("prefer", true);
+      const present = ntpServers(parent).find(({ key }) => plainAddress(key) === address);
+      (present ?? parent.at("server-list", address)).create().toggle("prefer", prefer, "servers");
     }
-    const source = interfaceWith(root, spec.sourceAddress, "sourceAddress");
-    if (source !== undefined)
-      native(root)
-        .for("sourceAddress")
-        .at("ntp/source")
-        .set(...typeAndNumber(source));
+    if (spec.sourceAddress === undefined) return;
+    const source = native(root).for("sourceAddress").at("ntp/source");
+    const context = { field: "sourceAddress", vrf: spec.vrf, present: chosenInterface(source) };
+    chooseInterface(source, interfaceWith(root, spec.sourceAddress, context));
   },
   delete: ownedNodesOnly,
-  notes,
+  notes: { sourceAddress: "as its interface" },
 };
 
+const DNS_LISTS = ["no-vrf-ordered", "no-vrf", "server-ip-list-ordered", "server-ip-list"];
+
+/** Without the deprecated copy that some releases show too. */
+function dnsServers(parent: ConfigNode): ConfigNode[] {
+  const single = parent.exists("server-ip") ? [parent.at("server-ip")] : [];
+  return DNS_LISTS.map((list) => parent.entries(list)).find((entries) => entries.length > 0) ?? single;
+}
+
+const addressIn = (server: ConfigNode): string => server.value("") ?? server.key;
+
 export const dnsCapability: Capability<DnsSpec> = {
+  read({ root }) {
+    const ip = native(root).at("ip");
+    const searchDomains = ip.entries(DOMAINS).map(({ key }) => key);
+    return perVrf(ip.at("name-server")).flatMap(({ vrf, node }) => {
+      const nodes = dnsServers(node);
+      const servers = nodes.map((each) => ({ address: plainAddress(addressIn(each)) }));
+      return nodes.length === 0 ? [] : [{ spec: { servers, searchDomains, vrf }, nodes }];
+    });
+  },
   ensure({ root, spec }) {
     const ip = native(root).at("ip").for("servers");
-    const vrf = spec.vrf === undefined ? undefined : ip.at("name-server/vrf", requireVrf(root, spec.vrf).key).share();
-    const lists = "server-ip-list-ordered|server-ip-list";
-    const servers =
-      vrf?.at(spec.servers.length > 1 ? lists : `${lists}|server-ip`) ?? ip.at("name-server/no-vrf-ordered|no-vrf");
-    for (const { address } of spec.servers) servers.set("", address);
-    for (const domain of spec.searchDomains) ip.set("domain/list/domain-name", domain, "searchDomains");
+    const parent =
+      spec.vrf === undefined ? ip.at("name-server") : ip.at("name-server/vrf", requireVrf(root, spec.vrf).key).share();
+    const present = dnsServers(parent);
+    const lists = spec.vrf === undefined ? DNS_LISTS.slice(0, 2) : DNS_LISTS.slice(2);
+    const used = present[0]?.name;
+    const choices = spec.servers.length === 1 && spec.vrf !== undefined ? [...lists, "server-ip"] : lists;
+    const list = choices.find((each) => each === used) ?? choices.join("|");
+    for (const { address } of spec.servers)
+      parent.set(list, present.map(addressIn).find((each) => plainAddress(each) === address) ?? address);
+    for (const domain of spec.searchDomains) ip.set(DOMAINS, domain, "searchDomains");
   },
   delete: ownedNodesOnly,
   notes: { searchDomains: "global, also with vrf", vrf: "16.9: one server" },
 };
-
-const SEVERITIES = {
-  emergency: "emergencies",
-  alert: "alerts",
-  critical: "critical",
-  error: "errors",
-  warning: "warnings",
-  notice: "notifications",
-  informational: "informational",
-  debug: "debugging",
-} as const;
-
-export const syslogCapability: Capability<SyslogSpec> = {
-  ensure({ root, spec }) {
-    const logging = native(root).at("logging");
-    if (spec.vrf !== undefined) requireVrf(root, spec.vrf);
-    for (const server of spec.servers) addHost(logging.for("servers").at("host"), server, spec.vrf);
-    // IOS does not show the default level in its configuration.
-    if (spec.severity !== "informational" || logging.exists("trap/severity"))
-      logging.for("severity").share("trap/severity", SEVERITIES[spec.severity]);
-    const source = interfaceWith(root, spec.sourceAddress, "sourceAddress");
-    if (source !== undefined) setSource(logging.for("sourceAddress"), source, spec.vrf);
-  },
-  delete: ownedNodesOnly,
-  notes: { ...notes, severity: "for all servers of the device" },
-};
-
-/** There is one list for each combination of IP version, VRF and transport. */
-function addHost(
-  hosts: ConfigNode,
-  { address, port = SYSLOG_PORT }: SyslogSpec["servers"][number],
-  vrf: string | undefined,
-): void {
-  const version = ipVersionOf(address);
-  const list = `${version}-host${vrf === undefined ? "" : "-vrf"}${port === SYSLOG_PORT ? "" : "-transport"}-list`;
-  const entry = hosts
-    .at(version === "ipv6" ? `ipv6/${list}` : list, ...(vrf === undefined ? [address] : [address, vrf]))
-    .create();
-  if (port === SYSLOG_PORT) return;
-  if (entry.supports("transport/udp/port-config")) entry.at("transport/udp/port-config", port).create();
-  else entry.set("transport/udp/port", port);
-}
-
-function setSource(logging: ConfigNode, source: string, vrf: string | undefined): void {
-  if (!logging.supports("source-interface-conf")) logging.at("source-interface", source).create().set("vrf", vrf);
-  else if (vrf === undefined) logging.set("source-interface-conf/interface-name-non-vrf", source);
-  else logging.at("source-interface-conf/source-interface-vrf", vrf).create().set("interface-name", source);
-}

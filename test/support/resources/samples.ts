@@ -18,7 +18,7 @@ export type FamilyName = keyof typeof NAMING;
 
 export const VENDOR_SETTINGS: Readonly<Record<FamilyName, object>> = {
   openconfig: { defaultInstance: "global", bgpName: "main", mtuIncludesHeader: false },
-  iosxe: { platform: "switch", loadInterval: 30, bfd: true },
+  iosxe: { platform: "switch", loadInterval: 30, bfd: true, secretType: 8 },
   srlinux: { portSpeed: "25G" },
   junos: { peerGroup: "transit", bfd: { minimumInterval: 300, multiplier: 4 } },
   ietf: { interfaceType: "other" },
@@ -237,6 +237,8 @@ export function samplesFor(family: FamilyName): Sample[] {
   if (family === "iosxe") samples.push(["iosxe/CDP", "cdp", { timer: 30, holdTime: 90 }]);
   return samples.map(([kind, name, spec]) => ({ kind, name, spec }));
 }
+
+export const IOSXE_LACKS = ["User.sshKeys", "SNMP.communities"];
 
 export const IETF_LACKS = [
   "VLAN",

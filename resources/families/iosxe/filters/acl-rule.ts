@@ -1,0 +1,141 @@
+/** One rule of a standard, extended or IPv6 ACL. */
+import { type AclEntry, type Ports, ipProtocol, portRange, portsOf, protocolNumber } from "../../../kinds/acl.ts";
+import { ipAddress, network, splitPrefix } from "../../../kinds/fields.ts";
+import { dottedQuad, maskLength, plainAddress } from "../../../kinds/notation.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { plainPrefix } from "../native.ts";
+import { leavesOf } from "../values.ts";
+import { PORTS, PROTOCOLS, keywordOf, numberOf } from "./acl-keywords.ts";
+import type { Numbered } from "./sequence.ts";
+
+export type AclType = "standard" | "extended" | "named-acl";
+
+/** The leafs for an address. Alternatives are listed newest first. */
+interface Side {
+  readonly any: string;
+  readonly host: string;
+  readonly network: string;
+  /** IPv6 has a prefix instead. */
+  readonly wildcard?: string;
+}
+
+const SOURCES: Readonly<Record<AclType, Side>> = {
+  standard: { any: "any", host: "host-address|host", network: "ipv4-address-prefix|ipv4-prefix", wildcard: "mask" },
+  extended: { any: "any", host: "host-address|host", network: "ipv4-address", wildcard: "mask" },
+  "named-acl": { any: "any", host: "source-host", network: "source-prefix" },
+};
+const DESTINATIONS: Readonly<Record<Exclude<AclType, "standard">, Side>> = {
+  extended: { any: "dst-any", host: "dst-host-address|dst-host", network: "dest-ipv4-address", wildcard: "dest-mask" },
+  "named-acl": { any: "destination-any", host: "destination-host", network: "destination-prefix" },
+};
+const ALL_PORTS = { ...PORTS.tcp, ...PORTS.udp };
+
+/** Returns a leaf's value and marks it as understood. */
+type Take = (names: string) => string | undefined;
+
+/** The entry, or the setting that the kind cannot express. */
+export function readRule(rule: ConfigNode, type: AclType): Numbered<AclEntry> | string {
+  const leaves = new Map([...leavesOf(rule)].map(([path, [value]]) => [path.replace(/^(?:ace-rule|\w+\/std-ace)\//u, ""), value]));
+  const take: Take = (names) =>
+    names
+      .split("|")
+      .map((name) => {
+        const value = leaves.get(name);
+        leaves.delete(name);
+        return value;
+      })
+      .find((value) => value !== undefined);
+  take("sequence");
+  const action = type === "standard" ? rule.children().find(({ name }) => /^(?:permit|deny)$/u.test(name))?.name : take("action");
+  const keyword = take("protocol") ?? "ip";
+  const protocol = /^ip(?:v6)?$/u.test(keyword) ? undefined : numberOf(PROTOCOLS[type === "named-acl" ? "ipv6" : "ipv4"], keyword);
+  const source = readAddress(take, SOURCES[type]);
+  const destination = type === "standard" ? "any" : readAddress(take, DESTINATIONS[type]);
+  const [sourcePort, destinationPort] = [readPorts(take, "src"), readPorts(take, "dst")];
+  const [description, log] = [take("remark"), take("log") !== undefined];
+  const [other] = leaves.keys();
+  if (other !== undefined) return other;
+  if (action !== "permit" && action !== "deny") return "no action";
+  if (protocol !== undefined && !(protocol >= 1 && protocol <= 254)) return `protocol ${keyword}`;
+  if (source === undefined || destination === undefined) return "an address that is no prefix";
+  const hasPorts = (sourcePort ?? destinationPort) !== undefined;
+  if (hasPorts && (!/^(?:tcp|udp|6|17)$/u.test(keyword) || /NaN|^-|65536/u.test([sourcePort, destinationPort].join())))
+    return "unknown ports";
+  return {
+    sequence: Number(rule.key),
+    description,
+    action,
+    protocol: protocol === undefined ? undefined : ipProtocol(protocol),
+    source: source === "any" ? undefined : source,
+    sourcePort,
+    destination: destination === "any" ? undefined : destination,
+    destinationPort,
+    log,
+  };
+}
+
+/** `any` or a prefix. */
+function readAddress(take: Take, side: Side): string | undefined {
+  const [any, host, base] = [take(side.any), take(side.host), take(side.network)];
+  const wildcard = side.wildcard === undefined ? undefined : (take(side.wildcard) ?? "0.0.0.0");
+  if (any !== undefined) return "any";
+  if (host !== undefined)
+    return ipAddress.safeParse(host).success ? `${plainAddress(host)}/${wildcard === undefined ? "128" : "32"}` : undefined;
+  if (base === undefined) return undefined;
+  const length = maskLength(wildcard?.replaceAll(/\d+/gu, (octet) => String(255 - Number(octet))));
+  const prefix = wildcard === undefined ? plainPrefix(base) : `${base}/${String(length)}`;
+  return network.safeParse(prefix).success ? prefix : undefined;
+}
+
+function readPorts(take: Take, side: "src" | "dst"): Ports | undefined {
+  const [eq, gt, lt, from, to] = ["eq", "gt", "lt", "range1", "range2"].map((operator) => {
+    const text = take(`${side}-${operator}`);
+    return text === undefined ? undefined : numberOf(ALL_PORTS, text);
+  });
+  if (gt !== undefined) return portsOf(gt + 1, 65_535);
+  if (lt !== undefined) return portsOf(0, lt - 1);
+  return from === undefined ? eq : portsOf(from, to ?? Number.NaN);
+}
+
+export function writeRule(rule: ConfigNode, type: AclType, entry: AclEntry): void {
+  const { action, protocol, source, sourcePort, destination, destinationPort } = entry;
+  if (entry.description !== undefined)
+    rule.refuse("UnsupportedField", "entries", "a remark of IOS-XE does not belong to an entry; omit description");
+  const ace = rule.create().at(type === "standard" ? `${action}/std-ace` : "ace-rule");
+  if (entry.log === true) ace.set("log", true);
+  writeAddress(ace, SOURCES[type], source, type === "standard");
+  if (type === "standard") {
+    if ((protocol ?? destination) !== undefined)
+      rule.refuse("UnsupportedField", "entries", "this is a standard ACL, which matches only the source; use another name");
+    return;
+  }
+  const [version, any] = type === "extended" ? (["ipv4", "ip"] as const) : (["ipv6", "ipv6"] as const);
+  ace.set("action", action);
+  ace.set("protocol", protocol === undefined ? any : keywordOf(PROTOCOLS[version], protocolNumber(protocol)));
+  writeAddress(ace, DESTINATIONS[type], destination, false);
+  if (protocol !== "tcp" && protocol !== "udp") return;
+  writePorts(ace, "src", protocol, sourcePort);
+  writePorts(ace, "dst", protocol, destinationPort);
+}
+
+/** IOS shows a prefix of length 0 as `any`, and a host of a standard ACL as a bare address. */
+function writeAddress(ace: ConfigNode, side: Side, prefix: string | undefined, isStandard: boolean): void {
+  const { address, length } = splitPrefix(prefix?.toUpperCase() ?? "/0");
+  const isHost = length === (side.wildcard === undefined ? 128 : 32);
+  if (length === 0) ace.set(side.any, true);
+  else if (isHost) ace.set(isStandard ? side.network : side.host, address);
+  else if (side.wildcard === undefined) ace.set(side.network, prefix?.toUpperCase());
+  else {
+    ace.set(side.network, address);
+    ace.set(side.wildcard, dottedQuad(2 ** (32 - length) - 1));
+  }
+}
+
+function writePorts(ace: ConfigNode, side: "src" | "dst", protocol: "tcp" | "udp", ports: Ports | undefined): void {
+  if (ports === undefined) return;
+  const { from, to } = portRange(ports);
+  for (const [operator, port] of Object.entries(from === to ? { eq: from } : { range1: from, range2: to })) {
+    const [leaf, keyword] = [`${side}-${operator}`, keywordOf(PORTS[protocol], port)];
+    ace.set(leaf, ace.supports(leaf, keyword) ? keyword : port);
+  }
+}

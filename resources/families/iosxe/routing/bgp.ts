@@ -1,0 +1,130 @@
+import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import type { BgpSpec } from "../../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import { asPlain } from "../../../kinds/notation.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { isSwitch, native } from "../native.ts";
+import { requireVrf } from "../network.ts";
+import { agreed, setUnlessDefault } from "../values.ts";
+
+const ROUTER_ID = "bgp/router-id/ip-id";
+const PATHS = "maximum-paths/ebgp";
+const AS_PATH = "bgp/bestpath/as-path";
+const REDISTRIBUTE = "redistribute-v6|redistribute-vrf|redistribute";
+
+export const bgpCapability: Capability<BgpSpec> = {
+  read: ({ root }) =>
+    native(root)
+      .entries("router/bgp")
+      .flatMap((bgp) => vrfsOf(bgp).map((vrf) => readInstance(bgp, vrf))),
+  ensure(request) {
+    const { root, spec, existing } = request;
+    const config = native(root);
+    const other = config.entries("router/bgp").find(({ key }) => asPlain(key) !== spec.asn);
+    if (other !== undefined)
+      root.refuse("InvalidArgument", "asn", `IOS-XE runs one BGP process, and this device has AS ${other.key}`);
+    const bgp = config.at("router/bgp", config.spelledKey("router/bgp", spec.asn, asPlain)).share();
+    requireBgpVrf(request, spec.vrf);
+    enableRouting(request);
+    relaxMultipath(bgp, request);
+    if (spec.routerId !== undefined && spec.vrf === undefined) bgp.for("routerId").share(ROUTER_ID, spec.routerId);
+    const active = existing?.spec?.addressFamilies ?? [];
+    const hasSettings = (spec.maximumPaths ?? 1) > 1 || spec.redistribute.length > 0;
+    for (const version of spec.addressFamilies ?? active) {
+      if (active.includes(version) && !familyEntry(bgp, version, spec.vrf).exists() && !hasSettings) continue;
+      const family = shareFamily(bgp, version, spec.vrf);
+      if (spec.routerId !== undefined && spec.vrf !== undefined) family.for("routerId").share(ROUTER_ID, spec.routerId);
+      setUnlessDefault(family.for("maximumPaths").at(PATHS), spec.maximumPaths, 1);
+      for (const source of spec.redistribute) family.for("redistribute").at(`${REDISTRIBUTE}/${source}`).create();
+    }
+    if (hasSettings && (spec.addressFamilies ?? active).length === 0)
+      root.refuse("InvalidArgument", "addressFamilies", "the process has no unicast address family; list one");
+  },
+  delete: ownedNodesOnly,
+  notes: { vrf: "the VRF needs a route distinguisher", maximumPaths: "16.9: from one AS only" },
+};
+
+function readInstance(bgp: ConfigNode, vrf: string | undefined): Found<BgpSpec> {
+  const versions = IP_VERSIONS.filter(
+    (version) => familyEntry(bgp, version, vrf).exists() || isActiveByDefault(bgp, version, vrf),
+  );
+  const families = versions.map((version) => addressFamily(bgp, version, vrf));
+  const spec = {
+    asn: asPlain(bgp.key) ?? 0,
+    routerId: agreed((vrf === undefined ? [bgp] : families).map((each) => each.value(ROUTER_ID))),
+    vrf,
+    addressFamilies: versions.length === 0 ? undefined : versions,
+    maximumPaths: agreed(
+      families.map((each) => each.number(PATHS) ?? (each.exists("maximum-paths/eibgp") ? undefined : 1)),
+    ),
+    redistribute: (["connected", "static"] as const).filter(
+      (source) => agreed(families.map((each) => each.exists(`${REDISTRIBUTE}/${source}`))) === true,
+    ),
+  };
+  return { spec, nodes: vrf === undefined ? [bgp] : versions.map((version) => familyEntry(bgp, version, vrf)) };
+}
+
+/** The default VRF first. */
+export function vrfsOf(bgp: ConfigNode): (string | undefined)[] {
+  const entries = IP_VERSIONS.flatMap((version) => bgp.at(`address-family/with-vrf/${version}`, "unicast").entries("vrf"));
+  return [undefined, ...new Set(entries.map(({ key }) => key))];
+}
+
+/** `bgp default ipv4-unicast`, which is on unless it is switched off. */
+export function isActiveByDefault(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): boolean {
+  return version === "ipv4" && vrf === undefined && bgp.value("bgp/default/ipv4-unicast") !== "false";
+}
+
+function familyEntry(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): ConfigNode {
+  const families = bgp.for("addressFamilies").at("address-family");
+  return vrf === undefined
+    ? families.at(`no-vrf/${version}`, "unicast")
+    : families.at(`with-vrf/${version}`, "unicast").at("vrf", vrf);
+}
+
+export function addressFamily(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): ConfigNode {
+  return familyEntry(bgp, version, vrf).at(`${version}-unicast`);
+}
+
+export function shareFamily(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): ConfigNode {
+  if (vrf !== undefined) bgp.for("addressFamilies").at(`address-family/with-vrf/${version}`, "unicast").share();
+  return familyEntry(bgp, version, vrf).share().at(`${version}-unicast`);
+}
+
+/** With `bgp asnotation dot`, the device shows a four-octet number as HIGH.LOW. */
+export function asShown(root: ConfigNode, asn: number): string {
+  const isDotted = native(root)
+    .entries("router/bgp")
+    .some((bgp) => bgp.exists("bgp/asnotation/dot") || bgp.key.includes("."));
+  return isDotted && asn > 65_535 ? [Math.floor(asn / 65_536), asn % 65_536].join(".") : String(asn);
+}
+
+function relaxMultipath(bgp: ConfigNode, { spec, existing }: ResourceRequest<BgpSpec>): void {
+  if ((spec.maximumPaths ?? 1) === 1 || !bgp.supports(AS_PATH, "multipath-relax")) return;
+  const isNew = (existing?.spec?.maximumPaths ?? 1) === 1;
+  if (bgp.exists(AS_PATH) ? bgp.value(AS_PATH) === "multipath-relax" : isNew) bgp.share(AS_PATH, "multipath-relax");
+}
+
+function enableRouting(request: ResourceRequest<BgpSpec>): void {
+  const { root, spec, existing } = request;
+  const config = native(root);
+  const needsIpv6 = existing?.spec?.addressFamilies?.includes("ipv6") !== true || config.exists("ipv6/unicast-routing");
+  if (spec.addressFamilies?.includes("ipv6") === true && needsIpv6)
+    config.for("addressFamilies").share("ipv6/unicast-routing", true);
+  enableIpRouting(request);
+}
+
+/** `ip routing`, which a switch needs for a new routing process. */
+export function enableIpRouting(request: ResourceRequest<unknown>): void {
+  const ip = native(request.root).at("ip");
+  const isOn = ip.value("routing-conf/routing") === "true" || ip.exists("routing");
+  if (!isSwitch(request) || (request.existing !== undefined && !isOn)) return;
+  if (ip.supports("routing-conf")) ip.share("routing-conf/routing", true);
+  else ip.share("routing");
+}
+
+export function requireBgpVrf({ root, existing }: ResourceRequest<unknown>, vrf: string | undefined): void {
+  if (vrf === undefined) return;
+  const rd = requireVrf(root, vrf).at("rd");
+  if (existing === undefined || rd.exists()) rd.require(`the route distinguisher of VRF ${vrf}`);
+}

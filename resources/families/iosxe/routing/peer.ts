@@ -1,0 +1,144 @@
+import type { Capability, ResourceRequest } from "../../../family.ts";
+import { type PeerSpec, keepaliveOf, peerPolicies } from "../../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import { asPlain } from "../../../kinds/notation.ts";
+import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
+import { configSchema } from "../config.ts";
+import { chooseInterface, interfaceWith, native } from "../native.ts";
+import { peerStatus } from "../status.ts";
+import { asShown, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
+import {
+  type Chain,
+  DIRECTIONS,
+  type Neighbor,
+  activeFamilies,
+  familyChain,
+  familyEntryOf,
+  firstIn,
+  multihopOf,
+  readPeers,
+  routeMapOf,
+  sessionChain,
+  sessionEntries,
+  updateSourceOf,
+} from "./neighbor.ts";
+
+type Request = ResourceRequest<PeerSpec>;
+
+interface Entries {
+  readonly neighbor: Neighbor;
+  readonly sessions: readonly ConfigNode[];
+  /** The address families that have or need an entry. */
+  readonly written: readonly IpVersion[];
+  /** Those that were active and are no longer listed. */
+  readonly dropped: readonly IpVersion[];
+}
+
+const IPV4_BY_DEFAULT =
+  "IOS-XE activates IPv4 for every neighbor; list ipv4 too, or set bgp/default/ipv4-unicast of the process to false";
+
+export const peerCapability: Capability<PeerSpec> = {
+  read: ({ root }) => readPeers(root),
+  ensure(request) {
+    const { root, spec } = request;
+    requireBgpVrf(request, spec.vrf);
+    const entries = entriesOf(request);
+    if (entries === undefined) {
+      native(root).at("router/bgp").waitFor("BGP");
+      return;
+    }
+    const { neighbor, sessions, written, dropped } = entries;
+    neighbor.bgp.dependOn("");
+    if (spec.addressFamilies?.includes("ipv4") === false && isActiveByDefault(neighbor.bgp, "ipv4", spec.vrf))
+      root.refuse("UnsupportedField", "addressFamilies", IPV4_BY_DEFAULT);
+    if (spec.addressFamilies === undefined && activeFamilies(neighbor).length === 0 && peerPolicies(spec).length > 0)
+      root.refuse("InvalidArgument", "addressFamilies", "the peer has no unicast address family; list one");
+    for (const session of sessions) setSession(sessionChain(neighbor, session), request);
+    for (const version of written) setFamily(neighbor, version, request);
+    for (const version of dropped) familyEntryOf(neighbor, version).for("addressFamilies").remove();
+  },
+  delete(request) {
+    const entries = entriesOf(request);
+    if (entries === undefined) return [];
+    const activations = entries.written.map((version) => familyEntryOf(entries.neighbor, version));
+    return request.spec.vrf === undefined ? [...entries.sessions, ...activations] : entries.sessions;
+  },
+  status: peerStatus,
+  notes: { localAddress: "as its interface", addressFamilies: "without ipv4: needs `no bgp default ipv4-unicast`" },
+};
+
+function entriesOf({ root, spec, existing }: Request): Entries | undefined {
+  const [bgp] = native(root).entries("router/bgp");
+  if (bgp === undefined) return undefined;
+  const neighbor = { bgp, address: spec.address, vrf: spec.vrf };
+  const active = existing === undefined ? [] : activeFamilies(neighbor);
+  const wanted = spec.addressFamilies ?? active;
+  const written = wanted.filter((version) => {
+    const chain = familyChain(neighbor, version);
+    const isClient = chain.some((node) => node.exists("route-reflector-client"));
+    const changes =
+      (spec.routeReflectorClient ?? isClient) !== isClient ||
+      peerPolicies(spec).some(({ direction, policy }) => firstIn(chain, (node) => routeMapOf(node, direction)) !== policy);
+    return changes || !active.includes(version) || chain[0].exists();
+  });
+  const dropped = IP_VERSIONS.filter((version) => active.includes(version) && !wanted.includes(version));
+  const sessions = sessionEntries(neighbor, written).filter(
+    (entry) => spec.vrf === undefined || !dropped.some((version) => entry.path.some(({ name }) => name === version)),
+  );
+  return { neighbor, sessions, written, dropped };
+}
+
+/** The peer has no value of its own and inherits this one. */
+function inherits<Value>([own, ...parents]: Chain, read: (node: ConfigNode) => Value | undefined, value: Value): boolean {
+  return read(own) === undefined && firstIn(parents, read) === value;
+}
+
+function setFlag([own, ...parents]: Chain, path: string, isSet: boolean | undefined, field: string): void {
+  const parent = parents.find((node) => node.exists(path));
+  if (parent !== undefined && isSet === false)
+    own.refuse("InvalidArgument", field, `the peer inherits ${path} from ${parent.key}; change it there`);
+  else if (parent === undefined || own.exists(path)) own.toggle(path, isSet, field);
+}
+
+function setFamily(neighbor: Neighbor, version: IpVersion, { root, spec }: Request): void {
+  shareFamily(neighbor.bgp, version, spec.vrf);
+  const chain = familyChain(neighbor, version);
+  const [peer] = chain;
+  if (!peer.exists() || peer.exists("activate") || !activeFamilies(neighbor).includes(version)) peer.set("activate", true);
+  setFlag(chain, "route-reflector-client", spec.routeReflectorClient, "routeReflectorClient");
+  for (const { direction, field, policy } of peerPolicies(spec)) {
+    const read = (node: ConfigNode): string | undefined => routeMapOf(node, direction);
+    const map = native(root).for(field).at("route-map", policy);
+    if (map.exists() || firstIn(chain, read) !== policy) map.require(`route map ${policy}`);
+    if (!inherits(chain, read, policy)) peer.for(field).at("route-map", DIRECTIONS[direction]).set("route-map-name", policy);
+  }
+}
+
+function setSession(chain: Chain, { root, spec, providerConfig }: Request): void {
+  const [peer] = chain;
+  if (!inherits(chain, (node) => asPlain(node.value("remote-as")), spec.peerAs))
+    peer.set("remote-as", peer.spelled("remote-as", asShown(root, spec.peerAs), asPlain), "peerAs");
+  peer.set("description", spec.description, "description");
+  setFlag(chain, "shutdown", spec.enabled === undefined ? undefined : !spec.enabled, "enabled");
+  peer.set("password/text", spec.password, "password");
+  // With a type of 7 left in place, the device would read the new password as ciphertext.
+  if ((spec.password ?? EXISTING_SECRET).secretRef !== EXISTING_SECRET.secretRef && peer.exists("password/enctype"))
+    peer.set("password/enctype", 0, "password");
+  if (!inherits(chain, (node) => node.number("timers/holdtime"), spec.holdTime)) setTimers(peer.for("holdTime"), spec);
+  if (!inherits(chain, multihopOf, spec.multihop)) peer.set("ebgp-multihop/max-hop", spec.multihop, "multihop");
+  if (configSchema.parse(providerConfig).bfd) peer.at("fall-over/bfd").create();
+  if (spec.localAddress === undefined) return;
+  const context = { field: "localAddress", vrf: spec.vrf, present: firstIn(chain, updateSourceOf) };
+  const source = interfaceWith(root, spec.localAddress, context);
+  if (inherits(chain, updateSourceOf, source)) return;
+  const choice = peer.for("localAddress").at("update-source");
+  chooseInterface(updateSourceOf(peer) === source ? choice : choice.only().firstOf("interface", ""), source);
+}
+
+/** An unchanged hold time keeps its keepalive interval. */
+function setTimers(peer: ConfigNode, spec: PeerSpec): void {
+  if (spec.holdTime === undefined) return;
+  const isUnchanged = peer.number("timers/holdtime") === spec.holdTime;
+  peer.set("timers/keepalive-interval", isUnchanged ? peer.number("timers/keepalive-interval") : keepaliveOf(spec));
+  peer.set("timers/holdtime", spec.holdTime);
+}

@@ -1,0 +1,145 @@
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
+import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../kinds/fields.ts";
+import { plainAddress } from "../../kinds/notation.ts";
+import { SYSLOG_PORT, type SyslogSpec } from "../../kinds/system.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { interfaceWith, native, sourceAddressOf } from "./native.ts";
+import { requireVrf } from "./network.ts";
+import { keep } from "./values.ts";
+
+type Severity = NonNullable<SyslogSpec["severity"]>;
+
+/** In the order of their numbers. */
+const SEVERITIES: readonly (readonly [Severity, keyword: string])[] = [
+  ["emergency", "emergencies"],
+  ["alert", "alerts"],
+  ["critical", "critical"],
+  ["error", "errors"],
+  ["warning", "warnings"],
+  ["notice", "notifications"],
+  ["informational", "informational"],
+  ["debug", "debugging"],
+];
+
+interface Host {
+  readonly entry: ConfigNode;
+  readonly address: string;
+  readonly vrf: string | undefined;
+  readonly ports: readonly number[];
+}
+
+export const syslogCapability: Capability<SyslogSpec> = {
+  read({ root }) {
+    const logging = native(root).at("logging");
+    const all = udpHosts(logging);
+    if (all.length === 0 && logging.exists("trap/severity"))
+      return [{ name: "", nodes: [logging.at("trap")], reason: "it has a severity but no UDP server" }];
+    return [...new Set(all.map(({ vrf }) => vrf))].map((vrf) => {
+      const hosts = all.filter((host) => host.vrf === vrf);
+      const servers = [...new Map(hosts.map(({ address, ports }) => [address, { address, port: ports[0] }])).values()];
+      const version = servers.every(({ address }) => ipVersionOf(address) === "ipv6") ? "ipv6" : "ipv4";
+      const sourceAddress = sourceAddressOf(root, sourceOf(logging, vrf)?.name, version);
+      const spec = { servers, severity: severityOf(logging), vrf, sourceAddress };
+      return { spec, nodes: hosts.map(({ entry }) => entry) };
+    });
+  },
+  ensure(request) {
+    const { root, spec } = request;
+    const logging = native(root).at("logging");
+    if (spec.vrf !== undefined) requireVrf(root, spec.vrf);
+    for (const server of spec.servers) setHost(logging.for("servers"), server, spec.vrf);
+    setSeverity(logging.for("severity"), request);
+    if (spec.sourceAddress !== undefined) setSource(root, spec.sourceAddress, spec.vrf);
+  },
+  delete: ownedNodesOnly,
+  notes: { sourceAddress: "as its interface", severity: "for all servers of the device" },
+};
+
+/** There is one list for each combination of IP version, VRF and transport. */
+function hostList(version: IpVersion, hasVrf: boolean, hasTransport: boolean): string {
+  const list = `${version}-host${hasVrf ? "-vrf" : ""}${hasTransport ? "-transport" : ""}-list`;
+  return version === "ipv6" ? `host/ipv6/${list}` : `host/${list}`;
+}
+
+function udpHosts(logging: ConfigNode): Host[] {
+  const lists = IP_VERSIONS.flatMap((version) =>
+    [false, true].flatMap((hasVrf) => [hostList(version, hasVrf, false), hostList(version, hasVrf, true)]),
+  );
+  return lists
+    .flatMap((list) => logging.entries(list))
+    .map((entry) => {
+      const ports = ["port-config", "port"].flatMap((list) => entry.entries(`transport/udp/${list}`));
+      const hasDefault = !entry.name.includes("transport") || entry.exists("transport/udp/default-port");
+      return {
+        entry,
+        address: plainAddress(entry.key),
+        vrf: entry.keys[1],
+        ports: [...ports.map(({ key }) => Number(key)), ...(hasDefault ? [SYSLOG_PORT] : [])],
+      };
+    })
+    .filter(({ ports }) => ports.length > 0);
+}
+
+function setHost(logging: ConfigNode, { address, port }: SyslogSpec["servers"][number], vrf: string | undefined): void {
+  const hosts = udpHosts(logging).filter((host) => host.address === address && host.vrf === vrf);
+  const present = hosts.find(({ ports }) => port === undefined || ports.includes(port));
+  // A port that the service itself set and no longer states returns to the default.
+  if (present !== undefined && !present.entry.isOwn) {
+    present.entry.create();
+    present.entry.at("transport").children().forEach(keep);
+    return;
+  }
+  const hasPort = port !== undefined && port !== SYSLOG_PORT;
+  const list = hostList(ipVersionOf(address), vrf !== undefined, hasPort);
+  const entry = logging.at(list, ...(vrf === undefined ? [address] : [address, vrf])).create();
+  for (const host of hosts) if (host.entry.name !== entry.name) host.entry.remove();
+  if (!hasPort) return;
+  const udp = entry.at("transport/udp").only();
+  if (udp.supports("port-config")) udp.at("port-config", port).create();
+  else udp.set("port", port);
+}
+
+function severityOf(logging: ConfigNode): Severity | undefined {
+  const text = logging.value("trap/severity") ?? "informational";
+  return SEVERITIES.find(([, keyword], number) => keyword === text || String(number) === text)?.[0];
+}
+
+function setSeverity(logging: ConfigNode, { spec, existing }: ResourceRequest<SyslogSpec>): void {
+  const leaf = logging.at("trap/severity");
+  const present = severityOf(logging);
+  if (spec.severity === undefined) return;
+  if (spec.severity === present) {
+    if (leaf.exists()) leaf.share("", leaf.value(""));
+  } else if (spec.severity !== "informational")
+    leaf.share("", SEVERITIES.find(([severity]) => severity === spec.severity)?.[1]);
+  else if (existing === undefined && !leaf.isOwn) {
+    const message = `the device has one severity for all servers; give its present one, ${present ?? "unknown"}`;
+    logging.refuse("InvalidArgument", "severity", message);
+  }
+  // IOS does not show the default level in its configuration.
+  else logging.remove(logging.at("trap").children().length > 1 ? "trap/severity" : "trap");
+}
+
+function sourceOf(logging: ConfigNode, vrf: string | undefined): { name: string; node: ConfigNode } | undefined {
+  const conf = logging.at("source-interface-conf");
+  const node = vrf === undefined ? conf.at("interface-name-non-vrf") : conf.at("source-interface-vrf", vrf);
+  const name = node.value(vrf === undefined ? "" : "interface-name");
+  if (name !== undefined) return { name, node };
+  const entry = logging.entries("source-interface").find((each) => each.value("vrf") === vrf);
+  return entry && { name: entry.key, node: entry };
+}
+
+function setSource(root: ConfigNode, address: string, vrf: string | undefined): void {
+  const logging = native(root).for("sourceAddress").at("logging");
+  const present = sourceOf(logging, vrf);
+  const source = interfaceWith(root, address, { field: "sourceAddress", vrf, present: present?.name });
+  if (source === undefined) return;
+  if (present?.name === source) {
+    keep(present.node);
+    return;
+  }
+  if (present?.node.name === "source-interface") present.node.remove();
+  if (!logging.supports("source-interface-conf")) logging.at("source-interface", source).create().set("vrf", vrf);
+  else if (vrf === undefined) logging.set("source-interface-conf/interface-name-non-vrf", source);
+  else logging.at("source-interface-conf/source-interface-vrf", vrf).create().set("interface-name", source);
+}
