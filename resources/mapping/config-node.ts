@@ -100,6 +100,12 @@ export class ConfigNode {
     return "text" in at && this.#mapping.desired.hidesBelow?.(at) === true;
   }
 
+  /** The value of a leaf that `wasOwn`. */
+  ownValue(path: string): string | undefined {
+    const at = this.at(path).#at;
+    return "text" in at ? this.#mapping.desired.ownValue?.(at) : undefined;
+  }
+
   exists(path = ""): boolean {
     const at = this.at(path).#at;
     return "text" in at && this.#mapping.desired.has(at);

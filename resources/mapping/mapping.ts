@@ -22,6 +22,8 @@ export interface ConfigView {
   wasOwn?(at: Location): boolean;
   /** Something below it exists only for a service that is being put again. */
   hidesBelow?(at: Location): boolean;
+  /** The value of such a leaf. */
+  ownValue?(at: Location): string | undefined;
   /** Something exists at or below it. */
   has(at: Location): boolean;
   /** Entries of a user-ordered list come in their order. `only` selects one list. */

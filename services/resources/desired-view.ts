@@ -68,6 +68,11 @@ export class SubmissionView implements ConfigView {
       .some((path) => this.#released.has(path));
   }
 
+  ownValue({ text }: Location): string | undefined {
+    const stored = this.#created.has(text) ? this.#items.get(text) : undefined;
+    return stored && textOf(itemValue(stored.item));
+  }
+
   has(at: Location): boolean {
     if (this.get(at) !== undefined) return true;
     const prefix = `${at.text}/`;

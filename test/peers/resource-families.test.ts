@@ -29,7 +29,12 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
     moduleFaults: [/^when (?:oc-if:type|interface-mode) =/u, /^when .* = '(?:BGP|STATIC|L3VRF)'/u],
     yanglint: "getconfig",
   },
-  { title: "iosxe-16.9", family: "iosxe", paths: sets("ios-xe", "ietf"), lacks: [...IOSXE_LACKS, "DNS.vrf", "LLDP.interval"] },
+  {
+    title: "iosxe-16.9",
+    family: "iosxe",
+    paths: sets("ios-xe", "ietf"),
+    lacks: [...IOSXE_LACKS, "DNS.vrf", "LLDP.interval"],
+  },
   {
     title: "ietf-2019",
     family: "ietf",

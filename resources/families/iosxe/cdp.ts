@@ -20,7 +20,10 @@ export const cdpKind: VendorKind<z.output<typeof schema>> = {
     const cdp = native(root).at("cdp");
     const nodes = [RUN, "timer", "holdtime"].map((path) => cdp.at(path)).filter((node) => node.exists());
     if (nodes.length === 0 || cdp.value(RUN) === "false") return [];
-    const spec = { timer: cdp.number("timer") ?? DEFAULTS.timer, holdTime: cdp.number("holdtime") ?? DEFAULTS.holdTime };
+    const spec = {
+      timer: cdp.number("timer") ?? DEFAULTS.timer,
+      holdTime: cdp.number("holdtime") ?? DEFAULTS.holdTime,
+    };
     return [{ spec, nodes }];
   },
   ensure({ root, spec, existing }) {

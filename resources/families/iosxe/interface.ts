@@ -60,7 +60,10 @@ function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec>
     vrf: vrfOf(port),
     vlan: isSubinterface(port) ? port.number(TAG) : undefined,
   };
-  return { spec: isRouted(spec) || isSubinterface(port) ? spec : { ...spec, switchport: readSwitchport(port) }, nodes: [port] };
+  return {
+    spec: isRouted(spec) || isSubinterface(port) ? spec : { ...spec, switchport: readSwitchport(port) },
+    nodes: [port],
+  };
 }
 
 function isSubinterface(port: ConfigNode): boolean {

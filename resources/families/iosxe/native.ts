@@ -82,7 +82,8 @@ export function interfaceWith(
       .some((prefix) => prefix.startsWith(`${address}/`)),
   );
   const port = ports.find((each) => nameOf(each) === present) ?? ports.find((each) => vrfOf(each) === vrf) ?? ports[0];
-  if (port === undefined) native(root).for(field).at("interface").waitFor(`an interface with primary address ${address}`);
+  if (port === undefined)
+    native(root).for(field).at("interface").waitFor(`an interface with primary address ${address}`);
   port?.dependOn("");
   return port && nameOf(port);
 }

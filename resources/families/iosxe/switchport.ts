@@ -81,7 +81,8 @@ function setAllowedVlans(port: ConfigNode, trunk: Trunk): void {
   const { nativeVlan = 0 } = trunk;
   // A trunk that drops its native VLAN does so on purpose.
   const dropsNative = nativeVlan === vlanIn(nativeVlans(port)) && present?.includes(nativeVlan) === false;
-  const wanted = trunk.vlans === "all" ? ALL_VLANS : carriedVlans(dropsNative ? { ...trunk, nativeVlan: undefined } : trunk);
+  const wanted =
+    trunk.vlans === "all" ? ALL_VLANS : carriedVlans(dropsNative ? { ...trunk, nativeVlan: undefined } : trunk);
   for (const list of allowedLists(port)) {
     const leaf = list.firstOf("vlan-choices/vlans", "vlans");
     if (present?.join() === wanted.join() && leavesOf(list).size > 0) keep(list);

@@ -83,8 +83,7 @@ function udpHosts(logging: ConfigNode): Host[] {
 function setHost(logging: ConfigNode, { address, port }: SyslogSpec["servers"][number], vrf: string | undefined): void {
   const hosts = udpHosts(logging).filter((host) => host.address === address && host.vrf === vrf);
   const present = hosts.find(({ ports }) => port === undefined || ports.includes(port));
-  // A port that the service itself set and no longer states returns to the default.
-  if (present !== undefined && !present.entry.isOwn) {
+  if (present !== undefined) {
     present.entry.create();
     present.entry.at("transport").children().forEach(keep);
     return;

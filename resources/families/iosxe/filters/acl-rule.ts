@@ -35,7 +35,9 @@ type Take = (names: string) => string | undefined;
 
 /** The entry, or the setting that the kind cannot express. */
 export function readRule(rule: ConfigNode, type: AclType): Numbered<AclEntry> | string {
-  const leaves = new Map([...leavesOf(rule)].map(([path, [value]]) => [path.replace(/^(?:ace-rule|\w+\/std-ace)\//u, ""), value]));
+  const leaves = new Map(
+    [...leavesOf(rule)].map(([path, [value]]) => [path.replace(/^(?:ace-rule|\w+\/std-ace)\//u, ""), value]),
+  );
   const take: Take = (names) =>
     names
       .split("|")
@@ -46,9 +48,12 @@ export function readRule(rule: ConfigNode, type: AclType): Numbered<AclEntry> | 
       })
       .find((value) => value !== undefined);
   take("sequence");
-  const action = type === "standard" ? rule.children().find(({ name }) => /^(?:permit|deny)$/u.test(name))?.name : take("action");
+  const action =
+    type === "standard" ? rule.children().find(({ name }) => /^(?:permit|deny)$/u.test(name))?.name : take("action");
   const keyword = take("protocol") ?? "ip";
-  const protocol = /^ip(?:v6)?$/u.test(keyword) ? undefined : numberOf(PROTOCOLS[type === "named-acl" ? "ipv6" : "ipv4"], keyword);
+  const protocol = /^ip(?:v6)?$/u.test(keyword)
+    ? undefined
+    : numberOf(PROTOCOLS[type === "named-acl" ? "ipv6" : "ipv4"], keyword);
   const source = readAddress(take, SOURCES[type]);
   const destination = type === "standard" ? "any" : readAddress(take, DESTINATIONS[type]);
   const [sourcePort, destinationPort] = [readPorts(take, "src"), readPorts(take, "dst")];
@@ -80,7 +85,9 @@ function readAddress(take: Take, side: Side): string | undefined {
   const wildcard = side.wildcard === undefined ? undefined : (take(side.wildcard) ?? "0.0.0.0");
   if (any !== undefined) return "any";
   if (host !== undefined)
-    return ipAddress.safeParse(host).success ? `${plainAddress(host)}/${wildcard === undefined ? "128" : "32"}` : undefined;
+    return ipAddress.safeParse(host).success
+      ? `${plainAddress(host)}/${wildcard === undefined ? "128" : "32"}`
+      : undefined;
   if (base === undefined) return undefined;
   const length = maskLength(wildcard?.replaceAll(/\d+/gu, (octet) => String(255 - Number(octet))));
   const prefix = wildcard === undefined ? plainPrefix(base) : `${base}/${String(length)}`;
@@ -106,7 +113,11 @@ export function writeRule(rule: ConfigNode, type: AclType, entry: AclEntry): voi
   writeAddress(ace, SOURCES[type], source, type === "standard");
   if (type === "standard") {
     if ((protocol ?? destination) !== undefined)
-      rule.refuse("UnsupportedField", "entries", "this is a standard ACL, which matches only the source; use another name");
+      rule.refuse(
+        "UnsupportedField",
+        "entries",
+        "this is a standard ACL, which matches only the source; use another name",
+      );
     return;
   }
   const [version, any] = type === "extended" ? (["ipv4", "ip"] as const) : (["ipv6", "ipv6"] as const);

@@ -5,7 +5,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
 import { keep, leavesOf } from "../values.ts";
 import { type AclType, readRule, writeRule } from "./acl-rule.ts";
-import { type Present, bySequence, isSameEntry, numbered, presentNode, withoutFinal } from "./sequence.ts";
+import { type Present, bySequence, finalAccept, isSameEntry, numbered, presentNode, withoutFinal } from "./sequence.ts";
 
 type Attachment = NonNullable<AclSpec["attach"]>[number] & { readonly acl: string; readonly node: ConfigNode };
 
@@ -15,6 +15,7 @@ const LISTS = {
   "named-acl": "ipv6/access-list/named-acl",
 } as const;
 const RULES = "access-list-seq-rule";
+const HIGHEST_SEQUENCE = 2_147_483_647;
 const PERMIT_ALL: AclEntry = { action: "permit", source: undefined, destination: undefined };
 
 export const aclCapability: Capability<AclSpec> = {
@@ -23,16 +24,29 @@ export const aclCapability: Capability<AclSpec> = {
     return (["standard", "extended", "named-acl"] as const).flatMap((type) =>
       native(root)
         .entries(LISTS[type])
-        .map((acl) => readAcl(acl, type, attached[versionOf(type)].filter((each) => each.acl === acl.key))),
+        .map((acl) =>
+          readAcl(
+            acl,
+            type,
+            attached[versionOf(type)].filter((each) => each.acl === acl.key),
+          ),
+        ),
     );
   },
   ensure({ root, spec, existing }) {
     const type = typeOf(root, spec);
     const acl = native(root).for("name").at(LISTS[type], spec.name).create().for("entries").only();
     const { present, remarks } = rulesOf(acl, type);
-    const entries = spec.entries.map((entry) => ({ ...entry, source: unlessAny(entry.source), destination: unlessAny(entry.destination) }));
-    const permits = (spec.otherwise ?? existing?.spec?.otherwise) === "permit";
-    const wanted = numbered<AclEntry>(entries, present, permits && !isSameEntry(entries.at(-1), PERMIT_ALL) ? PERMIT_ALL : undefined);
+    const entries = spec.entries.map((entry) => ({
+      ...entry,
+      source: unlessAny(entry.source),
+      destination: unlessAny(entry.destination),
+    }));
+    const permits = spec.otherwise === undefined ? undefined : spec.otherwise === "permit";
+    // The only entry of an ACL is not its `otherwise`.
+    const before = existing?.spec?.otherwise === "deny" ? [] : present;
+    const last = finalAccept(PERMIT_ALL, permits, before, acl.at(RULES, HIGHEST_SEQUENCE));
+    const wanted = numbered<AclEntry>(entries, present, isSameEntry(entries.at(-1), last) ? undefined : last);
     for (const entry of wanted) {
       const node = presentNode<AclEntry>(entry, present);
       if (node === undefined) writeRule(acl.at(RULES, entry.sequence), type, entry);
@@ -56,16 +70,22 @@ export const aclCapability: Capability<AclSpec> = {
   },
 };
 
-const unlessAny = (prefix: string | undefined): string | undefined => (prefix?.endsWith("/0") === true ? undefined : prefix);
+const unlessAny = (prefix: string | undefined): string | undefined =>
+  prefix?.endsWith("/0") === true ? undefined : prefix;
 const versionOf = (type: AclType): IpVersion => (type === "named-acl" ? "ipv6" : "ipv4");
 
 /** The numbers 1 to 99 and 1300 to 1999 name standard ACLs. */
 function typeOf(root: ConfigNode, { name, version }: AclSpec): AclType {
   if (version === "ipv6") return "named-acl";
-  return /^(?:\d\d?|1[3-9]\d\d)$/u.test(name) || native(root).at(LISTS.standard, name).exists() ? "standard" : "extended";
+  return /^(?:\d\d?|1[3-9]\d\d)$/u.test(name) || native(root).at(LISTS.standard, name).exists()
+    ? "standard"
+    : "extended";
 }
 
-function rulesOf(acl: ConfigNode, type: AclType): { present: Present<AclEntry>[]; remarks: ConfigNode[]; problems: string[] } {
+function rulesOf(
+  acl: ConfigNode,
+  type: AclType,
+): { present: Present<AclEntry>[]; remarks: ConfigNode[]; problems: string[] } {
   const present: Present<AclEntry>[] = [];
   const remarks: ConfigNode[] = [];
   const problems = acl.children().flatMap(({ name }) => (name === RULES || name === "name" ? [] : [`it has ${name}`]));
@@ -88,14 +108,21 @@ function readAcl(acl: ConfigNode, type: AclType, attached: readonly Attachment[]
     version: versionOf(type),
     entries,
     otherwise: entries.length < all.length ? "permit" : "deny",
-    attach: attached.length === 0 ? undefined : attached.map((each) => ({ interface: each.interface, direction: each.direction })),
+    attach:
+      attached.length === 0
+        ? undefined
+        : attached.map((each) => ({ interface: each.interface, direction: each.direction })),
   };
   const nodes = [acl, ...attached.map(({ node }) => node)];
   const reason = problems[0] ?? (all.length === 0 ? "it has no entries" : undefined);
   return reason === undefined ? { spec, nodes } : { ...aclKind.identify(spec), nodes, reason };
 }
 
-function attachmentAt(port: ConfigNode, version: IpVersion, direction: "in" | "out"): { node: ConfigNode; leaf: string } {
+function attachmentAt(
+  port: ConfigNode,
+  version: IpVersion,
+  direction: "in" | "out",
+): { node: ConfigNode; leaf: string } {
   return version === "ipv4"
     ? { node: port.at(`ip/access-group/${direction}/acl`), leaf: "acl-name" }
     : { node: port.at("ipv6/traffic-filter", direction), leaf: "access-list" };

@@ -28,7 +28,8 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
   read: ({ root }) =>
     IP_VERSIONS.flatMap((version) => {
       const lists = new Map<string, ConfigNode[]>();
-      for (const node of allNodes(containerOf(root, version))) lists.set(node.key, [...(lists.get(node.key) ?? []), node]);
+      for (const node of allNodes(containerOf(root, version)))
+        lists.set(node.key, [...(lists.get(node.key) ?? []), node]);
       return [...lists].map(([name, nodes]) => readList(name, nodes));
     }),
   ensure({ root, spec }) {
@@ -41,7 +42,8 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
     const { present } = entriesIn(nodes);
     for (const entry of numbered(spec.entries, present)) {
       const node = presentNode<PrefixEntry>(entry, present);
-      if (node === undefined) writeEntry(list?.at("seq", entry.sequence) ?? ip.at(FLAT, spec.name, entry.sequence), entry);
+      if (node === undefined)
+        writeEntry(list?.at("seq", entry.sequence) ?? ip.at(FLAT, spec.name, entry.sequence), entry);
       else keep(node);
     }
   },
@@ -61,7 +63,9 @@ function writeEntry(node: ConfigNode, { action, prefix, ge, le }: PrefixEntry): 
 function entriesIn(nodes: readonly ConfigNode[]): { present: Present<PrefixEntry>[]; isComplete: boolean } {
   const entries = nodes.flatMap((node) => (node.keys.length > 1 ? [node] : node.entries("seq")));
   const present = entries.flatMap((node) => {
-    const action = (["permit", "deny"] as const).find((each) => node.value("action") === each || node.exists(`${each}/ip`));
+    const action = (["permit", "deny"] as const).find(
+      (each) => node.value("action") === each || node.exists(`${each}/ip`),
+    );
     const match = node.exists("action") ? node : node.at(action ?? "");
     const text = match.value("ip");
     if (action === undefined || text === undefined) return [];

@@ -7,15 +7,29 @@ import { native } from "../native.ts";
 import { asShown } from "../routing/bgp.ts";
 import { agreed, keep, leavesOf } from "../values.ts";
 import { prefixListNodes } from "./prefix-list.ts";
-import { type Numbered, type Present, type Sequenced, bySequence, isSameEntry, numbered, presentNode, withoutFinal } from "./sequence.ts";
+import {
+  type Numbered,
+  type Present,
+  type Sequenced,
+  bySequence,
+  finalAccept,
+  isSameEntry,
+  numbered,
+  presentNode,
+  withoutFinal,
+} from "./sequence.ts";
 
 /** A statement whose name is its sequence number. */
 type Clause = Omit<PolicyStatement, "name"> & Sequenced;
 
 const CLAUSES = "route-map-without-order-seq";
-const MATCH_LIST = { ipv4: "match/ip/address/prefix-list-ordered|prefix-list", ipv6: "match/ipv6/address/prefix-list" } as const;
+const MATCH_LIST = {
+  ipv4: "match/ip/address/prefix-list-ordered|prefix-list",
+  ipv6: "match/ipv6/address/prefix-list",
+} as const;
 const MED = "set/metric/values/value";
 const PREPEND = "as-path/prepend/as-container/as-number";
+const HIGHEST_SEQUENCE = 65_535;
 const ACCEPT_ALL: Clause = { action: "accept" };
 const REJECT_ALL: Clause = { action: "reject" };
 const UNDERSTOOD = new RegExp(
@@ -28,18 +42,28 @@ export const policyCapability: Capability<PolicySpec> = {
     native(root)
       .entries("route-map")
       .map((map) => readMap(root, map)),
-  ensure({ root, spec, existing }) {
+  ensure({ root, spec }) {
     const map = native(root).for("name").at("route-map", spec.name).create().for("statements").only();
-    const otherwise = spec.otherwise ?? existing?.spec?.otherwise;
-    if (otherwise === "continue") root.refuse("UnsupportedField", "otherwise", "a route map accepts or rejects every route");
-    const clauses = spec.statements.map(({ name, ...rest }) => ({ ...rest, sequence: /^(?:0|[1-9]\d*)$/u.test(name) ? Number(name) : -1 }));
+    const { otherwise } = spec;
+    if (otherwise === "continue")
+      root.refuse("UnsupportedField", "otherwise", "a route map accepts or rejects every route");
+    const clauses = spec.statements.map(({ name, ...rest }) => ({
+      ...rest,
+      sequence: /^(?:0|[1-9]\d*)$/u.test(name) ? Number(name) : -1,
+    }));
     if (!clauses.every(({ sequence }, index) => sequence > (clauses[index - 1]?.sequence ?? -1))) {
-      root.refuse("UnsupportedField", "statements", "IOS-XE needs ascending numbers as the names of statements, such as 10, 20");
+      root.refuse(
+        "UnsupportedField",
+        "statements",
+        "IOS-XE needs ascending numbers as the names of statements, such as 10, 20",
+      );
       return;
     }
     const { present } = clausesOf(root, map);
+    const accepts = otherwise === undefined ? undefined : otherwise === "accept";
+    const accept = finalAccept(ACCEPT_ALL, accepts, present, map.at(CLAUSES, HIGHEST_SEQUENCE));
     // A route map without entries does not exist.
-    const last = otherwise === "accept" ? ACCEPT_ALL : clauses.length === 0 ? REJECT_ALL : undefined;
+    const last = accept ?? (clauses.length === 0 ? REJECT_ALL : undefined);
     for (const clause of numbered<Clause>(clauses, present, isSameEntry(clauses.at(-1), last) ? undefined : last)) {
       const version = requirePrefixList(root.for("statements"), clause.match?.prefixList);
       const node = presentNode<Clause>(clause, present);
@@ -67,14 +91,20 @@ function requirePrefixList(root: ConfigNode, name: string | undefined): IpVersio
   return version;
 }
 
-function writeClause(root: ConfigNode, node: ConfigNode, { match, set, action }: Clause, version: IpVersion | undefined): void {
+function writeClause(
+  root: ConfigNode,
+  node: ConfigNode,
+  { match, set, action }: Clause,
+  version: IpVersion | undefined,
+): void {
   node.create().setExplicitly("operation", action === "accept" ? "permit" : "deny");
   if (version !== undefined) node.set(MATCH_LIST[version], match?.prefixList);
   if (match?.protocol !== undefined) node.at("match/source-protocol").create().set(match.protocol, true);
   node.set(MED, set?.med);
   const bgp = node.firstOf("set/bgp-route-map-set", "set");
   bgp.set("local-preference", set?.localPreference);
-  if (set?.prepend !== undefined) bgp.set(PREPEND, Array<string>(set.prepend.count).fill(asShown(root, set.prepend.asn)).join(" "));
+  if (set?.prepend !== undefined)
+    bgp.set(PREPEND, Array<string>(set.prepend.count).fill(asShown(root, set.prepend.asn)).join(" "));
 }
 
 /** The clause, or the setting that the kind cannot express. */
@@ -82,7 +112,9 @@ function readClause(root: ConfigNode, node: ConfigNode): Numbered<Clause> | stri
   const leaves = [...leavesOf(node)];
   const unknown = leaves.find(([path]) => !UNDERSTOOD.test(path));
   if (unknown !== undefined) return unknown[0];
-  const valuesAt = (pattern: RegExp): string[] => [...new Set(leaves.flatMap(([path, values]) => (pattern.test(path) ? values : [])))];
+  const valuesAt = (pattern: RegExp): string[] => [
+    ...new Set(leaves.flatMap(([path, values]) => (pattern.test(path) ? values : []))),
+  ];
   const lists = valuesAt(/prefix-list/u).flatMap((names) => names.split(" "));
   const protocols = (["connected", "static"] as const).filter((each) => node.exists(`match/source-protocol/${each}`));
   if (lists.length > 1 || protocols.length > 1) return "several alternatives in one match";
@@ -126,5 +158,8 @@ function readMap(root: ConfigNode, map: ConfigNode): Found<PolicySpec> | Unread 
   const all = present.map(({ entry }) => entry);
   const clauses = withoutFinal(all, ACCEPT_ALL);
   const statements = clauses.map(({ sequence, ...rest }) => ({ name: String(sequence), ...rest }));
-  return { spec: { name: map.key, statements, otherwise: clauses.length < all.length ? "accept" : "reject" }, nodes: [map] };
+  return {
+    spec: { name: map.key, statements, otherwise: clauses.length < all.length ? "accept" : "reject" },
+    nodes: [map],
+  };
 }

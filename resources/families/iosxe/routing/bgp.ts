@@ -66,7 +66,9 @@ function readInstance(bgp: ConfigNode, vrf: string | undefined): Found<BgpSpec> 
 
 /** The default VRF first. */
 export function vrfsOf(bgp: ConfigNode): (string | undefined)[] {
-  const entries = IP_VERSIONS.flatMap((version) => bgp.at(`address-family/with-vrf/${version}`, "unicast").entries("vrf"));
+  const entries = IP_VERSIONS.flatMap((version) =>
+    bgp.at(`address-family/with-vrf/${version}`, "unicast").entries("vrf"),
+  );
   return [undefined, ...new Set(entries.map(({ key }) => key))];
 }
 

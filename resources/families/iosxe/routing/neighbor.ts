@@ -137,7 +137,10 @@ function readPeer(root: ConfigNode, neighbor: Neighbor): Found<PeerSpec> | Unrea
     enabled: agreed(sessions.map((chain) => !chain.some((node) => node.exists("shutdown")))),
     localAddress: sourceAddressOf(root, session(updateSourceOf), ipVersionOf(address)),
     password: agreed(entries.map((entry) => entry.secret("password/text"))),
-    holdTime: atLeast(3, session((node) => node.number("timers/holdtime"))),
+    holdTime: atLeast(
+      3,
+      session((node) => node.number("timers/holdtime")),
+    ),
     multihop: atLeast(2, session(multihopOf)),
     routeReflectorClient: agreed(chains.map((chain) => chain.some((node) => node.exists("route-reflector-client")))),
     addressFamilies: versions.length === 0 ? undefined : versions,
@@ -156,7 +159,9 @@ function filtersOf(neighbor: Neighbor, family: IpVersion): RouteFilter[] {
       (node) =>
         node.entries("inherit/peer-policy/template").length > 0 ||
         ["prefix-list", "filter-list", "distribute-list"].some((list) =>
-          node.entries(list).some((each) => each.keys.includes(DIRECTIONS[direction]) || each.exists(DIRECTIONS[direction])),
+          node
+            .entries(list)
+            .some((each) => each.keys.includes(DIRECTIONS[direction]) || each.exists(DIRECTIONS[direction])),
         ),
     );
     const isUnknown = hasOtherFilter || neighbor.bgp.exists("bgp/safe-ebgp-policy");

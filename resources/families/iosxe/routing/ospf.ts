@@ -12,6 +12,8 @@ type OspfInterface = OspfSpec["areas"][number]["interfaces"][number];
 
 /** 16.9 has one list, `router/ospf`, with the VRF as a leaf. */
 const PROCESSES = "router/router-ospf/ospf";
+/** How many free numbers are searched for the process of an earlier put, whose number must stay. */
+const SPARE_IDS = 256;
 const PASSIVE = "passive-interface/interface";
 
 export const ospfCapability: Capability<OspfSpec> = {
@@ -54,14 +56,21 @@ function processIn(root: ConfigNode, vrf: string | undefined): ConfigNode {
   const own = all.filter((process) => vrfOfProcess(process) === vrf);
   if (own.length > 1) root.refuse("InvalidArgument", "vrf", "the VRF has several OSPF processes; use a rule");
   const taken = new Set(all.map(({ key }) => Number(key)));
-  let free = 1;
-  while (taken.has(free)) free++;
-  const id = own[0]?.key ?? free;
+  const free = Array.from({ length: taken.size + SPARE_IDS }, (_, index) => index + 1).filter((id) => !taken.has(id));
+  const earlier = free.find((id) => {
+    const entry = processEntry(root, id, vrf);
+    return entry.wasOwn() && (entry.keys[1] ?? entry.ownValue("vrf")) === vrf;
+  });
+  const process = processEntry(root, Number(own[0]?.key ?? earlier ?? free[0]), vrf).share();
+  return vrf === undefined || process.keys.length > 1 ? process : process.share("vrf", vrf);
+}
+
+function processEntry(root: ConfigNode, id: number, vrf: string | undefined): ConfigNode {
   const config = native(root);
-  if (config.supports(PROCESSES))
-    return (vrf === undefined ? config.at(`${PROCESSES}/process-id`, id) : config.at(`${PROCESSES}/process-id-vrf`, id, vrf)).share();
-  const process = config.at("router/ospf", id).share();
-  return vrf === undefined ? process : process.share("vrf", vrf);
+  if (!config.supports(PROCESSES)) return config.at("router/ospf", id);
+  return vrf === undefined
+    ? config.at(`${PROCESSES}/process-id`, id)
+    : config.at(`${PROCESSES}/process-id-vrf`, id, vrf);
 }
 
 function settingsOf(port: ConfigNode): ConfigNode {
@@ -107,7 +116,8 @@ function setLink(settings: ConfigNode, { cost, pointToPoint }: OspfInterface): v
   const isChoice = settings.supports("network/point-to-point");
   if (pointToPoint === true && isChoice) settings.at("network").only().set("point-to-point", true);
   else if (pointToPoint === true) settings.set("network", "point-to-point");
-  else if (pointToPoint === false && isPointToPoint(settings)) settings.remove(isChoice ? "network/point-to-point" : "network");
+  else if (pointToPoint === false && isPointToPoint(settings))
+    settings.remove(isChoice ? "network/point-to-point" : "network");
 }
 
 /** The modules do not show the exceptions from `passive-interface default`. */
@@ -116,7 +126,9 @@ function isPassiveByDefault(process: ConfigNode): boolean {
 }
 
 function passiveNode(process: ConfigNode, name: string): ConfigNode | undefined {
-  return process.value(PASSIVE) === name ? process.at(PASSIVE) : process.entries(PASSIVE).find(({ key }) => key === name);
+  return process.value(PASSIVE) === name
+    ? process.at(PASSIVE)
+    : process.entries(PASSIVE).find(({ key }) => key === name);
 }
 
 function setPassive(process: ConfigNode, name: string, isPassive: boolean): void {
@@ -140,6 +152,10 @@ function readProcess(root: ConfigNode, process: ConfigNode): Found<OspfSpec> | U
     nodes.push(settings);
   }
   if (areas.size === 0) return { ...named("", vrf), nodes, reason: "no interface is in the process" };
-  const spec = { vrf, routerId: process.value("router-id"), areas: [...areas].map(([id, interfaces]) => ({ id, interfaces })) };
+  const spec = {
+    vrf,
+    routerId: process.value("router-id"),
+    areas: [...areas].map(([id, interfaces]) => ({ id, interfaces })),
+  };
   return { spec, nodes };
 }

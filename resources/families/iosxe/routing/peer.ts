@@ -78,7 +78,9 @@ function entriesOf({ root, spec, existing }: Request): Entries | undefined {
     const isClient = chain.some((node) => node.exists("route-reflector-client"));
     const changes =
       (spec.routeReflectorClient ?? isClient) !== isClient ||
-      peerPolicies(spec).some(({ direction, policy }) => firstIn(chain, (node) => routeMapOf(node, direction)) !== policy);
+      peerPolicies(spec).some(
+        ({ direction, policy }) => firstIn(chain, (node) => routeMapOf(node, direction)) !== policy,
+      );
     return changes || !active.includes(version) || chain[0].exists();
   });
   const dropped = IP_VERSIONS.filter((version) => active.includes(version) && !wanted.includes(version));
@@ -89,7 +91,11 @@ function entriesOf({ root, spec, existing }: Request): Entries | undefined {
 }
 
 /** The peer has no value of its own and inherits this one. */
-function inherits<Value>([own, ...parents]: Chain, read: (node: ConfigNode) => Value | undefined, value: Value): boolean {
+function inherits<Value>(
+  [own, ...parents]: Chain,
+  read: (node: ConfigNode) => Value | undefined,
+  value: Value,
+): boolean {
   return read(own) === undefined && firstIn(parents, read) === value;
 }
 
@@ -104,13 +110,15 @@ function setFamily(neighbor: Neighbor, version: IpVersion, { root, spec }: Reque
   shareFamily(neighbor.bgp, version, spec.vrf);
   const chain = familyChain(neighbor, version);
   const [peer] = chain;
-  if (!peer.exists() || peer.exists("activate") || !activeFamilies(neighbor).includes(version)) peer.set("activate", true);
+  if (!peer.exists() || peer.exists("activate") || !activeFamilies(neighbor).includes(version))
+    peer.set("activate", true);
   setFlag(chain, "route-reflector-client", spec.routeReflectorClient, "routeReflectorClient");
   for (const { direction, field, policy } of peerPolicies(spec)) {
     const read = (node: ConfigNode): string | undefined => routeMapOf(node, direction);
     const map = native(root).for(field).at("route-map", policy);
     if (map.exists() || firstIn(chain, read) !== policy) map.require(`route map ${policy}`);
-    if (!inherits(chain, read, policy)) peer.for(field).at("route-map", DIRECTIONS[direction]).set("route-map-name", policy);
+    if (!inherits(chain, read, policy))
+      peer.for(field).at("route-map", DIRECTIONS[direction]).set("route-map-name", policy);
   }
 }
 

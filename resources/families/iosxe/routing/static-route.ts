@@ -30,7 +30,9 @@ export const routeCapability: Capability<RouteSpec> = {
     }),
   ensure({ root, spec, existing }) {
     const version = ipVersionOf(spec.prefix);
-    const route = routeEntry(root, spec).create().for(spec.discard ? "discard" : "nextHops");
+    const route = routeEntry(root, spec)
+      .create()
+      .for(spec.discard ? "discard" : "nextHops");
     const present = hopsOf(route, version);
     const wanted = spec.nextHops ?? [{ interface: DISCARD }];
     const name = spec.description;
@@ -41,11 +43,15 @@ export const routeCapability: Capability<RouteSpec> = {
       if (hop.interface !== undefined && hop.interface !== DISCARD && known === undefined)
         interfaceNamed(root, hop.interface, "nextHops")?.require(`interface ${hop.interface}`);
       const node = (known ?? newHop(route, version, hop)).create();
-      // A new next hop joins the others at their distance.
-      const isJoining = known === undefined || (known.isOwn && existing !== undefined);
-      const distance = spec.preference ?? (isJoining ? existing?.spec?.preference : undefined);
-      setUnlessDefault(node.for("preference").at(MODELS[version].distance), distance, 1);
-      node.set("name", name ?? (isJoining ? existing?.spec?.description : undefined), "description");
+      // A new next hop takes over the route's settings. On a second put, the hops that had them may be gone.
+      const inherited = (leaf: string): string | undefined => {
+        if (known !== undefined || existing === undefined) return undefined;
+        return present.length === 0 ? node.ownValue(leaf) : agreed(present.map((each) => each.node.value(leaf)));
+      };
+      const { distance } = MODELS[version];
+      if (spec.preference === undefined) node.set(distance, inherited(distance));
+      else setUnlessDefault(node.for("preference").at(distance), spec.preference, 1);
+      node.set("name", name ?? inherited("name"), "description");
     }
     removeOtherHops(route, version, wanted);
   },
@@ -66,7 +72,9 @@ function routeEntry(root: ConfigNode, { prefix, vrf }: RouteSpec): ConfigNode {
 function hopsOf(route: ConfigNode, version: IpVersion): { readonly hop: NextHop; readonly node: ConfigNode }[] {
   return route.entries(MODELS[version].hops).flatMap((node): { hop: NextHop; node: ConfigNode }[] => {
     if (/^[\d.]+$|^[\da-f]*:[\da-f:.]*$/iu.test(node.key)) return [{ hop: { address: plainAddress(node.key) }, node }];
-    const via = node.entries(VIA).map((each) => ({ hop: { address: plainAddress(each.key), interface: node.key }, node: each }));
+    const via = node
+      .entries(VIA)
+      .map((each) => ({ hop: { address: plainAddress(each.key), interface: node.key }, node: each }));
     return via.length > 0 ? via : [{ hop: { interface: node.key }, node }];
   });
 }
@@ -102,7 +110,8 @@ function readRoute(route: ConfigNode, version: IpVersion, vrf: string | undefine
   const unread = (reason: string): Unread => ({ ...named(prefix, vrf), nodes: [route], reason });
   const unknown = [...leavesOf(route).keys()].find((path) => !UNDERSTOOD.test(path));
   const hops = hopsOf(route, version);
-  if (hops.length === 0 || unknown !== undefined) return unread(hops.length === 0 ? "it has no plain next hop" : `it has ${unknown ?? ""}`);
+  if (hops.length === 0 || unknown !== undefined)
+    return unread(hops.length === 0 ? "it has no plain next hop" : `it has ${unknown ?? ""}`);
   const preference = agreed(hops.map(({ node }) => node.number(MODELS[version].distance) ?? 1));
   if (preference === undefined) return unread("its next hops have different distances");
   const discards = hops.some(({ hop }) => hop.interface === DISCARD);

@@ -1,0 +1,210 @@
+/** IOS-XE resources on configuration that exists already. */
+import { beforeAll, beforeEach, expect, test } from "vitest";
+import type { Schema } from "../../../model/schema.ts";
+import { KINDS } from "../../../resources/families.ts";
+import { waitingConditions } from "../../../services/resources/conditions.ts";
+import { diagnosticsOf } from "../results.ts";
+import { ResourceLab, resource } from "./lab.ts";
+import { RESOURCE_MODULES, compileSet } from "./module-set.ts";
+
+const port = (number: string): string => `/native/interface/GigabitEthernet[name='${number}']`;
+const BGP = "/native/router/bgp[id='65001']";
+const PEER = `${BGP}/neighbor[id='192.0.2.1']`;
+const IPV4 = `${BGP}/address-family/no-vrf/ipv4[af-name='unicast']/ipv4-unicast`;
+const SWITCH = { "/native/switch[number='1']": undefined };
+
+/** Puts all that `read` gives, and expects no change. */
+export async function expectAdoption(lab: ResourceLab): Promise<number> {
+  const text = lab.text();
+  const documents = [...KINDS.keys()].flatMap((kind, number) =>
+    [...lab.read(kind).found.values()].map(({ spec }, index) => resource(kind, `r${number}-${index}`, spec as object)),
+  );
+  expect((await lab.put(documents)).flatMap(waitingConditions)).toEqual([]);
+  expect(lab.text()).toBe(text);
+  lab.forgetServices();
+  return documents.length;
+}
+
+export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly string[]): void {
+  const isNew = release === "17.15";
+  const switchport = `${port("1")}/${isNew ? "switchport-config/switchport" : "switchport"}`;
+  const allowed = `${switchport}/trunk/allowed/${isNew ? "vlan-v2/vlan-choices" : "vlan"}/vlans`;
+  let schema: Schema;
+  let lab: ResourceLab;
+  beforeAll(async () => {
+    schema = await compileSet({ paths, implement: RESOURCE_MODULES.iosxe });
+  });
+  beforeEach(() => {
+    lab = new ResourceLab(schema);
+  });
+
+  const specs = (kind: string): unknown[] => [...lab.read(kind).found.values()].map(({ spec }) => spec);
+  const reasons = (kind: string): string[] => lab.read(kind).unread.map(({ reason }) => reason);
+  const refusal = async (kind: string, spec: object): Promise<string> =>
+    diagnosticsOf(await lab.compile([resource(kind, "r", spec)]))
+      .map(({ message }) => message)
+      .join();
+  async function given(values: Readonly<Record<string, unknown>>): Promise<void> {
+    await lab.configure(values);
+    await expectAdoption(lab);
+  }
+  /** Twice, because a second put must change nothing. */
+  async function put(kind: string, spec: object): Promise<string> {
+    const document = resource(kind, kind.toLowerCase(), spec);
+    expect((await lab.put([document])).flatMap(waitingConditions)).toEqual([]);
+    const text = lab.text();
+    await lab.put([document]);
+    expect(lab.text()).toBe(text);
+    return text;
+  }
+
+  test("case 210: a peer keeps its route map, its shutdown and what it inherits", async () => {
+    await given({
+      [`${BGP}/peer-group/neighbor[id='CUSTOMERS']/remote-as`]: 65100,
+      [`${PEER}/peer-group/peer-group-name`]: "CUSTOMERS",
+      [`${PEER}/shutdown`]: undefined,
+      [`${IPV4}/peer-group/neighbor[id='CUSTOMERS']/route-map[inout='in']/route-map-name`]: "CUST-IN",
+    });
+    const before = lab.text();
+    expect(await put("BGPPeer", { address: "192.0.2.1", peerAs: 65100 })).toBe(before);
+    expect([...lab.read("BGPPeer").found.values()]).toMatchObject([
+      {
+        spec: { peerAs: 65100, enabled: false, addressFamilies: ["ipv4"], importPolicy: "CUST-IN" },
+        filters: [
+          { direction: "import", policies: ["CUST-IN"], otherwise: "reject" },
+          { direction: "export", policies: [], otherwise: "accept" },
+        ],
+      },
+    ]);
+  });
+
+  test("case 211: a trunk's VLANs are read by meaning, replaced, and opened again", async () => {
+    await given({ [`${switchport}/mode/trunk`]: undefined, [allowed]: "10,11,12" });
+    const trunk = (vlans: unknown): object => ({ name: "GigabitEthernet1", switchport: { mode: "trunk", vlans } });
+    expect(specs("Interface")).toMatchObject([trunk([10, 11, 12])]);
+    expect(await put("Interface", trunk(undefined))).toContain("vlans 10,11,12");
+    expect(await put("Interface", trunk("10-12"))).toContain("vlans 10,11,12");
+    expect(await put("Interface", trunk([40]))).toContain("vlans 40\n");
+    expect(await put("Interface", trunk("all"))).not.toContain("allowed");
+    expect(specs("Interface")).toMatchObject([trunk("all")]);
+  });
+
+  test("case 213: AS numbers keep the device's notation", async () => {
+    const bgp = "/native/router/bgp[id='64086.59905']";
+    await given({ [`${bgp}/neighbor[id='192.0.2.1']/remote-as`]: "500.65083" });
+    const before = lab.text();
+    expect(await put("BGP", { asn: 4_200_000_001 })).toBe(before);
+    expect(await put("BGPPeer", { address: "192.0.2.1", peerAs: 32_833_083 })).toBe(before);
+    expect(await put("BGPPeer", { address: "192.0.2.1", peerAs: 65_546 })).toContain("remote-as 1.10");
+  });
+
+  test("case 215: a peer without IPv4 needs `no bgp default ipv4-unicast`", async () => {
+    const peer = { address: "198.51.100.1", peerAs: 64501, addressFamilies: ["ipv6"] };
+    await given({ [BGP]: undefined });
+    expect(await refusal("BGPPeer", peer)).toContain("activates IPv4 for every neighbor");
+    await given({ [`${BGP}/bgp/default/ipv4-unicast`]: false });
+    await put("BGPPeer", { ...peer, addressFamilies: ["ipv4", "ipv6"] });
+    lab.forgetServices();
+    await put("BGPPeer", peer);
+    expect(specs("BGPPeer")).toMatchObject([peer]);
+  });
+
+  test("cases 214 and 216: `mtu` also corrects an IP MTU that would limit it", async () => {
+    await given({ [`${port("1")}/mtu`]: 4000, [`${port("1")}/ip/mtu`]: 1400 });
+    expect(specs("Interface")).toMatchObject([{ mtu: 1400 }]);
+    expect(await put("Interface", { name: "GigabitEthernet1", mtu: 9000 })).toBe(
+      "native interface GigabitEthernet 1 mtu 9000\n",
+    );
+  });
+
+  test("case 217: a routed subinterface needs a routed parent", async () => {
+    await given({ ...SWITCH, [`${switchport}/mode/trunk`]: undefined, [port("2")]: undefined });
+    const sub = (name: string): object => ({ name, ipv4: ["192.0.2.0/31"] });
+    expect(await refusal("Interface", sub("GigabitEthernet1.7"))).toContain("GigabitEthernet1 has switchport settings");
+    expect(await put("Interface", sub("GigabitEthernet2.7"))).toContain(
+      "GigabitEthernet 2 switchport-conf switchport false",
+    );
+  });
+
+  test("a value that IOS-XE does not show is deleted, not written", async () => {
+    await given({
+      [`${port("1")}/mtu`]: 9000,
+      [`${switchport}/mode/access`]: undefined,
+      [`${switchport}/access/vlan/vlan`]: 10,
+      [`${IPV4}/maximum-paths/ebgp`]: 4,
+      "/native/username[name='noc']/privilege": 15,
+    });
+    await put("Interface", { name: "GigabitEthernet1", mtu: 1500, switchport: { mode: "access", vlan: 1 } });
+    await put("User", { name: "noc", role: "read-only" });
+    expect(await put("BGP", { asn: 65001, maximumPaths: 1 })).not.toMatch(/mtu|vlan|maximum-paths|privilege/u);
+    expect(specs("Interface")).toMatchObject([{ mtu: 1500, switchport: { vlan: 1 } }]);
+  });
+
+  test("an ACL is read in the device's keywords, and keeps its last rule when it grows", async () => {
+    const rule = (number: number, leafs: object): object =>
+      Object.fromEntries(
+        Object.entries({ any: undefined, "dst-any": undefined, ...leafs }).map(([leaf, value]) => [
+          `/native/ip/access-list/extended[name='web']/access-list-seq-rule[sequence='${number}']/ace-rule/${leaf}`,
+          value,
+        ]),
+      );
+    await given({
+      ...rule(5, { action: "deny", protocol: "tcp", "src-gt": 1023, "dst-eq": "www" }),
+      ...rule(7, { action: "permit", protocol: "ip" }),
+    });
+    const first = { action: "deny", protocol: "tcp", sourcePort: "1024-65535", destinationPort: 80 };
+    expect(specs("ACL")).toMatchObject([{ entries: [first], otherwise: "permit" }]);
+    const before = lab.text();
+    expect(await put("ACL", { name: "web", entries: [first] })).toBe(before);
+    const second = { action: "deny", protocol: "udp", destinationPort: 161 };
+    expect(await put("ACL", { name: "web", entries: [first, second] })).toContain("dst-eq snmp");
+    expect(specs("ACL")).toMatchObject([{ entries: [first, second], otherwise: "permit" }]);
+    await lab.configure({ ...rule(30, { action: "permit", protocol: "tcp", established: undefined }) });
+    expect(reasons("ACL")).toEqual(["entry 30 has established"]);
+  });
+
+  test("a numbered standard ACL matches only sources", async () => {
+    const entries = [
+      { action: "permit", source: "192.0.2.0/24" },
+      { action: "deny", source: "198.51.100.1/32", log: true },
+    ];
+    expect(await put("ACL", { name: "10", entries })).toContain("standard 10");
+    expect(specs("ACL")).toMatchObject([{ entries }]);
+    expect(await refusal("ACL", { name: "10", entries: [{ action: "deny", protocol: "tcp" }] })).toContain(
+      "standard ACL",
+    );
+  });
+
+  test("a route map is refused or unread where the kind and the device differ", async () => {
+    const statements = [{ name: "first", action: "accept" }];
+    expect(await refusal("RoutingPolicy", { name: "m", statements })).toContain("ascending numbers");
+    expect(await refusal("RoutingPolicy", { name: "m", statements: [], otherwise: "continue" })).toContain(
+      "every route",
+    );
+    await given({ "/native/route-map[name='m']/route-map-without-order-seq[seq_no='10']/match/track": 1 });
+    expect(reasons("RoutingPolicy")).toEqual(["entry 10 has match/track"]);
+  });
+
+  test("a new next hop replaces the old one at its distance", async () => {
+    const route = "/native/ip/route/ip-route-interface-forwarding-list[prefix='0.0.0.0'][mask='0.0.0.0']";
+    await given({ [`${route}/fwd-list[fwd='192.0.2.1']/metric`]: 200 });
+    const spec = { prefix: "0.0.0.0/0", nextHops: [{ address: "192.0.2.9" }] };
+    await put("StaticRoute", spec);
+    expect(specs("StaticRoute")).toMatchObject([{ ...spec, preference: 200 }]);
+  });
+
+  test("OSPF finds interfaces through network statements, and writes a cost of 1", async () => {
+    const network =
+      release === "16.9"
+        ? "Cisco-IOS-XE-ospf:ospf[id='7']/network[ip='10.0.0.0'][mask='0.255.255.255']"
+        : "router-ospf/ospf/process-id[id='7']/network[ip='10.0.0.0'][wildcard='0.255.255.255']";
+    await given({
+      [`/native/router/${network}/area`]: 3,
+      [`${port("1")}/ip/address/primary/address`]: "10.1.0.1",
+      [`${port("1")}/ip/address/primary/mask`]: "255.255.255.0",
+    });
+    const areas = [{ id: "0.0.0.3", interfaces: [{ name: "GigabitEthernet1", cost: 1 }] }];
+    expect(await put("OSPF", { areas })).not.toMatch(/ospf process-id 7 area/u);
+    expect(specs("OSPF")).toMatchObject([{ areas }]);
+  });
+}
