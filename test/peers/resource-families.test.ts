@@ -34,6 +34,8 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
     family: "iosxe",
     paths: sets("ios-xe", "ietf"),
     lacks: [...IOSXE_LACKS, "DNS.vrf", "LLDP.interval"],
+    // The modules do not order these lists.
+    lossy: ["DNS.servers", "DNS.searchDomains"],
   },
   {
     title: "ietf-2019",

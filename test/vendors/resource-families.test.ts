@@ -102,8 +102,13 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     ],
     yanglint: "cannot-load",
   },
-  { title: "iosxe-16.12", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/16121"] },
-  { title: "iosxe-17.15", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/17151"] },
+  {
+    title: "iosxe-16.12",
+    ...iosxe,
+    paths: ["YangModels/yang/vendor/cisco/xe/16121"],
+    lossy: ["DNS.servers", "DNS.searchDomains"],
+  },
+  { title: "iosxe-17.15", ...iosxe, paths: ["YangModels/yang/vendor/cisco/xe/17151"], lossy: ["DNS.searchDomains"] },
   {
     title: "srlinux-23.3",
     ...srlinux,

@@ -18,7 +18,7 @@ export type FamilyName = keyof typeof NAMING;
 
 export const VENDOR_SETTINGS: Readonly<Record<FamilyName, object>> = {
   openconfig: { defaultInstance: "global", bgpName: "main", mtuIncludesHeader: false },
-  iosxe: { platform: "switch", loadInterval: 30, bfd: true, secretType: 8 },
+  iosxe: { platform: "switch", loadInterval: 30, bfd: true, secretType: 5 },
   srlinux: { portSpeed: "25G" },
   junos: { peerGroup: "transit", bfd: { minimumInterval: 300, multiplier: 4 } },
   ietf: { interfaceType: "other" },
