@@ -36,6 +36,9 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
     lacks: [...IOSXE_LACKS, "DNS.vrf", "LLDP.interval"],
     // The modules do not order these lists.
     lossy: ["DNS.servers", "DNS.searchDomains"],
+    // The route map module has an illegal escape sequence.
+    yanglintModules: new RegExp(RESOURCE_MODULES.iosxe.source.replace("route-map|", ""), "u"),
+    yanglintLacks: ["RoutingPolicy"],
   },
   {
     title: "ietf-2019",

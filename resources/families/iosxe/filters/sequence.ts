@@ -64,7 +64,8 @@ export function finalAccept<Entry extends Sequenced>(
   parked: ConfigNode,
 ): Entry | undefined {
   if (isWanted !== undefined) return isWanted ? accept : undefined;
-  const stays = parked.wasOwn() || isSameEntry(present.at(-1)?.entry, accept);
+  const final = present.at(-1);
+  const stays = parked.wasOwn() || (isSameEntry(final?.entry, accept) && final?.node.hidesBelow() === false);
   return stays ? { ...accept, sequence: Number(parked.key) } : undefined;
 }
 
