@@ -7,14 +7,16 @@ import { appendTo, grouped } from "../../model/grouped.ts";
 import { withExemptions } from "../../model/validation/policy.ts";
 import { acceptsLiteral } from "../../plan/device/secrets/secret-rule.ts";
 import { KINDS } from "../../resources/families.ts";
+import { notInvertible } from "../../services/discovery/definition/definition-candidates.ts";
 import { discoverDevice } from "../../services/discovery/discover-device.ts";
 import type { PresentService } from "../../services/discovery/owners.ts";
-import type { ProviderConfig } from "../../services/documents/document-types.ts";
+import type { DefinitionDocument, ProviderConfig } from "../../services/documents/document-types.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import { findDevice } from "../devices/find-device.ts";
 import { badRequest, conflict } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
+import { getDefinition, storedDefinition } from "./definitions.ts";
 
 /** What the requests for all devices of a fleet share. */
 interface Snapshot {
@@ -22,6 +24,8 @@ interface Snapshot {
   /** By device id. */
   readonly services: ReadonlyMap<string, readonly PresentService[]>;
   readonly providerConfigs: ReadonlyMap<string, ProviderConfig>;
+  /** Those that were asked for. */
+  readonly definitions: Map<string, DefinitionDocument>;
 }
 
 export function discoverer(
@@ -31,11 +35,13 @@ export function discoverer(
   let last: Snapshot | undefined;
   return async (name, query) => {
     const kinds = query.kinds?.split(",").map(knownKind);
+    if (kinds !== undefined && query.definition !== undefined) throw badRequest("give either kinds or a definition");
     const record = await findDevice(store, name);
     if (context === undefined) throw conflict("no-discovery", "this server has no device profiles to discover with");
     const revision = await store.currentRevision();
     const snapshot = last?.revision === revision ? last : await readSnapshot(store, revision);
     last = snapshot;
+    const definition = query.definition === undefined ? undefined : await invertible(store, snapshot, query.definition);
     const desired = await store.desiredDevice(record.id, { revision });
     const reply = { device: record.name, revision };
     if (desired === undefined) {
@@ -57,10 +63,30 @@ export function discoverer(
         quirks: profile.quirks,
         policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
       },
-      { kinds, providerConfigs: snapshot.providerConfigs, breathe: () => setImmediate() },
+      { kinds, definition, providerConfigs: snapshot.providerConfigs, breathe: () => setImmediate() },
     );
     return { ...reply, ...findings };
   };
+}
+
+async function invertible(
+  store: GraphStore,
+  { revision, definitions }: Snapshot,
+  name: string,
+): Promise<DefinitionDocument> {
+  const known = definitions.get(name);
+  if (known !== undefined) return known;
+  const { document } = await getDefinition(store, name, { revision });
+  const definition = storedDefinition(await store.documents.getText(document), name);
+  const why = notInvertible(definition);
+  if (why !== undefined)
+    throw conflict(
+      "not-invertible",
+      `cannot discover instances of ${name}: ${why}`,
+      "write the instances yourself and check them with tenure service put --adopt",
+    );
+  definitions.set(name, definition);
+  return definition;
 }
 
 function knownKind(given: string): string {
@@ -78,5 +104,6 @@ async function readSnapshot(store: GraphStore, revision: number): Promise<Snapsh
       appendTo(services, device, { name, resources, isResource: KINDS.has(definition.name) });
     }
   }
-  return { revision, services, providerConfigs: await providerConfigs(await desiredNow(store), []) };
+  const configs = await providerConfigs(await desiredNow(store), []);
+  return { revision, services, providerConfigs: configs, definitions: new Map() };
 }

@@ -2,15 +2,18 @@
 import { pathText } from "../../model/tree.ts";
 import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
 import { FAMILIES, KINDS, familyOf } from "../../resources/families.ts";
+import type { DeviceConfig } from "../../resources/read-resources.ts";
+import { deviceVariables } from "../compile/expression.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
 import { SubmissionView } from "../resources/desired-view.ts";
+import { definitionCandidates } from "./definition/definition-candidates.ts";
 import type { Findings, Skipped } from "./findings.ts";
 import { type Candidate, type DiscoveryTarget, type ProofOptions, prove } from "./prove.ts";
 import { type ResourceSource, readObjects, resourceCandidate } from "./resource-candidates.ts";
 
 export interface DiscoveryOptions extends ProofOptions {
-  /** Default: all, or none with a definition. */
+  /** Default: all. With a definition, its instances are found instead. */
   readonly kinds?: readonly string[] | undefined;
 }
 
@@ -21,9 +24,27 @@ const NO_FAMILY: Skipped = {
   message: `the device's managed modules are of no model family (${FAMILIES.map(({ name }) => name).join(", ")})`,
 };
 
+interface Search {
+  readonly candidates: readonly Candidate[];
+  readonly skipped: readonly Skipped[];
+}
+
 export async function discoverDevice(target: DiscoveryTarget, options: DiscoveryOptions): Promise<Findings> {
-  const source = resourceSource(target, options);
-  if (source === undefined) return { proved: [], skipped: [NO_FAMILY] };
+  const { schema, desired, isSecret, device, metadata } = target;
+  const { definition, breathe } = options;
+  const config = { schema, desired: new SubmissionView(schema, desired) };
+  const resources = resourceSource(target, config, options);
+  const scope = { params: {}, device, variables: deviceVariables(metadata) };
+  const { candidates, skipped } =
+    definition === undefined
+      ? await resourceCandidates(resources, options)
+      : await definitionCandidates(definition, { rules: { ...config, isSecret }, resources, scope, breathe });
+  const proof = await prove(candidates, target, options);
+  return withoutFingerprints({ ...proof, skipped: [...skipped, ...proof.skipped] }, desired);
+}
+
+async function resourceCandidates(source: ResourceSource | undefined, options: DiscoveryOptions): Promise<Search> {
+  if (source === undefined) return { candidates: [], skipped: [NO_FAMILY] };
   const candidates: Candidate[] = [];
   const skipped: Skipped[] = [];
   for (const kind of [...KINDS.keys()].filter((each) => options.kinds?.includes(each) ?? true)) {
@@ -32,19 +53,19 @@ export async function discoverDevice(target: DiscoveryTarget, options: Discovery
     for (const each of read.objects) candidates.push(resourceCandidate(each));
     for (const each of read.skipped) skipped.push(each);
   }
-  const proof = await prove(candidates, target, options);
-  return withoutFingerprints({ ...proof, skipped: [...skipped, ...proof.skipped] }, target.desired);
+  return { candidates, skipped };
 }
 
 function resourceSource(
-  { schema, readRules, desired, metadata }: DiscoveryTarget,
+  { schema, readRules, metadata }: DiscoveryTarget,
+  config: DeviceConfig,
   { providerConfigs }: DiscoveryOptions,
 ): ResourceSource | undefined {
   const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
   if (family === undefined) return undefined;
   const given = providerConfigs?.get(metadata?.providerConfigRef ?? "");
   const providerConfig = given?.family === family.name ? given.spec : {};
-  return { family, providerConfig, config: { schema, desired: new SubmissionView(schema, desired) } };
+  return { family, providerConfig, config };
 }
 
 /** A profile may mark any leaf as a secret, also one that a family reads as text or that is part of a path. */

@@ -54,7 +54,7 @@ type Objections = ReadonlyMap<string, Objection>;
 const SHOWN_DIFFERENCES = 10;
 const DOCUMENTS_A_BREATH = 50;
 
-/** Equals no stored secret, so a document that holds a secret's value always differs. */
+/** Resolves no reference and stores nothing. A document that sets a secret is refused. */
 const NO_SECRETS: SecretKeeper = {
   seal: ({ type }) => Promise.resolve({ kind: "sealed", type, keyId: "", hmac: "" }),
 };
@@ -147,7 +147,7 @@ class Proof {
     const objections = new Map<string, Objection>();
     for (const put of puts) {
       this.#sizes.set(put.name, put.yields.get(target.id)?.length ?? 0);
-      const objection = this.#ownedOrWaiting(put, byName.get(put.name));
+      const objection = this.#obstacle(put, byName.get(put.name));
       if (objection !== undefined) objections.set(put.name, objection);
     }
     if (objections.size > 0) return objections;
@@ -155,10 +155,16 @@ class Proof {
     return this.#proposalObjections(puts, trials);
   }
 
-  #ownedOrWaiting(put: PutInstance, trial: Trial | undefined): Objection | undefined {
+  #obstacle(put: PutInstance, trial: Trial | undefined): Objection | undefined {
     const isResource = trial?.prepared.instance.ownDefinition !== undefined;
     const owners = this.#owners.of(put, trial?.candidate.nodes ?? [], isResource);
     if (owners.length > 0) return { reason: "owned", message: `already owned by service ${owners.join(", ")}` };
+    const secret = put.yields.get(this.#target.id)?.find(({ value }) => value?.kind === "sealed");
+    if (secret !== undefined)
+      return {
+        reason: "refused",
+        message: `sets the secret ${secret.schema.schemaPath}, which discovery cannot compare`,
+      };
     const waiting = waitingConditions(put).map(({ message }) => message);
     return waiting.length > 0 ? { reason: "waiting", message: waiting.join("; ") } : undefined;
   }

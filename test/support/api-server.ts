@@ -14,6 +14,8 @@ import type {
   UpdateAnswer,
   UpdateRequest,
 } from "../../runtime/temporal/temporal-port.ts";
+import { ServerContext } from "../../server/server-context.ts";
+import { createRegistry } from "../../worker/providers.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { type CliOutcome, runInProcess } from "./run-cli.ts";
 
@@ -91,7 +93,8 @@ export async function openTestApi(options: Partial<ServeOptions> = {}): Promise<
   const temporal = new PlayedTemporal();
   const log: string[] = [];
   const logger = createLogger({ name: "api", level: "debug", write: (line) => log.push(line) });
-  const served = await serveApi({ store, temporal, logger, ...options });
+  const control = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const served = await serveApi({ store, temporal, logger, control, ...options });
   onTestFinished(async () => {
     await served.close();
     await store.close();

@@ -26,10 +26,12 @@ export function addDiscover(program: Command, cli: CliRun): void {
     examples: [
       "tenure discover '*' --out services",
       "tenure discover role=leaf --kind VLAN --kind Interface --out services",
+      "tenure discover sw1 sw2 --definition access-port --out ports",
     ],
     options: [
       option("--out <dir>", "write the documents here; existing files are never replaced").makeOptionMandatory(),
       repeated("--kind <kind>", "only resources of this kind (repeatable)"),
+      option("--definition <name>", "find instances of this stored definition instead of resources").conflicts("kind"),
     ],
     run: discover,
   });
@@ -38,7 +40,7 @@ export function addDiscover(program: Command, cli: CliRun): void {
 async function discover({ session, args, options }: CommandCall<DiscoverOptions>): Promise<ExitCode> {
   if (options.out === "") throw usageError("--out needs a directory");
   const devices = await selected(session, args);
-  const query = { kinds: options.kind?.join(",") };
+  const query = { kinds: options.kind?.join(","), definition: options.definition };
   const replies: DeviceDiscovery[] = [];
   for (const { id } of devices) {
     if (session.terminal.errIsTerminal) session.progress.show(`Discovering: ${replies.length} of ${devices.length}`);

@@ -21,5 +21,6 @@ export type RemoveServiceRequest = Output<typeof removeServiceRequest>;
 
 export const discoveryQuery = z.object({
   kinds: z.string().min(1).optional().describe("Resource kinds, separated by commas. The default is all."),
+  definition: z.string().min(1).optional().describe("Find instances of this definition instead of resources."),
 });
 export type DiscoveryQuery = Output<typeof discoveryQuery>;

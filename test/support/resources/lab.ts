@@ -1,5 +1,5 @@
 /** One device, r1, on which documents are compiled and accepted without a server. */
-import { familyOf } from "../../../resources/families.ts";
+import { KINDS, familyOf } from "../../../resources/families.ts";
 import { treeView } from "../../../resources/mapping/tree-view.ts";
 import { type Reading, readResources } from "../../../resources/read-resources.ts";
 import { SubmissionView } from "../../../services/resources/desired-view.ts";
@@ -19,6 +19,8 @@ import {
 } from "../../../model/tree.ts";
 import { compileInstances } from "../../../services/compile/compile-targets.ts";
 import type { DesiredDevice, DesiredState } from "../../../services/desired-state.ts";
+import { discoverDevice } from "../../../services/discovery/discover-device.ts";
+import type { Findings } from "../../../services/discovery/findings.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { type Change, type PutInstance, propose } from "../../../services/ownership/propose.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
@@ -94,6 +96,32 @@ export class ResourceLab {
     const desired =
       from === "tree" ? treeView(this.tree()) : new SubmissionView(schema, this.#state.devices.get("r1")!);
     return readResources(kind, familyOf([...schema.roots.values()])!, { schema, desired });
+  }
+
+  /** `definition` is a document that need not be stored. */
+  discover({
+    definition,
+    ...options
+  }: {
+    readonly kinds?: readonly string[];
+    readonly definition?: string;
+  } = {}): Promise<Findings> {
+    const services = [...this.#state.services.values()].map((service) => ({
+      name: service.name,
+      resources: service.details?.resources?.[0]?.resources ?? [],
+      isResource: KINDS.has(service.definition.name),
+    }));
+    return discoverDevice(
+      { ...this.#target(), desired: this.#state.devices.get("r1")!, services },
+      {
+        ...options,
+        definition:
+          definition === undefined
+            ? undefined
+            : valueOf(readSubmission([{ name: "d.yaml", text: definition }])).definitions[0],
+        breathe: () => Promise.resolve(),
+      },
+    );
   }
 
   tree(): DataTree {
