@@ -91,7 +91,13 @@ function withoutFingerprints(findings: Findings, { items }: DesiredDevice): Find
       ...each,
       name: redact(each.name),
       message: redact(each.message),
-      ...(differences && { differences: differences.map((one) => ({ ...one, path: redact(one.path) })) }),
+      ...(differences && {
+        differences: differences.map((one) => ({
+          ...one,
+          path: redact(one.path),
+          after: one.after && redact(one.after),
+        })),
+      }),
     })),
   };
 }

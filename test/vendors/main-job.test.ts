@@ -2,11 +2,11 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { DESCRIPTION, MainJob, expectSettled, sshOptions } from "../support/families/main-job.ts";
+import { DESCRIPTION, MainJob, expectSettled } from "../support/families/main-job.ts";
 import { type World, startWorld } from "../support/pipeline-world.ts";
-import { markSecrets, readConfiguration, vendorPath } from "./recordings.ts";
+import { markSecrets, readConfiguration } from "./recordings.ts";
 import { ResultTable, type Row } from "./result-table.ts";
-import { missingInput, simulatedDevice } from "./simulated-device.ts";
+import { addOptions, missingInput, simulatedDevice } from "./simulated-device.ts";
 import { type VendorDevice, vendorDevices } from "./vendor-devices.ts";
 
 const table = new ResultTable();
@@ -56,8 +56,7 @@ interface Run {
 
 async function onboard({ vendor, world, job, row }: Run): Promise<void> {
   await row.step("add", async () => {
-    const yang = vendor.needsYang === true ? vendor.modules.flatMap((path) => ["--yang", vendorPath(path)]) : [];
-    const profile = await job.add("r1", [...(await endpointOptions(vendor, world)), ...yang]);
+    const profile = await job.add("r1", await addOptions(vendor, world));
     expect(profile).toContain(vendor.family.replace("-default", ""));
     return profile;
   });
@@ -93,14 +92,6 @@ async function changeAndRestore({ vendor, world, job, row }: Run): Promise<void>
     expectSettled(device);
   });
   await row.step("in sync", async () => void (await job.tenure("drift", "r1")));
-}
-
-async function endpointOptions({ provider }: VendorDevice, world: World): Promise<readonly string[]> {
-  const device = world.device("r1");
-  if (provider === undefined) return sshOptions(device);
-  const ca = join(world.folder, "ca.pem");
-  await writeFile(ca, device.tls.ca);
-  return ["--provider", provider, "--address", `${device.host}:${String(device.ports[provider])}`, "--tls-ca", ca];
 }
 
 async function keepTranscript(title: string, text: string): Promise<void> {

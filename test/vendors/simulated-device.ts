@@ -1,10 +1,13 @@
 /** Simulator settings from a vendor's published modules and hello. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { schemaLoader } from "../../runtime/schema/schema-loader.ts";
 import { compileOptions } from "../../simulator/create-device.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
-import type { WorldDevice } from "../support/pipeline-world.ts";
+import { sshOptions } from "../support/families/main-job.ts";
+import type { World, WorldDevice } from "../support/pipeline-world.ts";
 import { advertised, readHello, srlinuxFeatures, vendorDirectory, vendorPath } from "./recordings.ts";
 import type { VendorDevice } from "./vendor-devices.ts";
 
@@ -43,4 +46,18 @@ export function missingInput({ modules, hello, configuration }: VendorDevice): s
   const paths = [...modules, hello, ...("file" in configuration ? [configuration.file] : [])];
   const absent = paths.map(vendorPath).find((path) => !existsSync(path));
   return absent === undefined ? undefined : `${absent} is missing`;
+}
+
+/** The options of `tenure device add` for device r1. */
+export async function addOptions(vendor: VendorDevice, world: World): Promise<readonly string[]> {
+  const yang = vendor.needsYang === true ? vendor.modules.flatMap((path) => ["--yang", vendorPath(path)]) : [];
+  return [...(await endpointOptions(vendor, world)), ...yang];
+}
+
+async function endpointOptions({ provider }: VendorDevice, world: World): Promise<readonly string[]> {
+  const device = world.device("r1");
+  if (provider === undefined) return sshOptions(device);
+  const ca = join(world.folder, "ca.pem");
+  await writeFile(ca, device.tls.ca);
+  return ["--provider", provider, "--address", `${device.host}:${String(device.ports[provider])}`, "--tls-ca", ca];
 }

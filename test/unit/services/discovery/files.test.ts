@@ -1,0 +1,97 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { readYaml, roundedData } from "../../../../codec/yaml/read-yaml.ts";
+import { fieldText } from "../../../../services/discovery/document-text.ts";
+import { type DeviceFindings, mergeFindings } from "../../../../services/discovery/merge-findings.ts";
+import { readSubmission } from "../../../../services/documents/documents.ts";
+import { valueOf } from "../../../support/results.ts";
+
+function device(name: string, ...specs: readonly { readonly name: string; readonly mtu?: number }[]): DeviceFindings {
+  const head = "kind: Interface\n";
+  const proved = specs.map((spec) => ({
+    kind: "Interface",
+    name: spec.name,
+    head,
+    body: fieldText("spec", spec),
+    nodes: 10,
+  }));
+  return {
+    device: name,
+    proved,
+    skipped: [{ kind: "ACL", name: "edge", reason: "unread", message: "has a time range" }],
+  };
+}
+
+const fleet = [
+  device("r1", { name: "eth0" }, { name: "eth1", mtu: 9000 }),
+  device("r2", { name: "eth0" }, { name: "eth1", mtu: 1500 }),
+  device("10", { name: "eth0" }, { name: "eth1", mtu: 1500 }),
+];
+
+test("equal specs and equal reasons are merged, in whatever order the devices come", () => {
+  const merged = mergeFindings(fleet, ["interface-eth0"]);
+  expect(merged.files.flatMap(({ services }) => services.map(({ service, targets }) => [service, ...targets]))).toEqual(
+    [
+      ["interface-eth0-2", "10", "r1", "r2"],
+      ["interface-eth1-10", "10", "r2"],
+      ["interface-eth1-r1", "r1"],
+    ],
+  );
+  expect(merged.skipped).toMatchObject([{ name: "edge", devices: ["10", "r1", "r2"] }]);
+  expect(mergeFindings(fleet.toReversed(), ["interface-eth0"])).toEqual(merged);
+});
+
+test("names are valid and distinct whatever devices and objects are called", () => {
+  const names = ["a/1", "a.1", "A-1", "../..", "x".repeat(200), `${"x".repeat(200)}y`, `${"x".repeat(21)}/z`];
+  const specs = names.map((name) => ({ name }));
+  const { files } = mergeFindings([device("R_".repeat(30), ...specs)], []);
+  expect(files.map(({ path }) => path)).toEqual(["interface.yaml"]);
+  expect(valueOf(readSubmission(files.map(({ path, text }) => ({ name: path, text })))).instances).toHaveLength(7);
+});
+
+test.each([
+  [{ documents: 2 }, ["part-1/interface.yaml", "part-2/interface.yaml"]],
+  [{ characters: 200 }, ["part-1/interface.yaml", "part-2/interface.yaml"]],
+  [{ nodes: 20 }, ["part-1/interface.yaml", "part-2/interface.yaml", "part-3/interface.yaml", "part-4/interface.yaml"]],
+  [{ fileCharacters: 200 }, ["interface.yaml", "interface.2.yaml"]],
+])("the limit %j splits the output", (limit, paths) => {
+  const limits = { documents: 99, characters: 9999, nodes: 999, fileCharacters: 9999, ...limit };
+  const { files } = mergeFindings(fleet, [], limits);
+  expect(files.map(({ path }) => path)).toEqual(paths);
+  expect(files.flatMap(({ services }) => services.flatMap(({ targets }) => targets))).toHaveLength(6);
+});
+
+test("any data reads back from its YAML", () => {
+  const text = fc.oneof(
+    fc.string({ unit: "binary" }),
+    fc.string({ size: "medium" }),
+    fc.constantFrom(
+      "1.10",
+      "007",
+      "1e3",
+      "0x10",
+      "null",
+      "~",
+      "No",
+      "65000:1",
+      "::1",
+      "a: b",
+      "- a",
+      "1-2",
+      "10.0.0.1",
+    ),
+  );
+  const { data } = fc.letrec((tie) => ({
+    data: fc.oneof(
+      { maxDepth: 3 },
+      fc.oneof(text, fc.integer(), fc.boolean()),
+      fc.array(tie("data")),
+      fc.dictionary(fc.constantFrom("a", "b c", "on", "1"), tie("data"), { noNullPrototype: true }),
+    ),
+  }));
+  fc.assert(
+    fc.property(data, (spec) => {
+      expect(valueOf(readYaml("x", fieldText("spec", spec))).map(roundedData)).toEqual([{ spec }]);
+    }),
+  );
+});

@@ -1,0 +1,138 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import { SMALL_MODULES } from "../../../../bench/plan/small-modules.ts";
+import { compileYang } from "../../../../model/yang/compile-yang.ts";
+import { FAMILIES, capabilitiesOf } from "../../../../resources/families.ts";
+import type { Capability } from "../../../../resources/family.ts";
+import type { InterfaceSpec } from "../../../../resources/kinds/interface.ts";
+import type { Findings } from "../../../../services/discovery/findings.ts";
+import { mergeFindings } from "../../../../services/discovery/merge-findings.ts";
+import { resourceCandidate } from "../../../../services/discovery/resource-candidates.ts";
+import { ResourceLab, resource } from "../../../support/resources/lab.ts";
+import { valueOf } from "../../../support/results.ts";
+
+const schema = valueOf(compileYang(SMALL_MODULES, { implement: "all", features: "all" }));
+const openconfig = capabilitiesOf(FAMILIES.find(({ name }) => name === "openconfig")!);
+const interfaces = openconfig.get("Interface") as Required<Capability<InterfaceSpec>>;
+
+const port = (name: string, more: object = {}): object => resource("Interface", name, { name, mtu: 9000, ...more });
+const labels = (all: Findings["proved"]): string[] => all.map(({ kind, name }) => `${kind} ${name}`.trim());
+
+async function imported(...documents: readonly object[]): Promise<ResourceLab> {
+  const lab = new ResourceLab(schema);
+  await lab.put(documents);
+  lab.forgetServices();
+  return lab;
+}
+
+/** Imitates a defect of the family. */
+function misread(change: (spec: InterfaceSpec) => object): void {
+  const read = interfaces.read.bind(interfaces);
+  const spy = vi
+    .spyOn(interfaces, "read")
+    .mockImplementation((request) =>
+      read(request).map((each) => ("spec" in each ? { ...each, spec: { ...each.spec, ...change(each.spec) } } : each)),
+    );
+  onTestFinished(() => spy.mockRestore());
+}
+
+test("the documents change nothing, keep secrets out, and are not found again once they are put", async () => {
+  const lab = await imported(
+    port("eth0", { description: "costs $$$$5, not $${price}: # 'ask'", ipv4: ["10.0.0.1/31"] }),
+    port("eth1", { description: "0x10" }),
+    resource("BGP", "bgp", { asn: 65001 }),
+    resource("BGPPeer", "peer", { address: "10.0.0.0", peerAs: 65002, password: { secretRef: "env:HIDDEN" } }),
+    resource("DNS", "dns", { servers: [{ address: "192.0.2.9" }, { address: "192.0.2.1" }] }),
+  );
+  const before = lab.text();
+  const found = await lab.discover();
+  expect(found.skipped).toEqual([]);
+  expect(labels(found.proved)).toEqual(["Interface eth0", "Interface eth1", "BGP 65001", "BGPPeer 10.0.0.0", "DNS"]);
+  const text = mergeFindings([{ device: "r1", ...found }], [])
+    .files.map((file) => file.text)
+    .join("---\n");
+  expect(text).toContain("password: { secretRef: existing }");
+  expect(text).not.toContain("HIDDEN");
+  await lab.put(text);
+  expect(lab.text()).toBe(before);
+  const again = await lab.discover();
+  expect(again.proved).toEqual([]);
+  expect(again.skipped.map(({ reason }) => reason)).toEqual(Array(5).fill("owned"));
+});
+
+test("an object is owned if a rule owns one of its values, but not if a rule owns a node that it does not state", async () => {
+  const lab = await imported(port("eth0"), port("eth1"));
+  const rules = [
+    { path: "/openconfig-interfaces:interfaces/interface[name='eth0']/config/mtu", value: 1500 },
+    { path: "/openconfig-interfaces:interfaces/interface[name='eth1']/subinterfaces/subinterface[index='0']" },
+  ];
+  await lab.put([
+    { kind: "definition", name: "raw", version: "1", rules },
+    { kind: "service", name: "small", definition: "raw", targets: ["r1"] },
+  ]);
+  const { proved, skipped } = await lab.discover({ kinds: ["Interface"] });
+  expect(labels(proved)).toEqual(["Interface eth1"]);
+  expect(skipped).toMatchObject([{ name: "eth0", reason: "owned", message: "already owned by service small" }]);
+});
+
+test.each([
+  [{ mtu: 1500 }, { reason: "differs", differences: [{ change: "update", before: "9000", after: "1500" }] }],
+  [{ description: "new" }, { reason: "differs", differences: [{ change: "create", after: "new" }] }],
+  [{ mtu: 1 }, { reason: "invalid", message: "spec.mtu: expected an integer from 68 to 65535" }],
+  [{ mtu: 9999 }, { reason: "refused", message: expect.stringContaining("spec.mtu: ") as string }],
+  [{ vrf: "blue" }, { reason: "waiting", message: expect.stringContaining("blue") as string }],
+])("an object that is read as %j is listed, and the others are proved", async (wrong, listed) => {
+  const lab = await imported(port("eth0"), port("eth1"), port("eth2"));
+  misread(({ name }) => (name === "eth1" ? wrong : {}));
+  const { proved, skipped } = await lab.discover();
+  expect(labels(proved)).toEqual(["Interface eth0", "Interface eth2"]);
+  expect(skipped).toMatchObject([{ name: "eth1", ...listed }]);
+});
+
+test("another order of a user-ordered list is a difference", async () => {
+  const servers = [{ address: "192.0.2.9" }, { address: "192.0.2.1" }];
+  const lab = await imported(resource("DNS", "dns", { servers }));
+  const spec = { servers: servers.toReversed(), searchDomains: [] };
+  const spy = vi.spyOn(openconfig.get("DNS") as Required<Capability>, "read").mockReturnValue([{ spec, nodes: [] }]);
+  onTestFinished(() => spy.mockRestore());
+  expect(await lab.discover()).toMatchObject({ proved: [], skipped: [{ differences: [{ change: "reorder" }] }] });
+});
+
+test("an exception in read costs one kind, and one in ensure costs one object", async () => {
+  const lab = await imported(port("eth0"), port("eth1"), port("eth2"));
+  const ensure = interfaces.ensure.bind(interfaces);
+  const spies = [
+    vi.spyOn(openconfig.get("DNS") as Required<Capability>, "read").mockImplementation(() => {
+      throw new RangeError("odd server");
+    }),
+    vi.spyOn(interfaces, "ensure").mockImplementation((request) => {
+      if (request.spec.name === "eth1") throw new RangeError("odd port");
+      ensure(request);
+    }),
+  ];
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
+  const { proved, skipped } = await lab.discover();
+  expect(labels(proved)).toEqual(["Interface eth0", "Interface eth2"]);
+  expect(skipped).toEqual([
+    { kind: "DNS", name: "", reason: "error", message: "internal error: odd server" },
+    { kind: "Interface", name: "eth1", reason: "error", message: "internal error: odd port" },
+  ]);
+});
+
+test("a fingerprint that a family reads as text is not written", async () => {
+  const lab = await imported(
+    port("eth0"),
+    resource("BGP", "bgp", { asn: 65001 }),
+    resource("BGPPeer", "peer", { address: "10.0.0.0", peerAs: 65002, password: { secretRef: "env:HIDDEN" } }),
+  );
+  misread(() => ({ description: "test:env:HIDDEN" }));
+  const found = await lab.discover();
+  expect(found.skipped).toMatchObject([{ name: "eth0" }]);
+  expect(JSON.stringify(found)).not.toContain("HIDDEN");
+});
+
+test("a spec is written with VLAN ranges and without empty lists", () => {
+  const spec = { name: "1", ipv4: [], vrf: undefined, switchport: { mode: "trunk", vlans: [5, 10, 11, 12] } };
+  expect(resourceCandidate({ kind: "Interface", name: "1", spec, nodes: [] }).body).toBe(
+    'spec:\n  name: "1"\n  switchport: { mode: trunk, vlans: [5, 10-12] }\n',
+  );
+});
