@@ -63,12 +63,13 @@ function servicesAfter(state: DesiredState, body: RevisionBody, revision: number
       services.delete(write.name);
       continue;
     }
-    const { name, definition, parameters, targets } = write;
+    const { name, definition, parameters, targets, details } = write;
     services.set(name, {
       name,
       definition,
       parameters,
       targets,
+      ...(details && { details }),
       status: { kind: "consistent" },
       revision,
       paused: false,

@@ -25,8 +25,7 @@ export function parameterValue(
     return items.length > 0 ? items : undefined;
   }
   const properties = member(schema, "properties");
-  const declared = entriesOf(properties).map(([name]) => name);
-  const members = [...new Set([...declared.filter((name) => names.has(name)), ...names])].map(
+  const members = [...names].map(
     (name) => [name, parameterValue(rows, below, member(properties, name), start + name)] as const,
   );
   const present = members.filter(([, value]) => value !== undefined);
