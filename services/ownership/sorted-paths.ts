@@ -24,6 +24,15 @@ export class SortedPaths {
   startingWith(prefix: string): string[] {
     return rangeOf(this.#sorted, prefix);
   }
+
+  /** Stops at the first path with the prefix that passes the test. */
+  some(prefix: string, test: (path: string) => boolean): boolean {
+    for (let at = lowerBound(this.#sorted, prefix); ; at += 1) {
+      const path = this.#sorted[at];
+      if (path?.startsWith(prefix) !== true) return false;
+      if (test(path)) return true;
+    }
+  }
 }
 
 const made = new WeakMap<ReadonlyMap<string, unknown>, SortedPaths>();
@@ -33,6 +42,10 @@ export class GrowingPaths {
   readonly #all = new Set<string>();
   /** Sorted runs, each longer than the next: few, and merged rarely. */
   readonly #runs: string[][] = [];
+
+  has(path: string): boolean {
+    return this.#all.has(path);
+  }
 
   add(path: string): void {
     if (this.#all.has(path)) return;

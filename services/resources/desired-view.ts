@@ -1,4 +1,5 @@
 /** A device's desired configuration as families see it while a submission is compiled. */
+import { getOrCreate } from "../../model/grouped.ts";
 import { formatSegment, parentPathText, segmentKey } from "../../model/path.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
@@ -20,7 +21,10 @@ export class SubmissionView implements ConfigView {
   readonly #released = new Set<string>();
   readonly #created = new Set<string>();
   readonly #yielded = new Map<string, Value | undefined>();
+  /** The yielded nodes and their ancestors that are not stored. */
   readonly #yieldedPaths = new GrowingPaths();
+  /** By parent, then by list. Every resource of a kind may look through the same list. */
+  readonly #children = new Map<string, Map<string, readonly Location[]>>();
 
   constructor(
     schema: Schema,
@@ -42,7 +46,11 @@ export class SubmissionView implements ConfigView {
   add(yields: readonly Yield[]): void {
     for (const { text, value } of yields.filter(({ relation, absent }) => relation === "owns" && absent !== true)) {
       this.#yielded.set(text, value);
-      for (let path = text; path !== "/"; path = parentPathText(path)) this.#yieldedPaths.add(path);
+      for (let path = text; path !== "/" && !this.#isStored(path); path = parentPathText(path)) {
+        if (this.#yieldedPaths.has(path)) break;
+        this.#yieldedPaths.add(path);
+        this.#children.delete(parentPathText(path));
+      }
     }
   }
 
@@ -74,12 +82,16 @@ export class SubmissionView implements ConfigView {
   }
 
   has(at: Location): boolean {
-    if (this.get(at) !== undefined) return true;
-    const prefix = `${at.text}/`;
-    return this.#yieldedPaths.startingWith(prefix).length > 0 || this.#storedBelow(prefix).length > 0;
+    if (this.#yieldedPaths.has(at.text) || this.#isStored(at.text)) return true;
+    return at.text === "" && this.#yielded.size > 0;
   }
 
-  children(parent: Location, only?: DataSchemaNode): Location[] {
+  children(parent: Location, only?: DataSchemaNode): readonly Location[] {
+    const lists = getOrCreate(this.#children, parent.text || "/", () => new Map<string, readonly Location[]>());
+    return getOrCreate(lists, only?.id ?? "", () => this.#findChildren(parent, only));
+  }
+
+  #findChildren(parent: Location, only: DataSchemaNode | undefined): readonly Location[] {
     const list = only && formatSegment({ kind: "node", module: only.module, name: only.name }, parent.schema?.module);
     const prefix = `${parent.text}/${list === undefined ? "" : `${list}[`}`;
     const texts = new Set<string>();
@@ -104,6 +116,12 @@ export class SubmissionView implements ConfigView {
     const ranks = new Map(stored?.kind === "order" ? stored.order.map((key, index) => [key, index]) : []);
     const rank = ({ path }: Location): number => ranks.get(path.slice(-1).map(segmentKey).join()) ?? ranks.size;
     return entries.sort((a, b) => rank(a) - rank(b));
+  }
+
+  /** The node or something below it. */
+  #isStored(path: string): boolean {
+    const exists = (each: string): boolean => this.#stored(each) !== undefined;
+    return exists(path) || SortedPaths.of(this.#items).some(`${path}/`, exists);
   }
 
   #storedBelow(prefix: string): string[] {
