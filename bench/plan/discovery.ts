@@ -15,8 +15,8 @@ interface Size {
 }
 
 const CASES: readonly (readonly [string, Size, Size])[] = [
-  ["discovery on 1,000 devices, against 100", { devices: 100, ports: 8 }, { devices: 1000, ports: 8 }],
-  ["discovery of 2,000 interfaces on a device, against 200", { devices: 1, ports: 200 }, { devices: 1, ports: 2000 }],
+  ["discovery on 1,000 devices, against 100", { devices: 100, ports: 2 }, { devices: 1000, ports: 2 }],
+  ["discovery of 1,000 interfaces on a device, against 100", { devices: 1, ports: 100 }, { devices: 1, ports: 1000 }],
 ];
 
 export async function discoveryFigures({ runs }: BenchOptions): Promise<readonly Figure[]> {
