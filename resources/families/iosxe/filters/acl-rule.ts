@@ -91,6 +91,7 @@ function readAddress(take: Take, side: Side): string | undefined {
   if (base === undefined) return undefined;
   const length = maskLength(wildcard?.replaceAll(/\d+/gu, (octet) => String(255 - Number(octet))));
   const prefix = wildcard === undefined ? plainPrefix(base) : `${base}/${String(length)}`;
+  if (prefix.endsWith("/0")) return "any";
   return network.safeParse(prefix).success ? prefix : undefined;
 }
 
