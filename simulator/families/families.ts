@@ -150,7 +150,8 @@ export const families: Readonly<Record<FamilyName, Family>> = {
   },
   "nokia-srlinux": {
     // Identities are compared without their prefix, an absent leaf is unequal to any value, and a false leaf is false.
-    dialectMusts: /afi-safi-name='|type != '|current\(\) and|= ?(?:true|false)\(\)/u,
+    dialectMusts:
+      /afi-safi-name='|type != '|current\(\) and|= ?(?:true|false)\(\)|false\(\) = |encapsulate-header != /u,
     offer: {
       startup: "offered",
       yangLibrary: "1.1",

@@ -186,8 +186,8 @@ describe.skipIf(!paths.every((path) => existsSync(path)))("SR Linux 24.10", () =
 
   test("an ACL that ends in a drop still does after its entries change", async () => {
     const lab = await labWith({ ...ssh, ...filter({ "entry[sequence-id='99']/action/drop": undefined }) });
-    await put(lab, "ACL", { name: "edge", entries: [{ action: "permit", protocol: "udp" }] });
-    expect(specs(lab, "ACL")).toMatchObject([{ entries: [{ protocol: "udp" }], otherwise: "deny" }]);
+    await put(lab, "ACL", { name: "edge", entries: [{ action: "permit", protocol: "udp", log: true }] });
+    expect(specs(lab, "ACL")).toMatchObject([{ entries: [{ protocol: "udp", log: true }], otherwise: "deny" }]);
   });
 
   test("a filter with a condition that the kind lacks is not read", async () => {

@@ -5,7 +5,7 @@ import { addressBits } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
 import { PortMtu } from "./mtu.ts";
-import { INTERFACE, Instances, TAG, vrfOf } from "./network.ts";
+import { INTERFACE, Instances, TAG, joinBridge, joinVrf, vrfOf } from "./network.ts";
 import { interfaceStatus } from "./status.ts";
 import { enableTagging, isBridged, isTagging, nameIn, readSwitchport, setSwitchport, trunkVlan } from "./switchport.ts";
 import { adminState, isEnabled } from "./values.ts";
@@ -33,7 +33,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (switched.some(isBridged))
       root.refuse("InvalidArgument", "name", `${spec.name} is a switchport; delete its bridged subinterface first`);
     for (const version of IP_VERSIONS) setAddresses(subinterface.share().for(version).at(version), spec[version]);
-    new Instances(root).joinVrf(spec.vrf, nameIn(port, subinterface));
+    joinVrf(root, spec.vrf, nameIn(port, subinterface));
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
@@ -103,7 +103,7 @@ function setVlan(port: ConfigNode, { root, spec, existing }: ResourceRequest<Int
   const type = ianaTypeOf(port.key);
   const subinterface = port.at("subinterface", unit).for("vlan");
   if (type === "softwareLoopback" || (existing !== undefined && spec.vlan === undefined)) return;
-  if (type === "l3ipvlan") new Instances(root).joinVlan("vlan", spec.vlan ?? unit, spec.name);
+  if (type === "l3ipvlan") joinBridge(root, spec.vlan ?? unit, spec.name);
   else {
     enableTagging(port, "name", subinterface);
     subinterface.share(TAG, spec.vlan ?? subinterface.value(TAG) ?? unit);

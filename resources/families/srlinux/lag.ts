@@ -38,8 +38,8 @@ export const lagCapability: Capability<LagSpec> = {
       const present = port.value(MEMBER_OF);
       if (present !== undefined && present !== spec.name)
         root.refuse("InvalidArgument", "members", `${name} is a member of ${present}; remove it from that LAG first`);
-      else if (present === undefined && port.entries("subinterface").length > 0)
-        root.refuse("InvalidArgument", "members", `${name} has subinterfaces; delete them first`);
+      else if (present === undefined && (port.exists("vlan-tagging") || port.entries("subinterface").length > 0))
+        root.refuse("InvalidArgument", "members", `${name} has subinterfaces or vlan-tagging; delete them first`);
       port.set(MEMBER_OF, spec.name);
     }
   },

@@ -110,12 +110,26 @@ export class Instances {
     if (leaves) present.entry.for(field).remove();
     attach(bridge, subinterface, leaves ? undefined : present);
   }
+}
 
-  /** Without `vrf`, a subinterface stays in its network instance. */
-  joinVrf(vrf: string | undefined, subinterface: string): void {
-    const present = this.routed.get(subinterface);
-    attach(networkInstance(this.#root, vrf ?? (present && vrfOf(present.instance))), subinterface, present);
-  }
+/** Without `vrf`, a subinterface stays in its network instance. */
+export function joinVrf(root: ConfigNode, vrf: string | undefined, subinterface: string): void {
+  const present =
+    memberOf(root.at(INSTANCE, vrf ?? "default"), subinterface) ?? new Instances(root).routed.get(subinterface);
+  attach(networkInstance(root, vrf ?? (present && vrfOf(present.instance))), subinterface, present);
+}
+
+/** Puts an IRB subinterface into the MAC-VRF of a VLAN. */
+export function joinBridge(root: ConfigNode, id: number, subinterface: string): void {
+  const present = memberOf(root.for("vlan").at(INSTANCE, bridgeName(id)), subinterface);
+  if (present === undefined) new Instances(root).joinVlan("vlan", id, subinterface);
+  else attach(present.instance.require(`VLAN ${String(id)}`, "type"), subinterface, present);
+}
+
+/** Saves the search through all network instances in the usual case. */
+function memberOf(instance: ConfigNode, subinterface: string): Member | undefined {
+  const entry = instance.at("interface", subinterface);
+  return entry.exists() ? { instance, entry } : undefined;
 }
 
 /** A subinterface belongs to at most one routing instance and one MAC-VRF. */
