@@ -53,7 +53,9 @@ function staysDisabled(kind: string, spec: unknown, existing: Partial<Found> | u
 function existingObject(kind: string, spec: unknown, { found, unread }: Reading): Partial<Found> | undefined {
   const key = resourceKey(kind, spec);
   const object = found.get(key) ?? unread.find((each) => subjectKey(kind, each) === key);
-  return object?.nodes[0]?.isOwn === true ? undefined : object;
+  // The entry is hidden if another service needs only something below it.
+  const entry = object?.nodes[0];
+  return entry !== undefined && (entry.isOwn || entry.wasOwn()) ? undefined : object;
 }
 
 function withDefaults(kind: string, spec: unknown): unknown {

@@ -238,6 +238,9 @@ function releaseRetained(
           existedBefore: undefined,
         });
       }
+      // A retained ancestor may have been kept only for this item.
+      for (let at = path; at !== "/"; at = parentPathText(at))
+        if (!releasedAtOrBelow.has(at)) releasedAtOrBelow.set(at, concerned);
       again = true;
     }
   }
