@@ -151,7 +151,7 @@ export const families: Readonly<Record<FamilyName, Family>> = {
   "nokia-srlinux": {
     // Identities are compared without their prefix, an absent leaf is unequal to any value, and a false leaf is false.
     dialectMusts:
-      /afi-safi-name='|type != '|current\(\) and|= ?(?:true|false)\(\)|false\(\) = |encapsulate-header != /u,
+      /afi-safi-name='|type != '|current\(\) and|= ?(?:true|false)\(\)|false\(\) = |encapsulate-header != |and \.\.\/lacp\)/u,
     offer: {
       startup: "offered",
       yangLibrary: "1.1",

@@ -116,6 +116,16 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     // With the features of this test, a leafref points at a disabled node.
     yanglint: "cannot-load",
     lacks: ["NTP.sourceAddress", "Syslog.sourceAddress", "StaticRoute.description", "SNMP.communities"],
+    // The features of this test disable `log`, and the release takes only RSA keys.
+    adapted: {
+      inbound: {
+        entries: [
+          { sequence: 10, action: "permit", protocol: "tcp", source: "192.0.2.0/24", destinationPort: 22 },
+          { sequence: 20, action: "deny", protocol: "udp", sourcePort: "1000-2000", destination: "10.1.0.1" },
+        ],
+      },
+      operator: { sshKeys: ["ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAACQDBAgMEBQYHCQ=="] },
+    },
   },
   {
     title: "srlinux-24.10",

@@ -59,7 +59,7 @@ function sortedEntries(filter: ConfigNode): ConfigNode[] {
 }
 
 function dropsAll(entry: ConfigNode | undefined): boolean {
-  return entry?.exists("action/drop") === true && leafsOf(entry.at("match")).length === 0;
+  return entry?.exists("action/drop") === true && leafsOf(entry.at("match")).length === 0 && !entry.hidesBelow("match");
 }
 
 function otherwiseOf(filter: ConfigNode): "deny" | "permit" {

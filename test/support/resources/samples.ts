@@ -44,8 +44,6 @@ export function policyService(family: FamilyName): object[] {
   ];
 }
 
-/** SR Linux 23.3 takes no other type. */
-const RSA_KEY = "ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAACQDBAgMEBQYHCQ==";
 const SSH_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f";
 
 export function samplesFor(family: FamilyName): Sample[] {
@@ -156,7 +154,7 @@ export function samplesFor(family: FamilyName): Sample[] {
             protocol: "udp",
             sourcePort: "1000-2000",
             destination: "10.1.0.1",
-            ...(family !== "srlinux" && { log: true }),
+            log: true,
           },
         ],
         otherwise: "permit",
@@ -219,16 +217,7 @@ export function samplesFor(family: FamilyName): Sample[] {
         otherwise: "reject",
       },
     ],
-    [
-      "User",
-      "operator",
-      {
-        name: "noc",
-        role: "admin",
-        passwordHash: { secretRef: "env:HASH" },
-        sshKeys: [family === "srlinux" ? RSA_KEY : SSH_KEY],
-      },
-    ],
+    ["User", "operator", { name: "noc", role: "admin", passwordHash: { secretRef: "env:HASH" }, sshKeys: [SSH_KEY] }],
     [
       "SNMP",
       "snmp",
