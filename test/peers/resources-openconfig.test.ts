@@ -167,6 +167,18 @@ describePeer("resources on existing OpenConfig configuration", missing, () => {
     expect(first(lab, "Interface").spec).toMatchObject({ vrf: "red" });
   });
 
+  test("a reference to subinterface 0 of one port does not keep that of another", async () => {
+    const lab = await labWith(schema);
+    await lab.put([
+      resource("VRF", "red", { name: "red" }),
+      resource("Interface", "bound", { name: "Ethernet1", vrf: "red", ipv4: ["192.0.2.0/31"] }),
+    ]);
+    const before = lab.text();
+    await ensure(lab, "Interface", { name: "Loopback0", ipv4: ["192.0.2.9/32"] });
+    lab.remove("interface");
+    expect(lab.text()).toBe(before);
+  });
+
   test("a syslog server keeps its severity, passes it on to a new one, and has only one", async () => {
     const server = "/system/logging/remote-servers/remote-server[host='192.0.2.4']";
     const selector = "selectors/selector[facility='openconfig-system-logging:ALL'][severity='ERROR']";

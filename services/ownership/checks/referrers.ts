@@ -1,6 +1,6 @@
 /**
- * Finds the leafrefs to an item (rule 4) by schema target and value, without evaluating the XPath. Parent steps narrow
- * the match and predicates do not, so an error can only keep an item.
+ * Finds the leafrefs to an item (rule 4) by schema target and value, without evaluating the XPath. Parent steps and
+ * predicates on a sibling leaf narrow the match. Other predicates do not, so an error can only keep an item.
  */
 import { parseCanonicalPath } from "../../../model/values/canonical-value.ts";
 import { type InstancePath, type PathSegment, formatInstancePath, isAtOrBelow } from "../../../model/path.ts";
@@ -14,6 +14,7 @@ import {
 } from "../../../model/schema.ts";
 import { hasReference } from "../../../model/subtree-summary.ts";
 import type { Value } from "../../../model/value.ts";
+import { parseLeafrefPath } from "../../../model/yang/types/leafref-path.ts";
 import { itemValue } from "../draft/assert-yields.ts";
 import type { DeviceDraft } from "../draft/device-draft.ts";
 import type { WatchedReference } from "./watched-references.ts";
@@ -25,6 +26,8 @@ interface Target {
   readonly schema: LeafLike;
   /** Levels from the referring leaf up to the common ancestor with the target. Undefined: anywhere. */
   readonly up: number | undefined;
+  /** The predicates `LIST[KEY = current()/../SIBLING]`. */
+  readonly guides: readonly { readonly list: string; readonly key: string; readonly sibling: string }[];
 }
 
 interface Referring {
@@ -61,13 +64,36 @@ function leafrefTargets(type: TypeSchema): readonly Target[] {
   if (type.kind === "union") return type.members.flatMap(leafrefTargets);
   if (type.kind !== "leafref" || !type.requireInstance) return [];
   const upwards = /^(?:\.\.\/)+/.exec(type.path.text.replaceAll(/\s/g, ""))?.[0];
-  return [{ schema: type.target(), up: upwards === undefined ? undefined : upwards.length / 3 }];
+  const up = upwards === undefined ? undefined : upwards.length / 3;
+  return [{ schema: type.target(), up, guides: guidesOf(type.path.text) }];
+}
+
+function guidesOf(text: string): Target["guides"] {
+  const parsed = text.includes("[") ? parseLeafrefPath(text) : undefined;
+  if (parsed?.kind !== "path") return [];
+  return parsed.path.steps.flatMap(({ name: list, predicates }) =>
+    predicates.flatMap(({ key, up, steps: [step, ...deeper] }) =>
+      up === 1 && step !== undefined && deeper.length === 0 ? [{ list, key: key.name, sibling: step.name }] : [],
+    ),
+  );
 }
 
 interface Reference {
   readonly from: string;
   /** The target is at or below this path. */
   readonly within: string;
+  /** The target is in the entries with these keys. */
+  readonly keys: readonly { readonly list: string; readonly key: string; readonly value: string }[];
+}
+
+/** A list that the path does not pass counts as a match. */
+function hasKeys(path: InstancePath, keys: Reference["keys"]): boolean {
+  return keys.every(({ list, key, value }) => {
+    const found = path.flatMap((step) =>
+      step.kind === "entry" && step.name === list ? step.keys.filter(({ name }) => name === key) : [],
+    );
+    return found.length === 0 || found.some((each) => each.value === value);
+  });
 }
 
 /**
@@ -101,7 +127,11 @@ export class Referrers {
   #find(path: string): readonly string[] {
     const referring = referringNodes(this.#draft.schema);
     const found = this.#targetsAt(path, referring)
-      .flatMap((leaf) => this.#index(referring).get(referenceKey(leaf.schema, leaf.text)) ?? [])
+      .flatMap((leaf) =>
+        (this.#index(referring).get(referenceKey(leaf.schema, leaf.text)) ?? []).filter(({ keys }) =>
+          hasKeys(leaf.path, keys),
+        ),
+      )
       .filter((reference) => isAtOrBelow(path, reference.within))
       .map((reference) => reference.from);
     return [...new Set(found)].sort();
@@ -137,12 +167,23 @@ export class Referrers {
         for (const target of leafs.get(leaf.schema) ?? []) {
           const key = referenceKey(target.schema, leaf.text);
           const within = target.up === undefined ? "/" : formatInstancePath(leaf.path.slice(0, -target.up));
-          appendTo(references, key, { from: path, within });
+          appendTo(references, key, { from: path, within, keys: this.#keysFor(leaf, target) });
         }
       }
     }
     this.#references = references;
     return references;
+  }
+
+  /** A sibling without a plain value narrows nothing. */
+  #keysFor({ schema: { module }, path }: LeafInstance, { guides }: Target): Reference["keys"] {
+    return guides.flatMap(({ list, key, sibling }) => {
+      const item = this.#draft.item(
+        formatInstancePath([...path.slice(0, -1), { kind: "node", module, name: sibling }]),
+      )?.item;
+      const value = item === undefined ? undefined : itemValue(item);
+      return value?.kind === "plain" ? [{ list, key, value: value.text }] : [];
+    });
   }
 }
 
