@@ -27,7 +27,7 @@ export const ospfCapability: Capability<OspfSpec> = {
     const passive: string[] = [];
     for (const { id, interfaces } of spec.areas)
       for (const wanted of interfaces) {
-        const port = interfaceNamed(root, wanted.name, "areas")?.require(`interface ${wanted.name}`);
+        const port = interfaceNamed(root, wanted.name, "areas")?.require(`interface ${wanted.name}`, "vrf/forwarding");
         if (port?.exists() !== true) continue;
         if (vrfOf(port) !== spec.vrf) port.waitFor(`interface ${wanted.name} in VRF ${spec.vrf ?? "default"}`);
         setArea(root, process, port, id);
