@@ -119,7 +119,7 @@ export class GraphHistory {
       }
       case "remove": {
         if ((await this.#store.service(step.service)) === undefined) return "nothing";
-        await this.#commit((await compileRemove(this.#context(), step.service)).proposal.body);
+        await this.#commit((await compileRemove(this.#context(), { service: step.service })).proposal.body);
         return "remove";
       }
       case "import":
