@@ -102,7 +102,7 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
     profile,
     device,
     access,
-    readChange: changeReader(profile),
+    ...(request.purpose === "plan" && { readChange: changeReader(profile) }),
     policy: await readPolicyDocument((digest) => documents.get(digest), target.validationPolicy),
     observed: { ...observed.read, tree: observed.tree },
     goalBefore,

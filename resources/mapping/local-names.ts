@@ -1,7 +1,10 @@
 /** Lookup by local name. Vendors move nodes between modules from release to release, so families rarely name a module. */
+import { getOrCreate } from "../../model/grouped.ts";
 import { type PathSegment, formatInstancePath } from "../../model/path.ts";
 import { type DataSchemaNode, type Schema, isParentSchema } from "../../model/schema.ts";
 import { type Children, type DataNode, type DataTree, entryKeys, hasChildren, pathText } from "../../model/tree.ts";
+
+const LOOKED_UP = new WeakMap<object, Map<string, DataSchemaNode | undefined>>();
 
 /** `name` is `NAME` or `MODULE:NAME`. The module of the parent wins a tie. Obsolete nodes count as missing. */
 export function childNamed(
@@ -11,11 +14,15 @@ export function childNamed(
 ): DataSchemaNode | undefined {
   if (parent !== undefined && !isParentSchema(parent)) return undefined;
   const children = parent?.children ?? schema.roots;
-  const child =
-    children.get(name) ??
-    children.get(`${parent?.module ?? ""}:${name}`) ??
-    [...children.values()].find((each) => each.name === name);
-  return child?.status === "obsolete" ? undefined : child;
+  const known = getOrCreate(LOOKED_UP, parent ?? schema, () => new Map());
+  if (!known.has(name)) {
+    const child =
+      children.get(name) ??
+      children.get(`${parent?.module ?? ""}:${name}`) ??
+      [...children.values()].find((each) => each.name === name);
+    known.set(name, child?.status === "obsolete" ? undefined : child);
+  }
+  return known.get(name);
 }
 
 /** The qualified form, without keys, of each path that the schema has. */
