@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { describe, test } from "vitest";
 import { families } from "../../simulator/families/families.ts";
+import { effectSuite } from "../support/resources/effect-suite.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
 import { IETF_LACKS, IOSXE_LACKS } from "../support/resources/samples.ts";
@@ -150,11 +151,18 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
   },
 ];
 
+const WITH_EFFECTS = ["eos-4.33", "srlinux-24.10", "junos-24.4"];
+
 for (const each of cases) {
   const paths = each.paths.map(vendorPath);
   describe(each.title, () => {
-    if (paths.every((path) => existsSync(path)))
-      familySuite({ implement: RESOURCE_MODULES[each.family], ...each, paths });
-    else test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/simulator.md)", () => undefined);
+    if (paths.every((path) => existsSync(path))) {
+      const set = { implement: RESOURCE_MODULES[each.family], ...each, paths };
+      familySuite(set);
+      if (WITH_EFFECTS.includes(each.title))
+        describe("effects", () => {
+          effectSuite(set);
+        });
+    } else test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/simulator.md)", () => undefined);
   });
 }
