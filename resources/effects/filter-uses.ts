@@ -15,8 +15,8 @@ import type { DeviceObject } from "./config-change.ts";
 /** A value counts as a filter's name only at most two levels below a node with such a name. */
 const REFERRERS = {
   ACL: /acl|access-(?:list|group|class)|filter/u,
-  PrefixList: /prefix-(?:list|set)/u,
-  RoutingPolicy: /^(?!.*prefix-(?:list|set)).*(?:polic|route-?map|import|export)/u,
+  PrefixList: /prefix-(?:list|set)|route-filter/u,
+  RoutingPolicy: /^(?!.*(?:prefix-(?:list|set)|route-filter)).*(?:polic|route-?map|import|export)/u,
 } as const;
 
 export type FilterKind = keyof typeof REFERRERS;

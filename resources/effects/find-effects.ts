@@ -9,6 +9,7 @@ import {
   type KindChange,
   type KindName,
   SIDES,
+  type Side,
   type SpecOf,
 } from "./config-change.ts";
 import { type FilterKind, definitionOf, filterName, filterUses, isFilterKind } from "./filter-uses.ts";
@@ -69,15 +70,15 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
   const pairs: readonly Pair[] = pairsOf(change, kind);
   const objects = pairs.flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
   const [oldUses, newUses] = SIDES.map((side) => filterUses(change.trees[side], kind, objects));
-  const known = namesInSpecs(change, kind);
+  const [known, stillKnown] = [namesInSpecs(change, kind, "before"), namesInSpecs(change, kind, "after")];
   return pairs.flatMap(({ label, object, before, after, differences }) => {
     const name = filterName(object);
     const [old = [], now = []] = [oldUses?.get(name), newUses?.get(name)];
     const [oldAcl, acl] = kind === "ACL" ? ([before?.spec, after?.spec] as (AclSpec | undefined)[]) : [];
     const isRead = [before, after].every((each) => each === undefined || each.spec !== undefined);
     const attachments = isRead ? attachmentEffects(label, oldAcl, acl) : [];
-    const wasUsed = old.length > 0 || (oldAcl?.attach ?? []).length > 0;
-    const isUsed = now.length > 0 || (acl?.attach ?? []).length > 0;
+    const wasUsed = old.length > 0 || known.has(name) || (oldAcl?.attach ?? []).length > 0;
+    const isUsed = now.length > 0 || stillKnown.has(name) || (acl?.attach ?? []).length > 0;
     const changed = [before, after]
       .flatMap((each) => (each !== undefined && wasUsed && isUsed ? definitionOf(kind, each) : []))
       .filter((path) => change.changesAt(path));
@@ -104,14 +105,14 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
   });
 }
 
-/** The filters whose users report a detachment themselves. */
-function namesInSpecs(change: ConfigChange, kind: FilterKind): ReadonlySet<string | undefined> {
+/** The filters that peers and policies name. Those report a detachment themselves. */
+function namesInSpecs(change: ConfigChange, kind: FilterKind, side: Side): ReadonlySet<string | undefined> {
   if (kind === "ACL") return new Set();
   if (kind === "RoutingPolicy") {
-    const filters = [...change.of("BGPPeer").before.values()].flatMap((peer) => peer.filters ?? []);
+    const filters = [...change.of("BGPPeer")[side].values()].flatMap((peer) => peer.filters ?? []);
     return new Set(filters.flatMap(({ policies }) => policies));
   }
-  const statements = [...change.of("RoutingPolicy").before.values()].flatMap(({ spec }) => spec?.statements ?? []);
+  const statements = [...change.of("RoutingPolicy")[side].values()].flatMap(({ spec }) => spec?.statements ?? []);
   return new Set(statements.map(({ match }) => match?.prefixList));
 }
 

@@ -151,7 +151,7 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
   },
 ];
 
-const WITH_EFFECTS = ["eos-4.33", "srlinux-24.10", "junos-24.4"];
+const WITH_EFFECTS = ["eos-4.33", "iosxe-17.15", "srlinux-24.10", "junos-24.4"];
 
 for (const each of cases) {
   const paths = each.paths.map(vendorPath);

@@ -5,6 +5,9 @@ import { type Specs, changeOf, configured } from "./effects.ts";
 import { type ModuleSet, compileSet } from "./module-set.ts";
 import { type FamilyName, NAMING } from "./samples.ts";
 
+/** Objects that a family creates for a resource and removes with it. */
+const HELPER_REMOVED = /^(?:interface \S+ is removed|routing policy tenure-\S+ is no longer in use)$/u;
+
 export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): void {
   const { port, lag } = NAMING[set.family];
   const [p1, p2] = [`${port}1`, `${port}2`];
@@ -22,7 +25,7 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ["Interface", { name: p1, ipv4: ["192.0.2.2/24"], ...more }],
     ["Interface", { name: p2, ipv4: ["198.51.100.2/24"] }],
   ];
-  const bgp: Specs = [["BGP", { asn: 65001, addressFamilies: ["ipv4", "ipv6"] }]];
+  const bgp: Specs = [["BGP", { asn: 65001, routerId: "10.0.0.1", addressFamilies: ["ipv4", "ipv6"] }]];
   const some = [{ name: "10", match: { prefixList: "own" }, action: "accept" }];
   const peer = (more: object, statements: object[] = some, entry: object = { prefix: "10.0.0.0/8" }): Specs => [
     ...bgp,
@@ -46,11 +49,14 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
   const members = (...names: string[]): Specs => [["LAG", { name: lag, members: names }]];
   const ntp = (...addresses: string[]): Specs => [["NTP", { servers: addresses.map((address) => ({ address })) }]];
 
-  // The first three are cases 211 and 212.
-  const lost: [Specs, Specs, ...string[]][] = [
-    [trunk({ vlans: ["10-12"] }), trunk({ vlans: [30] }), `${p1} no longer carries VLANs 10-12`],
+  // Cases 211 and 212. An SR Linux trunk cannot carry all VLANs.
+  const allVlans: [Specs, Specs, string][] = [
     [trunk({}), trunk({ vlans: [30] }), `${p1} no longer carries any VLAN but 30`],
     [trunk({ vlans: [30] }), trunk({}), `${p1} now carries all VLANs`],
+  ];
+  const lost: [Specs, Specs, ...string[]][] = [
+    [trunk({ vlans: ["10-12"] }), trunk({ vlans: [30] }), `${p1} no longer carries VLANs 10-12`],
+    ...(set.family === "srlinux" ? [] : allVlans),
     [routed(), routed({ enabled: false }), `${p1} is shut down`],
     [routed(), routed({ ipv4: ["192.0.2.3/24"] }), `${p1} loses address 192.0.2.2/24`],
     [peer(edge), peer({}), "peer 192.0.2.1 now accepts all routes"],
@@ -103,7 +109,7 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
       const { effects } = await change(before, after);
       const messages = effects.map(({ message }) => message.replace(/ in place of .*/u, ""));
       expect(messages).toEqual(expect.arrayContaining(said));
-      expect(messages.filter((each) => !said.includes(each) && !each.startsWith("interface "))).toEqual([]);
+      expect(messages.filter((each) => !said.includes(each) && !HELPER_REMOVED.test(each))).toEqual([]);
       expect(effects.filter(({ operations }) => operations.length === 0)).toEqual([]);
     },
   );
