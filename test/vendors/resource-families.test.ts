@@ -19,8 +19,11 @@ const eos = {
   // 4.28 also compares an enumeration with a prefixed name.
   moduleFaults: [families["arista-eos"].dialectMusts, /interface-mode = 'oc-vlan-types:/u],
   yanglint: "getconfig",
-  yanglintModules: new RegExp(`${RESOURCE_MODULES.openconfig.source}|^arista-(?:intf|netinst|bgp)-augments$`, "u"),
-  yanglintLacks: ["DNS", "Syslog"],
+  yanglintModules: new RegExp(
+    `${RESOURCE_MODULES.openconfig.source}|^openconfig-network-instance-policy$|^arista-(?:intf|netinst|bgp)-augments$`,
+    "u",
+  ),
+  yanglintLacks: ["DNS", "Syslog", "User"],
 } as const;
 const srlinux = {
   family: "srlinux",
@@ -60,6 +63,8 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     family: "openconfig",
     paths: ["openconfig/public"],
     lacks: ["DNS.vrf", "SNMP"],
+    // This `must` also fails for every statement that sets no MED.
+    moduleFaults: [/^\(set-med != 'IGP'/u],
     yanglint: "getconfig",
   },
   {
