@@ -1,5 +1,6 @@
 /** The places where a rule matches are the rows of a table. Joining the tables of all rules gives the instances. */
 import { grouped } from "../../../model/grouped.ts";
+import { scalarText } from "../../compile/expression.ts";
 import { SERVICE_LIMITS } from "../../limits.ts";
 import type { Bindings, Unknown } from "./patterns.ts";
 
@@ -74,5 +75,5 @@ export function rowKey({ bindings }: Row, unknowns: readonly Unknown[]): string 
 
 /** A number in a spec equals its text in a path. */
 function valueKey(value: unknown): string {
-  return typeof value === "object" ? JSON.stringify(value) : String(value as string);
+  return scalarText(value) ?? JSON.stringify(value);
 }
