@@ -1,6 +1,6 @@
 /** Maps one resource to the data nodes of one device. */
 import { unlistedNodes } from "./mapping/exclusive.ts";
-import { type DeviceConfig, type Reading, resourceKey, subjectKey } from "./read-resources.ts";
+import { type DeviceConfig, type Reading, type ResourceReader, resourceKey, subjectKey } from "./read-resources.ts";
 import { KINDS, capabilitiesOf } from "./families.ts";
 import type { Found, ModelFamily } from "./family.ts";
 import { ConfigNode } from "./mapping/config-node.ts";
@@ -14,26 +14,34 @@ export interface Resource {
   readonly providerConfig: unknown;
 }
 
-/** `before` holds the objects of the kind that the device had before the submission. */
+/** The objects of the device before the submission. */
+export interface EarlierObjects {
+  /** Without the nodes that the submitted services created in earlier puts. */
+  readonly found: ResourceReader;
+  /** With them. */
+  readonly stored: ResourceReader;
+}
+
 export function mapResource(
   { kind, spec, providerConfig }: Resource,
   family: ModelFamily,
   device: DeviceConfig,
-  before: Reading,
+  before: EarlierObjects,
 ): Pick<Mapping, "items" | "errors"> & { readonly staysDisabled?: boolean } {
   const capability = capabilitiesOf(family).get(kind);
   if (capability === undefined) {
     const message = `model family ${family.name} has no kind ${kind}`;
     return { items: [], errors: [{ reason: "CapabilityMissing", field: "", message }] };
   }
-  const existing = existingObject(kind, spec, before);
+  const existing = existingObject(kind, spec, before.found(kind, providerConfig));
   const mapping: Mapping = { ...device, isExisting: existing !== undefined, items: [], errors: [], exclusive: [] };
   const root = new ConfigNode(mapping);
   for (const [field, value] of Object.entries(spec ?? {})) {
     const reason = capability.unsupported?.[field];
     if (reason !== undefined && value !== undefined) root.refuse("UnsupportedField", field, reason);
   }
-  const request = { spec: existing ? spec : withDefaults(kind, spec), root, providerConfig, existing };
+  const implied = existing ? lastRule({ kind, spec, providerConfig }, before) : KINDS.get(kind)?.defaults?.(spec);
+  const request = { spec: withDefaults(spec, implied), root, providerConfig, existing };
   for (const entry of capability.delete(request)) entry.create("subtree");
   capability.ensure(request);
   return {
@@ -58,9 +66,16 @@ function existingObject(kind: string, spec: unknown, { found, unread }: Reading)
   return entry !== undefined && (entry.isOwn || entry.wasOwn()) ? undefined : object;
 }
 
-function withDefaults(kind: string, spec: unknown): unknown {
+/** An existing filter keeps its last rule. Without the service's own matches, an entry could pass for that rule. */
+function lastRule({ kind, spec, providerConfig }: Resource, { stored }: EarlierObjects): object | undefined {
+  if (KINDS.get(kind)?.isFilter !== true) return undefined;
+  const present = stored(kind, providerConfig).found.get(resourceKey(kind, spec))?.spec;
+  return Object.fromEntries(Object.entries(present ?? {}).filter(([field]) => field === "otherwise"));
+}
+
+function withDefaults(spec: unknown, defaults: object | undefined): unknown {
   const given = Object.entries(spec ?? {}).filter(([, value]) => value !== undefined);
-  return { ...(KINDS.get(kind)?.defaults?.(spec) ?? {}), ...Object.fromEntries(given) };
+  return { ...defaults, ...Object.fromEntries(given) };
 }
 
 /** One error for each field and reason. If a node is missing that every resource of the kind needs, the device lacks the kind. */

@@ -2,7 +2,7 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
 import { KINDS } from "../../resources/families.ts";
-import { cachedReader } from "../../resources/read-resources.ts";
+import { type ResourceReader, cachedReader } from "../../resources/read-resources.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
@@ -40,10 +40,9 @@ function mapInOrder(
 ): Result<readonly MappedResource[]> {
   const { schema } = context.target;
   const view = new SubmissionView(schema, desired, new Set(replaced.keys()));
-  const before = cachedReader(context.family, {
-    schema,
-    desired: new SubmissionView(schema, desired, new Set(replaced.keys())),
-  });
+  const reader = (hidden: Iterable<string>): ResourceReader =>
+    cachedReader(context.family, { schema, desired: new SubmissionView(schema, desired, new Set(hidden)) });
+  const before = { found: reader(replaced.keys()), stored: reader([]) };
   for (const yields of replaced.values()) view.add(yields);
   const rank = ({ rule }: ExpandedResource): number => KIND_ORDER.indexOf(rule.kind);
   const results: Result<MappedResource>[] = [];

@@ -14,10 +14,9 @@ import { parentPathText, segmentKey } from "../../model/path.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { ModelFamily } from "../../resources/family.ts";
-import { mapResource } from "../../resources/map-resource.ts";
+import { type EarlierObjects, mapResource } from "../../resources/map-resource.ts";
 import type { ConfigView, ResourceItem } from "../../resources/mapping/mapping.ts";
 import type { ResourceError } from "../../resources/mapping/errors.ts";
-import type { ResourceReader } from "../../resources/read-resources.ts";
 import { secretReferenceOf } from "../compile/secret-reference.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { FailedPrecondition, ResourceSummary } from "../instance-details.ts";
@@ -42,7 +41,7 @@ export interface MappingContext {
 
 export function resourceYields(
   resource: ExpandedResource,
-  { view, before }: { readonly view: ConfigView; readonly before: ResourceReader },
+  { view, before }: { readonly view: ConfigView; readonly before: EarlierObjects },
   { target, family, providerConfigs }: MappingContext,
 ): Result<MappedResource> {
   const { service, rule, spec } = resource;
@@ -56,7 +55,7 @@ export function resourceYields(
     { kind: rule.kind, spec, providerConfig: config.value },
     family,
     { schema: target.schema, desired: view },
-    before(rule.kind, config.value),
+    before,
   );
   const terminal = errors.filter(({ reason }) => reason !== "FailedPrecondition");
   if (terminal.length > 0) return failure(terminal.map((error) => resourceError(resource, error)));

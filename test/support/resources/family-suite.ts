@@ -134,6 +134,17 @@ export function familySuite(set: FamilyCase): void {
     }
   });
 
+  if (!lacks.includes("ACL"))
+    test("an adopted ACL that denies the rest still does after its entries were replaced twice", async () => {
+      const ssh = { action: "permit", protocol: "tcp", destinationPort: 22 };
+      const acl = (...entries: object[]): object[] => [resource("ACL", "acl", { name: "guard", entries })];
+      const lab = await labWith(acl(ssh, { action: "permit", source: "192.0.2.0/24" }));
+      lab.forgetServices();
+      await lab.put(acl(ssh, { action: "permit", destination: "198.51.100.0/24" }));
+      await lab.put(acl(ssh));
+      expect([...lab.read("ACL").found.values()]).toMatchObject([{ spec: { entries: [ssh], otherwise: "deny" } }]);
+    });
+
   test.each(lacks)("%s is refused", async (lack) => {
     const others = lacks.filter((each) => each !== lack);
     const errors = diagnosticsOf(await (await labWith([])).compile(documentsOf(without(all, others))));
