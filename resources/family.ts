@@ -42,7 +42,7 @@ export interface Capability<Spec = unknown> {
    * The objects of this kind. It accepts any configuration. Reading what was ensured gives the spec back, and ensuring
    * what was read changes nothing.
    */
-  read?(request: ReadRequest): readonly (Found<Spec> | Unread)[];
+  read(request: ReadRequest): readonly (Found<Spec> | Unread)[];
   /** Yields the resource's data nodes through `request.root`. */
   ensure(request: ResourceRequest<Spec>): void;
   /** List entries that removing the resource deletes with all their content, even if they existed before. */

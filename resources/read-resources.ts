@@ -22,7 +22,7 @@ export function readResources(
   const root = new ConfigNode({ ...device, items: [], errors: [], exclusive: [], isExisting: true });
   const found = new Map<string, Found>();
   const unread: Unread[] = [];
-  for (const each of capabilitiesOf(family).get(kind)?.read?.({ root, providerConfig }) ?? []) {
+  for (const each of capabilitiesOf(family).get(kind)?.read({ root, providerConfig }) ?? []) {
     if ("reason" in each) unread.push(each);
     else if (!found.has(resourceKey(kind, each.spec))) found.set(resourceKey(kind, each.spec), each);
     else unread.push({ ...subjectOf(kind, each.spec), nodes: each.nodes, reason: "the device has two of that name" });

@@ -15,6 +15,8 @@ const NEVER = [
   "datastore candidate",
   "datastore startup",
   "defaultsMode report-all",
+  // Needs a service that was removed with --keep; see pipeline-adoption.test.ts.
+  "reason released",
 ];
 
 const members = (schema: JsonSchema, name: string): Readonly<Record<string, JsonSchema>> =>
