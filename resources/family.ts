@@ -24,10 +24,12 @@ export interface ResourceRequest<Spec> extends ReadRequest {
 export interface Found<Spec = unknown> {
   /** In the notation of the kind's schema, with the values that the device implies. */
   readonly spec: Spec;
-  /** The subtrees that make up the object. The first is its own entry. */
+  /** The subtrees that make up the object. The first is its own entry. In an ACL, one for each of `attach` follows. */
   readonly nodes: readonly ConfigNode[];
   /** Only for a BGPPeer: one for each active address family and direction. */
   readonly filters?: readonly RouteFilter[];
+  /** Only for an Interface whose mode the kind cannot express: the VLAN settings that it has. */
+  readonly vlanNodes?: readonly ConfigNode[];
 }
 
 /** An object that the kind cannot express. */

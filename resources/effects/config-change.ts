@@ -32,6 +32,7 @@ export interface DeviceObject<Spec = unknown> extends StatusSubject {
   /** Its own entry comes first. */
   readonly paths: readonly InstancePath[];
   readonly filters?: readonly RouteFilter[] | undefined;
+  readonly vlanPaths?: readonly InstancePath[];
 }
 
 type Objects<Spec> = ReadonlyMap<string, DeviceObject<Spec>>;
@@ -79,8 +80,14 @@ export class ConfigChange {
   #read(kind: KindName, desired: ConfigView): Objects<unknown> {
     const { found, unread } = readResources(kind, this.#family, { schema: this.trees.before.schema, desired });
     const objects = new Map<string, DeviceObject>();
-    for (const [key, { spec, nodes, filters }] of found)
-      objects.set(key, { ...subjectOf(kind, spec), spec, paths: pathsOf(nodes), filters });
+    for (const [key, { spec, nodes, filters, vlanNodes = [] }] of found)
+      objects.set(key, {
+        ...subjectOf(kind, spec),
+        spec,
+        paths: pathsOf(nodes),
+        filters,
+        vlanPaths: pathsOf(vlanNodes),
+      });
     for (const each of unread) {
       const key = subjectKey(kind, each);
       const paths = [...(objects.get(key)?.paths ?? []), ...pathsOf(each.nodes)];

@@ -52,13 +52,19 @@ export function filterUses(
       const owner = owners.get(node) ?? around;
       stack.push(node);
       for (const name of (node.kind === "entry" ? node.keys : "value" in node ? [node.value] : []).map(pathText))
-        if (names.has(name) && name !== owner && isReferrer(kind, stack)) appendTo(uses, name, stack.map(segmentOf));
+        if (names.has(name) && name !== owner && (owner === undefined ? isReferrer(kind, stack) : isCall(kind, node)))
+          appendTo(uses, name, stack.map(segmentOf));
       if (hasChildren(node)) visit(node.children, owner);
       stack.pop();
     }
   };
   if (names.size > 0) visit(tree.roots, undefined);
   return uses;
+}
+
+/** Within another filter, a sequence number, port or term may equal a filter's name. */
+function isCall(kind: FilterKind, node: DataNode): boolean {
+  return node.kind !== "entry" && isReferrer(kind, [node]);
 }
 
 function isReferrer(kind: FilterKind, nodes: readonly DataNode[]): boolean {

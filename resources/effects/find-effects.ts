@@ -1,6 +1,6 @@
 /** Says in vendor-neutral words what a change takes away or opens. It claims only what `read` knows. */
 import { appendTo } from "../../model/grouped.ts";
-import { type InstancePath, segmentKey } from "../../model/path.ts";
+import { type InstancePath, formatInstancePath, isWithin, segmentKey } from "../../model/path.ts";
 import { CORE_KINDS } from "../kinds.ts";
 import type { AclSpec } from "../kinds/acl.ts";
 import {
@@ -51,13 +51,15 @@ export function findEffects(change: ConfigChange): readonly Effect[] {
 function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf<KindName>>): Sentence[] {
   const { label, object, before, after, differences } = pair;
   if (before === undefined) return causedBy(kind === "BGPPeer" ? newPeerEffects(change, label, object) : [], () => []);
-  if (after === undefined) return causedBy(removalEffects(label, before.spec), differences);
+  if (after === undefined) return causedBy(removalEffects(kind, label, before.spec), differences);
   if (before.spec === undefined || after.spec === undefined) {
     const changed = [...before.paths, ...after.paths].filter((path) => change.changesAt(path));
     const isChanged = changed.length > 0 || before.spec !== after.spec;
     return causedBy(when(isChanged, `${label} changes`), () => (changed.length > 0 ? changed : differences()));
   }
+  const vlanPaths = (before.vlanPaths ?? []).filter((path) => change.changesAt(path));
   return [
+    ...causedBy(when(vlanPaths.length > 0, `the VLANs of ${object.name} change`), () => vlanPaths),
     ...causedBy(before === after ? [] : specEffects(kind, label, before.spec, after.spec), differences),
     ...causedBy(filterEffects(change, label, before, after), () => [
       ...changedFilterPaths(change, after),
@@ -71,12 +73,14 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
   const objects = pairs.flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
   const [oldUses, newUses] = SIDES.map((side) => filterUses(change.trees[side], kind, objects));
   const [known, stillKnown] = [namesInSpecs(change, kind, "before"), namesInSpecs(change, kind, "after")];
+  const isMet = metByReferrers(change, kind);
   return pairs.flatMap(({ label, object, before, after, differences }) => {
     const name = filterName(object);
     const [old = [], now = []] = [oldUses?.get(name), newUses?.get(name)];
-    const [oldAcl, acl] = kind === "ACL" ? ([before?.spec, after?.spec] as (AclSpec | undefined)[]) : [];
+    const acls = kind === "ACL" ? ([before, after] as (DeviceObject<AclSpec> | undefined)[]) : [];
+    const [oldAcl, acl] = acls.map((each) => each?.spec);
     const isRead = [before, after].every((each) => each === undefined || each.spec !== undefined);
-    const attachments = isRead ? attachmentEffects(label, oldAcl, acl) : [];
+    const attachments = isRead ? attachmentEffects(label, acls[0], acls[1]) : [];
     const wasUsed = old.length > 0 || known.has(name) || (oldAcl?.attach ?? []).length > 0;
     const isUsed = now.length > 0 || stillKnown.has(name) || (acl?.attach ?? []).length > 0;
     const changed = [before, after]
@@ -89,14 +93,18 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
           ? "now permits all traffic"
           : "changes";
     // A use that no spec shows. Any new use of an ACL may drop traffic.
-    const otherUses = [...old, ...(kind === "ACL" ? now : [])].filter((path) => change.changesAt(path));
-    const isExplained = attachments.length > 0 || known.has(name);
+    const otherUses = [...old, ...(kind === "ACL" ? now : [])].filter(
+      (path) => change.changesAt(path) && !(known.has(name) && isMet(path)),
+    );
     return [
-      ...causedBy(attachments, differences),
+      // An attachment can move without a change to its own node, when the entry around it names another interface.
+      ...attachments.map((each) =>
+        each.paths.some((path) => change.changesAt(path)) ? each : { ...each, paths: differences() },
+      ),
       ...causedBy(when(changed.length > 0, `${label}, which is in use, ${outcome}`), () => changed),
       ...causedBy(
         when(
-          otherUses.length > 0 && !isExplained,
+          otherUses.length > 0 && attachments.length === 0,
           isUsed ? `the use of ${label} changes` : `${label} is no longer in use`,
         ),
         () => otherUses,
@@ -114,6 +122,13 @@ function namesInSpecs(change: ConfigChange, kind: FilterKind, side: Side): Reado
   }
   const statements = [...change.of("RoutingPolicy")[side].values()].flatMap(({ spec }) => spec?.statements ?? []);
   return new Set(statements.map(({ match }) => match?.prefixList));
+}
+
+/** Is the path at or below a change that the reading of peers or policies met? */
+function metByReferrers(change: ConfigChange, kind: FilterKind): (path: InstancePath) => boolean {
+  const differences = kind === "ACL" ? [] : change.of(kind === "PrefixList" ? "RoutingPolicy" : "BGPPeer").differences;
+  const met = new Set(differences.map(formatInstancePath));
+  return (path) => isWithin(formatInstancePath(path), met);
 }
 
 function permitsAll(acl: AclSpec | undefined): boolean {

@@ -1,5 +1,5 @@
 /** What an interface loses or opens. */
-import type { InterfaceSpec, Switchport } from "../kinds/interface.ts";
+import { type InterfaceSpec, type Switchport, isRouted } from "../kinds/interface.ts";
 import { vlanRanges } from "../kinds/notation.ts";
 import { missing, replaced, shutdown, when } from "./wording.ts";
 
@@ -17,12 +17,17 @@ export function interfaceEffects(before: InterfaceSpec, after: InterfaceSpec): s
       `${name} moves from ${vrfOf(before)} to ${vrfOf(after)}`,
     ),
     ...replaced(name, "VLAN tag", before.vlan, after.vlan),
-    ...switchportEffects(name, before.switchport, after.switchport),
+    ...switchportEffects(before.switchport, after),
   ];
 }
 
-function switchportEffects(name: string, before: Switchport | undefined, after: Switchport | undefined): string[] {
-  if (after === undefined) return when(before !== undefined, `${name} is no longer a switchport`);
+function switchportEffects(before: Switchport | undefined, spec: InterfaceSpec): string[] {
+  const { name, switchport: after } = spec;
+  if (after === undefined) {
+    // A port without a mode may still switch, or negotiate a trunk.
+    const outcome = isRouted(spec) ? "is no longer a switchport" : `is no longer set to ${before?.mode ?? ""} mode`;
+    return when(before !== undefined, `${name} ${outcome}`);
+  }
   if (before === undefined) return when(vlansOf(after)?.length === ALL_VLANS.length, `${name} now carries all VLANs`);
   const [oldNative, native] = [before, after].map((port) => (port.mode === "trunk" ? port.nativeVlan : port.vlan));
   const isSameMode = before.mode === after.mode;

@@ -21,11 +21,14 @@ type Port = DeviceObject<InterfaceSpec>;
 
 export function managementObjects(change: ConfigChange, session: Session): readonly InstancePath[] {
   const ports = SIDES.flatMap((side) => managementPorts(change, side, session));
+  const bound = new Set(
+    SIDES.flatMap((side) => [...change.of("Interface")[side].values()]).map(({ spec }) => spec?.vrf),
+  );
   return SIDES.flatMap((side) => [
     ...(change.of("User")[side].get(subjectKey("User", { name: session.user }))?.paths ?? []),
     ...aclPaths(change, side, ports),
     ...[...change.of("StaticRoute")[side].values()]
-      .filter((route) => mayCarry(route, ports, session))
+      .filter((route) => mayCarry(route, ports, session, bound))
       .flatMap(({ paths }) => paths),
   ]);
 }
@@ -62,15 +65,24 @@ function belongsTo(path: InstancePath, { name, paths: [own] }: Port): boolean {
   return isNamed || (own !== undefined && isAtOrBelow(path, own));
 }
 
-/** With source NAT the device sees another address than the worker's, so that address only adds routes. */
-function mayCarry({ name, vrf, spec }: DeviceObject<RouteSpec>, ports: readonly Port[], session: Session): boolean {
+/**
+ * With source NAT the device sees another address than the worker's, so that address only adds routes. A VRF that is not
+ * `bound` to an interface may have the management port implicitly, as `mgmt_junos` does.
+ */
+function mayCarry(
+  { name, vrf, spec }: DeviceObject<RouteSpec>,
+  ports: readonly Port[],
+  session: Session,
+  bound: ReadonlySet<string | undefined>,
+): boolean {
   const { address, localAddress } = session;
   if (!/^[\d.:a-f]+\/\d+$/iu.test(name)) return false;
   if (address !== undefined && ipVersionOf(address) !== ipVersionOf(name)) return false;
   const isThroughPort = (spec?.nextHops ?? []).some((hop) =>
     ports.some((port) => {
       if (hop.interface !== undefined) return isSameInterface(hop.interface, port.name);
-      return port.spec?.vrf === vrf && subnetsOf(port).some((subnet) => prefixContains(subnet, hop.address ?? ""));
+      const isInVrf = port.spec?.vrf === vrf || (port.spec?.vrf === undefined && !bound.has(vrf));
+      return isInVrf && subnetsOf(port).some((subnet) => prefixContains(subnet, hop.address ?? ""));
     }),
   );
   const vrfs = ports.flatMap((port) => (port.spec === undefined ? [] : [port.spec.vrf]));

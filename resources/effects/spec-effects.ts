@@ -1,9 +1,10 @@
 /** For each kind, what an object loses or opens when its spec changes. */
+import type { InstancePath } from "../../model/path.ts";
 import type { AclSpec } from "../kinds/acl.ts";
 import type { BgpSpec, PeerSpec } from "../kinds/bgp.ts";
 import type { IpVersion } from "../kinds/fields.ts";
 import type { OspfSpec, RouteSpec } from "../kinds/routing.ts";
-import type { KindName, SpecOf } from "./config-change.ts";
+import type { DeviceObject, KindName, SpecOf } from "./config-change.ts";
 import { interfaceEffects } from "./interface-effects.ts";
 import { IP_NAMES, missing, replaced, shutdown, when } from "./wording.ts";
 
@@ -74,19 +75,36 @@ function serverEffects(before: Servers, after: Servers, label: string): string[]
   return missing(old, now).map((address) => `${label} no longer uses server ${address}`);
 }
 
-export function removalEffects(label: string, spec: unknown): string[] {
-  const hasServers = typeof spec === "object" && spec !== null && "servers" in spec;
-  return hasServers ? serverEffects(spec as Servers, { servers: [] }, label) : [`${label} is removed`];
+export function removalEffects(kind: KindName, label: string, spec: SpecOf<KindName> | undefined): readonly string[] {
+  if (spec === undefined || !("servers" in spec)) return [`${label} is removed`];
+  return specEffects(kind, label, spec, {
+    ...spec,
+    servers: [],
+    ...("searchDomains" in spec && { searchDomains: [] }),
+  });
 }
 
-export function attachmentEffects(label: string, before?: AclSpec, after?: AclSpec): string[] {
-  const [old, now] = [before, after].map((spec) =>
-    spec?.attach?.map((each) => `${each.direction === "in" ? "incoming" : "outgoing"} traffic on ${each.interface}`),
+/** Each with the node of its attachment. */
+export function attachmentEffects(
+  label: string,
+  before?: DeviceObject<AclSpec>,
+  after?: DeviceObject<AclSpec>,
+): { message: string; paths: readonly InstancePath[] }[] {
+  const [old, now] = [attachmentsOf(before), attachmentsOf(after)];
+  const only = (own: typeof old, other: typeof old, verb: string): ReturnType<typeof attachmentEffects> =>
+    [...own].flatMap(([traffic, paths]) =>
+      other.has(traffic) ? [] : { message: `${label} ${verb} ${traffic}`, paths },
+    );
+  return [...only(old, now, "no longer filters"), ...only(now, old, "now filters")];
+}
+
+function attachmentsOf(acl: DeviceObject<AclSpec> | undefined): ReadonlyMap<string, readonly InstancePath[]> {
+  return new Map(
+    acl?.spec?.attach?.map((each, index) => [
+      `${each.direction === "in" ? "incoming" : "outgoing"} traffic on ${each.interface}`,
+      acl.paths.slice(index + 1, index + 2),
+    ]),
   );
-  return [
-    ...missing(old, now).map((traffic) => `${label} no longer filters ${traffic}`),
-    ...missing(now, old).map((traffic) => `${label} now filters ${traffic}`),
-  ];
 }
 
 function routeEffects(before: RouteSpec, after: RouteSpec, label: string): string[] {
@@ -137,6 +155,7 @@ function peerEffects(before: PeerSpec, after: PeerSpec, label: string): string[]
     ...shutdown(label, before.enabled, after.enabled),
     ...replaced(label, "AS number", before.peerAs, after.peerAs),
     ...replaced(label, "local address", before.localAddress, after.localAddress),
+    ...replaced(label, "multihop TTL", before.multihop, after.multihop),
     ...toggled(before.password !== undefined, after.password !== undefined, "authenticated"),
     ...toggled(before.routeReflectorClient === true, after.routeReflectorClient === true, "a route reflector client"),
     ...familyEffects(label, before.addressFamilies, after.addressFamilies),

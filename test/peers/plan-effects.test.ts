@@ -1,9 +1,12 @@
 /** Effects and management access on the public module sets. */
 import { existsSync } from "node:fs";
+import { expect, test } from "vitest";
 import { peerPath } from "../support/peer-folder.ts";
 import { describePeer } from "../support/peer-suite.ts";
 import { effectSuite } from "../support/resources/effect-suite.ts";
-import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
+import { changeOf } from "../support/resources/effects.ts";
+import { ResourceLab, resource } from "../support/resources/lab.ts";
+import { RESOURCE_MODULES, compileSet } from "../support/resources/module-set.ts";
 
 const missing = existsSync(peerPath("yang-sets", "pyang")) ? undefined : "run scripts/install-peers yang-sets";
 
@@ -16,3 +19,41 @@ for (const [family, set] of [
     effectSuite({ family, paths, implement: RESOURCE_MODULES[family] });
   });
 }
+
+describePeer("effects of edits on iosxe", missing, () => {
+  const paths = ["ios-xe", "ietf"].map((name) => peerPath("yang-sets", name));
+  const native = "/Cisco-IOS-XE-native:native";
+
+  async function messages(specs: readonly object[], before: Record<string, unknown>, after: Record<string, unknown>) {
+    const schema = await compileSet({ paths, implement: RESOURCE_MODULES.iosxe });
+    const tree = async (values: Record<string, unknown>) => {
+      const lab = new ResourceLab(schema);
+      if (specs.length > 0) await lab.put(specs);
+      lab.forgetServices();
+      if (Object.keys(values).length > 0) await lab.configure(values);
+      return lab.tree();
+    };
+    const { effects } = changeOf(await tree(before), await tree(after));
+    expect(effects.filter(({ operations }) => operations.length === 0)).toEqual([]);
+    return effects.map(({ message }) => message);
+  }
+
+  test("the access VLAN of a port without a mode", async () => {
+    const vlan = `${native}/interface/GigabitEthernet[name='1']/switchport/Cisco-IOS-XE-switch:access/vlan/vlan`;
+    expect(await messages([], { [vlan]: 10 }, { [vlan]: 20 })).toEqual(["the VLANs of GigabitEthernet1 change"]);
+  });
+
+  test("a prefix list that a policy names is detached elsewhere", async () => {
+    const statements = [{ name: "10", match: { prefixList: "own" }, action: "accept" }];
+    const specs = [
+      resource("PrefixList", "own", { name: "own", entries: [{ prefix: "10.0.0.0/8" }] }),
+      resource("RoutingPolicy", "edge", { name: "edge", statements }),
+      resource("BGP", "bgp", { asn: 65001 }),
+    ];
+    const bgp = `${native}/router/Cisco-IOS-XE-bgp:bgp[id='65001']`;
+    const neighbor = `${bgp}/address-family/no-vrf/ipv4[af-name='unicast']/ipv4-unicast/neighbor[id='192.0.2.1']`;
+    const peer = { [`${bgp}/neighbor[id='192.0.2.1']/remote-as`]: 65002, [neighbor]: undefined };
+    const filtered = { ...peer, [`${neighbor}/prefix-list[inout='in']/prefix-list-name`]: "own" };
+    expect(await messages(specs, filtered, peer)).toContain("the use of prefix list own changes");
+  });
+});

@@ -18,7 +18,7 @@ import {
 } from "./native.ts";
 import { requireVrf } from "./network.ts";
 import { interfaceStatus } from "./status.ts";
-import { SWITCHPORT, hasSwitchportSettings, readSwitchport, setSwitchport } from "./switchport.ts";
+import { SWITCHPORT, hasSwitchportSettings, readSwitchport, setSwitchport, vlanSettings } from "./switchport.ts";
 import { setUnlessDefault } from "./values.ts";
 
 const TAG = "encapsulation/dot1Q/vlan-id";
@@ -60,10 +60,9 @@ function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec>
     vrf: vrfOf(port),
     vlan: isSubinterface(port) ? port.number(TAG) : undefined,
   };
-  return {
-    spec: isRouted(spec) || isSubinterface(port) ? spec : { ...spec, switchport: readSwitchport(port) },
-    nodes: [port],
-  };
+  if (isRouted(spec) || isSubinterface(port)) return { spec, nodes: [port] };
+  const switchport = readSwitchport(port);
+  return { spec: { ...spec, switchport }, nodes: [port], vlanNodes: switchport ? [] : vlanSettings(port) };
 }
 
 function isSubinterface(port: ConfigNode): boolean {

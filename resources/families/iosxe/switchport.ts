@@ -34,6 +34,11 @@ export function hasSwitchportSettings(port: ConfigNode): boolean {
   return port.value(SWITCHPORT) !== "false" && settings.some((node) => leavesOf(node).size > 0);
 }
 
+export function vlanSettings(port: ConfigNode): ConfigNode[] {
+  const settings = [...accessVlans(port), ...allowedLists(port), ...nativeVlans(port)];
+  return port.value(SWITCHPORT) === "false" ? [] : settings.filter((node) => leavesOf(node).size > 0);
+}
+
 /** Undefined for a port that negotiates its mode or has another one. */
 export function readSwitchport(port: ConfigNode): Switchport | undefined {
   const [mode] = modes(port);

@@ -42,6 +42,10 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ...routed(),
     ["StaticRoute", { prefix, nextHops: [{ address }] }],
   ];
+  const lone: Specs = [...routed(), ["VRF", { name: "oob" }]];
+  const loneRoute: Specs = [
+    ["StaticRoute", { prefix: "10.0.0.0/8", vrf: "oob", nextHops: [{ address: "192.0.2.1" }] }],
+  ];
   const users = (...names: string[]): Specs => [
     ...routed(),
     ...names.map((name) => ["User", { name, role: "admin" }] as const),
@@ -82,6 +86,7 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
       "peer 192.0.2.1 now accepts all routes",
     ],
     [peer(edge), peer(edge).slice(0, -1), "peer 192.0.2.1 is removed"],
+    [peer({ multihop: 3 }), peer({}), "peer 192.0.2.1 loses multihop TTL 3"],
     [acl([p1]), acl([]), `ACL guard no longer filters incoming traffic on ${p1}`],
     [acl([]), acl([p1]), `ACL guard now filters incoming traffic on ${p1}`],
     [acl([p1]), acl([p1], "10.1.0.0/16"), "ACL guard, which is in use, changes"],
@@ -140,6 +145,19 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ]);
   });
 
+  test("an attachment lists only its own operations", async () => {
+    const { effects } = await change(routed(), acl([p1, p2]));
+    const [one = [], other = []] = effects.map(({ operations }) => operations);
+    expect(effects).toHaveLength(2);
+    expect([one.length, other.length]).not.toContain(0);
+    expect(one.filter((path) => path.includes(`'${p2}`) || path.includes("'10'"))).toEqual([]);
+  });
+
+  test("a sequence number is no use of a numbered ACL", async () => {
+    const named = (name: string): Specs => [["ACL", { name, entries: [{ action: "permit", source: "10.0.0.0/8" }] }]];
+    expect((await change(named("10"), [...named("10"), ...named("guard")])).effects).toEqual([]);
+  });
+
   test.each<[string, boolean, Specs, Specs]>([
     ["the login user", true, users("anna", "ben"), users("ben")],
     ["another user", false, users("anna", "ben"), users("anna")],
@@ -149,6 +167,7 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ["the entries of another ACL", false, acl([p2]), acl([p2], "10.1.0.0/16")],
     ["the default route", true, route("0.0.0.0/0", "198.51.100.1"), routed()],
     ["a route through the interface's subnet", true, route("10.0.0.0/8", "192.0.2.1"), routed()],
+    ["that route in a VRF without interfaces", true, [...lone, ...loneRoute], lone],
     ["a new route to the worker", true, routed(), route("203.0.113.0/24", "198.51.100.1")],
     ["another route", false, route("10.0.0.0/8", "198.51.100.1"), routed()],
   ])("management access: %s: %s", async (_, isManagement, before, after) => {

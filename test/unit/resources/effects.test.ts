@@ -9,7 +9,7 @@ import { testRefusal } from "../../../plan/device-test/terms.ts";
 import { reviewPlan } from "../../../plan/review/review-plan.ts";
 import { ConfigChange } from "../../../resources/effects/config-change.ts";
 import { findEffects } from "../../../resources/effects/find-effects.ts";
-import { specEffects } from "../../../resources/effects/spec-effects.ts";
+import { removalEffects, specEffects } from "../../../resources/effects/spec-effects.ts";
 import { KINDS } from "../../../resources/families.ts";
 import type { ModelFamily, ReadRequest } from "../../../resources/family.ts";
 import { jsonTree } from "../../support/json-tree.ts";
@@ -88,6 +88,8 @@ test.each([
     port({ mode: "trunk", vlans: 20, nativeVlan: 10 }),
     ["e1 changes its mode from access to trunk"],
   ],
+  ["Interface", port({ mode: "trunk" }), { name: "e1" }, ["e1 is no longer set to trunk mode"]],
+  ["Interface", port({ mode: "trunk" }), { name: "e1", ipv4: ["192.0.2.1/24"] }, ["e1 is no longer a switchport"]],
   ["Interface", { name: "e1", vrf: "red" }, { name: "e1" }, ["e1 moves from VRF red to the default VRF"]],
   ["Interface", { name: "e1" }, { name: "e1", vrf: "red", ipv4: ["192.0.2.1/24"] }, []],
   ["BGP", { asn: 1 }, { asn: 1, redistribute: ["static"] }, ["X now redistributes static routes"]],
@@ -108,6 +110,12 @@ test.each([
 ] as const)("%#: the effects of a changed %s", (kind, before, after, expected) => {
   const spec = (given: object) => KINDS.get(kind)!.schema.parse(given) as never;
   expect(specEffects(kind, "X", spec(before), spec(after))).toEqual(expected);
+});
+
+test("removing DNS names its search domains", () => {
+  expect(removalEffects("DNS", "DNS", { servers: [], searchDomains: ["example.net"] })).toEqual([
+    "DNS loses search domain example.net",
+  ]);
 });
 
 const text = `module m { namespace m; prefix m; leaf host { type string; } leaf vty-acl { type string; }

@@ -1,3 +1,4 @@
+import { grouped } from "../../../../model/grouped.ts";
 import type { Capability, ResourceRequest } from "../../../family.ts";
 import {
   type AclEntry,
@@ -36,8 +37,9 @@ const PROTOCOLS = new Map(
 );
 
 export const aclCapability: Capability<AclSpec> = {
-  read: ({ root }) =>
-    root.entries(SETS).map((set) => {
+  read({ root }) {
+    const byName = grouped(attachments(root), ({ node }) => node.key);
+    return root.entries(SETS).map((set) => {
       const version = versionOf(set);
       if (version === undefined)
         return {
@@ -46,7 +48,7 @@ export const aclCapability: Capability<AclSpec> = {
           reason: "it is no IPv4 or IPv6 ACL",
         };
       const entries = sortedEntries(set);
-      const attached = attachments(root).filter(({ node }) => node.key === set.key && versionOf(node) === version);
+      const attached = (byName.get(set.key) ?? []).filter(({ node }) => versionOf(node) === version);
       const spec = {
         name: set.key,
         version,
@@ -55,7 +57,8 @@ export const aclCapability: Capability<AclSpec> = {
       };
       const [problem] = entries.flatMap((each) => problemOf(each, version) ?? []);
       return checked(aclKind, spec, [set, ...attached.map(({ node }) => node)], problem);
-    }),
+    });
+  },
   ensure(request) {
     const { spec, existing } = request;
     const { version } = spec;
