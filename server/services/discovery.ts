@@ -45,7 +45,7 @@ export function discoverer(
     const desired = await store.desiredDevice(record.id, { revision });
     const reply = { device: record.name, revision };
     if (desired === undefined) {
-      const message = "not imported yet. Run: tenure import";
+      const message = "not imported yet. Run: tenure import DEVICE";
       return { ...reply, proved: [], skipped: [{ kind: "", name: "", reason: "not-imported", message }] };
     }
     const profile = context.profileOf(record);

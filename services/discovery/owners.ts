@@ -33,7 +33,8 @@ export class Owners {
 
   /**
    * The services that have one of its resources, or own one of its nodes within `subtrees`. Resources of different kinds
-   * share nodes, such as a LAG and its Interface, so between two resource documents only the first test counts.
+   * share nodes, such as a LAG and its Interface, so between two resource documents only the first test counts,
+   * unless the other created the object, as BGP does its accept-all policy.
    */
   of(put: PutInstance, subtrees: readonly string[], isResource: boolean): readonly string[] {
     const roots = new Set(subtrees);
@@ -44,7 +45,9 @@ export class Owners {
       .filter(({ service }) => !(isResource && this.#resourceDocuments.has(service)))
       .filter(({ path }) => subtreeRoots(path).some((root) => roots.has(root)));
     const same = resources.flatMap((each) => this.#byResource.get(keyOf(each)) ?? []);
-    return [...new Set([...same, ...links].map(({ service }) => service))].sort();
+    const [entry = ""] = isResource ? subtrees : [];
+    const creators = (this.#byPath.get(entry) ?? []).filter(({ existedBefore, kept }) => !existedBefore && !kept);
+    return [...new Set([...same, ...links, ...creators].map(({ service }) => service))].sort();
   }
 }
 

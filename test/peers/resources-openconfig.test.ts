@@ -189,6 +189,18 @@ describePeer("resources on existing OpenConfig configuration", missing, () => {
     expect(await ensure(lab, "Syslog", { servers, severity: "debug" })).not.toContain("ERROR");
   });
 
+  test("discovery does not offer a policy that a BGP service created, unless it was imported", async () => {
+    const lab = await labWith(schema, policy("CUST-IN"));
+    await ensure(lab, "BGP", { asn: 65001, redistribute: ["connected"] });
+    const kinds = ["RoutingPolicy"];
+    const { proved, skipped } = await lab.discover({ kinds });
+    expect(proved.map(({ name }) => name)).toEqual(["CUST-IN"]);
+    expect(skipped).toMatchObject([{ name: "tenure-accept", message: "already owned by service bgp" }]);
+    lab.forgetServices();
+    await ensure(lab, "BGP", { asn: 65001, redistribute: ["connected"] });
+    expect((await lab.discover({ kinds })).proved.map(({ name }) => name)).toEqual(["CUST-IN", "tenure-accept"]);
+  });
+
   test("a value that the kind does not allow is left out, and a peer without an AS is not read", async () => {
     const lab = await labWith(schema, {
       ...process,
