@@ -40,7 +40,7 @@ export function mapResource(
     const reason = capability.unsupported?.[field];
     if (reason !== undefined && value !== undefined) root.refuse("UnsupportedField", field, reason);
   }
-  const implied = existing ? lastRule({ kind, spec, providerConfig }, before) : KINDS.get(kind)?.defaults?.(spec);
+  const implied = existing ? lastRule({ kind, spec, providerConfig }, before, root) : KINDS.get(kind)?.defaults?.(spec);
   const request = { spec: withDefaults(spec, implied), root, providerConfig, existing };
   for (const entry of capability.delete(request)) entry.create("subtree");
   capability.ensure(request);
@@ -67,10 +67,23 @@ function existingObject(kind: string, spec: unknown, { found, unread }: Reading)
 }
 
 /** An existing filter keeps its last rule. Without the service's own matches, an entry could pass for that rule. */
-function lastRule({ kind, spec, providerConfig }: Resource, { stored }: EarlierObjects): object | undefined {
-  if (KINDS.get(kind)?.isFilter !== true) return undefined;
+function lastRule({ kind, spec, providerConfig }: Resource, { stored }: EarlierObjects, root: ConfigNode): object {
+  const known = KINDS.get(kind);
+  if (known?.endsOpen === undefined || otherwiseOf(spec) !== undefined) return {};
   const present = stored(kind, providerConfig).found.get(resourceKey(kind, spec))?.spec;
-  return Object.fromEntries(Object.entries(present ?? {}).filter(([field]) => field === "otherwise"));
+  const otherwise = otherwiseOf(present);
+  const refuse = (reason: string): void => {
+    root.refuse("InvalidArgument", "otherwise", `${reason}; state otherwise`);
+  };
+  if (present === undefined) refuse(`the present ${kind} cannot be read as a resource, so its last rule is not known`);
+  // The entry would be read as the last rule, and so would stay when it is deleted from the resource.
+  else if (known.endsOpen(spec) && !known.endsOpen(present) && otherwise !== "permit" && otherwise !== "accept")
+    refuse(`the last entry lets everything through, which the present ${kind} does not`);
+  return { otherwise };
+}
+
+function otherwiseOf(spec: unknown): unknown {
+  return Reflect.get(spec ?? {}, "otherwise");
 }
 
 function withDefaults(spec: unknown, defaults: object | undefined): unknown {

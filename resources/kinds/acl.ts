@@ -107,16 +107,34 @@ const acl = z.strictObject({
 export type AclSpec = z.output<typeof acl>;
 export type AclEntry = z.output<typeof entry>;
 
+export function unlessAny(prefix: string | undefined): string | undefined {
+  return prefix?.endsWith("/0") === true ? undefined : prefix;
+}
+
 export const aclKind: Kind<AclSpec> = {
-  schema: acl.refine(
-    ({ version, entries }) =>
-      entries
-        .flatMap(({ source, destination }) => [source, destination])
-        .every((prefix) => prefix === undefined || ipVersionOf(prefix) === version),
-    { path: ["entries"], error: "expected addresses of the ACL's IP version; for IPv6, add version: ipv6" },
-  ),
+  schema: acl
+    .refine(
+      ({ version, entries }) =>
+        entries
+          .flatMap(({ source, destination }) => [source, destination])
+          .every((prefix) => prefix === undefined || ipVersionOf(prefix) === version),
+      { path: ["entries"], error: "expected addresses of the ACL's IP version; for IPv6, add version: ipv6" },
+    )
+    .refine(
+      ({ version, entries }) => entries.every(({ protocol }) => protocol !== (version === "ipv4" ? "icmpv6" : "icmp")),
+      { path: ["entries"], error: "expected icmp in an IPv4 ACL, and icmpv6 in an IPv6 ACL" },
+    ),
   isFilter: true,
   isOrdered: true,
+  endsOpen: ({ entries }) =>
+    entries
+      .slice(-1)
+      .some(
+        ({ action, protocol, source, destination, log }) =>
+          action === "permit" &&
+          log !== true &&
+          (protocol ?? unlessAny(source) ?? unlessAny(destination)) === undefined,
+      ),
   defaults: () => ({ otherwise: "deny" }),
   identify: (spec) => named(spec.version === "ipv4" ? spec.name : `${spec.name} (IPv6)`),
 };

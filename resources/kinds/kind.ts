@@ -6,6 +6,8 @@ export interface Kind<Spec = unknown> {
   readonly schema: z.ZodType<Spec>;
   /** The order of its lists matters to the device. */
   readonly isOrdered?: true;
+  /** For filters with `otherwise`: the last entry does nothing but let everything through. */
+  endsOpen?(spec: Spec): boolean;
   /** A resource states the whole object, and deletes the entries that it does not list. */
   readonly isFilter?: true;
   /** Values for omitted fields. They apply only if the resource creates the object. */

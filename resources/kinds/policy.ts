@@ -92,6 +92,13 @@ export const policyKind: Kind<PolicySpec> = {
   schema: policy,
   isFilter: true,
   isOrdered: true,
+  endsOpen: ({ statements }) =>
+    statements
+      .slice(-1)
+      .some(
+        ({ match, set, action }) =>
+          action === "accept" && Object.values<unknown>({ ...match, ...set }).every((each) => each === undefined),
+      ),
   defaults: () => ({ otherwise: "reject" }),
   identify: (spec) => named(spec.name),
 };

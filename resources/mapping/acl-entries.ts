@@ -1,5 +1,5 @@
 /** For models whose ACLs deny by default, and state another last rule as an entry that matches every packet. */
-import type { AclEntry, AclSpec } from "../kinds/acl.ts";
+import { type AclEntry, type AclSpec, unlessAny } from "../kinds/acl.ts";
 import type { ConfigNode } from "./config-node.ts";
 import { isSameSpec } from "./whole-objects.ts";
 
@@ -12,39 +12,33 @@ export function aclRules(all: readonly AclEntry[]): Rules {
 
 /** The entries to configure, numbered. `present` is undefined for a new ACL, whose last rule is always explicit. */
 export function aclEntries(
-  { entries, otherwise }: Rules,
+  { entries, otherwise: action = "deny" }: Rules,
   present: readonly AclEntry[] | undefined,
   nodeAt: (sequence: number) => ConfigNode,
 ): (AclEntry & { readonly sequence: number })[] {
   const before = aclRules(present ?? []);
-  const unnumbered = (all: readonly AclEntry[]): AclEntry[] => all.map((each) => ({ ...each, sequence: undefined }));
-  const kept = isSameSpec(unnumbered(entries), unnumbered(before.entries)) ? before.entries : [];
+  const kept = isSameSpec(entries.map(meaningOf), before.entries.map(meaningOf)) ? before.entries : [];
   const numbered = entries.map((each, index) => ({
-    ...each,
+    ...meaningOf(each),
     sequence: each.sequence ?? kept[index]?.sequence ?? (index + 1) * 10,
   }));
-  const action = otherwise ?? before.otherwise ?? "deny";
   const last = lastRule(present ?? []);
 
   const highest = numbered.at(-1)?.sequence ?? 0;
   if (last?.sequence !== undefined && last.sequence > highest)
     return [...numbered, { action, sequence: last.sequence }];
   const sequence = Math.min(highest + 10, 2 ** 32 - 1);
-  // The service would own the new entry, so its next put could not tell what the device had.
-  if (otherwise === undefined && action === "permit")
-    nodeAt(sequence).refuse(
-      "InvalidArgument",
-      "otherwise",
-      "the ACL's last entry permits all packets and must be renumbered; state otherwise",
-    );
   const staysImplied =
     present !== undefined && last === undefined && action === "deny" && lastRule(entries) === undefined;
   return staysImplied && !nodeAt(sequence).wasOwn() ? numbered : [...numbered, { action, sequence }];
 }
 
+function meaningOf({ source, destination, log = false, ...rest }: AclEntry): AclEntry {
+  return { ...rest, source: unlessAny(source), destination: unlessAny(destination), log, sequence: undefined };
+}
+
 function lastRule(all: readonly AclEntry[]): AclEntry | undefined {
   const last = all.length > 1 ? all.at(-1) : undefined;
   if (last === undefined) return undefined;
-  const { action, sequence, log } = last;
-  return log !== true && isSameSpec(last, { action, sequence, log }) ? last : undefined;
+  return isSameSpec(meaningOf(last), { action: last.action, log: false }) ? last : undefined;
 }

@@ -57,11 +57,31 @@ for (const [family, folders] of [
       expect(specs(lab, "ACL")).toMatchObject([{ entries: [ssh, ping], otherwise: "deny" }]);
     });
 
-    test("renumbering a last rule that permits needs otherwise", async () => {
+    test("a last rule that permits moves behind new entries", async () => {
       const lab = await labWith("ACL", { name: "a", entries: [ssh], otherwise: "permit" });
-      expect(await refusals(lab, "ACL", { name: "a", entries: [ssh, ping] })).toEqual(["InvalidArgument"]);
-      await put(lab, "ACL", { name: "a", entries: [ssh, ping], otherwise: "permit" });
+      await put(lab, "ACL", { name: "a", entries: [ssh, ping] });
       expect(specs(lab, "ACL")).toMatchObject([{ entries: [ssh, ping], otherwise: "permit" }]);
+    });
+
+    test("entries without numbers keep those of the same entries", async () => {
+      const lab = await labWith("ACL", {
+        name: "a",
+        entries: [
+          { ...ssh, sequence: 5 },
+          { ...ping, sequence: 7 },
+        ],
+      });
+      const text = lab.text();
+      await put(lab, "ACL", { name: "a", entries: [{ ...ssh, source: "0.0.0.0/0" }, ping] });
+      expect(specs(lab, "ACL")).toMatchObject([{ entries: [{ sequence: 5 }, { sequence: 7 }] }]);
+      await put(lab, "ACL", { name: "a", entries: [ssh, ping] });
+      expect(lab.text()).toBe(text);
+    });
+
+    test("an IPv6 ACL does not take the ICMP of IPv4, which would match nothing", async () => {
+      expect(
+        await refusals(new ResourceLab(schema), "ACL", { name: "a", version: "ipv6", entries: [ping] }),
+      ).toHaveLength(1);
     });
 
     test("an ACL with a match that the kind lacks is not read", async () => {
@@ -73,6 +93,9 @@ for (const [family, folders] of [
       await lab.configure({ [path]: 46 });
       expect(specs(lab, "ACL")).toEqual([]);
       expect(lab.read("ACL").unread[0]?.reason).toMatch(/^entry 10 has .*dscp$/u);
+      expect(await refusals(lab, "ACL", { name: "a", entries: [ping] })).toEqual(["InvalidArgument"]);
+      await put(lab, "ACL", { name: "a", entries: [ping], otherwise: "deny" });
+      expect(specs(lab, "ACL")).toMatchObject([{ entries: [ping], otherwise: "deny" }]);
     });
 
     const hops = (...hosts: number[]): object => ({

@@ -282,6 +282,11 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
       expect(reasons(await labWith(...lines), kind).join()).toContain(reason);
     });
 
+    test("the action of an unnamed term with a match is not taken for the last rule", async () => {
+      const lab = await labWith(`${POLICY}[p]/from/protocol{static}`, `${POLICY}[p]/then/accept`);
+      expect(await refusal(lab, "RoutingPolicy", { name: "p", statements: [] })).toContain("state otherwise");
+    });
+
     test("a term whose match the resource replaced is not taken for the last rule", async () => {
       const lab = await labWith(`${POLICY}[p]/term[a]/from/protocol{static}`, `${POLICY}[p]/term[a]/then/accept`);
       const statements = [{ name: "a", match: { protocol: "connected" }, action: "accept" }];

@@ -46,6 +46,20 @@ function leafsOf(node: DataSchemaNode): DataSchemaNode[] {
 }
 
 on("eos", (schema) => {
+  test("an emptied route map keeps its rejecting statement in a second put", async () => {
+    const lab = await labWith(schema(), process);
+    const statement = "/routing-policy/policy-definitions/policy-definition[name='p']/statements/statement[name='10']";
+    await lab.configure({
+      "/routing-policy/policy-definitions/policy-definition[name='p']/config/name": "p",
+      [`${statement}/config/name`]: "10",
+      [`${statement}/actions/config/policy-result`]: "ACCEPT_ROUTE",
+    });
+    const emptied = [resource("RoutingPolicy", "p", { name: "p", statements: [] })];
+    await lab.put(emptied);
+    await lab.put(emptied);
+    expect(lab.text()).toContain("REJECT_ROUTE");
+  });
+
   test("case 215: IPv4 is active by default, so an IPv6 peer switches it off", async () => {
     const existing = await labWith(schema(), { ...process, [`${PEER}/config/peer-as`]: 65100 });
     expect(first(existing, "BGPPeer")).toMatchObject({

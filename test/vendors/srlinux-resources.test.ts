@@ -203,6 +203,14 @@ describe.skipIf(!paths.every((path) => existsSync(path)))("SR Linux 24.10", () =
     expect(lab.read("RoutingPolicy").unread).toMatchObject([{ reason: "statement 1 matches the protocol local" }]);
   });
 
+  test("an entry that matches a prefix list is not read as matching every address", async () => {
+    const lab = await labWith({
+      ...ssh,
+      ...filter({ "entry[sequence-id='5']/match/ipv4/source-ip/prefix-list[name='noc']": undefined }),
+    });
+    expect(lab.read("ACL").unread).toMatchObject([{ reason: "entry 5 has match/ipv4/source-ip/prefix-list" }]);
+  });
+
   test("a policy gets the listed statements in the listed order", async () => {
     const lab = await labWith(
       policies({

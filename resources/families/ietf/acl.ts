@@ -58,12 +58,6 @@ export const aclCapability: Capability<AclSpec> = {
       readEntries(acl, version).map((each, index) =>
         matches.some((leaf) => present[index]?.wasOwn(leaf)) ? { ...each, description: "" } : each,
       );
-    if (existing !== undefined && present.length > 0 && rules === undefined && spec.otherwise === undefined)
-      root.refuse(
-        "InvalidArgument",
-        "otherwise",
-        "the present ACL has entries that a resource cannot express; state otherwise",
-      );
     const wanted = aclEntries(spec, rules, (sequence) => list.at("ace", sequence));
     const isNumbered = spec.entries.some(({ sequence }) => sequence !== undefined);
     const plain = (each: AclEntry): AclEntry => ({

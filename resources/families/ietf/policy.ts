@@ -84,7 +84,7 @@ export const policyCapability: Capability<PolicySpec> = {
   ensure({ root, spec }) {
     const policy = root.at(POLICIES, spec.name).for("statements");
     policy.at("statements").only();
-    const otherwise = spec.otherwise ?? lastAction(policy) ?? "continue";
+    const { otherwise = "reject" } = spec;
     const statements = [...spec.statements];
     if (otherwise !== "continue") {
       if (statements.some(({ name }) => name === LAST))

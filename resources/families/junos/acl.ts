@@ -62,7 +62,7 @@ export const aclCapability: Capability<AclSpec> = {
     const { terms, last } = termsOf(filter);
     const before = existing?.spec?.entries.map(meaningOf) ?? [];
     const isSame = before.join() === spec.entries.map(meaningOf).join();
-    const otherwise = spec.otherwise ?? otherwiseOf(last);
+    const { otherwise = "deny" } = spec;
     for (const [index, entry] of spec.entries.entries()) {
       const name = String(entry.sequence ?? (isSame ? terms[index]?.key : undefined) ?? 10 * (index + 1));
       const isKept = before[terms.findIndex(({ key }) => key === name)] === meaningOf(entry);

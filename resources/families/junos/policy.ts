@@ -147,7 +147,7 @@ export const policyCapability: Capability<PolicySpec> = {
     const policy = policyStatement(root.for("name"), spec.name).only();
     refuseInherited(root, policy);
     const last = finalTerm(policy);
-    const otherwise = spec.otherwise ?? actionOf(last ?? policy) ?? "continue";
+    const { otherwise = "reject" } = spec;
     for (const statement of spec.statements)
       setTerm(root.for("statements"), policy.for("statements").at("term", statement.name).create(), statement);
     if (otherwise === "continue") return;
@@ -164,9 +164,7 @@ function actionOf(term: ConfigNode): (typeof ACTIONS)[number] | undefined {
 /** A last term that only accepts or rejects everything takes the place of the policy's own `then`. */
 function finalTerm(policy: ConfigNode): ConfigNode | undefined {
   const last = policy.entries("term").at(-1);
-  if (last === undefined || policy.exists("then") || policy.hidesBelow("then")) return undefined;
-  const isChanged = last.hidesBelow("from") || [LOCAL_PREFERENCE, MED, PREPEND].some((path) => last.wasOwn(path));
-  if (isChanged || actionOf(last) === undefined) return undefined;
+  if (last === undefined || policy.exists("then") || actionOf(last) === undefined) return undefined;
   return unknownStatement(last, /^then\/(?:accept|reject)$/u) === undefined ? last : undefined;
 }
 

@@ -59,7 +59,7 @@ function sortedEntries(filter: ConfigNode): ConfigNode[] {
 }
 
 function dropsAll(entry: ConfigNode | undefined): boolean {
-  return entry?.exists("action/drop") === true && leafsOf(entry.at("match")).length === 0 && !entry.hidesBelow("match");
+  return entry?.exists("action/drop") === true && leafsOf(entry.at("match")).length === 0;
 }
 
 function otherwiseOf(filter: ConfigNode): "deny" | "permit" {
@@ -124,8 +124,7 @@ function meaning(entry: AclEntry | string | undefined): string {
   return JSON.stringify([action, protocol, source, sourcePort, destination, destinationPort, description, log]);
 }
 
-function setEntries(filter: ConfigNode, { entries, version, ...spec }: AclSpec): void {
-  const otherwise = spec.otherwise ?? (filter.at("entry", LAST).wasOwn() ? "deny" : otherwiseOf(filter));
+function setEntries(filter: ConfigNode, { entries, version, otherwise }: AclSpec): void {
   filter.at("entry").only();
   const listed = listedEntries(filter);
   const isSame =

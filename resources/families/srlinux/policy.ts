@@ -88,7 +88,7 @@ export const policyCapability: Capability<PolicySpec> = {
         "a statement for connected routes also uses the name NAME-host; rename one",
       );
     const present = policy.value(OTHERWISE);
-    if (spec.otherwise !== "continue") policy.set(OTHERWISE, spec.otherwise ?? present, "otherwise");
+    if (spec.otherwise !== "continue") policy.set(OTHERWISE, spec.otherwise, "otherwise");
     else if (present === "next-policy") policy.set(OTHERWISE, present, "otherwise");
   },
   delete: ownedNodesOnly,

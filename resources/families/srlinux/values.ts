@@ -13,10 +13,10 @@ export function common<T>(values: readonly T[]): T | undefined {
   return new Set(values).size === 1 ? values[0] : undefined;
 }
 
-/** The leafs below a node, by their paths without keys. */
+/** The leafs below a node, and the list entries that have only keys, by their paths without keys. */
 export function leafsOf(node: ConfigNode, prefix = ""): [path: string, value: string][] {
   return node.children().flatMap((child): [string, string][] => {
-    const value = child.value("");
+    const value = child.value("") ?? (child.children().length === 0 ? child.keys[0] : undefined);
     return value === undefined ? leafsOf(child, `${prefix}${child.name}/`) : [[prefix + child.name, value]];
   });
 }

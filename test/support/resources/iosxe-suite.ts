@@ -185,6 +185,47 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     expect(reasons("RoutingPolicy")).toEqual(["entry 10 has match/track"]);
   });
 
+  test("an entry that permits everything does not silently become the last rule", async () => {
+    const ssh = { action: "permit", protocol: "tcp", destinationPort: 22 };
+    await put("ACL", { name: "a", entries: [ssh] });
+    lab.forgetServices();
+    const entries = [ssh, { action: "permit", source: "0.0.0.0/0" }];
+    expect(await refusal("ACL", { name: "a", entries })).toContain("state otherwise");
+    await put("ACL", { name: "a", entries, otherwise: "permit" });
+    await put("ACL", { name: "a", entries });
+    expect(specs("ACL")).toMatchObject([{ entries: [ssh], otherwise: "permit" }]);
+  });
+
+  test("a route map keeps its last rule when a statement takes that number", async () => {
+    await put("RoutingPolicy", { name: "m", statements: [], otherwise: "accept" });
+    lab.forgetServices();
+    const statements = [{ name: "10", match: { protocol: "static" }, action: "reject" }];
+    await put("RoutingPolicy", { name: "m", statements });
+    expect(specs("RoutingPolicy")).toEqual([{ name: "m", statements, otherwise: "accept" }]);
+  });
+
+  test("a prefix list does not filter routes of the other IP version", async () => {
+    await given({ [BGP]: undefined });
+    await put("PrefixList", { name: "l", entries: [{ prefix: "10.0.0.0/8" }] });
+    const statements = [{ name: 10, match: { prefixList: "l" }, action: "accept" }];
+    await put("RoutingPolicy", { name: "m", statements });
+    const peer = { address: "192.0.2.1", peerAs: 64501, addressFamilies: ["ipv4", "ipv6"], importPolicy: "m" };
+    expect(await refusal("BGPPeer", peer)).toContain("m cannot filter ipv6");
+    await put("BGPPeer", { ...peer, addressFamilies: ["ipv4"] });
+    await put("RoutingPolicy", { name: "m", statements: [] });
+    await put("BGPPeer", peer);
+    lab.forgetServices();
+    expect(await refusal("RoutingPolicy", { name: "m", statements })).toContain("192.0.2.1 uses m for ipv6");
+  });
+
+  test("a prefix list that a policy uses can lose its first entry", async () => {
+    const [first, second] = [10, 20].map((sequence) => ({ sequence, prefix: `${sequence}.0.0.0/8` }));
+    await put("PrefixList", { name: "l", entries: [first, second] });
+    await put("RoutingPolicy", { name: "m", statements: [{ name: 10, match: { prefixList: "l" }, action: "accept" }] });
+    await put("PrefixList", { name: "l", entries: [second] });
+    expect(specs("PrefixList")).toMatchObject([{ entries: [second] }]);
+  });
+
   test("a new next hop replaces the old one at its distance", async () => {
     const route = "/native/ip/route/ip-route-interface-forwarding-list[prefix='0.0.0.0'][mask='0.0.0.0']";
     await given({ [`${route}/fwd-list[fwd='192.0.2.1']/metric`]: 200 });

@@ -1,11 +1,12 @@
 import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
-import { type AclEntry, type AclSpec, aclKind } from "../../../kinds/acl.ts";
+import { type AclEntry, type AclSpec, aclKind, unlessAny } from "../../../kinds/acl.ts";
 import type { IpVersion } from "../../../kinds/fields.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { checked } from "../../../mapping/whole-objects.ts";
 import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
 import { keep, leavesOf } from "../values.ts";
 import { type AclType, readRule, writeRule } from "./acl-rule.ts";
-import { type Present, bySequence, finalAccept, isSameEntry, numbered, presentNode, withoutFinal } from "./sequence.ts";
+import { type Present, bySequence, isSameEntry, numbered, presentNode, withoutFinal } from "./sequence.ts";
 
 type Attachment = NonNullable<AclSpec["attach"]>[number] & { readonly acl: string; readonly node: ConfigNode };
 
@@ -15,7 +16,6 @@ const LISTS = {
   "named-acl": "ipv6/access-list/named-acl",
 } as const;
 const RULES = "access-list-seq-rule";
-const HIGHEST_SEQUENCE = 2_147_483_647;
 const PERMIT_ALL: AclEntry = { action: "permit", source: undefined, destination: undefined };
 
 export const aclCapability: Capability<AclSpec> = {
@@ -33,7 +33,7 @@ export const aclCapability: Capability<AclSpec> = {
         ),
     );
   },
-  ensure({ root, spec, existing }) {
+  ensure({ root, spec }) {
     const type = typeOf(root, spec);
     const acl = native(root).for("name").at(LISTS[type], spec.name).create().for("entries").only();
     const { present, remarks } = rulesOf(acl, type);
@@ -42,10 +42,7 @@ export const aclCapability: Capability<AclSpec> = {
       source: unlessAny(entry.source),
       destination: unlessAny(entry.destination),
     }));
-    const permits = spec.otherwise === undefined ? undefined : spec.otherwise === "permit";
-    // The only entry of an ACL is not its `otherwise`.
-    const before = existing?.spec?.otherwise === "deny" ? [] : present;
-    const last = finalAccept(PERMIT_ALL, permits, before, acl.at(RULES, HIGHEST_SEQUENCE));
+    const last = spec.otherwise === "permit" ? PERMIT_ALL : undefined;
     const wanted = numbered<AclEntry>(entries, present, isSameEntry(entries.at(-1), last) ? undefined : last);
     for (const entry of wanted) {
       const node = presentNode<AclEntry>(entry, present);
@@ -70,8 +67,6 @@ export const aclCapability: Capability<AclSpec> = {
   },
 };
 
-const unlessAny = (prefix: string | undefined): string | undefined =>
-  prefix?.endsWith("/0") === true ? undefined : prefix;
 const versionOf = (type: AclType): IpVersion => (type === "named-acl" ? "ipv6" : "ipv4");
 
 /** The numbers 1 to 99 and 1300 to 1999 name standard ACLs. */
@@ -115,7 +110,7 @@ function readAcl(acl: ConfigNode, type: AclType, attached: readonly Attachment[]
   };
   const nodes = [acl, ...attached.map(({ node }) => node)];
   const reason = problems[0] ?? (all.length === 0 ? "it has no entries" : undefined);
-  return reason === undefined ? { spec, nodes } : { ...aclKind.identify(spec), nodes, reason };
+  return checked(aclKind, spec, nodes, reason);
 }
 
 function attachmentAt(

@@ -5,6 +5,7 @@ import type { PolicySpec, PolicyStatement } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { native } from "../native.ts";
 import { asShown } from "../routing/bgp.ts";
+import { readPeers } from "../routing/neighbor.ts";
 import { agreed, keep, leavesOf } from "../values.ts";
 import { prefixListNodes } from "./prefix-list.ts";
 import {
@@ -12,7 +13,6 @@ import {
   type Present,
   type Sequenced,
   bySequence,
-  finalAccept,
   isSameEntry,
   numbered,
   presentNode,
@@ -29,7 +29,6 @@ const MATCH_LIST = {
 } as const;
 const MED = "set/metric/values/value";
 const PREPEND = "as-path/prepend/as-container/as-number";
-const HIGHEST_SEQUENCE = 65_535;
 const ACCEPT_ALL: Clause = { action: "accept" };
 const REJECT_ALL: Clause = { action: "reject" };
 const UNDERSTOOD = new RegExp(
@@ -60,23 +59,42 @@ export const policyCapability: Capability<PolicySpec> = {
       return;
     }
     const { present } = clausesOf(root, map);
-    const accepts = otherwise === undefined ? undefined : otherwise === "accept";
-    const accept = finalAccept(ACCEPT_ALL, accepts, present, map.at(CLAUSES, HIGHEST_SEQUENCE));
     // A route map without entries does not exist.
-    const last = accept ?? (clauses.length === 0 ? REJECT_ALL : undefined);
+    const last = otherwise === "accept" ? ACCEPT_ALL : clauses.length === 0 ? REJECT_ALL : undefined;
+    const added = new Set<IpVersion | undefined>();
     for (const clause of numbered<Clause>(clauses, present, isSameEntry(clauses.at(-1), last) ? undefined : last)) {
       const version = requirePrefixList(root.for("statements"), clause.match?.prefixList);
       const node = presentNode<Clause>(clause, present);
       if (node === undefined) writeClause(root, map.at(CLAUSES, clause.sequence), clause, version);
       else keep(node);
+      if (node === undefined) added.add(version);
     }
+    for (const version of added) if (version !== undefined) refuseOtherVersion(root, spec.name, version);
   },
   delete: ownedNodesOnly,
   notes: {
-    statements: "names are ascending numbers; use a policy with a prefix list only for routes of that IP version",
+    statements: "names are ascending numbers; with a prefix list, only for peers of its IP version",
     otherwise: "accept is a last entry; no continue",
   },
 };
+
+export const IGNORED_MATCH =
+  "IOS-XE skips a prefix list for routes of the other IP version, so all of them would match";
+
+export function matchesOtherVersion(map: ConfigNode, version: IpVersion): boolean {
+  const other = version === "ipv4" ? "match/ipv6/address" : "match/ip/address";
+  return map.entries(CLAUSES).some((clause) => leavesOf(clause.at(other)).size > 0);
+}
+
+function refuseOtherVersion(root: ConfigNode, name: string, version: IpVersion): void {
+  for (const peer of readPeers(root)) {
+    if ("reason" in peer) continue;
+    const use = peer.filters?.find(({ family, policies }) => family !== version && policies.includes(name));
+    if (use === undefined) continue;
+    const message = `peer ${peer.spec.address} uses ${name} for ${String(use.family)}, and ${IGNORED_MATCH}; use a policy for each version`;
+    root.refuse("UnsupportedField", "statements", message);
+  }
+}
 
 function versionsWith(root: ConfigNode, name: string): IpVersion[] {
   return IP_VERSIONS.filter((version) => prefixListNodes(root, version, name).length > 0);

@@ -50,23 +50,7 @@ export function numbered<Entry extends Sequenced>(
   const highest = result.at(-1)?.sequence;
   const final = present.at(-1)?.entry;
   const isKept = final !== undefined && final.sequence > (highest ?? -1) && isSameEntry(final, last);
-  return [...result, { ...last, sequence: isKept ? final.sequence : (last.sequence ?? (highest ?? 0) + STEP) }];
-}
-
-/**
- * The final entry that accepts everything, if the filter is to have one. One that stays because `otherwise` is omitted
- * moves to `parked`, a fixed number, if it has to move: there a second put finds it again.
- */
-export function finalAccept<Entry extends Sequenced>(
-  accept: Entry,
-  isWanted: boolean | undefined,
-  present: readonly Present<Entry>[],
-  parked: ConfigNode,
-): Entry | undefined {
-  if (isWanted !== undefined) return isWanted ? accept : undefined;
-  const final = present.at(-1);
-  const stays = parked.wasOwn() || (isSameEntry(final?.entry, accept) && final?.node.hidesBelow() === false);
-  return stays ? { ...accept, sequence: Number(parked.key) } : undefined;
+  return [...result, { ...last, sequence: isKept ? final.sequence : (highest ?? 0) + STEP }];
 }
 
 /** The node that already means this entry, in whatever notation. */

@@ -4,6 +4,7 @@ import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
 import { configSchema } from "../config.ts";
+import { IGNORED_MATCH, matchesOtherVersion } from "../filters/route-map.ts";
 import { chooseInterface, interfaceWith, native } from "../native.ts";
 import { peerStatus } from "../status.ts";
 import { asShown, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
@@ -117,6 +118,13 @@ function setFamily(neighbor: Neighbor, version: IpVersion, { root, spec }: Reque
     const read = (node: ConfigNode): string | undefined => routeMapOf(node, direction);
     const map = native(root).for(field).at("route-map", policy);
     if (map.exists() || firstIn(chain, read) !== policy) map.require(`route map ${policy}`);
+    const isInUse = firstIn(chain, read) === policy && activeFamilies(neighbor).includes(version);
+    if (!isInUse && matchesOtherVersion(map, version))
+      root.refuse(
+        "UnsupportedField",
+        field,
+        `${policy} cannot filter ${version}: ${IGNORED_MATCH}; use a peer and a policy for each version`,
+      );
     if (!inherits(chain, read, policy))
       peer.for(field).at("route-map", DIRECTIONS[direction]).set("route-map-name", policy);
   }

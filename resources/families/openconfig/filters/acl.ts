@@ -75,7 +75,7 @@ export const aclCapability: Capability<AclSpec> = {
     for (const wanted of aclEntries(spec, existing && present.length > 0 ? present : undefined, nodeAt)) {
       const entry = ownedEntry(list, "acl-entry", { "sequence-id": wanted.sequence });
       const isKept = existing !== undefined && entry.exists() && problemOf(entry, version) === undefined;
-      if (isKept && isSameSpec(readEntry(entry, version), { ...wanted, log: wanted.log ?? false })) restate(entry);
+      if (isKept && isSameSpec(readEntry(entry, version), { log: false, ...wanted })) restate(entry);
       else setEntry(entry, version, wanted);
     }
     for (const each of spec.attach ?? []) attach(request, each);

@@ -57,12 +57,12 @@ export const policyCapability: Capability<PolicySpec> = {
   ensure(request) {
     const { root, spec, existing } = request;
     const policy = definition(request).for("statements").only();
-    const last = lastAction(policy);
-    const otherwise = spec.otherwise ?? last ?? implied(root);
+    const { otherwise = "reject" } = spec;
     const statements = [...spec.statements];
     // EOS has no route map without statements, and accepts all routes for a missing one.
     const isEmptied = statements.length === 0 && policy.entries(STATEMENTS).length > 0;
-    const staysImplied = existing !== undefined && last === undefined && otherwise === implied(root) && !isEmptied;
+    const hasLast = lastAction(policy) !== undefined || policy.at(STATEMENTS, LAST).wasOwn();
+    const staysImplied = existing !== undefined && !hasLast && otherwise === implied(root) && !isEmptied;
     if (otherwise === "continue") {
       if (isEos(root))
         root.refuse("UnsupportedField", "otherwise", "an EOS route map cannot continue with the next policy");
