@@ -8,13 +8,14 @@ const ALL_VLANS = Array.from({ length: 4094 }, (_, index) => index + 1);
 export function interfaceEffects(before: InterfaceSpec, after: InterfaceSpec): string[] {
   const { name } = after;
   const addresses = [...before.ipv4, ...before.ipv6];
-  const vrfOf = ({ vrf }: InterfaceSpec): string => (vrf === undefined ? "the default VRF" : `VRF ${vrf}`);
+  const oldVrf = before.vrf === undefined ? "the default VRF" : `VRF ${before.vrf}`;
   return [
     ...shutdown(name, before.enabled, after.enabled),
     ...missing(addresses, [...after.ipv4, ...after.ipv6]).map((address) => `${name} loses address ${address}`),
     ...when(
       before.vrf !== after.vrf && (before.vrf !== undefined || addresses.length > 0),
-      `${name} moves from ${vrfOf(before)} to ${vrfOf(after)}`,
+      // On some devices an interface that leaves its VRF is in none.
+      after.vrf === undefined ? `${name} leaves ${oldVrf}` : `${name} moves from ${oldVrf} to VRF ${after.vrf}`,
     ),
     ...replaced(name, "VLAN tag", before.vlan, after.vlan),
     ...switchportEffects(before.switchport, after),

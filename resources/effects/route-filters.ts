@@ -62,13 +62,16 @@ function filterSentence(
 ): string | undefined {
   const { direction } = after;
   const [old, now] = [before === undefined ? "none" : passed(change, "before", before), passed(change, "after", after)];
-  if (now === "all") return old === now ? undefined : `now ${VERBS[direction]} all ${routesOf(family)}`;
+  // Two policies that pass all routes may still set different attributes.
+  if (now === "all" && old !== now) return `now ${VERBS[direction]} all ${routesOf(family)}`;
   if (now === "none") return old === now ? undefined : `no longer ${VERBS[direction]} any ${routesOf(family)}`;
   if (before === undefined) return undefined;
   const [oldNames, names] = [before.policies.join(", "), after.policies.join(", ")];
   const scope = family === undefined ? "" : ` for ${IP_NAMES[family]}`;
   if (oldNames === names)
-    return old === now && before.otherwise === after.otherwise ? undefined : `changes its ${direction} filter${scope}`;
+    return old === now && (now === "all" || before.otherwise === after.otherwise)
+      ? undefined
+      : `changes its ${direction} filter${scope}`;
   if (names === "") return `no longer uses ${direction} policy ${oldNames}${scope}`;
   return `now uses ${direction} policy ${names}${oldNames === "" ? "" : ` in place of ${oldNames}`}${scope}`;
 }

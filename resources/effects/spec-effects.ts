@@ -140,7 +140,11 @@ function bgpEffects(before: BgpSpec, after: BgpSpec, label: string): string[] {
   return [
     ...replaced(label, "AS number", before.asn, after.asn),
     ...replaced(label, "router ID", before.routerId, after.routerId),
-    ...familyEffects(label, before.addressFamilies, after.addressFamilies),
+    // A peer may have its own address families, so only its effects say what is exchanged.
+    ...when(
+      familyEffects(label, before.addressFamilies, after.addressFamilies).length > 0,
+      `${label} changes its address families`,
+    ),
     ...missing(before.redistribute, after.redistribute).map(
       (each) => `${label} no longer redistributes ${each} routes`,
     ),

@@ -33,6 +33,7 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ["RoutingPolicy", { name: "edge", statements }],
     ["BGPPeer", { address: "192.0.2.1", peerAs: 65002, ...more }],
   ];
+  const preferAll = [{ name: "10", set: { localPreference: 200 }, action: "accept" }];
   const edge = { importPolicy: "edge" };
   const acl = (ports: string[], source = "10.0.0.0/8"): Specs => {
     const attach = ports.map((each) => ({ interface: each, direction: "in" }));
@@ -86,6 +87,7 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
       "peer 192.0.2.1 now accepts all routes",
     ],
     [peer(edge), peer(edge).slice(0, -1), "peer 192.0.2.1 is removed"],
+    [peer({}, preferAll), peer(edge, preferAll), "peer 192.0.2.1 now uses import policy edge"],
     [peer({ multihop: 3 }), peer({}), "peer 192.0.2.1 loses multihop TTL 3"],
     [acl([p1]), acl([]), `ACL guard no longer filters incoming traffic on ${p1}`],
     [acl([]), acl([p1]), `ACL guard now filters incoming traffic on ${p1}`],

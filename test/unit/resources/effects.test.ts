@@ -90,8 +90,14 @@ test.each([
   ],
   ["Interface", port({ mode: "trunk" }), { name: "e1" }, ["e1 is no longer set to trunk mode"]],
   ["Interface", port({ mode: "trunk" }), { name: "e1", ipv4: ["192.0.2.1/24"] }, ["e1 is no longer a switchport"]],
-  ["Interface", { name: "e1", vrf: "red" }, { name: "e1" }, ["e1 moves from VRF red to the default VRF"]],
+  ["Interface", { name: "e1", vrf: "red" }, { name: "e1" }, ["e1 leaves VRF red"]],
   ["Interface", { name: "e1" }, { name: "e1", vrf: "red", ipv4: ["192.0.2.1/24"] }, []],
+  [
+    "BGP",
+    { asn: 1, addressFamilies: ["ipv4", "ipv6"] },
+    { asn: 1, addressFamilies: ["ipv6"] },
+    ["X changes its address families"],
+  ],
   ["BGP", { asn: 1 }, { asn: 1, redistribute: ["static"] }, ["X now redistributes static routes"]],
   ["VRF", { name: "red", importTarget: "1:1" }, { name: "red" }, ["X loses import target 1:1"]],
   [
