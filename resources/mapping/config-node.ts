@@ -88,7 +88,12 @@ export class ConfigNode {
     return "text" in this.#at && this.#mapping.desired.get(this.#at)?.isOwn === true;
   }
 
-  /** The same for a node that `exists` hides, so that a second put can keep it. `value` selects a leaf-list entry. */
+  /** An earlier resource of the submission deletes it, though it still `exists`. */
+  get isDeleted(): boolean {
+    return "text" in this.#at && this.#mapping.desired.isDeleted?.(this.#at) === true;
+  }
+
+  /** `isOwn` for a node that `exists` hides, so that a second put can keep it. `value` selects a leaf-list entry. */
   wasOwn(path = "", value?: Scalar): boolean {
     const item = this.at(path).#item(value);
     return "text" in item && this.#mapping.desired.wasOwn?.(item) === true;

@@ -24,6 +24,8 @@ export interface ConfigView {
   hidesBelow?(at: Location): boolean;
   /** The value of such a leaf. */
   ownValue?(at: Location): string | undefined;
+  /** The submission deletes it. The other methods still show it. */
+  isDeleted?(at: Location): boolean;
   /** Something exists at or below it. */
   has(at: Location): boolean;
   /** Entries of a user-ordered list come in their order. `only` selects one list. */

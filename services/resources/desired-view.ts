@@ -20,6 +20,7 @@ export class SubmissionView implements ConfigView {
   /** Nodes that exist only for instances which are being replaced. */
   readonly #released = new Set<string>();
   readonly #created = new Set<string>();
+  readonly #deleted = new Set<string>();
   readonly #yielded = new Map<string, Value | undefined>();
   /** The yielded nodes and their ancestors that are not stored. */
   readonly #yieldedPaths = new GrowingPaths();
@@ -44,6 +45,8 @@ export class SubmissionView implements ConfigView {
   }
 
   add(yields: readonly Yield[]): void {
+    for (const { text, relation, absent } of yields)
+      if (relation === "owns" && absent === true) this.#deleted.add(text);
     for (const { text, value } of yields.filter(({ relation, absent }) => relation === "owns" && absent !== true)) {
       this.#yielded.set(text, value);
       for (let path = text; path !== "/" && !this.#isStored(path); path = parentPathText(path)) {
@@ -67,6 +70,10 @@ export class SubmissionView implements ConfigView {
 
   wasOwn({ text }: Location): boolean {
     return this.#created.has(text);
+  }
+
+  isDeleted({ text }: Location): boolean {
+    return this.#deleted.has(text);
   }
 
   hidesBelow({ text }: Location): boolean {

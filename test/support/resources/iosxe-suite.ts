@@ -226,6 +226,20 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     expect(specs("PrefixList")).toMatchObject([{ entries: [second] }]);
   });
 
+  test("a prefix list changes together with a policy, and is not emptied while that uses it", async () => {
+    await put("PrefixList", { name: "l", entries: [{ sequence: 1, prefix: "0.0.0.0/0" }] });
+    lab.forgetServices();
+    const entries = [{ prefix: "0.0.0.0/0", ge: 8, le: 24 }, { prefix: "192.0.2.1/32" }];
+    const statements = [{ name: 10, match: { prefixList: "l" }, action: "accept" }];
+    await lab.put([
+      resource("PrefixList", "l", { name: "l", entries }),
+      resource("RoutingPolicy", "m", { name: "m", statements }),
+    ]);
+    expect(specs("PrefixList")).toMatchObject([{ entries }]);
+    lab.remove("l");
+    expect(specs("PrefixList")).toMatchObject([{ entries: entries.slice(0, 1) }]);
+  });
+
   test("a new next hop replaces the old one at its distance", async () => {
     const route = "/native/ip/route/ip-route-interface-forwarding-list[prefix='0.0.0.0'][mask='0.0.0.0']";
     await given({ [`${route}/fwd-list[fwd='192.0.2.1']/metric`]: 200 });

@@ -24,6 +24,18 @@ export function prefixListNodes(root: ConfigNode, version: IpVersion, name: stri
   return allNodes(containerOf(root, version)).filter(({ key }) => key === name);
 }
 
+/** A list without entries matches every route, so its first entry must outlast the list's own resource. */
+export function dependOnList(nodes: readonly ConfigNode[]): void {
+  const dependOn = (node: ConfigNode): void => {
+    if (node.isDeleted) return;
+    const children = node.children();
+    if (children.length === 0 || node.keys.length > 0) node.dependOn("");
+    children.forEach(dependOn);
+  };
+  const first = entriesIn(nodes).present.find(({ node }) => !node.isDeleted);
+  if (first !== undefined) dependOn(first.node);
+}
+
 export const prefixListCapability: Capability<PrefixListSpec> = {
   read: ({ root }) =>
     IP_VERSIONS.flatMap((version) => {

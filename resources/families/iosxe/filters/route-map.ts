@@ -7,7 +7,7 @@ import { native } from "../native.ts";
 import { asShown } from "../routing/bgp.ts";
 import { readPeers } from "../routing/neighbor.ts";
 import { agreed, keep, leavesOf } from "../values.ts";
-import { prefixListNodes } from "./prefix-list.ts";
+import { dependOnList, prefixListNodes } from "./prefix-list.ts";
 import {
   type Numbered,
   type Present,
@@ -104,7 +104,7 @@ function requirePrefixList(root: ConfigNode, name: string | undefined): IpVersio
   if (name === undefined) return undefined;
   const [version, other] = versionsWith(root, name);
   if (version === undefined) native(root).waitFor(`prefix list ${name}`);
-  else if (other === undefined) prefixListNodes(root, version, name)[0]?.dependOn("", "action", "ip");
+  else if (other === undefined) dependOnList(prefixListNodes(root, version, name));
   else root.refuse("InvalidArgument", "statements", `the device has an IPv4 and an IPv6 prefix list named ${name}`);
   return version;
 }
