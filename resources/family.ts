@@ -18,6 +18,8 @@ export interface ResourceRequest<Spec> extends ReadRequest {
   readonly spec: Spec;
   /** Undefined if the resource creates the object. Without `spec` if `read` does not understand the object. */
   readonly existing: Partial<Found<Spec>> | undefined;
+  /** The object with the nodes that earlier puts of the service created, which `root` and `existing` hide. */
+  readonly stored: () => Spec | undefined;
 }
 
 /** An object in a device's configuration. */

@@ -40,8 +40,9 @@ export function mapResource(
     const reason = capability.unsupported?.[field];
     if (reason !== undefined && value !== undefined) root.refuse("UnsupportedField", field, reason);
   }
-  const implied = existing ? lastRule({ kind, spec, providerConfig }, before, root) : KINDS.get(kind)?.defaults?.(spec);
-  const request = { spec: withDefaults(spec, implied), root, providerConfig, existing };
+  const stored = (): unknown => before.stored(kind, providerConfig).found.get(resourceKey(kind, spec))?.spec;
+  const implied = existing ? lastRule({ kind, spec, providerConfig }, stored, root) : KINDS.get(kind)?.defaults?.(spec);
+  const request = { spec: withDefaults(spec, implied), root, providerConfig, existing, stored };
   for (const entry of capability.delete(request)) entry.create("subtree");
   capability.ensure(request);
   return {
@@ -67,10 +68,10 @@ function existingObject(kind: string, spec: unknown, { found, unread }: Reading)
 }
 
 /** An existing filter keeps its last rule. Without the service's own matches, an entry could pass for that rule. */
-function lastRule({ kind, spec, providerConfig }: Resource, { stored }: EarlierObjects, root: ConfigNode): object {
+function lastRule({ kind, spec }: Resource, stored: () => unknown, root: ConfigNode): object {
   const known = KINDS.get(kind);
   if (known?.endsOpen === undefined || otherwiseOf(spec) !== undefined) return {};
-  const present = stored(kind, providerConfig).found.get(resourceKey(kind, spec))?.spec;
+  const present = stored();
   const otherwise = otherwiseOf(present);
   const refuse = (reason: string): void => {
     root.refuse("InvalidArgument", "otherwise", `${reason}; state otherwise`);

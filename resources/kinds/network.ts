@@ -2,12 +2,14 @@
 import { z } from "zod";
 import { description, name, vlanId } from "./fields.ts";
 import type { Kind } from "./kind.ts";
+import { plainCommunity } from "./notation.ts";
 
 const vlan = z.strictObject({ id: vlanId.describe("1 to 4094."), name: name.optional() });
 
 const community = z
   .string()
-  .regex(/^(?:\d{1,10}|\d{1,3}(?:\.\d{1,3}){3}):\d{1,10}$/u, "expected ASN:NUMBER or ADDRESS:NUMBER")
+  .regex(/^(?:\d{1,10}|\d{1,5}\.\d{1,5}|\d{1,3}(?:\.\d{1,3}){3}):\d{1,10}$/u, "expected ASN:NUMBER or ADDRESS:NUMBER")
+  .transform(plainCommunity)
   .optional();
 
 const vrf = z.strictObject({

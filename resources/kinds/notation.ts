@@ -80,3 +80,8 @@ export function prefixContains(prefix: string, inner: string): boolean {
   const network = addressBits(address).slice(0, Number(length));
   return isSameVersion && Number(otherLength) >= Number(length) && addressBits(other).startsWith(network);
 }
+
+/** A route distinguisher or route target, with its AS number as a plain number. */
+export function plainCommunity(text: string): string {
+  return text.replace(/^\d+\.\d+(?=:)/u, (asn) => String(asPlain(asn) ?? asn));
+}

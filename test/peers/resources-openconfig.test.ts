@@ -157,6 +157,51 @@ describePeer("resources on existing OpenConfig configuration", missing, () => {
     },
   );
 
+  test("case 220: a service keeps the names that an earlier release gave its instance and static protocol", async () => {
+    const lab = await labWith(schema);
+    const main = "/network-instances/network-instance[name='default']";
+    const protocol = `${main}/protocols/protocol[identifier='openconfig-policy-types:STATIC'][name='STATIC']`;
+    await lab.put([
+      {
+        kind: "definition",
+        name: "earlier",
+        version: "1",
+        rules: [main, protocol].flatMap((path, index) => [
+          { path },
+          { path: `${path}/config/name`, value: ["default", "STATIC"][index] },
+        ]),
+      },
+      { kind: "service", name: "bgp", definition: "earlier", targets: ["r1"] },
+    ]);
+    const text = await ensure(lab, "BGP", { asn: 65001, redistribute: ["static"] });
+    expect(text).toContain("protocol STATIC STATIC");
+    expect(text).not.toMatch(/\bDEFAULT\b/u);
+  });
+
+  test("case 215: a family that is added to a filtered peer needs a policy if it would accept all routes", async () => {
+    const open = { [`${PEER}/apply-policy/config/default-import-policy`]: "ACCEPT_ROUTE" };
+    const lab = await labWith(schema, { ...filtered(PEER), ...open });
+    const both = { ...peer, addressFamilies: ["ipv4", "ipv6"] };
+    expect(diagnosticsOf(await lab.compile([resource("BGPPeer", "p", both)]))[0]?.message).toContain(
+      "give importPolicy",
+    );
+    await ensure(lab, "BGPPeer", { ...both, importPolicy: "CUST-IN" });
+    expect(first(lab, "BGPPeer").spec).toMatchObject({ ...both, importPolicy: "CUST-IN" });
+  });
+
+  test("case 215: a peer that states no family loses that of its address when another is listed", async () => {
+    const lab = await labWith(schema, { ...process, [`${PEER}/config/peer-as`]: 65100 });
+    expect(await ensure(lab, "BGPPeer", { ...peer, addressFamilies: ["ipv6"] })).toContain(
+      "IPV4_UNICAST enabled false",
+    );
+  });
+
+  test("case 210: a second service on a filtered peer does not open it when it is put again", async () => {
+    const lab = await labWith(schema, { ...process, ...policy("CUST-IN") });
+    await lab.put([resource("BGPPeer", "filter", { ...peer, importPolicy: "CUST-IN" })]);
+    await expectNoChange(lab, "BGPPeer", peer);
+  });
+
   test("an interface that is put into a VRF leaves its other instance", async () => {
     const lab = await labWith(schema, {
       [`${port("Ethernet1")}/config/enabled`]: true,

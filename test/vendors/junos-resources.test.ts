@@ -315,6 +315,36 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
     });
   });
 
+  test("a VRF keeps the policy that it needs when it is put again after a route has come to use it", async () => {
+    const lab = await labWith("routing-instances/instance[red]/instance-type=virtual-router");
+    const vrf = resource("VRF", "red", { name: "red", routeDistinguisher: "1.10:1", importTarget: "65001:1" });
+    await lab.put([vrf]);
+    await lab.put([resource("StaticRoute", "route", { prefix: "10.0.0.0/8", vrf: "red", discard: true })]);
+    const before = lab.text();
+    expect(before).toMatch(/65546L:1.*vrf-export tenure-reject/su);
+    await lab.put([vrf]);
+    expect(lab.text()).toBe(before);
+  });
+
+  test("a peer's own families can be put again in a group that has others", async () => {
+    const lab = await labWith(
+      AS,
+      `${GROUP}/peer-as=65002`,
+      `${GROUP}/family/evpn/signaling`,
+      `${PEER}/family/inet/unicast`,
+    );
+    await put(lab, "BGPPeer", { ...peer, addressFamilies: ["ipv6"] });
+    expect(specs(lab, "BGPPeer")).toMatchObject([{ addressFamilies: ["ipv6"] }]);
+  });
+
+  test("an OSPF interface does not lose a setting by changing its area", async () => {
+    const lab = await labWith(`protocols/ospf/area[0.0.0.0]/interface[${name}.0]/passive`);
+    const areas = (fields: object): object[] => [{ id: "0.0.0.1", interfaces: [{ name, ...fields }] }];
+    expect(await refusal(lab, "OSPF", { areas: areas({}) })).toContain("its passive");
+    await put(lab, "OSPF", { areas: areas({ passive: true }) });
+    expect(specs(lab, "OSPF")).toMatchObject([{ areas: areas({ passive: true }) }]);
+  });
+
   test("a route's next hops replace its others", async () => {
     const route = "routing-options/static/route[10.0.0.0/8]";
     const lab = await labWith(`${route}/next-hop{192.0.2.1}`, `${route}/preference/metric-value=9`);

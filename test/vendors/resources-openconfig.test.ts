@@ -8,6 +8,7 @@ import { resource } from "../support/resources/lab.ts";
 import { compileSet } from "../support/resources/module-set.ts";
 import {
   BGP,
+  MAIN,
   PEER,
   ensure,
   expectNoChange,
@@ -89,6 +90,33 @@ on("eos", (schema) => {
     expect(lab.text()).toBe(before);
   });
 
+  test("an OSPF interface changes its area only if it loses no setting", async () => {
+    const ospf = `${MAIN}/protocols/protocol[identifier='openconfig-policy-types:OSPF'][name='1']/ospfv2`;
+    const lab = await labWith(schema(), {
+      [`${port("Ethernet1")}/config/enabled`]: true,
+      [`${ospf}/areas/area[identifier='0']/interfaces/interface[id='Ethernet1']/config/passive`]: true,
+    });
+    const moved = (fields: object): object => ({
+      areas: [{ id: "0.0.0.1", interfaces: [{ name: "Ethernet1", ...fields }] }],
+    });
+    expect(diagnosticsOf(await lab.compile([resource("OSPF", "o", moved({}))]))[0]?.message).toContain("its passive");
+    await ensure(lab, "OSPF", moved({ passive: true }));
+    expect(first(lab, "OSPF").spec).toEqual(moved({ passive: true }));
+  });
+
+  test("an OSPF process keeps its number when a lower one becomes free", async () => {
+    const lab = await labWith(schema(), {
+      [`${port("Ethernet1")}/config/enabled`]: true,
+      [`${port("Ethernet2")}/config/enabled`]: true,
+    });
+    const areas = (name: string): object[] => [{ id: 0, interfaces: [{ name }] }];
+    await lab.put([resource("VRF", "red", { name: "red" }), resource("OSPF", "first", { areas: areas("Ethernet1") })]);
+    const spec = { vrf: "red", areas: areas("Ethernet2") };
+    await ensure(lab, "OSPF", spec);
+    lab.remove("first");
+    expect(await ensure(lab, "OSPF", spec)).toContain("protocol OSPF 2");
+  });
+
   test("the route targets of a VRF are no BGP process, so a later one gets its defaults", async () => {
     const lab = await labWith(schema(), process);
     await ensure(lab, "VRF", { name: "red", importTarget: "65001:1" });
@@ -98,6 +126,14 @@ on("eos", (schema) => {
 
 for (const system of ["iosxr", "nxos"] as const)
   on(system, (schema) => {
+    test("case 219: a family that is added to a peer without filters accepts all routes too", async () => {
+      const lab = await labWith(schema(), process);
+      await ensure(lab, "BGPPeer", peer);
+      lab.forgetServices();
+      await ensure(lab, "BGPPeer", { ...peer, addressFamilies: ["ipv4", "ipv6"] });
+      expect(first(lab, "BGPPeer").filters).toMatchObject(Array(4).fill({ policies: [], otherwise: "accept" }));
+    });
+
     test("case 218: addresses and maximumPaths need no leaf that the modules lack", async () => {
       const lab = await labWith(schema());
       expect(await ensure(lab, "Interface", routed)).toContain(system === "nxos" ? "mtu 9000" : "mtu 9014");

@@ -162,6 +162,22 @@ describe.skipIf(!paths.every((path) => existsSync(path)))("SR Linux 24.10", () =
     ]);
   });
 
+  test("case 215: a family that is added to a filtered peer needs a policy", async () => {
+    const neighbor = "protocols/bgp/neighbor[peer-address='192.0.2.1']";
+    const policy = `${neighbor}/afi-safi[afi-safi-name='srl_nokia-common:ipv4-unicast']/export-policy`;
+    const lab = await labWith({ ...bgp, ...instance("default", { [policy]: ["in"] }) });
+    const both = { address: "192.0.2.1", peerAs: 32_833_083, addressFamilies: ["ipv4", "ipv6"] };
+    expect(await refusal(lab, "BGPPeer", both)).toContain("give exportPolicy");
+    await put(lab, "BGPPeer", { ...both, exportPolicy: "in" });
+    expect(specs(lab, "BGPPeer")).toMatchObject([{ ...both, exportPolicy: "in" }]);
+  });
+
+  test("an OSPF instance that is disabled is not started", async () => {
+    const ospf = { version: "srl_nokia-ospf-types:ospf-v2", "admin-state": "disable", "router-id": "10.0.0.1" };
+    const lab = await labWith(instance("default", below("protocols/ospf/instance[name='main']", ospf)));
+    expect(await refusal(lab, "OSPF", { areas: [{ id: 0, interfaces: [{ name }] }] })).toContain("main is disabled");
+  });
+
   test("case 220: the default network instance may have another name", async () => {
     const lab = await labWith(instance("global", { type: "default" }));
     expect(await put(lab, "BGP", { asn: 65001, routerId: "10.0.0.1" })).not.toContain("network-instance default");

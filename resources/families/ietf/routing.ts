@@ -3,6 +3,7 @@ import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../fam
 import { IP_VERSIONS, ipVersionOf } from "../../kinds/fields.ts";
 import { type OspfSpec, type RouteSpec, ospfKind, routeKind } from "../../kinds/routing.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { leaveArea } from "../../mapping/ospf-areas.ts";
 import { checked, isSameSpec, restate } from "../../mapping/whole-objects.ts";
 import { requireInterface } from "./interface.ts";
 
@@ -10,6 +11,7 @@ const PROTOCOLS = "ietf-routing:routing/control-plane-protocols/control-plane-pr
 const HOPS = "next-hop-list/next-hop";
 const AREAS = "ospf/areas/area";
 const INTERFACES = "interfaces/interface";
+const OSPF_LEAFS = { name: ["name"], passive: ["passive"], cost: ["cost"], pointToPoint: ["interface-type"] };
 const unsupported = { vrf: "the routing of a network instance is schema-mounted data" };
 
 type Hop = NonNullable<RouteSpec["nextHops"]>[number];
@@ -129,9 +131,11 @@ export const ospfCapability: Capability<OspfSpec> = {
     protocol.set("ospf/explicit-router-id", spec.routerId, "routerId");
     for (const { id, interfaces } of spec.areas) {
       const area = protocol.at(AREAS, id).share();
-      for (const { name, passive, cost, pointToPoint } of interfaces) {
+      for (const wanted of interfaces) {
+        const { name, passive, cost, pointToPoint } = wanted;
         for (const other of protocol.entries(AREAS))
-          if (other.key !== id && other.at(INTERFACES, name).exists()) other.at(INTERFACES, name).remove();
+          if (other.key !== id && other.at(INTERFACES, name).exists())
+            leaveArea(other.at(INTERFACES, name), wanted, OSPF_LEAFS);
         requireInterface(root.for("areas"), name);
         const entry = area.at(INTERFACES, name).create();
         entry.set("passive", passive);

@@ -1,7 +1,7 @@
 import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
 import { IP_VERSIONS } from "../../kinds/fields.ts";
 import type { VlanSpec, VrfSpec } from "../../kinds/network.ts";
-import { asPlain } from "../../kinds/notation.ts";
+import { plainCommunity } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { native } from "./native.ts";
 import { agreed } from "./values.ts";
@@ -78,10 +78,6 @@ function targetsOf(vrf: ConfigNode, family: ConfigNode, direction: Direction): C
   return [...family.entries(targetList(family, direction)), ...vrf.entries(`route-target/${direction}`)].filter(
     (target) => !target.exists("stitching"),
   );
-}
-
-function plainCommunity(text: string): string {
-  return text.replace(/^\d+\.\d+(?=:)/u, (asn) => String(asPlain(asn) ?? asn));
 }
 
 export const vlanCapability: Capability<VlanSpec> = {

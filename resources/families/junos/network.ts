@@ -84,7 +84,11 @@ export const vrfCapability: Capability<VrfSpec> = {
       const target = spec[`${direction}Target`];
       if (target !== undefined) setTarget(vrf.for(`${direction}Target`), direction, target);
       // An instance of type vrf needs a target or a policy in each direction.
-      else if (becomesVpn && targetOf(vrf, direction) === undefined && keysOf(vrf, `vrf-${direction}`).length === 0)
+      else if (
+        (becomesVpn || (type === "vrf" && vrf.wasOwn(`vrf-${direction}`, REJECT))) &&
+        targetOf(vrf, direction) === undefined &&
+        keysOf(vrf, `vrf-${direction}`).length === 0
+      )
         vrf.share(`vrf-${direction}`, policyStatement(root, REJECT).share().share("then/reject", true).key);
     }
   },

@@ -211,6 +211,7 @@ function setFamilies(levels: Levels, { spec: { addressFamilies }, existing }: Re
   if (isSame && !isOwn && holder !== peer && (holder ?? existing?.spec) !== undefined) return;
   if (
     existing &&
+    !isOwn &&
     holder &&
     holder !== peer &&
     unknownStatement(holder.at("family"), /^inet6?\/unicast$/u) !== undefined

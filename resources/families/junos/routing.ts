@@ -5,6 +5,7 @@ import { named } from "../../kinds/kind.ts";
 import { areaId, plainAddress } from "../../kinds/notation.ts";
 import { type OspfSpec, type RouteSpec, ospfKind, routeKind } from "../../kinds/routing.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { leaveArea } from "../../mapping/ospf-areas.ts";
 import { ROUTER_ID } from "./bgp.ts";
 import { type Instance, instancesOf, routingInstance } from "./network.ts";
 import { type Read, described, inheritedFrom, keysOf, plainPrefix, resourceName, unitName } from "./reading.ts";
@@ -111,6 +112,7 @@ function setNextHops(route: ConfigNode, { nextHops = [], discard }: RouteSpec): 
 }
 
 const OSPF = "protocols/ospf";
+const OSPF_LEAFS = { name: ["name"], passive: ["passive"], cost: ["metric"], pointToPoint: ["interface-type"] };
 
 export const ospfCapability: Capability<OspfSpec> = {
   read: ({ root }) =>
@@ -125,11 +127,13 @@ export const ospfCapability: Capability<OspfSpec> = {
     for (const { id, interfaces } of spec.areas) {
       const area = ospf.at("area", ospf.spelledKey("area", id, areaId)).share();
       const others = ospf.entries("area").filter(({ key }) => key !== area.key);
-      for (const { name, passive, cost, pointToPoint } of interfaces) {
+      for (const wanted of interfaces) {
+        const { name, passive, cost, pointToPoint } = wanted;
         const entryIn = (each: ConfigNode): ConfigNode =>
           each.at("interface", each.spelledKey("interface", unitName(name), unitName));
         const entry = entryIn(area);
-        if (!entry.exists()) for (const other of others.map(entryIn)) if (other.exists()) other.remove();
+        if (!entry.exists())
+          for (const other of others.map(entryIn)) if (other.exists()) leaveArea(other, wanted, OSPF_LEAFS);
         if (entry.exists("disable")) entry.remove("disable");
         entry.create().toggle("passive", passive, "areas");
         entry.set("metric", cost);

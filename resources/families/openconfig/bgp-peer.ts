@@ -3,6 +3,7 @@ import type { Capability, Found, ReadRequest, ResourceRequest, Unread } from "..
 import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerKind } from "../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../kinds/fields.ts";
 import { asPlain, plainAddress } from "../../kinds/notation.ts";
+import { refuseUnfilteredFamilies } from "../../mapping/added-families.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import type { Scalar } from "../../mapping/location.ts";
 import { peerSubject } from "../../status.ts";
@@ -53,6 +54,7 @@ export const peerCapability: Capability<PeerSpec> = {
     const { spec, existing } = request;
     const session = neighbor(request);
     setSession(session, spec);
+    refuseUnfilteredFamilies(request, (version) => DIRECTIONS.map((each) => filterOf(session, version, each)));
     if (spec.addressFamilies !== undefined) setFamilies(session, spec.addressFamilies, existing === undefined);
     const versions = spec.addressFamilies ?? filteredFamilies(session, true);
     for (const direction of DIRECTIONS) {
@@ -61,6 +63,7 @@ export const peerCapability: Capability<PeerSpec> = {
         for (const version of versions) attach(session, version, direction, policy);
         attachAtNeighbor(session, versions, direction, policy);
       } else if (existing === undefined) acceptEverything(session, versions, direction);
+      else openAddedFamilies(session, versions, direction, existing.filters ?? []);
     }
   },
   delete: (request) => [neighbor(request).peer],
@@ -210,13 +213,17 @@ function setSession({ peer, levels }: Session, spec: PeerSpec): void {
 function setFamilies(session: Session, listed: readonly IpVersion[], isNew: boolean): void {
   const { root, global, levels } = session;
   const peer = session.peer.for("addressFamilies");
+  const activates = isNew || listed.some((version) => isActive(session, version) !== true);
+  const implied = activates
+    ? [...globalFamilies(root, global), ...(isNew ? [] : filteredFamilies(session, false))]
+    : [];
   for (const version of IP_VERSIONS) {
     const family = familyAt(peer, version);
     const isOn = isActive(session, version) === true;
     if (listed.includes(version)) {
       if (isNew || !isOn || holds(family, "config/enabled", true)) enableFamily(peer, version);
     } else if (family.supports("config/enabled")) {
-      const mayBeOn = isOn || (isNew && globalFamilies(root, global).includes(version));
+      const mayBeOn = isOn || (isActive(session, version) === undefined && implied.includes(version));
       if (mayBeOn || holds(family, "config/enabled", false)) familyEntry(peer, version).set("config/enabled", false);
     } else if (levels.slice(1).some((group) => isFamilyOn(group, version)))
       peer.refuse(
@@ -277,14 +284,37 @@ function repeatsAtNeighbor({ root, peer }: Session, direction: Direction): boole
   );
 }
 
-/** The model's default is to reject every route. */
+/** The model's default is to reject every route. A family that another service has given a policy is not opened. */
 function acceptEverything(session: Session, versions: readonly IpVersion[], direction: Direction): void {
-  const { root, peer } = session;
+  const { peer } = session;
   const leaf = `default-${direction}-policy`;
-  const configs = versions.map((version) => policyConfig(peer, version));
-  for (const config of configs) {
-    if (config.supports(leaf)) config.set(leaf, "ACCEPT_ROUTE");
-    else if (config.supports(`${direction}-policy`)) config.set(`${direction}-policy`, acceptAll(root));
+  const open = versions.filter(
+    (version) =>
+      filterOf(session, version, direction).policies.length === 0 || policyConfig(peer, version).wasOwn(leaf),
+  );
+  for (const version of open) acceptInFamily(session, version, direction);
+  if (repeatsAtNeighbor(session, direction) && open.length === versions.length)
+    peer.set(`${POLICIES}/${leaf}`, "ACCEPT_ROUTE");
+}
+
+/** A family that is added to a peer without filters has none either. */
+function openAddedFamilies(
+  session: Session,
+  versions: readonly IpVersion[],
+  direction: Direction,
+  filters: readonly RouteFilter[],
+): void {
+  const present = filters.filter((each) => each.direction === direction);
+  if (present.length === 0 || present.some((each) => each.policies.length > 0 || each.otherwise !== "accept")) return;
+  for (const version of versions) {
+    const { policies, otherwise } = filterOf(session, version, direction);
+    const isAdded = present.every(({ family }) => family !== version) && !familyAt(session.peer, version).exists();
+    if (isAdded && policies.length === 0 && otherwise !== "accept") acceptInFamily(session, version, direction);
   }
-  if (repeatsAtNeighbor(session, direction)) peer.set(`${POLICIES}/${leaf}`, "ACCEPT_ROUTE");
+}
+
+function acceptInFamily({ root, peer }: Session, version: IpVersion, direction: Direction): void {
+  const config = policyConfig(peer, version);
+  if (config.supports(`default-${direction}-policy`)) config.set(`default-${direction}-policy`, "ACCEPT_ROUTE");
+  else if (config.supports(`${direction}-policy`)) config.set(`${direction}-policy`, acceptAll(root));
 }

@@ -1,12 +1,14 @@
 import { type Capability, type ReadRequest, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
 import { IP_VERSIONS } from "../../kinds/fields.ts";
 import { type VrfSpec, vrfKind } from "../../kinds/network.ts";
+import { plainCommunity } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { bgpGlobal, bgpOf } from "./bgp.ts";
 import { sharedEntry } from "./entries.ts";
 import { common, foundAs, helper, holds, valuesAt } from "./found.ts";
 import { INSTANCES, isEos, networkInstance, routingInstances } from "./network.ts";
 
+const RD = "config/route-distinguisher";
 const TARGETS = "inter-instance-policies/import-export-policy/config";
 const TARGET_NOTE = "needs import-export-policy, or on EOS a BGP process";
 
@@ -17,7 +19,7 @@ export const vrfCapability: Capability<VrfSpec> = {
       const fields = {
         name,
         description: instance.value("config/description"),
-        routeDistinguisher: instance.value("config/route-distinguisher"),
+        routeDistinguisher: instance.value(RD),
         importTarget: common(targetsOf(request, instance, "import")),
         exportTarget: common(targetsOf(request, instance, "export")),
       };
@@ -30,11 +32,13 @@ export const vrfCapability: Capability<VrfSpec> = {
     for (const version of IP_VERSIONS)
       helper(vrf, "config/enabled-address-families", version.toUpperCase(), existing === undefined);
     vrf.set("config/description", spec.description, "description");
-    vrf.set("config/route-distinguisher", spec.routeDistinguisher, "routeDistinguisher");
+    if (spec.routeDistinguisher !== undefined)
+      vrf.set(RD, vrf.spelled(RD, spec.routeDistinguisher, plainCommunity), "routeDistinguisher");
     const isInBgp = !vrf.supports(TARGETS) && isEos(root);
     for (const direction of ["import", "export"] as const) {
       const field = `${direction}Target` as const;
-      const target = spec[field];
+      const target =
+        targetsOf(request, vrf, direction).find((each) => plainCommunity(each) === spec[field]) ?? spec[field];
       if (!isInBgp) vrf.set(`${TARGETS}/${direction}-route-target`, target, field);
       else if (target !== undefined) {
         const isNew = !targetsOf(request, vrf, direction).includes(target);

@@ -7,6 +7,7 @@ import type { Capability, Found, ResourceRequest, Unread } from "../../family.ts
 import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerPolicies } from "../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../kinds/fields.ts";
 import { named } from "../../kinds/kind.ts";
+import { refuseUnfilteredFamilies } from "../../mapping/added-families.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import type { Scalar } from "../../mapping/location.ts";
 import { addressFamily, exportPolicy, exportRoutes, isExported } from "./bgp.ts";
@@ -41,6 +42,7 @@ export const peerCapability: Capability<PeerSpec> = {
     peer.set("peer-group", levels[1].key);
     setSession(levels, spec, existing !== undefined);
     setFamilies(levels, spec, existing !== undefined);
+    refuseUnfilteredFamilies(request, (family) => filtersOf(root, spec.vrf, levels, spec.peerAs, family));
     for (const { direction, field, policy } of peerPolicies(spec)) {
       root.for(field).at(POLICY, policy).require(`policy ${policy}`);
       for (const version of policyScopes(spec.addressFamilies ?? activeFamilies(levels))) {
@@ -56,28 +58,17 @@ export const peerCapability: Capability<PeerSpec> = {
 };
 
 function readPeer(root: ConfigNode, vrf: string | undefined, levels: Levels): Found<PeerSpec> | Unread {
-  const [peer, group, bgp] = levels;
+  const [peer, group] = levels;
   const number = (path: string): number | undefined => ownerOf(levels, path)?.number(path);
   const [address, peerAs, nodes] = [peer.key, number("peer-as"), [peer]];
   if (address.includes("%")) return { ...named(address, vrf), nodes, reason: "its address has a zone" };
   if (peerAs === undefined) return { ...named(address, vrf), nodes, reason: "neither it nor its group has a peer AS" };
   const families = activeFamilies(levels);
-  const isInternal = peerAs === (number("local-as/as-number") ?? bgp.number("autonomous-system"));
-  const chain = (version: IpVersion | undefined, direction: Direction): string[] =>
-    policiesAt(policyOwner(levels, version, direction), direction);
   const policy = (direction: Direction): string | undefined => {
-    const names = policyScopes(families).map((version) => common(chain(version, direction)));
+    const names = policyScopes(families).map((version) => common(chainOf(levels, version, direction)));
     return isOpen(root, vrf, direction, common(names)) ? undefined : common(names);
   };
-  const filters = families.flatMap((family) =>
-    (["import", "export"] as const).map((direction): RouteFilter => {
-      const policies = chain(family, direction);
-      if (isOpen(root, vrf, direction, common(policies)))
-        return { family, direction, policies: [], otherwise: "accept" };
-      const accepts = isInternal || bgp.value(`ebgp-default-policy/${direction}-reject-all`) === "false";
-      return { family, direction, policies, otherwise: accepts ? "accept" : "reject" };
-    }),
-  );
+  const filters = families.flatMap((family) => filtersOf(root, vrf, levels, peerAs, family));
   const local = ipAddress.safeParse(inherited(levels, "transport/local-address")).data;
   const [holdTime = 0, hops = 0] = [number("timers/hold-time"), number("multihop/maximum-hops")];
   const hasUsualTimers = holdTime >= 3 && [undefined, Math.floor(holdTime / 3)].includes(number(KEEPALIVE));
@@ -97,6 +88,27 @@ function readPeer(root: ConfigNode, vrf: string | undefined, levels: Levels): Fo
     exportPolicy: policy("export"),
   };
   return { spec, nodes, filters };
+}
+
+function chainOf(levels: Levels, version: IpVersion | undefined, direction: Direction): string[] {
+  return policiesAt(policyOwner(levels, version, direction), direction);
+}
+
+function filtersOf(
+  root: ConfigNode,
+  vrf: string | undefined,
+  levels: Levels,
+  peerAs: number,
+  family: IpVersion,
+): RouteFilter[] {
+  const [, , bgp] = levels;
+  const isInternal = String(peerAs) === (inherited(levels, "local-as/as-number") ?? bgp.value("autonomous-system"));
+  return (["import", "export"] as const).map((direction) => {
+    const policies = chainOf(levels, family, direction);
+    if (isOpen(root, vrf, direction, common(policies))) return { family, direction, policies: [], otherwise: "accept" };
+    const accepts = isInternal || bgp.value(`ebgp-default-policy/${direction}-reject-all`) === "false";
+    return { family, direction, policies, otherwise: accepts ? "accept" : "reject" };
+  });
 }
 
 function ownerOf(levels: readonly ConfigNode[], path: string): ConfigNode | undefined {

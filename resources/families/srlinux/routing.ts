@@ -105,7 +105,12 @@ export const ospfCapability: Capability<OspfSpec> = {
     root.entries(INSTANCE).flatMap((instance) => ospfProcesses(instance).map((ospf) => readOspf(instance, ospf))),
   ensure({ root, spec }) {
     const instance = networkInstance(root, spec.vrf).for("");
-    const ospf = (ospfProcesses(instance)[0] ?? instance.at(OSPF, "tenure")).share();
+    const processes = ospfProcesses(instance);
+    const ospf = (processes[0] ?? instance.at(OSPF, "tenure")).share();
+    if (processes.filter(isEnabled).length > 1)
+      root.refuse("UnsupportedField", "areas", "the VRF has several OSPF processes; use a service definition");
+    if (ospf.value("admin-state") === "disable")
+      root.refuse("InvalidArgument", "areas", `OSPF instance ${ospf.key} is disabled; enable it first`);
     ospf.share("version", "ospf-v2").share("admin-state", "enable");
     const routerId = spec.routerId ?? routerIdOf(instance, ospf);
     if (routerId === undefined) root.refuse("InvalidArgument", "routerId", "SR Linux needs a router ID");

@@ -109,6 +109,49 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     expect(specs("BGPPeer")).toMatchObject([peer]);
   });
 
+  test.each(["route-map[inout='in']/route-map-name", "prefix-list[inout='in']/prefix-list-name"])(
+    "case 215: a family that is added to a peer with %s needs a policy",
+    async (filter) => {
+      await given({
+        [`${PEER}/remote-as`]: 65100,
+        [`${IPV4}/neighbor[id='192.0.2.1']/activate`]: undefined,
+        [`${IPV4}/neighbor[id='192.0.2.1']/${filter}`]: "IN",
+        "/native/route-map[name='IN']": undefined,
+      });
+      const both = { address: "192.0.2.1", peerAs: 65100, addressFamilies: ["ipv4", "ipv6"] };
+      expect(await refusal("BGPPeer", both)).toContain("import filter for ipv4 would not apply to ipv6");
+      await put("BGPPeer", { ...both, importPolicy: "IN" });
+      expect(specs("BGPPeer")).toMatchObject([{ ...both, importPolicy: "IN" }]);
+    },
+  );
+
+  test("case 215: a family is not added beside the filter that another service gave the peer", async () => {
+    await given({ [BGP]: undefined, "/native/route-map[name='IN']": undefined });
+    const peer = { address: "192.0.2.1", peerAs: 65100 };
+    await lab.put([resource("BGPPeer", "r", peer)]);
+    await put("BGPPeer", { ...peer, importPolicy: "IN" });
+    expect(await refusal("BGPPeer", { ...peer, addressFamilies: ["ipv4", "ipv6"] })).toContain("give importPolicy");
+  });
+
+  test("a peer in a VRF does not lose its session settings with its only family", async () => {
+    const peer = { address: "192.0.2.1", peerAs: 65100, vrf: "red" };
+    await put("VRF", { name: "red", routeDistinguisher: "1.10:7" });
+    await put("BGP", { asn: 65001, vrf: "red" });
+    await put("BGPPeer", { ...peer, enabled: false });
+    lab.forgetServices();
+    expect(specs("VRF")).toMatchObject([{ routeDistinguisher: "65546:7" }]);
+    expect(await refusal("BGPPeer", { ...peer, addressFamilies: ["ipv6"] })).toContain("remove the peer first");
+  });
+
+  test("IPv6 routing stays when BGP is put again after a peer has come to share its family", async () => {
+    await given({ [BGP]: undefined });
+    const bgp = { asn: 65001, addressFamilies: ["ipv4", "ipv6"] };
+    await put("BGP", bgp);
+    const before = await put("BGPPeer", { address: "192.0.2.1", peerAs: 65100, addressFamilies: ["ipv4", "ipv6"] });
+    expect(before).toContain("unicast-routing");
+    expect(await put("BGP", bgp)).toBe(before);
+  });
+
   test("cases 214 and 216: `mtu` also corrects an IP MTU that would limit it", async () => {
     await given({ [`${port("1")}/mtu`]: 4000, [`${port("1")}/ip/mtu`]: 1400 });
     expect(specs("Interface")).toMatchObject([{ mtu: 1400 }]);
@@ -246,6 +289,9 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     const spec = { prefix: "0.0.0.0/0", nextHops: [{ address: "192.0.2.9" }] };
     await put("StaticRoute", spec);
     expect(specs("StaticRoute")).toMatchObject([{ ...spec, preference: 200 }]);
+    const next = { ...spec, nextHops: [{ address: "192.0.2.10" }] };
+    await put("StaticRoute", next);
+    expect(specs("StaticRoute")).toMatchObject([{ ...next, preference: 200 }]);
   });
 
   test("OSPF finds interfaces through network statements, and writes a cost of 1", async () => {

@@ -109,17 +109,17 @@ function relaxMultipath(bgp: ConfigNode, { spec, existing }: ResourceRequest<Bgp
 
 function enableRouting(request: ResourceRequest<BgpSpec>): void {
   const { root, spec, existing } = request;
-  const config = native(root);
-  const needsIpv6 = existing?.spec?.addressFamilies?.includes("ipv6") !== true || config.exists("ipv6/unicast-routing");
-  if (spec.addressFamilies?.includes("ipv6") === true && needsIpv6)
-    config.for("addressFamilies").share("ipv6/unicast-routing", true);
+  const routing = native(root).for("addressFamilies").at("ipv6/unicast-routing");
+  const needsIpv6 = existing?.spec?.addressFamilies?.includes("ipv6") !== true || routing.exists() || routing.wasOwn();
+  if (spec.addressFamilies?.includes("ipv6") === true && needsIpv6) routing.share("", true);
   enableIpRouting(request);
 }
 
 /** `ip routing`, which a switch needs for a new routing process. */
 export function enableIpRouting(request: ResourceRequest<unknown>): void {
   const ip = native(request.root).at("ip");
-  const isOn = ip.value("routing-conf/routing") === "true" || ip.exists("routing");
+  const isOwn = ip.wasOwn("routing-conf/routing") || ip.wasOwn("routing");
+  const isOn = isOwn || ip.value("routing-conf/routing") === "true" || ip.exists("routing");
   if (!isSwitch(request) || (request.existing !== undefined && !isOn)) return;
   if (ip.supports("routing-conf")) ip.share("routing-conf/routing", true);
   else ip.share("routing");

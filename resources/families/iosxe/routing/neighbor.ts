@@ -150,7 +150,7 @@ function readPeer(root: ConfigNode, neighbor: Neighbor): Found<PeerSpec> | Unrea
   return { spec, nodes, filters: versions.flatMap((version) => filtersOf(neighbor, version)) };
 }
 
-function filtersOf(neighbor: Neighbor, family: IpVersion): RouteFilter[] {
+export function filtersOf(neighbor: Neighbor, family: IpVersion): RouteFilter[] {
   const chain = familyChain(neighbor, family);
   return (["import", "export"] as const).map((direction) => {
     const policy = firstIn(chain, (node) => routeMapOf(node, direction));

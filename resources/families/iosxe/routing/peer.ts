@@ -2,6 +2,7 @@ import type { Capability, ResourceRequest } from "../../../family.ts";
 import { type PeerSpec, keepaliveOf, peerPolicies } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
+import { refuseUnfilteredFamilies } from "../../../mapping/added-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
 import { configSchema } from "../config.ts";
 import { IGNORED_MATCH, matchesOtherVersion } from "../filters/route-map.ts";
@@ -15,6 +16,7 @@ import {
   activeFamilies,
   familyChain,
   familyEntryOf,
+  filtersOf,
   firstIn,
   multihopOf,
   readPeers,
@@ -37,11 +39,13 @@ interface Entries {
 
 const IPV4_BY_DEFAULT =
   "IOS-XE activates IPv4 for every neighbor; list ipv4 too, or set bgp/default/ipv4-unicast of the process to false";
+const SESSION_IN_FAMILY =
+  "in a VRF, the session's settings would be deleted with its present address family; remove the peer first";
 
 export const peerCapability: Capability<PeerSpec> = {
   read: ({ root }) => readPeers(root),
   ensure(request) {
-    const { root, spec } = request;
+    const { root, spec, existing } = request;
     requireBgpVrf(request, spec.vrf);
     const entries = entriesOf(request);
     if (entries === undefined) {
@@ -50,8 +54,13 @@ export const peerCapability: Capability<PeerSpec> = {
     }
     const { neighbor, sessions, written, dropped } = entries;
     neighbor.bgp.dependOn("");
-    if (spec.addressFamilies?.includes("ipv4") === false && isActiveByDefault(neighbor.bgp, "ipv4", spec.vrf))
+    const omitsIpv4 =
+      existing === undefined ? spec.addressFamilies?.includes("ipv4") === false : dropped.includes("ipv4");
+    if (omitsIpv4 && isActiveByDefault(neighbor.bgp, "ipv4", spec.vrf))
       root.refuse("UnsupportedField", "addressFamilies", IPV4_BY_DEFAULT);
+    if (spec.vrf !== undefined && dropped.length > 0 && !sessions.some((entry) => entry.exists()))
+      root.refuse("UnsupportedField", "addressFamilies", SESSION_IN_FAMILY);
+    refuseUnfilteredFamilies(request, (version) => filtersOf(neighbor, version));
     if (spec.addressFamilies === undefined && activeFamilies(neighbor).length === 0 && peerPolicies(spec).length > 0)
       root.refuse("InvalidArgument", "addressFamilies", "the peer has no unicast address family; list one");
     for (const session of sessions) setSession(sessionChain(neighbor, session), request);

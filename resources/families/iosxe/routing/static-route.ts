@@ -28,7 +28,7 @@ export const routeCapability: Capability<RouteSpec> = {
         table.entries(list).map((route) => readRoute(route, version, table === all ? undefined : table.key)),
       );
     }),
-  ensure({ root, spec, existing }) {
+  ensure({ root, spec, existing, stored }) {
     const version = ipVersionOf(spec.prefix);
     const route = routeEntry(root, spec)
       .create()
@@ -44,14 +44,17 @@ export const routeCapability: Capability<RouteSpec> = {
         interfaceNamed(root, hop.interface, "nextHops")?.require(`interface ${hop.interface}`);
       const node = (known ?? newHop(route, version, hop)).create();
       // A new next hop takes over the route's settings. On a second put, the hops that had them may be gone.
-      const inherited = (leaf: string): string | undefined => {
+      const inherited = (leaf: string, field: "preference" | "description"): string | undefined => {
         if (known !== undefined || existing === undefined) return undefined;
-        return present.length === 0 ? node.ownValue(leaf) : agreed(present.map((each) => each.node.value(leaf)));
+        return present.length === 0
+          ? stored()?.[field]?.toString()
+          : agreed(present.map((each) => each.node.value(leaf)));
       };
       const { distance } = MODELS[version];
-      if (spec.preference === undefined) node.set(distance, inherited(distance));
+      const preference = inherited(distance, "preference");
+      if (spec.preference === undefined) node.set(distance, preference === "1" ? undefined : preference);
       else setUnlessDefault(node.for("preference").at(distance), spec.preference, 1);
-      node.set("name", name ?? inherited("name"), "description");
+      node.set("name", name ?? inherited("name", "description"), "description");
     }
     removeOtherHops(route, version, wanted);
   },

@@ -2,6 +2,7 @@ import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { areaId } from "../../../kinds/notation.ts";
 import { type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { leaveArea } from "../../../mapping/ospf-areas.ts";
 import { checked, localValue } from "../../../mapping/whole-objects.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { isEos, networkInstance } from "../network.ts";
@@ -11,6 +12,14 @@ import { allProtocols, protocolsIn } from "./protocols.ts";
 const AREAS = "ospfv2/areas/area";
 const INTERFACES = "interfaces/interface";
 const POINT_TO_POINT = "POINT_TO_POINT_NETWORK";
+const LEAFS = {
+  name: ["id", "interface", "subinterface"],
+  passive: ["passive"],
+  cost: ["metric"],
+  pointToPoint: ["network-type"],
+};
+/** How many free numbers are searched for the process of an earlier put, whose number must stay. */
+const SPARE_NUMBERS = 256;
 
 type OspfInterface = OspfSpec["areas"][number]["interfaces"][number];
 
@@ -35,7 +44,7 @@ export const ospfCapability: Capability<OspfSpec> = {
       root.refuse("UnsupportedField", "areas", "the VRF has several OSPF processes; use a service definition");
     const name =
       (present.find(isConfigured) ?? present[0])?.keys[1] ??
-      (isEos(root) ? freeProcess(allProtocols(request, "OSPF")) : "DEFAULT");
+      (isEos(root) ? freeProcess(instance, allProtocols(request, "OSPF")) : "DEFAULT");
     const protocol = sharedEntry(instance, "protocols/protocol", { identifier: "OSPF", name });
     if (!protocol.supports(AREAS)) {
       root.refuse("UnsupportedField", "", "the device's modules have no OSPFv2");
@@ -52,7 +61,7 @@ export const ospfCapability: Capability<OspfSpec> = {
         .filter(({ key }) => areaId(key) !== id)
         .flatMap((each) => each.entries(INTERFACES));
       for (const wanted of interfaces) {
-        others.find((each) => nameOf(each) === wanted.name)?.remove();
+        for (const other of others) if (nameOf(other) === wanted.name) leaveArea(other, wanted, LEAFS);
         setInterface(root.for("areas"), area, wanted);
       }
     }
@@ -65,11 +74,11 @@ function isConfigured(protocol: ConfigNode): boolean {
 }
 
 /** EOS numbers its processes across VRFs. */
-function freeProcess(all: readonly { readonly protocol: ConfigNode }[]): string {
+function freeProcess(instance: ConfigNode, all: readonly { readonly protocol: ConfigNode }[]): string {
   const taken = new Set(all.map(({ protocol }) => protocol.keys[1]));
-  let number = 1;
-  while (taken.has(String(number))) number++;
-  return String(number);
+  const numbers = Array.from({ length: taken.size + SPARE_NUMBERS }, (_, index) => String(index + 1));
+  const free = numbers.filter((number) => !taken.has(number));
+  return free.find((number) => instance.at("protocols/protocol", "OSPF", number).wasOwn()) ?? free[0] ?? "1";
 }
 
 function nameOf(entry: ConfigNode): string {

@@ -16,7 +16,8 @@ export function allProtocols(
   );
 }
 
-/** The model names a single instance DEFAULT; EOS names it after the protocol. */
+/** The model names a single instance DEFAULT; EOS names it after the protocol. A service keeps the name that it created. */
 export function staticName(root: ConfigNode, instance: ConfigNode): string {
-  return protocolsIn(instance, "STATIC")[0]?.keys[1] ?? (isEos(root) ? "STATIC" : "DEFAULT");
+  const isNamedStatic = isEos(root) || instance.at("protocols/protocol", "STATIC", "STATIC").wasOwn();
+  return protocolsIn(instance, "STATIC")[0]?.keys[1] ?? (isNamedStatic ? "STATIC" : "DEFAULT");
 }
