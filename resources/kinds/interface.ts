@@ -60,6 +60,19 @@ export function isRouted(spec: InterfaceSpec): boolean {
   return spec.ipv4.length > 0 || spec.ipv6.length > 0 || spec.vrf !== undefined;
 }
 
+/** Why the existing interface cannot become the switchport of the spec. */
+export function switchportObstacle(spec: InterfaceSpec, existing: InterfaceSpec | undefined): string | undefined {
+  if (spec.switchport === undefined || existing === undefined || !isRouted(existing)) return undefined;
+  return `${spec.name} has addresses or a VRF, which a switchport would lose; delete them first`;
+}
+
+/** The spec leaves some VLANs of an existing trunk unmentioned, so removing it must not end the trunk. */
+export function addsToTrunk(switchport: Switchport, present: Switchport | undefined): boolean {
+  if (switchport.mode !== "trunk" || present?.mode !== "trunk" || switchport.vlans === "all") return false;
+  const named = new Set(carriedVlans(switchport));
+  return !Array.isArray(present.vlans) || present.vlans.some((id) => !named.has(id));
+}
+
 /** Unit 0 is the port itself. */
 export function splitName(full: string): { readonly port: string; readonly unit: number } {
   const [, port = full, unit = "0"] = /^(.+)\.(\d+)$/u.exec(full) ?? [];

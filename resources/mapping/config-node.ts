@@ -93,6 +93,11 @@ export class ConfigNode {
     return "text" in this.#at && this.#mapping.desired.isDeleted?.(this.#at) === true;
   }
 
+  /** It exists, and no service owns it. */
+  get isUnowned(): boolean {
+    return "text" in this.#at && this.#mapping.desired.get(this.#at)?.isUnowned === true;
+  }
+
   /** `isOwn` for a node that `exists` hides, so that a second put can keep it. `value` selects a leaf-list entry. */
   wasOwn(path = "", value?: Scalar): boolean {
     const item = this.at(path).#item(value);
@@ -179,7 +184,7 @@ export class ConfigNode {
     const node = this.for(field).at(path);
     if (value === undefined) return;
     if (typeof value !== "object" || value.secretRef !== EXISTING_SECRET.secretRef) node.#own(node.#item(value));
-    else if (node.exists()) node.dependOn("");
+    else if (node.exists() || node.wasOwn()) node.keepPresent("");
     else node.refuse("InvalidArgument", field, "the device has no secret to keep; give a reference such as env:NAME");
   }
 
@@ -243,6 +248,11 @@ export class ConfigNode {
       if (this.exists(path)) this.#yield({ ...this.at(path).#item(undefined), relation: "depends" });
   }
 
+  /** Depends on a leaf as it is, even if the service that is being put again created it. */
+  keepPresent(path: string): void {
+    if (this.exists(path) || this.wasOwn(path)) this.#yield({ ...this.at(path).#item(undefined), relation: "depends" });
+  }
+
   /** Reports that something at or below this node has to be configured first. */
   waitFor(label: string): void {
     const at = this.#at;
@@ -301,6 +311,8 @@ function isDefaultInEffect(desired: ConfigView, item: ResourceItem): boolean {
   if (schema.kind !== "leaf" || value === undefined || value.text !== schema.defaultText) return false;
   const present = desired.get(item);
   if (present !== undefined) return present.isDefault;
+  // The service's earlier value is hidden, and depending on the leaf would keep it.
+  if (desired.wasOwn?.(item) === true) return false;
   for (let at: Location = item; at.schema !== undefined && !desired.has(at); at = parentOf(at)) {
     const { schema: node } = at;
     const isImplicit = node.kind === "leaf" || (node.kind === "container" && !node.presence);

@@ -10,9 +10,7 @@ const REFERENCE = /^(?:env:[A-Za-z_][\w.-]*|(?:file|command):\/.+)$/;
 export function secretReferenceOf(data: PositionedValue, path: string, isSecret: boolean): Result<string> | undefined {
   const reference = data.kind === "map" ? data.entries.find(({ key }) => key === "secretRef")?.value : undefined;
   if (reference === undefined) return undefined;
-  if (!isSecret)
-    return referenceError(`${path} is not a secret; add it to the secrets of the device's profile`, data.position);
-  return checked(reference.kind === "scalar" ? reference.value : undefined, data.position);
+  return checkedReference(reference.kind === "scalar" ? reference.value : undefined, { path, isSecret }, data.position);
 }
 
 export function isSecretReference(value: unknown): value is { readonly secretRef: unknown } {
@@ -20,7 +18,13 @@ export function isSecretReference(value: unknown): value is { readonly secretRef
 }
 
 /** A malformed reference is not quoted: it may be the secret itself. */
-function checked(reference: unknown, position: SourcePosition): Result<string> {
+export function checkedReference(
+  reference: unknown,
+  { path, isSecret }: { readonly path: string; readonly isSecret: boolean },
+  position: SourcePosition,
+): Result<string> {
+  if (!isSecret)
+    return referenceError(`${path} is not a secret; add it to the secrets of the device's profile`, position);
   if (typeof reference === "string" && REFERENCE.test(reference)) return ok(reference);
   return referenceError("invalid secretRef; expected env:NAME, file:/PATH or command:/PATH", position);
 }

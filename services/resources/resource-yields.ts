@@ -1,5 +1,4 @@
 /** Turns one resource into yields, and the errors of its family into diagnostics with positions. */
-import { valueAt } from "../../codec/yaml/document-fields.ts";
 import { positionAt } from "../../codec/yaml/read-yaml.ts";
 import {
   type Diagnostic,
@@ -17,7 +16,7 @@ import type { ModelFamily } from "../../resources/family.ts";
 import { type EarlierObjects, mapResource } from "../../resources/map-resource.ts";
 import type { ConfigView, ResourceItem } from "../../resources/mapping/mapping.ts";
 import type { ResourceError } from "../../resources/mapping/errors.ts";
-import { secretReferenceOf } from "../compile/secret-reference.ts";
+import { checkedReference } from "../compile/secret-reference.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { FailedPrecondition, ResourceSummary } from "../instance-details.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
@@ -90,9 +89,9 @@ function yieldOf(
     onRemove: "delete",
     writer: positionOf(resource, field),
   };
-  const given = item.secretRef === undefined ? undefined : valueAt(resource.source, stepsOf(field));
-  const reference = given && secretReferenceOf(given, item.text, target.isSecret(item.schema));
-  return reference?.kind === "error" ? reference : ok(made);
+  if (item.secretRef === undefined) return ok(made);
+  const leaf = { path: item.text, isSecret: target.isSecret(item.schema) };
+  return mapOk(checkedReference(item.secretRef, leaf, made.writer), () => made);
 }
 
 /** Places each entry of a user-ordered list after the previous one of the resource. */

@@ -104,6 +104,21 @@ describePeer("resources on existing OpenConfig configuration", missing, () => {
     expect(await ensure(lab, "Interface", trunkSpec({ vlans: "all" }))).not.toContain("trunk-vlans");
   });
 
+  test("removing a resource that added a VLAN leaves the trunk as it was", async () => {
+    const lab = await labWith(schema, trunk("10..12"));
+    const before = lab.text();
+    await ensure(lab, "Interface", trunkSpec({ vlans: [40] }));
+    lab.remove("interface");
+    expect(lab.text()).toBe(before);
+  });
+
+  test("a field of an existing object can go back to its default", async () => {
+    const lab = await labWith(schema, { [`${port("eth9")}/config/description`]: "spare" });
+    await ensure(lab, "Interface", { name: "eth9", enabled: false });
+    await ensure(lab, "Interface", { name: "eth9", enabled: true });
+    expect(first(lab, "Interface").spec).toMatchObject({ enabled: true });
+  });
+
   test.each([[[10, 11, 12]], ["10-12"], [[11]]])("case 213: the range 10..12 already has %j", async (vlans) => {
     await expectNoChange(await labWith(schema, trunk("10..12")), "Interface", trunkSpec({ vlans }));
   });

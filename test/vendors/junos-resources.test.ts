@@ -80,6 +80,21 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
     schema = await compileSet({ paths, implement: RESOURCE_MODULES.junos });
   });
 
+  test("removal leaves the shutdown and the trunk that were there", async () => {
+    const lab = await labWith(
+      "vlans/vlan[red]/vlan-id=10",
+      "vlans/vlan[blue]/vlan-id=40",
+      `${PORT}/disable`,
+      `${SWITCHING}/interface-mode=trunk`,
+      `${SWITCHING}/vlan/members{red}`,
+    );
+    const before = lab.text();
+    await lab.put([resource("Interface", "it", { name, enabled: false, switchport: { mode: "trunk", vlans: [40] } })]);
+    expect(lab.text()).toContain("members blue");
+    lab.remove("it");
+    expect(lab.text()).toBe(before);
+  });
+
   test("ensuring what was read changes nothing in the recorded configurations", async () => {
     const files = readdirSync(recordings, { recursive: true, encoding: "utf8" }).filter((each) =>
       each.endsWith(".xml"),

@@ -117,6 +117,30 @@ on("eos", (schema) => {
     expect(await ensure(lab, "OSPF", spec)).toContain("protocol OSPF 2");
   });
 
+  test("a new primary address makes an imported one secondary, and replaces an adopted one", async () => {
+    const lab = await labWith(schema());
+    await ensure(lab, "Interface", routed);
+    lab.forgetServices();
+    const [before, moved] = [lab.text(), { name: routed.name, ipv4: ["198.51.100.1/24"] }];
+    await ensure(lab, "Interface", moved);
+    expect(first(lab, "Interface").spec).toMatchObject({ ipv4: [...moved.ipv4, ...routed.ipv4] });
+    lab.remove("interface");
+    expect(lab.text()).toBe(before);
+    const access = resource("Interface", "access", { name: routed.name, switchport: { mode: "access" } });
+    expect(diagnosticsOf(await lab.compile([access]))).toMatchObject([{ code: "InvalidArgument" }]);
+    await ensure(lab, "Interface", routed);
+    expect(await ensure(lab, "Interface", moved)).not.toContain("192.0.2.0");
+  });
+
+  test("a user that keeps its new password still needs it", async () => {
+    const lab = await labWith(schema());
+    const user = (secretRef: string): object => ({ name: "noc", role: "admin", passwordHash: { secretRef } });
+    await ensure(lab, "User", user("env:OLD"));
+    lab.forgetServices();
+    await ensure(lab, "User", user("env:NEW"));
+    await expectNoChange(lab, "User", user("existing"));
+  });
+
   test("the route targets of a VRF are no BGP process, so a later one gets its defaults", async () => {
     const lab = await labWith(schema(), process);
     await ensure(lab, "VRF", { name: "red", importTarget: "65001:1" });

@@ -66,6 +66,27 @@ describe.skipIf(!paths.every((path) => existsSync(path)))("SR Linux 24.10", () =
       .map(formatDiagnostic)
       .join("\n");
 
+  test("a trunk takes no address of its own", async () => {
+    const lab = await labWith(bridged(10, 10, "vlan-10"));
+    expect(await refusal(lab, "Interface", { name, ipv4: ["192.0.2.1/24"] })).toContain("is a switchport");
+  });
+
+  test("an adopted user is removed with its password", async () => {
+    const lab = new ResourceLab(schema);
+    await put(lab, "User", { name: "noc", role: "admin", passwordHash: { secretRef: "env:HASH" } });
+    lab.forgetServices();
+    await put(lab, "User", specs(lab, "User")[0]!);
+    lab.remove("new");
+    expect(lab.text()).toBe("");
+  });
+
+  test("a community that is given in place of its reference is refused and not shown", async () => {
+    const communities = [{ name: "noc", secret: { secretRef: "s3cret" } }];
+    const message = await refusal(new ResourceLab(schema), "SNMP", { communities });
+    expect(message).toContain("invalid secretRef");
+    expect(message).not.toContain("s3cret");
+  });
+
   test("case 214: bridged subinterfaces get an L2 MTU that fits the port", async () => {
     const lab = await labWith(instance("vlan-10", { type: "mac-vrf" }));
     const text = await put(lab, "Interface", { name, mtu: 9000, switchport: { mode: "access", vlan: 10 } });

@@ -1,6 +1,6 @@
 import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
 import { splitPrefix } from "../../kinds/fields.ts";
-import { type InterfaceSpec, isRouted, splitName } from "../../kinds/interface.ts";
+import { type InterfaceSpec, isRouted, splitName, switchportObstacle } from "../../kinds/interface.ts";
 import { netmask, plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
@@ -32,12 +32,15 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const port = interfaceNamed(root, spec.name, "name")?.share();
     if (port === undefined) return;
     port.set("description", spec.description, "description");
-    port.toggle("shutdown", spec.enabled === undefined ? undefined : !spec.enabled, "enabled");
+    if (spec.enabled === true) port.for("enabled").remove("shutdown");
+    else if (spec.enabled === false) port.for("enabled").share("shutdown", true);
     if (spec.mtu !== undefined) setMtu(root, port.for("mtu"), spec.mtu, spec.ipv6.length > 0);
     if (unit === 0) port.set("load-interval", configSchema.parse(request.providerConfig).loadInterval);
     else if (spec.vlan !== undefined || existing === undefined || port.exists(TAG))
       port.for("vlan").share(TAG, spec.vlan ?? port.value(TAG) ?? unit);
     if (isRouted(spec) && ETHERNET.test(port.name)) makeRouted(request, port);
+    const obstacle = switchportObstacle(spec, existing?.spec);
+    if (obstacle !== undefined) root.refuse("InvalidArgument", "switchport", obstacle);
     if (spec.switchport !== undefined) setSwitchport(port.for("switchport"), spec.switchport);
     if (spec.vrf !== undefined) setVrf(root, port.for("vrf"), spec.vrf);
     setAddresses(port, spec);
@@ -131,6 +134,7 @@ function setAddresses(port: ConfigNode, spec: InterfaceSpec): void {
     if (index === 0) entry.set("address", address);
     else entry.set("secondary", true);
     entry.set("mask", netmask(length));
+    if (index === 0 && ipv4.at("secondary", address).exists()) ipv4.at("secondary", address).remove();
   }
   const ipv6 = port.for("ipv6").at("ipv6/address");
   for (const prefix of spec.ipv6) {

@@ -35,8 +35,8 @@ export const lagCapability: Capability<LagSpec> = {
     }
     // The members of a port channel cannot mix LACP with static bundling.
     for (const port of present)
-      if (!spec.members.includes(nameOf(port)) && !port.at(`${GROUP}/number`).isOwn)
-        port.set(`${GROUP}/mode`, mode, "lacp");
+      if (mode !== undefined && !spec.members.includes(nameOf(port)) && !port.at(`${GROUP}/number`).isOwn)
+        port.for("lacp").share(`${GROUP}/mode`, mode);
     const path =
       Object.values(MIN_LINKS).find((each) => lag.exists(each)) ?? MIN_LINKS[isSwitch(request) ? "switch" : "router"];
     setUnlessDefault(lag.for("minLinks").at(path), spec.minLinks, 1);

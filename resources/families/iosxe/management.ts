@@ -1,7 +1,7 @@
 /** User, SNMP, LLDP and Banner. */
 import { type Capability, ownedNodesOnly } from "../../family.ts";
 import type { BannerSpec, LldpSpec, SnmpSpec, UserSpec } from "../../kinds/management.ts";
-import { EXISTING_SECRET } from "../../mapping/config-node.ts";
+import { type ConfigNode, EXISTING_SECRET } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
 import { allInterfaces, interfaceNamed, nameOf, native } from "./native.ts";
 import { setUnlessDefault } from "./values.ts";
@@ -23,22 +23,31 @@ export const userCapability: Capability<UserSpec> = {
         return { spec: { name: user.key, role, passwordHash }, nodes: [user] };
       }),
   ensure({ root, spec, existing, providerConfig }) {
-    const user = native(root).for("name").at("username", spec.name).share();
+    const user = userEntry(root, spec);
     const { role = "", passwordHash } = spec;
     const privilege = /^(?:\d|1[0-5])$/u.test(role) ? Number(role) : PRIVILEGES.get(role);
     if (privilege === undefined && (spec.role !== undefined || existing === undefined))
       root.refuse("InvalidArgument", "role", 'expected admin, read-only, or a privilege level from "0" to "15"');
     setUnlessDefault(user.for("role").at("privilege"), privilege, DEFAULT_PRIVILEGE);
     user.set("secret/secret", passwordHash, "passwordHash");
-    if (passwordHash === undefined || passwordHash.secretRef === EXISTING_SECRET.secretRef) return;
+    if (passwordHash === undefined) return;
+    // Without its type, a hash would be taken for the password.
+    if (passwordHash.secretRef === EXISTING_SECRET.secretRef) {
+      user.keepPresent("secret/encryption");
+      return;
+    }
     user.set("secret/encryption", configSchema.parse(providerConfig).secretType, "passwordHash");
     // IOS refuses a user with both a password and a secret.
     user.for("passwordHash").at("password").only();
   },
-  delete: ownedNodesOnly,
+  delete: ({ root, spec }) => [userEntry(root, spec)],
   unsupported: { sshKeys: "IOS-XE stores only the hash of a key" },
   notes: { role: 'privilege 15, 1, or "0" to "15"', passwordHash: "type 9, or the secretType of a providerConfig" },
 };
+
+function userEntry(root: ConfigNode, { name }: UserSpec): ConfigNode {
+  return native(root).for("name").at("username", name);
+}
 
 const SNMP_FIELDS = ["contact", "location"] as const;
 const snmpLeaf = (field: string): string => `snmp-server/Cisco-IOS-XE-snmp:${field}|${field}`;
@@ -98,8 +107,24 @@ export const bannerCapability: Capability<BannerSpec> = {
   ensure({ root, spec }) {
     for (const field of BANNERS) {
       const [leaf, text] = [native(root).at(`banner/${field}/banner`), spec[field]];
-      if (text !== undefined) leaf.set("", leaf.spelled("", text, trimmed), field);
+      if (text === undefined) continue;
+      const delimiter = leaf.value("")?.trimEnd() === text ? undefined : earlyDelimiter(text);
+      if (delimiter !== undefined) {
+        const problem = `IOS-XE may end the banner at "${delimiter}" and run the next lines as commands`;
+        root.refuse(
+          "InvalidArgument",
+          field,
+          `${problem}; use neither ^ nor its first character again before the last line`,
+        );
+      }
+      leaf.set("", leaf.spelled("", text, trimmed), field);
     }
   },
   delete: ownedNodesOnly,
 };
+
+/** The model calls the first character a delimiter, and the device itself delimits a banner with `^C`. */
+function earlyDelimiter(text: string): string | undefined {
+  const [first = "", ...rest] = text.trimStart().replace(/[^\n]*$/u, "");
+  return rest.find((each) => each === first || each === "^") ?? (first === "^" ? first : undefined);
+}

@@ -72,7 +72,9 @@ function allowedVlans(port: ConfigNode): number[] | undefined {
 
 export function setSwitchport(port: ConfigNode, switchport: Switchport): void {
   if (port.exists(SWITCHPORT)) port.share(SWITCHPORT, true);
-  for (const mode of modes(port)) mode.only().at(switchport.mode).create();
+  for (const mode of modes(port).map((each) => each.only().at(switchport.mode)))
+    if (switchport.mode === "trunk" && switchport.vlans === undefined) mode.share();
+    else mode.create();
   if (switchport.mode === "access") {
     for (const leaf of accessVlans(port)) setUnlessDefault(leaf, switchport.vlan, DEFAULT_VLAN);
     return;

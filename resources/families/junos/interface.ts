@@ -164,7 +164,7 @@ function setPort(port: ConfigNode, request: Request): void {
   const holderOf = (path: string): ConfigNode => (!port.exists(path) && unit.exists(path) ? unit : port);
   holderOf("description").set("description", spec.description, "description");
   if (spec.enabled === false)
-    (port.entries("unit").length > 1 ? port : holderOf("disable")).toggle("disable", true, "enabled");
+    (port.entries("unit").length > 1 ? port : holderOf("disable")).for("enabled").share("disable", true);
   if (spec.enabled === true) {
     port.toggle("disable", false, "enabled");
     if (unit.exists("disable")) unit.toggle("disable", false, "enabled");
@@ -192,7 +192,8 @@ function setPortMtu(port: ConfigNode, mtu: number, { root, spec, existing }: Req
 function setUnit(port: ConfigNode, unit: ConfigNode, request: Request): void {
   const { root, spec, existing } = request;
   unit.set("description", spec.description, "description");
-  if (spec.enabled !== undefined) unit.toggle("disable", !spec.enabled, "enabled");
+  if (spec.enabled === true) unit.for("enabled").remove("disable");
+  else if (spec.enabled === false) unit.for("enabled").share("disable", true);
   if (spec.mtu !== undefined) setUnitMtu(port, unit, spec.mtu, request);
   if (existing !== undefined && spec.vlan === undefined) return;
   const id = spec.vlan ?? unit.number("vlan-id") ?? Number(unit.key);

@@ -1,6 +1,6 @@
 /** `family ethernet-switching` on unit 0. */
 import { IP_VERSIONS } from "../../kinds/fields.ts";
-import { type Switchport, carriedVlans } from "../../kinds/interface.ts";
+import { type Switchport, addsToTrunk, carriedVlans } from "../../kinds/interface.ts";
 import { parseVlans } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { VLAN, requireVlans } from "./network.ts";
@@ -59,7 +59,9 @@ export function setSwitchport(root: ConfigNode, port: ConfigNode, switchport: Sw
   const switching = unit.at(SWITCHING);
   const wasTrunk = isTrunk(port);
   for (const version of IP_VERSIONS) unit.remove(`family/${INET[version]}`);
-  if (switchport.mode === "trunk" || !switching.exists() || switching.exists(modeLeaf(switching)) || isInherited)
+  const present = readSwitchport(root, port);
+  if (typeof present === "object" && addsToTrunk(switchport, present)) switching.share(modeLeaf(switching), "trunk");
+  else if (switchport.mode === "trunk" || !switching.exists() || switching.exists(modeLeaf(switching)) || isInherited)
     switching.set(modeLeaf(switching), switchport.mode);
   else switching.create();
   if (switchport.mode === "access") {

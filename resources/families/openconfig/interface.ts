@@ -14,6 +14,7 @@ import {
   interfaceKind,
   isRouted,
   splitName,
+  switchportObstacle,
 } from "../../kinds/interface.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
@@ -69,6 +70,8 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     own.set("config/description", spec.description, "description");
     if (spec.enabled !== undefined) own.for("enabled").share("config/enabled", spec.enabled);
     if (spec.mtu !== undefined) setMtu(request, unit, spec.mtu);
+    const obstacle = switchportObstacle(spec, request.existing?.spec);
+    if (obstacle !== undefined) root.refuse("InvalidArgument", "switchport", obstacle);
     if (spec.switchport !== undefined) {
       setSwitchport(switchedVlan(port.for("switchport"), type), spec.switchport);
       if (isEos(root) && (layer3.value(ROUTED) === "true" || holds(layer3, ROUTED, false)))
@@ -188,6 +191,10 @@ function setAddresses(unit: Unit, version: IpVersion, prefixes: readonly string[
   for (const entry of others)
     if (isNewPrimary || !entry.exists() || holds(entry, ADDRESS_TYPE, "SECONDARY"))
       entry.set(ADDRESS_TYPE, "SECONDARY");
+  // A second primary address would replace the first.
+  const listed = new Set(entries.map(({ key }) => key));
+  for (const entry of ip.entries(ADDRESS))
+    if (!first.exists() && entry.isUnowned && !listed.has(entry.key)) entry.share(ADDRESS_TYPE, "SECONDARY");
 }
 
 /** The bytes that a port's `config/mtu` counts beyond the IP packet. */

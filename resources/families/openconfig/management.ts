@@ -47,6 +47,7 @@ export const userCapability: Capability<UserSpec> = {
     const setsHash = spec.passwordHash !== undefined && spec.passwordHash.secretRef !== EXISTING_SECRET.secretRef;
     if (existing === undefined || (setsHash && user.exists("config/password-mode")))
       user.set("config/password-mode", spec.passwordHash === undefined ? "PASSWORD_DISABLED" : "PASSWORD_REQUIRED");
+    else user.keepPresent("config/password-mode");
   },
   delete: (request) => [userEntry(request)],
   notes: { role: "read-only only on EOS", sshKeys: "one key, which replaces the present one" },

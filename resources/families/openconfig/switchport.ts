@@ -1,5 +1,5 @@
 /** The `switched-vlan` settings of a port. */
-import { type Switchport, carriedVlans } from "../../kinds/interface.ts";
+import { type Switchport, addsToTrunk, carriedVlans } from "../../kinds/interface.ts";
 import { parseVlans } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { holds } from "./found.ts";
@@ -23,7 +23,9 @@ export function switchportOf(config: ConfigNode): Switchport | undefined {
 
 export function setSwitchport(config: ConfigNode, switchport: Switchport): void {
   const mode = switchport.mode.toUpperCase();
-  if (switchportOf(config)?.mode !== switchport.mode || holds(config, "interface-mode", mode))
+  const present = switchportOf(config);
+  if (addsToTrunk(switchport, present)) config.share("interface-mode", mode);
+  else if (present?.mode !== switchport.mode || holds(config, "interface-mode", mode))
     config.set("interface-mode", mode);
   if (switchport.mode === "access") {
     config.set("access-vlan", switchport.vlan);

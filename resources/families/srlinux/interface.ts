@@ -29,7 +29,8 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const bridged = spec.switchport && setSwitchport(port.for("switchport"), spec.switchport, new Instances(root));
     new PortMtu(root, port).set(spec, bridged ?? []);
     if (!isRouted(spec)) return;
-    const switched = isTagging(port) ? [subinterface] : port.entries("subinterface");
+    const switched =
+      isTagging(port) && (unit > 0 || subinterface.exists()) ? [subinterface] : port.entries("subinterface");
     if (switched.some(isBridged))
       root.refuse("InvalidArgument", "name", `${spec.name} is a switchport; delete its bridged subinterface first`);
     for (const version of IP_VERSIONS) setAddresses(subinterface.share().for(version).at(version), spec[version]);

@@ -34,7 +34,8 @@ export const userCapability: Capability<UserSpec> = {
     user.set("password", spec.passwordHash, "passwordHash");
     for (const key of spec.sshKeys ?? []) user.set("ssh-key", key, "sshKeys");
   },
-  delete: ownedNodesOnly,
+  delete: ({ root, spec }) =>
+    spec.name === "admin" ? [] : [root.at(AUTHENTICATION).for("name").at("user", spec.name)],
   notes: { role: "admin is superuser; other roles, and admin on 23.3, must exist" },
 };
 

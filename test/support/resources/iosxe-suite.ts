@@ -169,6 +169,43 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     );
   });
 
+  test("removal leaves the shutdown, the trunk and the LAG members that were there", async () => {
+    await given({ [`${port("1")}/shutdown`]: undefined, [`${switchport}/mode/trunk`]: undefined, [allowed]: "10-12" });
+    await put("LAG", { name: "Port-channel1", members: ["GigabitEthernet2"] });
+    lab.forgetServices();
+    const before = lab.text();
+    await put("Interface", { name: "GigabitEthernet1", enabled: false, switchport: { mode: "trunk", nativeVlan: 10 } });
+    await put("LAG", { name: "Port-channel1", members: ["GigabitEthernet3"], lacp: "active" });
+    for (const name of ["interface", "lag"]) lab.remove(name);
+    expect(lab.text()).toBe(before);
+  });
+
+  test("a secondary address can become the primary one, and a port with addresses is no switchport", async () => {
+    const [name, ipv4] = ["GigabitEthernet1", ["192.0.2.1/24", "198.51.100.1/24"]];
+    await put("Interface", { name, ipv4: ipv4.toReversed() });
+    lab.forgetServices();
+    await put("Interface", { name, ipv4 });
+    expect(specs("Interface")).toMatchObject([{ ipv4 }]);
+    expect(await refusal("Interface", { name, switchport: { mode: "access" } })).toContain("has addresses or a VRF");
+  });
+
+  test.each([false, true])("a user keeps its secret and type, and is removed whole (imported: %s)", async (isOld) => {
+    const user = (secretRef: string): object => ({ name: "noc", role: "admin", passwordHash: { secretRef } });
+    await put("User", user("env:OLD"));
+    if (isOld) lab.forgetServices();
+    const rotated = await put("User", user("env:NEW"));
+    expect(await put("User", user("existing"))).toBe(rotated);
+    lab.remove("user");
+    expect(lab.text()).toBe("");
+  });
+
+  test("a banner cannot have lines after a possible delimiter, unless the device has it already", async () => {
+    for (const motd of ["Hello^C\nmore", "#Hello#\nmore", " xHellox\nmore", "^\nmore"])
+      expect(await refusal("Banner", { motd })).toContain("run the next lines as commands");
+    expect(await put("Banner", { motd: "Hello\nHere ^" })).toContain("Here ^");
+    await given({ "/native/banner/login/banner": "***\nHello\n***" });
+  });
+
   test("a value that IOS-XE does not show is deleted, not written", async () => {
     await given({
       [`${port("1")}/mtu`]: 9000,
