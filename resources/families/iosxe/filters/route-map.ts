@@ -91,7 +91,7 @@ function refuseOtherVersion(root: ConfigNode, name: string, version: IpVersion):
     if ("reason" in peer) continue;
     const use = peer.filters?.find(({ family, policies }) => family !== version && policies.includes(name));
     if (use === undefined) continue;
-    const message = `peer ${peer.spec.address} uses ${name} for ${String(use.family)}, and ${IGNORED_MATCH}; use a policy for each version`;
+    const message = `peer ${peer.spec.address} uses ${name} for ${use.family}, and ${IGNORED_MATCH}; use a policy for each version`;
     root.refuse("UnsupportedField", "statements", message);
   }
 }
