@@ -155,7 +155,8 @@ rules:
   expect(device.configXml("running")).toContain("<new-model/>");
   expect(await site.drift(["s2"])).toMatchObject([{ kind: "in-sync" }]);
   const shown = await runInProcess(["device", "show", "s2"], { TENURE_HOME: site.folder });
-  expect(shown.out).toContain(`refuses to delete ${path}`);
+  const json = await runInProcess(["device", "show", "s2", "--json"], { TENURE_HOME: site.folder });
+  expect(json.out).toContain(`refuses to delete ${path}`);
   expect(shown.out).toContain("box (the device advertises module=box)");
 
   // The device lets go: who names the node tries again.
