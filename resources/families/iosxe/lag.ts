@@ -2,7 +2,8 @@ import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../
 import type { LagSpec } from "../../kinds/lag.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { allInterfaces, interfaceNamed, isSwitch, nameOf, native } from "./native.ts";
-import { agreed, setUnlessDefault } from "./values.ts";
+import { common } from "../../mapping/common-value.ts";
+import { setUnlessDefault } from "./values.ts";
 
 const GROUP = "Cisco-IOS-XE-ethernet:channel-group|channel-group";
 const MIN_LINKS = { switch: "port-channel/min-links", router: "Cisco-IOS-XE-ethernet:lacp|lacp/min-bundle" } as const;
@@ -54,5 +55,5 @@ function readLag(lag: ConfigNode, members: readonly ConfigNode[]): (Found<LagSpe
   );
   if (modes.includes(undefined)) return [{ name, nodes, reason: "it is neither static nor uses LACP" }];
   const minLinks = lag.number(MIN_LINKS.switch) ?? lag.number(MIN_LINKS.router) ?? 1;
-  return [{ spec: { name, members: members.map(nameOf), lacp: agreed(modes), minLinks }, nodes }];
+  return [{ spec: { name, members: members.map(nameOf), lacp: common(modes), minLinks }, nodes }];
 }

@@ -4,7 +4,7 @@ import type { VlanSpec, VrfSpec } from "../../kinds/network.ts";
 import { plainCommunity } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { native } from "./native.ts";
-import { agreed } from "./values.ts";
+import { common } from "../../mapping/common-value.ts";
 
 type Direction = "import" | "export";
 
@@ -50,8 +50,8 @@ export const vrfCapability: Capability<VrfSpec> = {
 
 function readVrf(vrf: ConfigNode): Found<VrfSpec> {
   const onlyTarget = (direction: Direction): string | undefined =>
-    agreed(
-      familiesOf(vrf).map((family) => agreed(targetsOf(vrf, family, direction).map(({ key }) => plainCommunity(key)))),
+    common(
+      familiesOf(vrf).map((family) => common(targetsOf(vrf, family, direction).map(({ key }) => plainCommunity(key)))),
     );
   const rd = vrf.value("rd");
   const spec = {

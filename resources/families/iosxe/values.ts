@@ -8,11 +8,6 @@ export function setUnlessDefault(leaf: ConfigNode, value: number | undefined, hi
   else leaf.remove();
 }
 
-/** The value that all have. */
-export function agreed<Value>(values: readonly Value[]): Value | undefined {
-  return values.every((each) => each === values[0]) ? values[0] : undefined;
-}
-
 /** A release may show a setting in both its current and its deprecated node. Those in use, else the newest. */
 export function formsInUse(parent: ConfigNode, newest: string, ...older: readonly string[]): ConfigNode[] {
   const used = [newest, ...older].map((path) => parent.at(path)).filter((node) => leavesOf(node).size > 0);

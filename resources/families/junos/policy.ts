@@ -17,7 +17,6 @@ import type { ConfigNode } from "../../mapping/config-node.ts";
 import { policyStatement } from "./network.ts";
 import {
   type Read,
-  common,
   described,
   inheritedFrom,
   keysOf,
@@ -25,6 +24,7 @@ import {
   refuseInherited,
   unknownStatement,
 } from "./reading.ts";
+import { common } from "../../mapping/common-value.ts";
 
 export const SOURCES = { connected: "direct", static: "static" } as const;
 const OPTIONS = "configuration/policy-options";

@@ -36,11 +36,6 @@ export function keysOf(node: ConfigNode, list: string): string[] {
   return node.entries(list).map(({ key }) => key);
 }
 
-/** The value that all have, if there is one. */
-export function common<T>(values: readonly T[]): T | undefined {
-  return new Set(values).size === 1 ? values[0] : undefined;
-}
-
 /** Junos reads an address without a length as a host route. */
 export function plainPrefix(prefix: string): string {
   const [address = "", length = ipVersionOf(prefix) === "ipv4" ? "32" : "128"] = prefix.split("/");

@@ -12,7 +12,8 @@ import {
 } from "../../kinds/system.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { INSTANCE, routingInstance } from "./network.ts";
-import { type Read, choose, common, described, inheritedFrom, keysOf } from "./reading.ts";
+import { type Read, choose, described, inheritedFrom, keysOf } from "./reading.ts";
+import { common } from "../../mapping/common-value.ts";
 
 const SYSTEM = "configuration/system";
 

@@ -21,7 +21,8 @@ import {
   isFamilyOn,
 } from "./bgp.ts";
 import { ownedEntry } from "./entries.ts";
-import { addressKey, common, flag, foundAs, holds, valuesAt } from "./found.ts";
+import { addressKey, flag, foundAs, holds, valuesAt } from "./found.ts";
+import { common } from "../../mapping/common-value.ts";
 import { defaultInstance, isEos, networkInstance, routingInstances } from "./network.ts";
 import { peerStatus } from "./status.ts";
 

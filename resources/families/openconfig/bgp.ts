@@ -7,7 +7,8 @@ import { asPlain } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
 import { ownedEntry, sharedEntry } from "./entries.ts";
-import { common, flag, foundAs, helper, holds } from "./found.ts";
+import { common } from "../../mapping/common-value.ts";
+import { flag, foundAs, helper, holds } from "./found.ts";
 import { isEos, networkInstance, routingInstances } from "./network.ts";
 import { protocolsIn, staticName } from "./routing/protocols.ts";
 

@@ -23,11 +23,6 @@ export function foundAs<Spec>(
   return { ...subject, nodes, reason: issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ") };
 }
 
-/** The value that all have. */
-export function common<Value>(values: readonly Value[]): Value | undefined {
-  return new Set(values).size === 1 ? values[0] : undefined;
-}
-
 export function flag(text: string | undefined): boolean | undefined {
   return text === undefined ? undefined : text === "true";
 }

@@ -19,7 +19,8 @@ import {
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
 import { ownedEntry, sharedEntry } from "./entries.ts";
-import { addressKey, common, flag, foundAs, helper, holds } from "./found.ts";
+import { addressKey, flag, foundAs, helper, holds } from "./found.ts";
+import { common } from "../../mapping/common-value.ts";
 import { isEos, requireVrf, routingInstances } from "./network.ts";
 import { interfaceStatus } from "./status.ts";
 import { setSwitchport, switchedVlan, switchportOf } from "./switchport.ts";

@@ -5,7 +5,8 @@ import { plainAddress } from "../../kinds/notation.ts";
 import { type DnsSpec, type NtpSpec, type SyslogSpec, dnsKind, ntpKind, syslogKind } from "../../kinds/system.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { ownedEntry } from "./entries.ts";
-import { addressKey, common, flag, foundAs, helper, valuesAt, withoutModule } from "./found.ts";
+import { addressKey, flag, foundAs, helper, valuesAt, withoutModule } from "./found.ts";
+import { common } from "../../mapping/common-value.ts";
 import { defaultInstanceName, requireVrf } from "./network.ts";
 
 const SYSTEM = "openconfig-system:system";

@@ -5,7 +5,8 @@ import { plainCommunity } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { bgpGlobal, bgpOf } from "./bgp.ts";
 import { sharedEntry } from "./entries.ts";
-import { common, foundAs, helper, holds, valuesAt } from "./found.ts";
+import { common } from "../../mapping/common-value.ts";
+import { foundAs, helper, holds, valuesAt } from "./found.ts";
 import { INSTANCES, isEos, networkInstance, routingInstances } from "./network.ts";
 
 const RD = "config/route-distinguisher";

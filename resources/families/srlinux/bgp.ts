@@ -5,7 +5,8 @@ import { IP_VERSIONS, type IpVersion } from "../../kinds/fields.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { INSTANCE, networkInstance, vrfOf } from "./network.ts";
 import { POLICY } from "./policy.ts";
-import { common, isEnabled } from "./values.ts";
+import { common } from "../../mapping/common-value.ts";
+import { isEnabled } from "./values.ts";
 
 /** A /32 on a loopback is a host route. */
 const SOURCES = { connected: ["local", "host"], static: ["static"] } as const;

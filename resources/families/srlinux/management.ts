@@ -3,7 +3,8 @@ import { type Capability, ownedNodesOnly } from "../../family.ts";
 import type { BannerSpec, LldpSpec, SnmpSpec, UserSpec } from "../../kinds/management.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { INSTANCE, INTERFACE } from "./network.ts";
-import { adminState, common, isEnabled } from "./values.ts";
+import { adminState, isEnabled } from "./values.ts";
+import { common } from "../../mapping/common-value.ts";
 
 const SYSTEM = "srl_nokia-system:system";
 const AUTHENTICATION = `${SYSTEM}/aaa/authentication`;

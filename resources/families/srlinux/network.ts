@@ -3,7 +3,7 @@ import { type Capability, type Found, type ResourceRequest, type Unread, ownedNo
 import { splitName } from "../../kinds/interface.ts";
 import type { VlanSpec, VrfSpec } from "../../kinds/network.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { common } from "./values.ts";
+import { common } from "../../mapping/common-value.ts";
 
 export const INSTANCE = "srl_nokia-network-instance:network-instance";
 export const INTERFACE = "srl_nokia-interfaces:interface";

@@ -15,7 +15,8 @@ import { configSchema } from "./config.ts";
 import { INSTANCE, networkInstance, vrfOf } from "./network.ts";
 import { POLICY } from "./policy.ts";
 import { peerStatus } from "./status.ts";
-import { adminState, common, isEnabled } from "./values.ts";
+import { adminState, isEnabled } from "./values.ts";
+import { common } from "../../mapping/common-value.ts";
 
 type Levels = readonly [peer: ConfigNode, group: ConfigNode, bgp: ConfigNode];
 type Direction = RouteFilter["direction"];

@@ -4,7 +4,7 @@ import { named } from "../../kinds/kind.ts";
 import type { DnsSpec, NtpSpec, SyslogSpec } from "../../kinds/system.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { INSTANCE, networkInstance, vrfOf } from "./network.ts";
-import { common } from "./values.ts";
+import { common } from "../../mapping/common-value.ts";
 
 const SYSTEM = "srl_nokia-system:system";
 const notes = { vrf: "one for all servers" };

@@ -8,11 +8,6 @@ export function isEnabled(node: ConfigNode): boolean {
   return node.effective("admin-state") !== "disable";
 }
 
-/** The value that all have. */
-export function common<T>(values: readonly T[]): T | undefined {
-  return new Set(values).size === 1 ? values[0] : undefined;
-}
-
 /** The leafs below a node, and the list entries that have only keys, by their paths without keys. */
 export function leafsOf(node: ConfigNode, prefix = ""): [path: string, value: string][] {
   return node.children().flatMap((child): [string, string][] => {

@@ -6,7 +6,8 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { native } from "../native.ts";
 import { asShown } from "../routing/bgp.ts";
 import { readPeers } from "../routing/neighbor.ts";
-import { agreed, keep, leavesOf } from "../values.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { keep, leavesOf } from "../values.ts";
 import { dependOnList, prefixListNodes } from "./prefix-list.ts";
 import {
   type Numbered,
@@ -141,7 +142,7 @@ function readClause(root: ConfigNode, node: ConfigNode): Numbered<Clause> | stri
   if (prefixList !== undefined && versionsWith(root, prefixList).join() !== version)
     return `prefix list ${prefixList}, which is missing or ambiguous`;
   const path = valuesAt(/as-number$/u).flatMap((text) => text.trim().split(/\s+/u));
-  const asn = agreed(path.map(asPlain));
+  const asn = common(path.map(asPlain));
   if (path.length > 0 && asn === undefined) return "different AS numbers to prepend";
   const [preference] = valuesAt(/local-preference$/u);
   const match = { prefixList, protocol: protocols[0] };

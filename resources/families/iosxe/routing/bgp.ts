@@ -5,7 +5,8 @@ import { asPlain } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { isSwitch, native } from "../native.ts";
 import { requireVrf } from "../network.ts";
-import { agreed, setUnlessDefault } from "../values.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { setUnlessDefault } from "../values.ts";
 
 const ROUTER_ID = "bgp/router-id/ip-id";
 const PATHS = "maximum-paths/ebgp";
@@ -51,14 +52,14 @@ function readInstance(bgp: ConfigNode, vrf: string | undefined): Found<BgpSpec> 
   const families = versions.map((version) => addressFamily(bgp, version, vrf));
   const spec = {
     asn: asPlain(bgp.key) ?? 0,
-    routerId: agreed((vrf === undefined ? [bgp] : families).map((each) => each.value(ROUTER_ID))),
+    routerId: common((vrf === undefined ? [bgp] : families).map((each) => each.value(ROUTER_ID))),
     vrf,
     addressFamilies: versions.length === 0 ? undefined : versions,
-    maximumPaths: agreed(
+    maximumPaths: common(
       families.map((each) => each.number(PATHS) ?? (each.exists("maximum-paths/eibgp") ? undefined : 1)),
     ),
     redistribute: (["connected", "static"] as const).filter(
-      (source) => agreed(families.map((each) => each.exists(`${REDISTRIBUTE}/${source}`))) === true,
+      (source) => common(families.map((each) => each.exists(`${REDISTRIBUTE}/${source}`))) === true,
     ),
   };
   return { spec, nodes: vrf === undefined ? [bgp] : versions.map((version) => familyEntry(bgp, version, vrf)) };

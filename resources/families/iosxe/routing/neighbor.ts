@@ -6,7 +6,7 @@ import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { peerSubject } from "../../../status.ts";
 import { chosenInterface, native, sourceAddressOf } from "../native.ts";
-import { agreed } from "../values.ts";
+import { common } from "../../../mapping/common-value.ts";
 import { addressFamily, isActiveByDefault, vrfsOf } from "./bgp.ts";
 
 /** A global neighbor has one entry for the session and one in each address family. A VRF neighbor has only the latter. */
@@ -121,28 +121,28 @@ function readPeer(root: ConfigNode, neighbor: Neighbor): Found<PeerSpec> | Unrea
   const nodes = [...entries, ...activations.filter((entry) => entry.exists())];
   const sessions = entries.map((entry) => sessionChain(neighbor, entry));
   const session = <Value>(read: (node: ConfigNode) => Value | undefined): Value | undefined =>
-    agreed(sessions.map((chain) => firstIn(chain, read)));
+    common(sessions.map((chain) => firstIn(chain, read)));
   const peerAs = session((node) => asPlain(node.value("remote-as")));
   if (peerAs === undefined) return { ...peerSubject(address, vrf), nodes, reason: "it has no remote AS" };
   const versions = activeFamilies(neighbor);
   const chains = versions.map((version) => familyChain(neighbor, version));
   const policy = (direction: keyof typeof DIRECTIONS): string | undefined =>
-    agreed(chains.map((chain) => firstIn(chain, (node) => routeMapOf(node, direction))));
+    common(chains.map((chain) => firstIn(chain, (node) => routeMapOf(node, direction))));
   const atLeast = (min: number, value = 0): number | undefined => (value >= min ? value : undefined);
   const spec = {
     address,
     peerAs,
     vrf,
-    description: agreed(entries.map((entry) => entry.value("description"))),
-    enabled: agreed(sessions.map((chain) => !chain.some((node) => node.exists("shutdown")))),
+    description: common(entries.map((entry) => entry.value("description"))),
+    enabled: common(sessions.map((chain) => !chain.some((node) => node.exists("shutdown")))),
     localAddress: sourceAddressOf(root, session(updateSourceOf), ipVersionOf(address)),
-    password: agreed(entries.map((entry) => entry.secret("password/text"))),
+    password: common(entries.map((entry) => entry.secret("password/text"))),
     holdTime: atLeast(
       3,
       session((node) => node.number("timers/holdtime")),
     ),
     multihop: atLeast(2, session(multihopOf)),
-    routeReflectorClient: agreed(chains.map((chain) => chain.some((node) => node.exists("route-reflector-client")))),
+    routeReflectorClient: common(chains.map((chain) => chain.some((node) => node.exists("route-reflector-client")))),
     addressFamilies: versions.length === 0 ? undefined : versions,
     importPolicy: policy("import"),
     exportPolicy: policy("export"),

@@ -6,7 +6,8 @@ import type { RouteSpec } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { interfaceNamed, native, plainPrefix } from "../native.ts";
 import { requireVrf } from "../network.ts";
-import { agreed, leavesOf, setUnlessDefault } from "../values.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { leavesOf, setUnlessDefault } from "../values.ts";
 
 type NextHop = NonNullable<RouteSpec["nextHops"]>[number];
 
@@ -48,7 +49,7 @@ export const routeCapability: Capability<RouteSpec> = {
         if (known !== undefined || existing === undefined) return undefined;
         return present.length === 0
           ? stored()?.[field]?.toString()
-          : agreed(present.map((each) => each.node.value(leaf)));
+          : common(present.map((each) => each.node.value(leaf)));
       };
       const { distance } = MODELS[version];
       const preference = inherited(distance, "preference");
@@ -115,11 +116,11 @@ function readRoute(route: ConfigNode, version: IpVersion, vrf: string | undefine
   const hops = hopsOf(route, version);
   if (hops.length === 0 || unknown !== undefined)
     return unread(hops.length === 0 ? "it has no plain next hop" : `it has ${unknown ?? ""}`);
-  const preference = agreed(hops.map(({ node }) => node.number(MODELS[version].distance) ?? 1));
+  const preference = common(hops.map(({ node }) => node.number(MODELS[version].distance) ?? 1));
   if (preference === undefined) return unread("its next hops have different distances");
   const discards = hops.some(({ hop }) => hop.interface === DISCARD);
   if (discards && hops.length > 1) return unread("it both forwards and discards");
   const target = discards ? { discard: true as const } : { nextHops: hops.map(({ hop }) => hop) };
-  const description = agreed(hops.map(({ node }) => node.value("name")));
+  const description = common(hops.map(({ node }) => node.value("name")));
   return { spec: { prefix, vrf, ...target, preference, description }, nodes: [route] };
 }
