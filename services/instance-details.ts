@@ -11,6 +11,48 @@ export interface InstanceDetails {
   readonly resources?: readonly DeviceResources[];
   /** Of its parameters. Only with resources, which may be retried. */
   readonly spellings?: Spellings;
+  /** Absent in instances that were put before release 0.3. */
+  readonly inputs?: InstanceInputs;
+  /** The stored documents that it was compiled from besides its definition: nested definitions, vendor documents and pools. Sorted by name. */
+  readonly documents?: readonly UsedDocument[];
+  /** Sorted by pool and key. */
+  readonly allocations?: readonly Allocation[];
+}
+
+/** What an instance was compiled from, besides documents and parameters. */
+export interface InstanceInputs {
+  /** Device names and selectors, as written. */
+  readonly targets: readonly string[];
+  /** The document names a version of its definition. */
+  readonly pinned?: true;
+  readonly description?: string;
+  /** The labels and variables that its expressions read. Absent if they read none. */
+  readonly metadata?: readonly DeviceInputs[];
+}
+
+/** A name that the expressions read and that is missing here was not set. */
+export interface DeviceInputs {
+  /** The device's id. */
+  readonly device: string;
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly variables?: Readonly<Record<string, unknown>>;
+}
+
+export interface UsedDocument {
+  /** The name that it is stored under. */
+  readonly name: string;
+  readonly version: string;
+  readonly document: string;
+  /** Every reference to it names this version. */
+  readonly pinned?: true;
+}
+
+export interface Allocation {
+  readonly pool: string;
+  /** Empty for `allocate(POOL)`. */
+  readonly key: string;
+  /** A decimal number, or a prefix in canonical form. */
+  readonly value: string;
 }
 
 /** The resources of an instance on one device. */

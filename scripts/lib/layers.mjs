@@ -23,7 +23,16 @@ export const sourceFolders = [
 ];
 
 /** npm packages that pure folders may use: each is pure itself. Adding one is a decision worth a review. */
-export const pureNpmPackages = ["saxes", "yaml", "canonicalize", "zod", "@marcbachmann/cel-js", "ajv"];
+export const pureNpmPackages = [
+  "saxes",
+  "yaml",
+  "canonicalize",
+  "zod",
+  "@marcbachmann/cel-js",
+  "ajv",
+  "diff",
+  "ipaddr.js",
+];
 
 /** npm packages that only workflow code may use in addition. */
 export const workflowNpmPackages = ["@temporalio/workflow", "@temporalio/common"];

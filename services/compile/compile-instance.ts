@@ -10,7 +10,7 @@ import { isParentSchema } from "../../model/schema.ts";
 import { CompileBudget } from "./compile-budget.ts";
 import { type CompiledRule, compileDefinition } from "./compile-definition.ts";
 import { withPlacement } from "./entry-keys.ts";
-import { type Scope, deviceVariables, fill } from "./expression.ts";
+import { type Scope, fill, scopeOn } from "./expression.ts";
 import { readAsTyped } from "./leaf-yield.ts";
 import { type NodePlace, type YieldContext, absentYield, nodeYields } from "./node-yields.ts";
 import { RoundRunner } from "./rounds.ts";
@@ -39,10 +39,7 @@ export function compileInstance(
   const rules = compileDefinition(definition);
   if (rules.kind === "error") return rules;
   const budget = target.budget ?? new CompileBudget();
-  const runner = new RoundRunner(
-    { params: parameters, device: target.device, variables: deviceVariables(target.metadata) },
-    budget,
-  );
+  const runner = new RoundRunner(scopeOn(target, parameters), budget);
   const compilation = { service: instance.name, target, budget, runner };
   const all = allOk(rules.value.flatMap((rule) => [...ruleYields(rule, compilation)]));
   if (all.kind === "ok") return ok(all.value.flat());

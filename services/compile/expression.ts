@@ -7,6 +7,7 @@ import { usualSpelling } from "../../codec/yaml/positioned-value.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import { type CelProblem, type CelProgram, type KnownNames, readCel } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
+import type { CompileTarget } from "./yield.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import type { DeviceMetadata } from "../../model/device-metadata.ts";
 
@@ -36,6 +37,11 @@ export interface Scope {
 
 /** Names that every expression sees. A loop variable may hide `vars` and `labels`. */
 export const GLOBAL_NAMES: readonly string[] = ["params", "device", "vars", "labels"];
+
+/** The scope outside any loop. */
+export function scopeOn({ device, metadata }: Pick<CompileTarget, "device" | "metadata">, params: unknown): Scope {
+  return { params, device, variables: deviceVariables(metadata) };
+}
 
 export function deviceVariables({ labels = {}, variables = {} }: DeviceMetadata = {}): Scope["variables"] {
   // CEL reads a JavaScript number as a double.

@@ -49,6 +49,7 @@ const rule = z.strictObject({
       "A scalar or { secretRef: REF } for a leaf, a map for a container or entry, a list for a list or leaf-list. `${..}` is an expression.",
     ),
   absent: z.boolean().optional().describe("Nothing may exist at or below the path."),
+  exclusive: z.boolean().optional().describe("The list or leaf-list may have no entries but those of this service."),
   insert: insert.optional().describe("Position in a user-ordered list or leaf-list."),
   relation: z
     .enum(["owns", "depends"])
@@ -82,6 +83,17 @@ const resourceRule = rule.pick({ for: true, when: true }).extend({
     .union([name, z.partialRecord(family, name)], "the name of a providerConfig, or { FAMILY: NAME }")
     .optional()
     .describe("The name of a providerConfig document, or one name for each model family."),
+  exclusive: z.boolean().optional().describe("The lists that the spec gives may have no other entries."),
+});
+
+const nestedRule = rule.pick({ for: true, when: true }).extend({
+  definition: name.describe("Name of the nested definition."),
+  version: version.optional().describe("Its version. Default: the newest."),
+  parameters: z.union([fields, z.string()], "a map of its parameters").optional(),
+  targets: z
+    .union([z.array(z.string().min(1)).min(1), z.string().min(1)], "a list of device names and selectors")
+    .optional()
+    .describe("Apply it only to these of the instance's targets."),
 });
 
 export const resourceSchema = resourceRule.extend({ name, description, targets: targetsSchema });
@@ -113,17 +125,25 @@ export const definitionSchema = z
       .max(SERVICE_LIMITS.rules)
       .optional()
       .describe("The resources that an instance has on each of its targets."),
+    definitions: z
+      .array(nestedRule)
+      .min(1)
+      .max(SERVICE_LIMITS.rules)
+      .optional()
+      .describe("Other definitions that an instance includes."),
     checks: z
       .array(rule.pick({ for: true, when: true }).extend(checkRuleShape))
       .max(SERVICE_LIMITS.rules)
       .optional()
       .describe("Health checks that must pass on each target before a change is confirmed."),
   })
-  .refine(({ rules, resources }) => (rules ?? resources) !== undefined, {
+  .refine(({ rules, resources, definitions }) => (rules ?? resources ?? definitions) !== undefined, {
     path: ["rules"],
-    error: "a definition needs rules or resources",
+    error: "a definition needs rules, resources or definitions",
   })
-  .meta({ anyOf: ["rules", "resources"].map((field) => ({ properties: { [field]: true }, required: [field] })) })
+  .meta({
+    anyOf: ["rules", "resources", "definitions"].map((field) => ({ properties: { [field]: true }, required: [field] })),
+  })
   .describe("A service definition: rules for the data nodes that an instance owns or depends on.");
 
 export const instanceSchema = z

@@ -12,6 +12,7 @@ export interface Rule {
   /** Undefined where only existence is meant. */
   readonly value: RuleValue | undefined;
   readonly absent: boolean;
+  readonly exclusive?: true;
   readonly insert: RuleInsert | undefined;
   readonly relation: LinkRelation;
   /** Lists that the rule goes through, each within the one before it; none: the rule yields once. */
@@ -47,6 +48,7 @@ export interface DefinitionDocument {
   /** Present if this is a vendor document, which is stored like a definition. */
   readonly providerConfig?: ProviderConfig;
   readonly checks?: readonly CheckRule[] | undefined;
+  readonly nested?: readonly NestedRule[];
   readonly position: SourcePosition;
   /** The whole document as JSON data, for storage. */
   readonly json: unknown;
@@ -77,6 +79,17 @@ export interface ResourceRule extends Pick<Rule, "for" | "when" | "position"> {
   readonly spec: PositionedValue;
   /** A name, or names by family. */
   readonly providerConfigRef: PositionedValue | undefined;
+  readonly exclusive?: true;
+}
+
+/** An entry of a definition's `definitions`. */
+export interface NestedRule extends Pick<Rule, "for" | "when" | "position"> {
+  readonly definition: { readonly name: string; readonly version: string | undefined };
+  readonly definitionPosition: SourcePosition;
+  /** A map, or one expression that gives a map. */
+  readonly parameters: PositionedValue | undefined;
+  /** Device names and selectors, or one expression that gives them. Undefined: all targets. */
+  readonly targets: PositionedValue | undefined;
 }
 
 export interface ProviderConfig {

@@ -270,6 +270,15 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
       return { fields, ...roundsOf(check, value, ["checks", index]) };
     }),
     ...(resources.value.length > 0 && { resources: resources.value }),
+    ...(data.definitions && {
+      nested: data.definitions.map((each, index) => ({
+        definition: { name: each.definition, version: each.version },
+        definitionPosition: positionAt(value, ["definitions", index, "definition"]),
+        parameters: valueAt(value, ["definitions", index, "parameters"]),
+        targets: valueAt(value, ["definitions", index, "targets"]),
+        ...roundsOf(each, value, ["definitions", index]),
+      })),
+    }),
     rules: (data.rules ?? []).map((rule, index) => {
       const at = (field: string): SourcePosition => positionAt(value, ["rules", index, field]);
       return {
@@ -277,6 +286,7 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
         pathPosition: at("path"),
         value: ruleValue(valueAt(value, ["rules", index, "value"])),
         absent: rule.absent === true,
+        ...(rule.exclusive === true && { exclusive: true }),
         insert: ruleInsert(valueAt(value, ["rules", index, "insert"])),
         relation: rule.relation,
         ...roundsOf(rule, value, ["rules", index]),

@@ -5,7 +5,7 @@ import { type Diagnostic, type Result, allOk, failure, mapOk, ok } from "../../m
 import type { KnownNames } from "../compile/cel.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import { type DataTemplate, readDataTemplate } from "../compile/data-template.ts";
-import { type Scope, deviceVariables } from "../compile/expression.ts";
+import { scopeOn } from "../compile/expression.ts";
 import { RoundRunner, type Rounds, compileRounds } from "../compile/rounds.ts";
 import type { CompileTarget } from "../compile/yield.ts";
 import { parameterNames } from "../documents/parameters.ts";
@@ -57,8 +57,7 @@ export function instanceChecks(
   const rules = compileCheckRules(definition);
   if (rules.kind === "error") return rules;
   const budget = target.budget ?? new CompileBudget();
-  const base: Scope = { params: parameters, device: target.device, variables: deviceVariables(target.metadata) };
-  const runner = new RoundRunner(base, budget);
+  const runner = new RoundRunner(scopeOn(target, parameters), budget);
   const specs: CheckSpec[] = [];
   for (const { rounds, template } of rules.value) {
     for (const scope of runner.scopes(rounds)) {

@@ -4,7 +4,7 @@ import { type Diagnostic, type Result, allOk, failure, mapOk } from "../../model
 import { KINDS } from "../../resources/families.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import { type DataTemplate, readDataTemplate } from "../compile/data-template.ts";
-import { deviceVariables } from "../compile/expression.ts";
+import { scopeOn } from "../compile/expression.ts";
 import { RoundRunner, type Rounds, compileRounds } from "../compile/rounds.ts";
 import type { CompileTarget } from "../compile/yield.ts";
 import { parameterNames } from "../documents/parameters.ts";
@@ -47,11 +47,12 @@ function templateOf(rule: ResourceRule, definition: DefinitionDocument): Result<
 
 export function expandResources(
   { definition, instance, parameters }: PreparedInstance,
-  { device, metadata, budget = new CompileBudget() }: CompileTarget,
+  target: CompileTarget,
 ): Result<readonly ExpandedResource[]> {
   const templates = resourceTemplates(definition);
   if (templates.kind === "error") return templates;
-  const runner = new RoundRunner({ params: parameters, device, variables: deviceVariables(metadata) }, budget);
+  const budget = target.budget ?? new CompileBudget();
+  const runner = new RoundRunner(scopeOn(target, parameters), budget);
   return allOk(
     templates.value.flatMap(({ rule, rounds, spec }) =>
       Array.from(runner.scopes(rounds), (scope) => {
