@@ -6,6 +6,7 @@
  * can be called.
  */
 import { type ASTNode, Environment, ParseError } from "@marcbachmann/cel-js";
+import { ADDRESS_FUNCTIONS, wrongArgumentCount } from "../addresses/address-functions.ts";
 import { BudgetSpentError, type CompileBudget } from "./compile-budget.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { linearPattern } from "../documents/linear-pattern.ts";
@@ -45,6 +46,7 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
   "bool",
   "type",
   "dyn",
+  ...ADDRESS_FUNCTIONS.keys(),
   "range",
 ]);
 /** Everything that can be called. */
@@ -96,6 +98,9 @@ const environment = new Environment({
     if (matcher.kind === "error") throw new TypeError(`matches("${pattern}"): ${matcher.reason}`);
     return matcher.test(text);
   });
+
+for (const [name, { parameters, run }] of ADDRESS_FUNCTIONS)
+  environment.registerFunction(`${name}(${parameters.map(() => "dyn").join(", ")}): dyn`, run);
 
 /** As in Python: `range(end)` or `range(start, end[, step])`, without `end`. */
 function range(bounds: readonly unknown[]): readonly bigint[] {
@@ -206,6 +211,8 @@ function firstUnknownName(ast: ASTNode, names: KnownNames): CelProblem | undefin
     case "call": {
       const [name, args] = ast.args;
       if (!FUNCTIONS.has(name)) return unknown(`unknown function ${name}`, [...FUNCTIONS]);
+      const miscounted = wrongArgumentCount(name, args.length);
+      if (miscounted !== undefined) return { kind: "syntax", message: miscounted };
       return firstOf(args, names);
     }
     case "rcall": {
