@@ -9,7 +9,7 @@ export interface InstanceDetails {
   /** The directory that the instance was put from. */
   readonly origin?: string;
   readonly resources?: readonly DeviceResources[];
-  /** Of its parameters. Only with resources, which may be retried. */
+  /** Of its parameters, or of the spec of a resource document. */
   readonly spellings?: Spellings;
   /** Absent in instances that were put before release 0.3. */
   readonly inputs?: InstanceInputs;
@@ -21,21 +21,30 @@ export interface InstanceDetails {
 
 /** What an instance was compiled from, besides documents and parameters. */
 export interface InstanceInputs {
-  /** Device names and selectors, as written. */
+  /** Device names and selectors, as written. Sorted. */
   readonly targets: readonly string[];
   /** The document names a version of its definition. */
   readonly pinned?: true;
   readonly description?: string;
+  /** The paths, as in `spellings`, of the integers that are stored as text. */
+  readonly integers?: readonly string[];
   /** The labels and variables that its expressions read. Absent if they read none. */
   readonly metadata?: readonly DeviceInputs[];
 }
 
-/** A name that the expressions read and that is missing here was not set. */
+/** Values are canonical JSON text; `null` stands for a name that was read and not set. */
 export interface DeviceInputs {
   /** The device's id. */
   readonly device: string;
+  /** Its name, if that was read. */
+  readonly name?: string;
   readonly labels?: Readonly<Record<string, string>>;
-  readonly variables?: Readonly<Record<string, unknown>>;
+  /** The whole map was read, so a new label is a change too. */
+  readonly allLabels?: true;
+  readonly variables?: Readonly<Record<string, string>>;
+  readonly allVariables?: true;
+  /** The device's vendor document, if the instance has resources on it. */
+  readonly providerConfigRef?: string;
 }
 
 export interface UsedDocument {

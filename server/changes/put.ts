@@ -28,6 +28,8 @@ import {
 } from "./compile-context.ts";
 import { definitionWrites, definitionsOf } from "./put-definitions.ts";
 import { refuseNotImported, targetDevices, targetFinder } from "./put-targets.ts";
+import { InputLog } from "../../services/inputs/input-log.ts";
+import { withInputs } from "../../services/inputs/record-inputs.ts";
 
 /** Reports all errors of the first stage that has any: syntax; definitions, devices and parameters; rule output; conflicts. */
 export async function compilePut(context: CompileContext, submission: SubmissionDocument): Promise<CompiledSubmission> {
@@ -54,11 +56,11 @@ export async function compilePut(context: CompileContext, submission: Submission
     breathe: () => setImmediate(),
     providerConfigs: await providerConfigs(store, definitions),
   };
-  const puts = withOrigins(
-    submission,
-    orRefuse(await compileInstances(prepared, { ...options, alongside: pruned })),
-    state.services,
-  );
+  const log = new InputLog();
+  const compiled = orRefuse(await compileInstances(prepared, { ...options, inputLog: log, alongside: pruned }));
+  const writes = await definitionWrites(store, definitions);
+  const sources = { written, log, definitions: [...(await store.definitions()), ...writes] };
+  const puts = withOrigins(submission, withInputs(compiled, sources), state.services);
   const retried = await retryWaiting({
     ...options,
     store,
@@ -68,7 +70,6 @@ export async function compilePut(context: CompileContext, submission: Submission
     alongside: [...puts, ...pruned],
   });
   const changes = [...puts, ...retried];
-  const writes = await definitionWrites(store, definitions);
   return {
     ...(await proposeNarrowly(store, state, async (read) => {
       const elsewhere = { linksElsewhere: await linksElsewhere(store, read, changes) };

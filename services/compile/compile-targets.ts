@@ -10,6 +10,7 @@ import { sealYields } from "./secret-values.ts";
 import { addResources } from "../resources/add-resources.ts";
 import { type DeviceResult, byDevice } from "./device-results.ts";
 import type { CompileOptions, InstanceTarget, PreparedInstance } from "./prepare-instances.ts";
+import { watchedBy } from "../inputs/input-log.ts";
 
 /** What the instances of a submission put, compiled on each target. Errors of all of them. */
 export async function compileInstances(
@@ -20,7 +21,9 @@ export async function compileInstances(
   const changes: PutInstance[] = [];
   const errors: Diagnostic[] = [];
   for (const { instance, definition, document, parameters } of prepared) {
-    const targets = instance.targets.flatMap(({ name }) => targetOf(name) ?? []);
+    const targets = instance.targets
+      .flatMap(({ name }) => targetOf(name) ?? [])
+      .map((target) => watchedBy(options.inputLog, instance.name, target));
     const yields = await compileOnTargets({ definition, instance, parameters }, targets, breathe);
     if (yields.kind === "error") {
       errors.push(...yields.diagnostics);

@@ -31,6 +31,7 @@ export interface Scope {
   /** Name of the target device. */
   readonly device: string;
   readonly variables: Readonly<Record<string, unknown>>;
+  readonly reads?: CompileTarget["reads"];
   /** The same with strings for spellings such as `0x8100`. Absent if there are none. */
   readonly asTyped?: Scope | undefined;
 }
@@ -39,21 +40,29 @@ export interface Scope {
 export const GLOBAL_NAMES: readonly string[] = ["params", "device", "vars", "labels"];
 
 /** The scope outside any loop. */
-export function scopeOn({ device, metadata }: Pick<CompileTarget, "device" | "metadata">, params: unknown): Scope {
-  return { params, device, variables: deviceVariables(metadata) };
+export function scopeOn(
+  { device, metadata, reads }: Pick<CompileTarget, "device" | "metadata" | "reads">,
+  params: unknown,
+): Scope {
+  const { labels, vars } = deviceVariables(metadata);
+  return { params, device, reads, variables: { labels, vars: reads?.variables.watch(vars) ?? vars } };
 }
 
-export function deviceVariables({ labels = {}, variables = {} }: DeviceMetadata = {}): Scope["variables"] {
+export function deviceVariables({
+  labels = {},
+  variables = {},
+}: DeviceMetadata = {}): Record<"labels" | "vars", object> {
   // CEL reads a JavaScript number as a double.
   const exact = (_name: string, value: unknown): unknown =>
     typeof value === "number" && Number.isInteger(value) ? BigInt(value) : value;
-  return { labels, vars: JSON.parse(JSON.stringify(variables), exact) as unknown };
+  return { labels, vars: JSON.parse(JSON.stringify(variables), exact) as object };
 }
 
 export interface Expression {
   readonly text: string;
   readonly position: SourcePosition;
   readonly program: CelProgram;
+  readonly namesDevice: boolean;
 }
 
 export interface Template {
@@ -64,11 +73,14 @@ export interface Template {
 
 type Read<T> = Result<T, Diagnostic<ExpressionDiagnosticCode>>;
 
+const STRING_LITERAL = /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"/gu;
+
 /** Reads an expression. Errors: `expression-syntax`, `expression-name`, `expression-limit`. */
 export function readExpression(text: string, position: SourcePosition, names: KnownNames): Read<Expression> {
   const program = readCel(text, names);
   if (typeof program !== "function") return failure([celProblem(program, text, position)]);
-  return ok({ text, position, program }) as Read<Expression>;
+  const namesDevice = /(?<![\w.])device\b/u.test(text.replaceAll(STRING_LITERAL, ""));
+  return ok({ text, position, program, namesDevice }) as Read<Expression>;
 }
 
 /**
@@ -124,6 +136,7 @@ function endOfExpression(template: string, start: number): number | undefined {
 /** The value of an expression. Errors: `expression-name` for an unset device variable or label, `expression-value`, `expression-limit`. */
 export function evaluate(expression: Expression, scope: Scope, budget: CompileBudget): Read<unknown> {
   const context = { ...scope.variables, params: scope.params, device: scope.device };
+  if (expression.namesDevice) scope.reads?.noteName();
   const outcome = expression.program(context, budget);
   if (outcome.kind === "value") return ok(outcome.value) as Read<unknown>;
   const kind = isUnsetVariable(outcome.problem, expression) ? "name" : outcome.problem.kind;

@@ -7,6 +7,7 @@ import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { Value } from "../../model/value.ts";
 import type { LinkRelation, LinkScope, OnRemove, Placement } from "../desired-state.ts";
 import type { CompileBudget } from "./compile-budget.ts";
+import type { DeviceReads } from "../inputs/input-log.ts";
 
 /** One item that a rule yields on one device. */
 export interface Yield {
@@ -33,6 +34,8 @@ export interface Yield {
 export interface CompileTarget {
   readonly device: string;
   readonly metadata?: DeviceMetadata;
+  /** Notes what the instance reads of the device. */
+  readonly reads?: DeviceReads;
   readonly schema: Schema;
   /** Secret leafs take no literal, unless `acceptsLiteral` says so. */
   readonly isSecret: (node: DataSchemaNode) => boolean;

@@ -58,6 +58,7 @@ export interface InstanceDocument {
   readonly kind: "service";
   readonly name: string;
   readonly definition: { readonly name: string; readonly version: string | undefined };
+  readonly description?: string | undefined;
   /** Present if this is a resource document. */
   readonly ownDefinition?: DefinitionDocument;
   readonly definitionPosition: SourcePosition;

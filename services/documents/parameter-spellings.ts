@@ -11,6 +11,13 @@ export function spellingEntries(data: PositionedValue, path: Path = []): readonl
   return data.written === undefined ? [] : [[JSON.stringify(path), data.written]];
 }
 
+/** The paths of the integers that JSON cannot hold, and that are stored as text. */
+export function largeIntegerPaths(data: PositionedValue, path: Path = []): string[] {
+  if (data.kind === "sequence") return data.items.flatMap((item, index) => largeIntegerPaths(item, [...path, index]));
+  if (data.kind === "map") return data.entries.flatMap(({ key, value }) => largeIntegerPaths(value, [...path, key]));
+  return typeof data.value === "bigint" && !Number.isSafeInteger(Number(data.value)) ? [JSON.stringify(path)] : [];
+}
+
 export function withSpellings(data: PositionedValue, spellings: Spellings, path: Path = []): PositionedValue {
   const below = (value: PositionedValue, step: string | number): PositionedValue =>
     withSpellings(value, spellings, [...path, step]);

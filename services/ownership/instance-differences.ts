@@ -1,5 +1,7 @@
 import serialize from "canonicalize";
 import type { ServiceState } from "../desired-state.ts";
+import { isSelector } from "../../model/device-selector.ts";
+import { KINDS } from "../../resources/families.ts";
 
 /** What an instance is: all that a put says of it. Targets are a set. */
 export type InstanceContent = Pick<ServiceState, "definition" | "parameters" | "targets" | "details">;
@@ -17,6 +19,13 @@ export function instanceDifferences(
   ];
 }
 
-export function instancesEqual(a: InstanceContent, b: InstanceContent): boolean {
-  return instanceDifferences(a, b).length === 0 && serialize(a.details ?? {}) === serialize(b.details ?? {});
+export function instancesEqual(stored: InstanceContent, next: InstanceContent): boolean {
+  if (instanceDifferences(stored, next).length > 0) return false;
+  // An older release recorded no inputs. That alone is worth a plan only for a selector; a resource's is in its document.
+  const addsSelector = !KINDS.has(next.definition.name) && next.details?.inputs?.targets.some(isSelector) === true;
+  const ignored =
+    stored.details?.inputs === undefined && !addsSelector
+      ? { inputs: undefined, documents: undefined, spellings: undefined }
+      : {};
+  return serialize({ ...stored.details, ...ignored }) === serialize({ ...next.details, ...ignored });
 }

@@ -20,6 +20,8 @@ import type {
   PreparedInstance,
   ResourceOptions,
 } from "../compile/prepare-instances.ts";
+import { watchedBy } from "../inputs/input-log.ts";
+import { providerConfigNames } from "./provider-config.ts";
 
 interface InstanceOnDevice {
   readonly service: string;
@@ -41,7 +43,9 @@ export async function addResources(
     await options.breathe();
     const target = options.targetOf(name);
     if (target === undefined) continue;
-    const expanded = allOk(instances.map(({ each }) => expandResources(each, target)));
+    const expanded = allOk(
+      instances.map(({ each }) => expandResources(each, watchedBy(options.inputLog, each.instance.name, target))),
+    );
     const compiled =
       expanded.kind === "ok" ? await compileDevice(expanded.value.flat(), changes, target, options) : expanded;
     results.push({ id: target.id, device: name, result: compiled });
@@ -56,7 +60,7 @@ async function compileDevice(
   resources: readonly ExpandedResource[],
   changes: readonly Change[],
   target: InstanceTarget,
-  { providerConfigs = new Map() }: ResourceOptions,
+  { providerConfigs = new Map(), inputLog }: ResourceOptions,
 ): Promise<Result<readonly InstanceOnDevice[]>> {
   const { id: device, schema, readRules, desired = { items: new Map(), links: [] } } = target;
   const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
@@ -70,6 +74,9 @@ async function compileDevice(
   const summaries = new Map(mapped.value.map(({ resource, summary }) => [resource, summary]));
   const results: Result<InstanceOnDevice>[] = [];
   for (const [service, own] of grouped(resources, (each) => each.service)) {
+    const choice = { family: family.name, providerConfigRef: target.metadata?.providerConfigRef };
+    for (const name of own.flatMap(({ rule }) => providerConfigNames(rule, choice)))
+      inputLog?.on(service, target).vendorDocuments.add(name);
     const parts = byService.get(service) ?? [];
     const preconditions = parts.flatMap((each) => each.preconditions);
     const record = {

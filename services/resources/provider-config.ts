@@ -2,11 +2,27 @@
 import { valueAt } from "../../codec/yaml/document-fields.ts";
 import { type Result, type SourcePosition, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import type { ProviderConfig, ResourceRule } from "../documents/document-types.ts";
+import type { PositionedScalar, PositionedValue } from "../../codec/yaml/positioned-value.ts";
+
+interface DeviceChoice {
+  readonly family: string;
+  readonly providerConfigRef: string | undefined;
+}
+
+export function providerConfigNames({ providerConfigRef }: ResourceRule, device: DeviceChoice): readonly string[] {
+  const own = ownReference(providerConfigRef, device);
+  return [device.providerConfigRef ?? [], own === undefined ? [] : String(own.value)].flat();
+}
+
+function ownReference(written: PositionedValue | undefined, { family }: DeviceChoice): PositionedScalar | undefined {
+  const own = written?.kind === "map" ? valueAt(written, [family]) : written;
+  return own?.kind === "scalar" ? own : undefined;
+}
 
 /** Fields of the resource's document replace those of the device's. */
 export function providerConfigFor(
   { providerConfigRef, position }: ResourceRule,
-  device: { readonly family: string; readonly providerConfigRef: string | undefined },
+  device: DeviceChoice,
   configs: ReadonlyMap<string, ProviderConfig>,
 ): Result<unknown> {
   const find = (name: string, at: SourcePosition, label: string): Result<ProviderConfig> => {
@@ -29,12 +45,12 @@ export function providerConfigFor(
       },
     ]);
   };
-  const own = providerConfigRef?.kind === "map" ? valueAt(providerConfigRef, [device.family]) : providerConfigRef;
+  const own = ownReference(providerConfigRef, device);
   const found = allOk([
     ...(device.providerConfigRef === undefined
       ? []
       : [find(device.providerConfigRef, position, "the device's providerConfig")]),
-    ...(own?.kind === "scalar" ? [find(String(own.value), own.position, "providerConfig")] : []),
+    ...(own === undefined ? [] : [find(String(own.value), own.position, "providerConfig")]),
   ]);
   return mapOk(found, (all) => Object.fromEntries(all.flatMap(({ spec }) => Object.entries(spec))));
 }

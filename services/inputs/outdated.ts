@@ -1,0 +1,153 @@
+/** Compares what an instance was compiled from with the present devices and documents. */
+import { appendTo } from "../../model/grouped.ts";
+import { FAMILIES, KINDS } from "../../resources/families.ts";
+import type { DefinitionWrite, DeviceId, ServiceState } from "../desired-state.ts";
+import type { UsedDocument } from "../instance-details.ts";
+import { CONFIG_PREFIX } from "../resources/resource-documents.ts";
+import { valueText } from "./input-log.ts";
+import { Inventory, type InventoryDevice } from "./inventory.ts";
+import type { OutdatedReason } from "./outdated-reason.ts";
+
+export interface PresentInputs {
+  readonly inventory: Inventory;
+  readonly definitions: ReadonlyMap<string, DefinitionWrite>;
+  readonly isImported: (device: DeviceId) => boolean;
+}
+
+type Service = Pick<ServiceState, "definition" | "targets" | "details">;
+
+/** Make it once for all instances. A later definition replaces an earlier one of its name. */
+export function presentInputs(
+  devices: readonly InventoryDevice[],
+  definitions: readonly DefinitionWrite[],
+  isImported: PresentInputs["isImported"] = () => true,
+): PresentInputs {
+  const byName = new Map(definitions.map((each) => [each.name, each]));
+  return { inventory: new Inventory(devices), definitions: byName, isImported };
+}
+
+/**
+ * Empty if no recorded input has changed; an instance without `details.inputs` has only its definition and families.
+ * These are no inputs: pools, the values behind `secretRef`, a device's modules and profile, and its other configuration.
+ */
+export function outdatedReasons(service: Service, present: PresentInputs): readonly OutdatedReason[] {
+  return [
+    ...definitionReasons(service, present),
+    ...(service.details?.documents ?? []).flatMap((used) => documentReasons(used, present)),
+    ...targetReasons(service, present),
+    ...metadataReasons(service, present),
+    ...familyReasons(service, present),
+  ];
+}
+
+function definitionReasons({ definition, details }: Service, { definitions }: PresentInputs): OutdatedReason[] {
+  const { name, version, document } = definition;
+  const now = KINDS.has(name) ? undefined : definitions.get(name);
+  if (now === undefined || now.document === document) return [];
+  const reason = { kind: "definition", name, message: changeText(`definition ${name}`, version, now) } as const;
+  // Without inputs it is unknown whether the version is pinned, so only an upgrade changes it.
+  if (now.version === version || (details?.inputs !== undefined && details.inputs.pinned !== true))
+    return [{ ...reason, remedy: "refresh" }];
+  const message = details?.inputs === undefined ? reason.message : `${reason.message}, which is pinned`;
+  return [{ ...reason, message, remedy: "upgrade", version: now.version }];
+}
+
+function changeText(subject: string, version: string, now: DefinitionWrite): string {
+  return now.version === version
+    ? `${subject} changed under version ${version}`
+    : `${subject} is at version ${now.version}; the service uses ${version}`;
+}
+
+function documentReasons(used: UsedDocument, { definitions }: PresentInputs): OutdatedReason[] {
+  const now = definitions.get(used.name);
+  if (now?.document === used.document) return [];
+  if (used.name.startsWith(CONFIG_PREFIX)) {
+    const name = used.name.slice(CONFIG_PREFIX.length);
+    const message = `providerConfig ${name} ${now === undefined ? "was removed" : "changed"}`;
+    return [{ kind: "vendor-document", name, message, remedy: "refresh" }];
+  }
+  // Any other name with a dot is a pool. A nested version is pinned by the outer definition, which has not changed.
+  if (used.name.includes(".") || now === undefined || (used.pinned === true && now.version !== used.version)) return [];
+  const message = changeText(`nested definition ${used.name}`, used.version, now);
+  return [{ kind: "nested-definition", name: used.name, message, remedy: "refresh" }];
+}
+
+function targetReasons({ targets, details }: Service, { inventory, isImported }: PresentInputs): OutdatedReason[] {
+  if (details?.inputs === undefined) return [];
+  const unmatched = new Set(targets);
+  const matched = new Set<InventoryDevice>();
+  for (const target of details.inputs.targets) for (const each of inventory.resolve(target, targets)) matched.add(each);
+  const added = [...matched].filter(({ id }) => !unmatched.delete(id));
+  const names = (imported: boolean): string[] =>
+    added.filter(({ id }) => isImported(id) === imported).map(({ name }) => name);
+  const gone = [...unmatched].map((id) => inventory.device(id)?.name ?? id);
+  return [
+    ...onDevices({ kind: "not-covered", remedy: "refresh" }, "targeted but not covered:", names(true)),
+    ...onDevices({ kind: "not-imported", remedy: "import" }, "targeted but not imported yet:", names(false)),
+    ...onDevices({ kind: "no-longer-matches", remedy: "refresh" }, "covered but no longer targeted:", gone),
+  ];
+}
+
+function metadataReasons({ details }: Service, { inventory }: PresentInputs): OutdatedReason[] {
+  if (details?.inputs === undefined) return [];
+  const recorded = new Map(details.inputs.metadata?.map((each) => [each.device, each]));
+  const changed = { label: new Map<string, string[]>(), variable: new Map<string, string[]>() };
+  const renamed: string[] = [];
+  for (const read of recorded.values()) {
+    const device = inventory.device(read.device);
+    if (device === undefined) continue;
+    if (read.name !== undefined && read.name !== device.name) renamed.push(device.name);
+    for (const name of changedNames(read.labels, read.allLabels, device.labels))
+      appendTo(changed.label, name, device.name);
+    for (const name of changedNames(read.variables, read.allVariables, device.variables))
+      appendTo(changed.variable, name, device.name);
+  }
+  const configured = (details.resources ?? [])
+    .flatMap(({ device }) => inventory.device(device) ?? [])
+    .filter(({ id, providerConfigRef }) => providerConfigRef !== recorded.get(id)?.providerConfigRef)
+    .map(({ name }) => name);
+  return [
+    ...onDevices({ kind: "renamed", remedy: "refresh" }, "the device name changed on", renamed),
+    ...(["label", "variable"] as const).flatMap((kind) =>
+      [...changed[kind].keys()]
+        .sort()
+        .flatMap((name) =>
+          onDevices({ kind, name, remedy: "refresh" }, `${kind} ${name} changed on`, changed[kind].get(name) ?? []),
+        ),
+    ),
+    ...onDevices({ kind: "provider-config", remedy: "refresh" }, "the choice of providerConfig changed on", configured),
+  ];
+}
+
+function changedNames(
+  read: Readonly<Record<string, string>> = {},
+  isWhole = false,
+  now: Readonly<Record<string, unknown>> = {},
+): readonly string[] {
+  return Object.keys(isWhole ? { ...read, ...now } : read).filter((name) => read[name] !== valueText(now, name));
+}
+
+function familyReasons({ details }: Service, { inventory }: PresentInputs): OutdatedReason[] {
+  return FAMILIES.flatMap(({ name, version }) =>
+    onDevices(
+      { kind: "family", name, remedy: "refresh" },
+      `model family ${name} is now at version ${String(version)} for`,
+      (details?.resources ?? [])
+        .filter((each) => each.family === name && each.familyVersion !== version)
+        .flatMap(({ device }) => inventory.device(device)?.name ?? []),
+    ),
+  );
+}
+
+const SHOWN_DEVICES = 5;
+
+function onDevices(
+  reason: Pick<OutdatedReason, "kind" | "name" | "remedy">,
+  text: string,
+  names: readonly string[],
+): OutdatedReason[] {
+  if (names.length === 0) return [];
+  const devices = [...names].sort();
+  const more = devices.length > SHOWN_DEVICES ? ` and ${String(devices.length - SHOWN_DEVICES)} more` : "";
+  return [{ ...reason, devices, message: `${text} ${devices.slice(0, SHOWN_DEVICES).join(", ")}${more}` }];
+}

@@ -1,0 +1,61 @@
+/** Adds to compiled instances what is needed to tell when they are outdated, and to write their documents again. */
+import type { PositionedValue } from "../../codec/yaml/positioned-value.ts";
+import { compareText } from "../../model/compare-text.ts";
+import type { DefinitionWrite } from "../desired-state.ts";
+import type { InstanceDocument } from "../documents/document-types.ts";
+import { largeIntegerPaths, spellingEntries } from "../documents/parameter-spellings.ts";
+import type { InstanceInputs, UsedDocument } from "../instance-details.ts";
+import type { PutInstance } from "../ownership/propose.ts";
+import { CONFIG_PREFIX } from "../resources/resource-documents.ts";
+import type { InputLog } from "./input-log.ts";
+
+export interface InputSources {
+  /** The documents, with their selectors not yet expanded. */
+  readonly written: readonly InstanceDocument[];
+  readonly log: InputLog;
+  /** A later one replaces an earlier one of its name. */
+  readonly definitions: readonly DefinitionWrite[];
+}
+
+export function withInputs(
+  puts: readonly PutInstance[],
+  { written, log, definitions }: InputSources,
+): readonly PutInstance[] {
+  const instances = new Map(written.map((each) => [each.name, each]));
+  const stored = new Map(definitions.map(({ name, version, document }) => [name, { name, version, document }]));
+  return puts.map((put) => {
+    const instance = instances.get(put.name);
+    if (instance === undefined) return put;
+    const vendor = [...log.vendorDocumentsOf(put.name)].flatMap((name) => stored.get(CONFIG_PREFIX + name) ?? []);
+    const documents: readonly UsedDocument[] = [...(put.details?.documents ?? []), ...vendor].sort((a, b) =>
+      compareText(a.name, b.name),
+    );
+    const data = writtenData(instance);
+    const spellings = data === undefined ? [] : spellingEntries(data);
+    const details = {
+      ...put.details,
+      inputs: inputsOf(instance, log),
+      ...(documents.length > 0 && { documents }),
+      ...(spellings.length > 0 && { spellings: Object.fromEntries(spellings) }),
+    };
+    return { ...put, details };
+  });
+}
+
+function writtenData({ ownDefinition, parametersSource }: InstanceDocument): PositionedValue | undefined {
+  return ownDefinition?.resources?.[0]?.spec ?? parametersSource;
+}
+
+function inputsOf(instance: InstanceDocument, log: InputLog): InstanceInputs {
+  const { name, targets, definition, ownDefinition, description } = instance;
+  const metadata = log.metadataOf(name);
+  const data = writtenData(instance);
+  const integers = data === undefined ? [] : largeIntegerPaths(data).sort();
+  return {
+    targets: targets.map((each) => each.name).sort(),
+    ...(ownDefinition === undefined && definition.version !== undefined && { pinned: true }),
+    ...(description !== undefined && { description }),
+    ...(integers.length > 0 && { integers }),
+    ...(metadata.length > 0 && { metadata }),
+  };
+}

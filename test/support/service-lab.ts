@@ -1,0 +1,77 @@
+/** Devices of the module `lab` in a real store, on which submissions are compiled and recorded without Temporal. */
+import { MockActivityEnvironment } from "@temporalio/testing";
+import { createGraphActivities } from "../../activities/control/graph-activities.ts";
+import type { GraphActivities } from "../../contract/activities.ts";
+import type { CompiledProposal } from "../../contract/activities/plan.ts";
+import type { SubmissionDocument } from "../../contract/documents.ts";
+import { canonicalJson } from "../../graph/canonical-json.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import { type GraphStore, openStore } from "../../graph/store.ts";
+import { checkBasis } from "../../services/ownership/basis.ts";
+import { createRegistry } from "../../worker/providers.ts";
+import { importDevice } from "./api-lab.ts";
+import { deviceRecord, testFolder } from "./graph-bodies.ts";
+
+export type LabSubmission = string | Partial<SubmissionDocument>;
+
+export class ServiceLab {
+  readonly store: GraphStore;
+  readonly #activities: GraphActivities;
+  #keys = 0;
+
+  private constructor(store: GraphStore) {
+    this.store = store;
+    this.#activities = createGraphActivities({
+      store,
+      registry: createRegistry(),
+      approval: { author: "may-approve" },
+    });
+  }
+
+  static async open(): Promise<ServiceLab> {
+    return new ServiceLab(await openStore({ dataFolder: testFolder(), reserveBytes: 0, checkBasis }));
+  }
+
+  /** Its id is `d-NAME`. */
+  async add(name: string, fields: Partial<DeviceRecord> = {}): Promise<void> {
+    await importDevice(this.store, { id: `d-${name}`, name }, { "lab:system": { hostname: name } });
+    await this.set(name, fields);
+  }
+
+  /** Also adds a device, without importing it. */
+  async set(name: string, fields: Partial<DeviceRecord>): Promise<void> {
+    const id = `d-${name}`;
+    const present = (await this.store.devices()).find((each) => each.id === id) ?? deviceRecord(id, { name });
+    await this.store.putDevice({ device: { ...present, ...fields }, actor: "ada", key: this.#key() });
+  }
+
+  async compile(given: LabSubmission): Promise<CompiledProposal> {
+    const fields = typeof given === "string" ? { files: [{ name: "s.yaml", text: given }] } : given;
+    const document = await this.store.documents.put(
+      canonicalJson({ format: "tenure-submission/1", files: [], ...fields }),
+    );
+    const request = { submissionId: this.#key(), submission: { kind: "put", document }, actor: "ada" } as const;
+    return new MockActivityEnvironment().run(() => this.#activities.compileProposal(request));
+  }
+
+  async commit({ body }: CompiledProposal): Promise<void> {
+    const key = this.#key();
+    const request = { body, key, actor: "ada", cause: { kind: "record", submission: key } } as const;
+    await new MockActivityEnvironment().run(() => this.#activities.commitRevision(request));
+  }
+
+  async record(given: LabSubmission): Promise<void> {
+    await this.commit(await this.compile(given));
+  }
+
+  /** The desired value of a leaf. */
+  async value(name: string, path: string): Promise<string | undefined> {
+    const item = (await this.store.desiredDevice(`d-${name}`))?.items.get(path)?.item;
+    return item?.kind === "leaf" && item.value.kind === "plain" ? item.value.text : undefined;
+  }
+
+  #key(): string {
+    this.#keys += 1;
+    return `s-${String(this.#keys)}`;
+  }
+}
