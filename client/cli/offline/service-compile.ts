@@ -1,7 +1,7 @@
 import type { Command } from "commander";
-import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, choice, option } from "../command.ts";
-import type { BaseFormat, ServiceCompileOptions } from "./compile-offline.ts";
+import type { ServiceCompileOptions } from "./services/compile-files.ts";
+import type { BaseFormat } from "./services/read-base.ts";
 import { capabilitiesOption, featuresOption, moduleOption, profileOption, yangOption } from "./schema-options.ts";
 import { metadataOptions } from "../devices/metadata.ts";
 
@@ -14,7 +14,7 @@ export function addServiceCompile(service: Command, cli: CliRun): void {
     summary:
       "Compile services without a server, and list each rule's data nodes and changes. " +
       "Every target gets the modules of --yang and the configuration of --base. " +
-      "Exit code 1: the submission would be refused.",
+      "Exit code 1: the submission would be refused, or has a warning with --fail-on warning.",
     examples: [
       "tenure service compile --yang examples/yang --base examples/base/two-ports.xml examples/services/trunks.yaml",
       "tenure service compile --yang ./models --base running.xml definition.yaml instances.yaml",
@@ -30,12 +30,15 @@ export function addServiceCompile(service: Command, cli: CliRun): void {
       option("--base <file>", "initial configuration of the targets (default: empty)"),
       choice("--from <format>", "format of the base (default: detected)", BASE_FORMATS),
       option("--policy <file>", "validation policy file; its errors refuse the change"),
+      choice(
+        "--fail-on <severity>",
+        "lowest severity that gives exit code 1; a service that is not consistent is a warning",
+        ["warning", "error"],
+      ).default("error"),
     ],
     run: async ({ session, args, options }) => {
-      const { compileOffline } = await import("./compile-offline.ts");
-      const compiled = await compileOffline(session, args, options);
-      session.result(compiled.result, () => compiled.text);
-      return compiled.refused ? ExitCode.failed : ExitCode.ok;
+      const { compileFiles } = await import("./services/compile-files.ts");
+      return compileFiles(session, args, options);
     },
   });
 }

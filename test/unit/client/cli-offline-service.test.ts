@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { CompiledServices } from "../../../client/cli/offline/compile-offline.ts";
+import type { CompiledServices } from "../../../client/cli/offline/services/compiled-services.ts";
 import { offlineLab } from "../../support/offline-lab.ts";
 
 const lab = offlineLab();

@@ -1,0 +1,57 @@
+import { explanationText } from "../../changes/proposal-text.ts";
+import { table } from "../../output/table.ts";
+import { findingLine } from "../findings.ts";
+import type { CompiledService, CompiledServices } from "./compiled-services.ts";
+
+export function compiledLines({ devices, services }: CompiledServices): readonly string[] {
+  const lines = services.flatMap(serviceLines);
+  for (const { device, items, explanations, findings, effects = [] } of devices) {
+    const rows = items.map((each) => [
+      each.absent === true ? "absent" : each.relation,
+      each.value === undefined ? each.path : `${each.path} = ${shown(each.value)}`,
+      each.scope,
+      each.onRemove,
+      each.service,
+      each.rule,
+    ]);
+    const head = ["relation", "item", "scope", "on remove", "service", "rule"];
+    lines.push("", `device ${device}`, ...indented(table(head, rows, "no items")));
+    const changes = explanations.map(explanationText);
+    lines.push(
+      ...(changes.length === 0
+        ? ["  no changes to the base configuration"]
+        : ["  changes", ...changes.map((each) => `    ${each}`)]),
+    );
+    if (effects.length > 0) lines.push("  effects", ...effects.map((each) => `    ${each}`));
+    if (findings.length > 0) lines.push("  breaks", ...findings.map((each) => `    ${findingLine(each)}`));
+  }
+  if (services.length === 0) lines.push("no instances: the definitions are valid, but their rules were not evaluated");
+  return lines;
+}
+
+export function serviceLines({
+  name,
+  definition,
+  version,
+  status,
+  allocations = [],
+}: CompiledService): readonly string[] {
+  return [
+    `service ${name}, definition ${definition} ${version}: ${status}`,
+    ...allocations.map(
+      ({ pool, key, value }) => `  allocates ${value} from pool ${pool}${key === "" ? "" : ` for ${key}`}`,
+    ),
+  ];
+}
+
+function indented(text: string): readonly string[] {
+  return text
+    .trimEnd()
+    .split("\n")
+    .map((line) => `  ${line}`);
+}
+
+/** A table has one line for an item. */
+function shown(value: string): string {
+  return /[\u0000-\u001f\u007f]/.test(value) ? JSON.stringify(value) : value;
+}

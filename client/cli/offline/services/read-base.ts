@@ -1,0 +1,37 @@
+/** The configuration that an offline device has before any service. */
+import { treeFromItems } from "../../../../codec/items.ts";
+import { parseGoal } from "../../../../goal/device-goal.ts";
+import type { Diagnostic } from "../../../../model/diagnostic.ts";
+import type { Schema } from "../../../../model/schema.ts";
+import type { DataTree } from "../../../../model/tree.ts";
+import type { DeviceProfile } from "../../../../plan/device/device-profile.ts";
+import { readData } from "../../../../plan/device/read-data-file.ts";
+import { accepted } from "../compile-offline.ts";
+import { fitting, formatOfFile } from "../data-file.ts";
+import { readDeviceFile, scopeWarnings } from "../device-profile.ts";
+import { secretConcealer } from "../marked-secrets.ts";
+
+export type BaseFormat = "xml" | "json" | "goal";
+
+export interface BaseOptions {
+  /** Undefined: an empty configuration. */
+  readonly base?: string | undefined;
+  /** How the base is written; undefined: as its first character tells. */
+  readonly from?: BaseFormat;
+}
+
+export async function readBase(
+  schema: Schema,
+  { base, from }: BaseOptions,
+  profile: DeviceProfile | undefined,
+): Promise<{ readonly base: DataTree; readonly warnings: readonly Diagnostic[] }> {
+  if (base === undefined) return { base: accepted(treeFromItems(schema, [])), warnings: [] };
+  const file = await readDeviceFile(base, profile);
+  const read = await fitting(
+    from === "goal"
+      ? parseGoal(schema, file.text, { source: file.name })
+      : readData(schema, file, { format: from ?? formatOfFile(file), nodes: "config", profile }),
+    file,
+  );
+  return { base: secretConcealer([], profile)(read), warnings: scopeWarnings(read) };
+}
