@@ -27,6 +27,7 @@ import {
   schemasFor,
 } from "./compile-context.ts";
 import { definitionWrites, definitionsOf } from "./put-definitions.ts";
+import { allocatorFor, refuseShrunkPools } from "./put-pools.ts";
 import { refuseNotImported, targetDevices, targetFinder } from "./put-targets.ts";
 import { InputLog } from "../../services/inputs/input-log.ts";
 import { withInputs } from "../../services/inputs/record-inputs.ts";
@@ -50,7 +51,10 @@ export async function compilePut(context: CompileContext, submission: Submission
   const names = [...instances, ...pruned, ...waiting].map(({ name }) => name).concat(submission.retry ?? []);
   const state = await narrowState(store, [...ids], names);
   const schemas = await schemasFor(context, state);
+  const used = prepared.map(({ definition }) => definition);
+  const allocator = await allocatorFor(context, store, { given: definitions, used, waiting });
   const options: CompileOptions = {
+    allocator,
     targetOf: targetFinder(context, records, state, schemas),
     canonicalText: (json) => canonicalText(json as object),
     breathe: () => setImmediate(),
@@ -70,6 +74,7 @@ export async function compilePut(context: CompileContext, submission: Submission
     alongside: [...puts, ...pruned],
   });
   const changes = [...puts, ...retried];
+  refuseShrunkPools(allocator, await store.services(), [...changes, ...pruned]);
   return {
     ...(await proposeNarrowly(store, state, async (read) => {
       const elsewhere = { linksElsewhere: await linksElsewhere(store, read, changes) };

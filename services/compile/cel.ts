@@ -7,6 +7,7 @@
  */
 import { type ASTNode, Environment, ParseError } from "@marcbachmann/cel-js";
 import { ADDRESS_FUNCTIONS, wrongArgumentCount } from "../addresses/address-functions.ts";
+import { ALLOCATE_USAGE, AllocateCalls } from "../pools/allocate-call.ts";
 import { BudgetSpentError, type CompileBudget } from "./compile-budget.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { linearPattern } from "../documents/linear-pattern.ts";
@@ -25,7 +26,11 @@ export interface CelProblem {
   readonly expected?: string;
 }
 
-export type CelProgram = (context: Readonly<Record<string, unknown>>, budget: CompileBudget) => CelOutcome;
+export type CelProgram = (
+  context: Readonly<Record<string, unknown>>,
+  budget: CompileBudget,
+  calls?: AllocateCalls,
+) => CelOutcome;
 export type CelOutcome =
   | { readonly kind: "value"; readonly value: unknown }
   | { readonly kind: "problem"; readonly problem: CelProblem };
@@ -46,6 +51,7 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
   "bool",
   "type",
   "dyn",
+  "allocate",
   ...ADDRESS_FUNCTIONS.keys(),
   "range",
 ]);
@@ -60,12 +66,15 @@ const PAY = "__pay";
 const JOIN = "__join";
 const RANGE = "__range";
 const MATCHES = "__matches";
+const ALLOCATE = "__allocate";
 
-/** Carries the budget through an evaluation. */
+/** Carries the budget and the allocator through an evaluation. */
 class Purse {
   readonly budget: CompileBudget;
-  constructor(budget: CompileBudget) {
+  readonly calls: AllocateCalls;
+  constructor(budget: CompileBudget, calls = new AllocateCalls(undefined)) {
     this.budget = budget;
+    this.calls = calls;
   }
 }
 
@@ -93,6 +102,9 @@ const environment = new Environment({
     purse.budget.pay(numbers);
     return numbers;
   })
+  .registerFunction(`${ALLOCATE}(Purse, list<dyn>): dyn`, (purse: Purse, args: readonly unknown[]) =>
+    purse.calls.call(args),
+  )
   .registerFunction(`${MATCHES}(string, string): bool`, (text: string, pattern: string) => {
     const matcher = linearPattern(pattern);
     if (matcher.kind === "error") throw new TypeError(`matches("${pattern}"): ${matcher.reason}`);
@@ -129,7 +141,8 @@ export function readCel(expression: string, names: KnownNames): CelProgram | Cel
     if (wrong !== undefined) return wrong;
     // Parentheses of our own make it deeper; it was measured as it is written.
     const run = metering.parse(metered(ast));
-    return (context, budget) => outcomeOf(() => run({ ...context, [BUDGET]: new Purse(budget) }) as unknown, budget);
+    return (context, budget, calls) =>
+      outcomeOf(() => run({ ...context, [BUDGET]: new Purse(budget, calls) }) as unknown, budget);
   } catch (error) {
     return {
       kind: error instanceof ParseError && /Exceeded/.test(error.message) ? "limit" : "syntax",
@@ -211,6 +224,8 @@ function firstUnknownName(ast: ASTNode, names: KnownNames): CelProblem | undefin
     case "call": {
       const [name, args] = ast.args;
       if (!FUNCTIONS.has(name)) return unknown(`unknown function ${name}`, [...FUNCTIONS]);
+      if (name === "allocate" && (args.length < 1 || args.length > 3))
+        return { kind: "syntax", message: `wrong number of arguments; write ${ALLOCATE_USAGE}` };
       const miscounted = wrongArgumentCount(name, args.length);
       if (miscounted !== undefined) return { kind: "syntax", message: miscounted };
       return firstOf(args, names);
@@ -278,6 +293,7 @@ function metered(ast: ASTNode): string {
     case "call": {
       const [name, args] = ast.args;
       if (name === "range") return `${RANGE}(${BUDGET}, [${args.map(paid).join(", ")}])`;
+      if (name === "allocate") return `${ALLOCATE}(${BUDGET}, [${args.map(paid).join(", ")}])`;
       // The argument of `has` is a path, and nothing looks at what is there.
       return name === "has" ? `has(${args.map(fieldPath).join(", ")})` : `${name}(${args.map(paid).join(", ")})`;
     }

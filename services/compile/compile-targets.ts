@@ -10,10 +10,18 @@ import { sealYields } from "./secret-values.ts";
 import { addResources } from "../resources/add-resources.ts";
 import { type DeviceResult, byDevice } from "./device-results.ts";
 import type { CompileOptions, InstanceTarget, PreparedInstance } from "./prepare-instances.ts";
+import { withAllocations } from "../pools/with-allocations.ts";
 import { watchedBy } from "../inputs/input-log.ts";
 
 /** What the instances of a submission put, compiled on each target. Errors of all of them. */
-export async function compileInstances(
+export function compileInstances(
+  prepared: readonly PreparedInstance[],
+  options: CompileOptions,
+): Promise<Result<readonly PutInstance[]>> {
+  return withAllocations(prepared, options.allocator, (ordered) => compileInOrder(ordered, options));
+}
+
+async function compileInOrder(
   prepared: readonly PreparedInstance[],
   options: CompileOptions,
 ): Promise<Result<readonly PutInstance[]>> {
@@ -23,7 +31,10 @@ export async function compileInstances(
   for (const { instance, definition, document, parameters } of prepared) {
     const targets = instance.targets
       .flatMap(({ name }) => targetOf(name) ?? [])
-      .map((target) => watchedBy(options.inputLog, instance.name, target));
+      .map((target) => ({
+        ...watchedBy(options.inputLog, instance.name, target),
+        allocate: options.allocator?.of(instance.name),
+      }));
     const yields = await compileOnTargets({ definition, instance, parameters }, targets, breathe);
     if (yields.kind === "error") {
       errors.push(...yields.diagnostics);

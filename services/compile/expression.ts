@@ -8,6 +8,7 @@ import { type Diagnostic, type Result, type SourcePosition, failure, ok, sourceE
 import { type CelProblem, type CelProgram, type KnownNames, readCel } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import type { CompileTarget } from "./yield.ts";
+import { type Allocate, AllocateCalls } from "../pools/allocate-call.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import type { DeviceMetadata } from "../../model/device-metadata.ts";
 
@@ -32,6 +33,7 @@ export interface Scope {
   readonly device: string;
   readonly variables: Readonly<Record<string, unknown>>;
   readonly reads?: CompileTarget["reads"];
+  readonly allocate?: Allocate | undefined;
   /** The same with strings for spellings such as `0x8100`. Absent if there are none. */
   readonly asTyped?: Scope | undefined;
 }
@@ -41,11 +43,11 @@ export const GLOBAL_NAMES: readonly string[] = ["params", "device", "vars", "lab
 
 /** The scope outside any loop. */
 export function scopeOn(
-  { device, metadata, reads }: Pick<CompileTarget, "device" | "metadata" | "reads">,
+  { device, metadata, reads, allocate }: Pick<CompileTarget, "device" | "metadata" | "reads" | "allocate">,
   params: unknown,
 ): Scope {
   const { labels, vars } = deviceVariables(metadata);
-  return { params, device, reads, variables: { labels, vars: reads?.variables.watch(vars) ?? vars } };
+  return { params, device, reads, allocate, variables: { labels, vars: reads?.variables.watch(vars) ?? vars } };
 }
 
 export function deviceVariables({
@@ -133,12 +135,17 @@ function endOfExpression(template: string, start: number): number | undefined {
   return undefined;
 }
 
-/** The value of an expression. Errors: `expression-name` for an unset device variable or label, `expression-value`, `expression-limit`. */
-export function evaluate(expression: Expression, scope: Scope, budget: CompileBudget): Read<unknown> {
+/** The value of an expression. Errors: `expression-name` for an unset device variable or label, `expression-value`, `expression-limit`, and those of pools. */
+export function evaluate(expression: Expression, scope: Scope, budget: CompileBudget): Result<unknown> {
   const context = { ...scope.variables, params: scope.params, device: scope.device };
   if (expression.namesDevice) scope.reads?.noteName();
-  const outcome = expression.program(context, budget);
-  if (outcome.kind === "value") return ok(outcome.value) as Read<unknown>;
+  const calls = new AllocateCalls(scope.allocate);
+  const outcome = expression.program(context, budget, calls);
+  if (calls.refusal !== undefined) {
+    const place = { kind: "source", position: expression.position } as const;
+    return failure(calls.refusal.map((each) => ({ ...each, places: [place, ...each.places] })));
+  }
+  if (outcome.kind === "value") return ok(outcome.value);
   const kind = isUnsetVariable(outcome.problem, expression) ? "name" : outcome.problem.kind;
   return failure([celProblem({ ...outcome.problem, kind }, expression.text, expression.position)]);
 }
@@ -150,7 +157,7 @@ function isUnsetVariable({ message }: CelProblem, { text }: Expression): boolean
 }
 
 /** Text of an evaluated template: scalars in their YANG-friendly spelling, joined. */
-export function fill(template: Template, scope: Scope, budget: CompileBudget): Read<string> {
+export function fill(template: Template, scope: Scope, budget: CompileBudget): Result<string> {
   let text = "";
   for (const part of template.parts) {
     if (typeof part === "string") {
@@ -171,8 +178,12 @@ export function fill(template: Template, scope: Scope, budget: CompileBudget): R
 
 /** CEL values have no spelling, so a second evaluation finds that of a parameter which the expression only passes on. */
 export function evaluateAsTyped(expression: Expression, { asTyped }: Scope, budget: CompileBudget): unknown {
-  const result = asTyped && evaluate(expression, asTyped, budget);
-  return result?.kind === "ok" ? result.value : undefined;
+  if (asTyped === undefined) return undefined;
+  const { allocate } = asTyped;
+  // A key may be spelled differently here, and must not get a second value.
+  const dry: Allocate | undefined = allocate && ((request) => allocate({ ...request, dry: true }));
+  const result = evaluate(expression, { ...asTyped, allocate: dry }, budget);
+  return result.kind === "ok" ? result.value : undefined;
 }
 
 export function spellingOf(text: string, asTyped: unknown): string {

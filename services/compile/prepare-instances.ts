@@ -7,6 +7,7 @@ import type { SecretKeeper } from "./secret-values.ts";
 import type { ReadRules } from "../../plan/device/profile/read-rules.ts";
 import type { DefinitionDocument, InstanceDocument, ProviderConfig } from "../documents/document-types.ts";
 import type { Change } from "../ownership/propose.ts";
+import type { Allocator } from "../pools/allocator.ts";
 import type { InputLog } from "../inputs/input-log.ts";
 
 /** A definition, and the digest of its canonical document. */
@@ -57,6 +58,8 @@ export interface InstanceTarget extends CompileTarget {
 
 export interface ResourceOptions {
   readonly inputLog?: InputLog;
+  /** Without it, `allocate()` is an error. */
+  readonly allocator?: Allocator;
   readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
   /** Changes of the same proposal that are already compiled. */
   readonly alongside?: readonly Change[];

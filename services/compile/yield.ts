@@ -6,6 +6,7 @@ import type { InstancePath } from "../../model/path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { Value } from "../../model/value.ts";
 import type { LinkRelation, LinkScope, OnRemove, Placement } from "../desired-state.ts";
+import type { Allocate } from "../pools/allocate-call.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import type { DeviceReads } from "../inputs/input-log.ts";
 
@@ -36,6 +37,8 @@ export interface CompileTarget {
   readonly metadata?: DeviceMetadata;
   /** Notes what the instance reads of the device. */
   readonly reads?: DeviceReads;
+  /** Gives the instance its values from pools. */
+  readonly allocate?: Allocate | undefined;
   readonly schema: Schema;
   /** Secret leafs take no literal, unless `acceptsLiteral` says so. */
   readonly isSecret: (node: DataSchemaNode) => boolean;

@@ -106,6 +106,36 @@ export const providerConfigSchema = z.strictObject({
   spec: fields,
 });
 
+const poolNumber = integer.min(0n).max(BigInt(Number.MAX_SAFE_INTEGER));
+
+export const poolSchema = z
+  .strictObject({
+    kind: z.literal("pool"),
+    name,
+    description,
+    range: z
+      .strictObject({ from: poolNumber, to: poolNumber })
+      .optional()
+      .describe("The first and the last number of the pool."),
+    prefix: z.string().optional().describe("The IPv4 or IPv6 prefix that the pool divides into subnets."),
+    length: integer.min(0n).max(128n).optional().describe("The prefix length of each value."),
+    space: name
+      .optional()
+      .describe("What the values identify, such as vlan or a VRF. Pools of different spaces may overlap."),
+    inUse: z
+      .array(z.string().min(1).max(1000))
+      .max(100)
+      .optional()
+      .describe("Paths whose values on any device are skipped. A list without keys means all its entries."),
+  })
+  .meta({
+    oneOf: [
+      { properties: { range: true, prefix: false, length: false }, required: ["range"] },
+      { properties: { range: false, prefix: true, length: true }, required: ["prefix", "length"] },
+    ],
+  })
+  .describe("A pool of numbers or prefixes, from which allocate() gives values to service instances.");
+
 export const definitionSchema = z
   .strictObject({
     kind: z.literal("definition"),

@@ -2,6 +2,7 @@
 import type { PositionedEntry, PositionedValue } from "../../codec/yaml/read-yaml.ts";
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
+import type { Pool } from "../pools/pool-document.ts";
 import type { Target } from "./targets.ts";
 import type { RuleInsert, RuleValue } from "./rule-fields.ts";
 
@@ -47,6 +48,8 @@ export interface DefinitionDocument {
   readonly resources?: readonly ResourceRule[];
   /** Present if this is a vendor document, which is stored like a definition. */
   readonly providerConfig?: ProviderConfig;
+  /** Present if this is a pool, which is stored like a definition. */
+  readonly pool?: Pool;
   readonly checks?: readonly CheckRule[] | undefined;
   readonly nested?: readonly NestedRule[];
   readonly position: SourcePosition;

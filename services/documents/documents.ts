@@ -21,7 +21,13 @@ import {
   ok,
   sourceError,
 } from "../../model/diagnostic.ts";
-import { definitionSchema, instanceSchema, providerConfigSchema, resourceSchema } from "./document-schema.ts";
+import {
+  definitionSchema,
+  instanceSchema,
+  poolSchema,
+  providerConfigSchema,
+  resourceSchema,
+} from "./document-schema.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { readTargets } from "./targets.ts";
 import { ruleInsert, ruleValue, withValuesAsTyped } from "./rule-fields.ts";
@@ -33,6 +39,7 @@ import {
   resourceRuleOf,
   unknownKind,
 } from "../resources/resource-documents.ts";
+import { poolDefinition } from "../pools/pool-document.ts";
 import { roundsOf } from "./round-fields.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 import type { DefinitionDocument, InstanceDocument, ServiceDocument } from "./document-types.ts";
@@ -79,8 +86,14 @@ function documentOf(kind: string, value: PositionedValue): Result<ServiceDocumen
     const config = providerConfigSchema.safeParse(plainData(value), PLAIN_MESSAGES);
     return config.success ? providerConfigDefinition(value, config.data) : fieldErrors(value, config.error);
   }
+  if (kind === "pool") {
+    const pool = poolSchema.safeParse(plainData(value), PLAIN_MESSAGES);
+    return pool.success ? poolDefinition(value, pool.data) : fieldErrors(value, pool.error);
+  }
   if (!KINDS.has(kind))
-    return failure([unknownKind(kind, positionAt(value, ["kind"]), ["definition", "service", "providerConfig"])]);
+    return failure([
+      unknownKind(kind, positionAt(value, ["kind"]), ["definition", "service", "pool", "providerConfig"]),
+    ]);
   const resource = resourceSchema.safeParse(plainData(value), PLAIN_MESSAGES);
   return resource.success ? resourceInstance(value, resource.data) : fieldErrors(value, resource.error);
 }

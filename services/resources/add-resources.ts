@@ -44,7 +44,12 @@ export async function addResources(
     const target = options.targetOf(name);
     if (target === undefined) continue;
     const expanded = allOk(
-      instances.map(({ each }) => expandResources(each, watchedBy(options.inputLog, each.instance.name, target))),
+      instances.map(({ each }) =>
+        expandResources(each, {
+          ...watchedBy(options.inputLog, each.instance.name, target),
+          allocate: options.allocator?.of(each.instance.name),
+        }),
+      ),
     );
     const compiled =
       expanded.kind === "ok" ? await compileDevice(expanded.value.flat(), changes, target, options) : expanded;

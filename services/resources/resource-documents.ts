@@ -101,7 +101,7 @@ export function providerConfigsOf(definitions: readonly DefinitionDocument[]): R
   );
 }
 
-function emptyDefinition(value: PositionedValue): Omit<DefinitionDocument, "name" | "version"> {
+export function emptyDefinition(value: PositionedValue): Omit<DefinitionDocument, "name" | "version"> {
   const { position } = value;
   return {
     kind: "definition",

@@ -30,6 +30,8 @@ import type { Submission } from "../../../services/documents/documents.ts";
 import { findDefinition } from "../../../services/documents/find-definition.ts";
 import { type Proposal, type ProposeOptions, type PutInstance, propose } from "../../../services/ownership/propose.ts";
 import { DesiredChange } from "../../../services/ownership/unsent-nodes.ts";
+import type { Allocator } from "../../../services/pools/allocator.ts";
+import { offlineAllocator } from "../../../services/pools/offline-allocator.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 import { CliError } from "../../cli-error.ts";
 import { offlineSecrets } from "./marked-secrets.ts";
@@ -60,6 +62,8 @@ export interface ChangedDevice extends OfflineDevice {
 export interface OfflineCompilation {
   readonly changes: readonly PutInstance[];
   readonly proposal: Proposal;
+  /** About the pools. */
+  readonly warnings: readonly Diagnostic[];
   /** Sorted by name. */
   readonly devices: readonly ChangedDevice[];
   /** The findings for which the validation policy refuses the submission. */
@@ -74,14 +78,16 @@ export async function compileOffline(
 ): Promise<OfflineCompilation> {
   const { configuration, policy } = options;
   const state = importedState(devices);
-  const changes = await compileChanges(submission, devices, state);
   const schemas = new Map([...devices].map(([name, { base }]) => [name, base.schema]));
+  const pools = offlineAllocator(submission.definitions, state, schemas, digestOf);
+  const changes = await compileChanges(submission, devices, state, accepted(pools));
   const writes = submission.definitions.map(({ name, version, json }) => ({ name, version, document: digestOf(json) }));
   const proposal = accepted(propose(state, schemas, changes, writes, { configuration }));
   refuseUnsendable(proposal, state, devices, options);
   const changed = [...devices].sort(byKey).map(([name, device]) => changedDevice(name, device, proposal, policy));
   const errors = changed.flatMap(({ findings }) => findings).filter(({ severity }) => severity === "error");
-  return { changes, proposal, devices: changed, violations: policy === undefined ? [] : errors };
+  const warnings = pools.kind === "ok" ? pools.warnings : [];
+  return { changes, proposal, warnings, devices: changed, violations: policy === undefined ? [] : errors };
 }
 
 export function accepted<T>(result: Result<T>): T {
@@ -101,6 +107,7 @@ async function compileChanges(
   { definitions, instances }: Submission,
   devices: OfflineDevices,
   state: DesiredState,
+  allocator: Allocator,
 ): Promise<readonly PutInstance[]> {
   const errors: Diagnostic[] = [];
   const known = new Map<InstanceDocument, KnownDefinition>();
@@ -139,6 +146,7 @@ async function compileChanges(
   return accepted(
     await compileInstances(prepared.value, {
       targetOf,
+      allocator,
       canonicalText,
       breathe: () => Promise.resolve(),
       providerConfigs: providerConfigsOf(definitions),

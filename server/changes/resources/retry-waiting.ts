@@ -55,13 +55,14 @@ async function retry(
   const resources = (service.details?.resources ?? []).flatMap((each) =>
     ready.has(each.device) ? (records.get(each.device) ?? []) : each,
   );
-  return {
+  const retried: PutInstance = {
     ...put,
     parameters: service.parameters,
     yields: new Map(service.targets.map((id) => [id, put.yields.get(id) ?? []])),
     waitingOn: new Set(service.targets.filter((id) => !ready.has(id))),
     details: { ...service.details, resources },
   };
+  return options.allocator?.record(retried) ?? retried;
 }
 
 export function prepareStored(

@@ -46,7 +46,7 @@ export async function compileFiles(
   const devices = new Map(submission.instances.flatMap(({ targets }) => targets.map(({ name }) => [name, device])));
   const configuration = options.base === undefined ? "unknown" : "known";
   const compilation = await compileOffline(submission, devices, { policy, configuration });
-  warn(serviceWarnings(compilation));
+  warn([...compilation.warnings, ...serviceWarnings(compilation)]);
   const result = compiledServices(compilation);
   const count = warnings.length + result.devices.flatMap(({ findings }) => findings).length;
   const failures = [

@@ -1,0 +1,65 @@
+/** The pools that a put can allocate from: its own, and the stored ones. */
+import { digestOf } from "../../graph/canonical-json.ts";
+import { canonicalText } from "../../graph/documents/typed-documents.ts";
+import { failure, ok } from "../../model/diagnostic.ts";
+import type { DefinitionDocument } from "../../services/documents/document-types.ts";
+import { Allocator, type Holder, type KnownPool } from "../../services/pools/allocator.ts";
+import { holdingsOf, overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
+import type { Change } from "../../services/ownership/propose.ts";
+import type { DesiredNow } from "../devices/current-desired.ts";
+import { readUsage, storedPools } from "../pools/stored-pools.ts";
+import { type CompileContext, refusal } from "./compile-context.ts";
+
+interface PutDocuments {
+  /** The definitions and pools of the submission. */
+  readonly given: readonly DefinitionDocument[];
+  /** The definitions of its instances. */
+  readonly used: readonly DefinitionDocument[];
+  /** The stored instances that it may retry. */
+  readonly waiting: readonly Holder[];
+}
+
+/** Refuses pools that overlap, or whose `inUse` paths no device has. */
+export async function allocatorFor(
+  context: CompileContext,
+  store: DesiredNow,
+  { given, used, waiting }: PutDocuments,
+): Promise<Allocator> {
+  const stored = await storedPools(store, await store.definitions());
+  const changed = given.flatMap(({ pool, version, json }) =>
+    pool === undefined ? [] : [{ ...pool, version, document: digestOf(canonicalText(json as object)) }],
+  );
+  const pools = new Map<string, KnownPool>([...stored, ...changed.map((pool) => [pool.name, pool] as const)]);
+  const written = changed.filter(({ name, document }) => stored.get(name)?.document !== document);
+  // Reading every device is spared where nothing can allocate.
+  const allocates = [...new Set(used)].some(mayAllocate) || holdingsOf(waiting).length > 0;
+  const usage = await readUsage(context, store, allocates ? [...pools.values()] : written);
+  const errors = [
+    ...overlapErrors(
+      pools,
+      written.map(({ name }) => name),
+    ),
+    ...written.flatMap(({ name }) => usage.get(name)?.errors ?? []),
+  ];
+  if (errors.length > 0) throw refusal(errors);
+  return new Allocator({
+    pools,
+    services: await store.services(),
+    usesOf: ({ name }) => {
+      const found = usage.get(name);
+      return found?.errors.length === 0 ? ok(found.uses) : failure(found?.errors ?? []);
+    },
+  });
+}
+
+function mayAllocate({ nested, json }: DefinitionDocument): boolean {
+  return nested !== undefined || JSON.stringify(json).includes("allocate");
+}
+
+/** Refuses a put after which a pool lacks a value that is held. */
+export function refuseShrunkPools({ pools }: Allocator, stored: readonly Holder[], changes: readonly Change[]): void {
+  if (pools.size === 0) return;
+  const after = new Map<string, Holder>([...stored, ...changes].map((each) => [each.name, each]));
+  const errors = shrinkErrors([...pools.values()], holdingsOf(after.values()));
+  if (errors.length > 0) throw refusal(errors);
+}

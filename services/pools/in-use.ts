@@ -1,0 +1,97 @@
+/** The values that devices have at the `inUse` paths of a pool. Matching needs no schema, so the commit guard can repeat it. */
+import { getOrCreate } from "../../model/grouped.ts";
+import { type Diagnostic, type SourcePosition, sourceError } from "../../model/diagnostic.ts";
+import { type Item, isConfigured } from "../../model/item.ts";
+import { type SpelledSegment, scanPath } from "../../model/paths/spelled-path.ts";
+import type { DesiredDevice } from "../desired-state.ts";
+import { type Span, spansIn } from "./span.ts";
+
+export type UsingDevice = Pick<DesiredDevice, "name" | "items" | "links">;
+
+export interface Use {
+  readonly span: Span;
+  readonly device: string;
+  readonly path: string;
+  /** The service that owns the node, if exactly one does. */
+  readonly owner: string | undefined;
+}
+
+function scanPattern(path: string): ReturnType<typeof scanPath> {
+  return scanPath(path.replace(/^(?=[A-Za-z_])/u, "/").replace(/(?<=[^/])\/$/u, ""), "short");
+}
+
+export function patternOf(path: string): readonly SpelledSegment[] {
+  const scanned = scanPattern(path);
+  return scanned.kind === "ok" ? scanned.value.segments : [];
+}
+
+export function pathSyntaxErrors(written: {
+  readonly path: string;
+  readonly position: SourcePosition;
+}): readonly Diagnostic[] {
+  const scanned = scanPattern(written.path);
+  return (scanned.kind === "ok" ? [] : scanned.diagnostics).map(({ message, expected }) =>
+    sourceError("pool-path", `inUse path ${written.path}: ${message}`, written.position, expected),
+  );
+}
+
+const found = new WeakMap<DesiredDevice["items"], Map<string, readonly Omit<Use, "device" | "owner">[]>>();
+const owners = new WeakMap<DesiredDevice["links"], ReadonlyMap<string, string | undefined>>();
+
+/** Needs items and links that do not change any more. */
+export function usesOn({ name, items, links }: UsingDevice, paths: readonly string[]): readonly Use[] {
+  const byPath = getOrCreate(found, items, () => new Map());
+  return paths
+    .flatMap((path) => getOrCreate(byPath, path, () => matches(items, patternOf(path))))
+    .map((use) => ({ ...use, device: name, owner: getOrCreate(owners, links, () => soleOwners(links)).get(use.path) }));
+}
+
+function soleOwners(links: DesiredDevice["links"]): ReadonlyMap<string, string | undefined> {
+  const byPath = new Map<string, string | undefined>();
+  for (const { path, service, relation, absent } of links)
+    if (relation === "owns" && absent !== true) byPath.set(path, byPath.has(path) ? undefined : service);
+  return byPath;
+}
+
+function matches(
+  items: DesiredDevice["items"],
+  pattern: readonly SpelledSegment[],
+): readonly Omit<Use, "device" | "owner">[] {
+  // Few items pass this test, which costs far less than reading their paths. The last name may be that of a key.
+  const names = pattern.map(({ name }) => name).reverse();
+  return [...items.values()].flatMap(({ item }) => {
+    const text = isConfigured(item) && names.every((name) => item.path.includes(name)) ? valueIn(item, pattern) : "";
+    return spansIn(text ?? "").map((span) => ({ span, path: item.path }));
+  });
+}
+
+/** The value of a leaf, leaf-list entry or list key that the pattern selects. */
+function valueIn(item: Item, pattern: readonly SpelledSegment[]): string | undefined {
+  const scanned = scanPath(item.path, "doubling");
+  const segments = scanned.kind === "ok" ? scanned.value.segments : [];
+  let module: string | undefined;
+  const fits = segments.every((segment, index) => {
+    module = segment.qualifier ?? module;
+    const wanted = pattern[index];
+    return wanted?.name === segment.name && (wanted.qualifier ?? module) === module && keysFit(wanted, segment);
+  });
+  const [key, below] = pattern.slice(segments.length);
+  if (!fits || below !== undefined) return undefined;
+  if ("value" in item) return key === undefined && item.value.kind === "plain" ? item.value.text : undefined;
+  const keys = keysOf(segments.at(-1));
+  return (key === undefined && keys.length === 1 ? keys[0] : keys.find(({ name }) => name === key?.name))?.value;
+}
+
+function keysOf(segment: SpelledSegment | undefined): readonly { readonly name: string; readonly value: string }[] {
+  const predicate = segment?.predicate;
+  if (predicate?.kind === "value") return [{ name: ".", value: predicate.value }];
+  return predicate?.kind === "keys" ? predicate.keys : [];
+}
+
+/** An identity may be written without its module. */
+function keysFit(wanted: SpelledSegment, segment: SpelledSegment): boolean {
+  return keysOf(wanted).every(({ name, value }) => {
+    const present = keysOf(segment).find((key) => key.name === name)?.value;
+    return value === "*" || present?.toLowerCase() === value.toLowerCase() || present?.endsWith(`:${value}`) === true;
+  });
+}

@@ -1,0 +1,65 @@
+/** Reads `kind: pool`. */
+import type { z } from "zod";
+import { type PositionedValue, positionAt } from "../../codec/yaml/read-yaml.ts";
+import { type Result, type SourcePosition, failure, mapOk, ok, sourceError } from "../../model/diagnostic.ts";
+import { bitsOf, formatPrefix, networkOf, parsePrefix } from "../addresses/address.ts";
+import type { poolSchema } from "../documents/document-schema.ts";
+import type { DefinitionDocument } from "../documents/document-types.ts";
+import { emptyDefinition } from "../resources/resource-documents.ts";
+import { type Extent, POOL_PREFIX, prefixExtent, rangeExtent } from "./extent.ts";
+import { pathSyntaxErrors } from "./in-use.ts";
+
+export interface Pool {
+  readonly name: string;
+  readonly extent: Extent;
+  /** Pools of different spaces may overlap. */
+  readonly space: string | undefined;
+  readonly inUse: readonly { readonly path: string; readonly position: SourcePosition }[];
+  /** Of its `range` or `prefix`. */
+  readonly position: SourcePosition;
+}
+
+type PoolData = z.output<typeof poolSchema>;
+
+interface WrittenExtent {
+  readonly extent: Extent;
+  readonly version: string;
+}
+
+export function poolDefinition(value: PositionedValue, data: PoolData): Result<DefinitionDocument> {
+  const inUse = (data.inUse ?? []).map((path, index) => ({ path, position: positionAt(value, ["inUse", index]) }));
+  const read = extentOf(value, data);
+  const errors = inUse.flatMap(pathSyntaxErrors);
+  if (errors.length > 0) return failure([...(read.kind === "error" ? read.diagnostics : []), ...errors]);
+  const position = positionAt(value, [data.range === undefined ? "prefix" : "range"]);
+  return mapOk(read, ({ extent, version }) => ({
+    ...emptyDefinition(value),
+    name: POOL_PREFIX + data.name,
+    version,
+    pool: { name: data.name, extent, space: data.space, inUse, position },
+  }));
+}
+
+function extentOf(value: PositionedValue, { range, prefix, length }: PoolData): Result<WrittenExtent> {
+  const wrong = (field: readonly string[], message: string, expected: string): Result<never> =>
+    failure([sourceError("document-field", message, positionAt(value, field), expected)]);
+  const forms = "range: { from, to } for numbers, or prefix and length for addresses";
+  if (range !== undefined) {
+    if (prefix !== undefined || length !== undefined)
+      return wrong([prefix === undefined ? "length" : "prefix"], "a pool with a range has no prefix or length", forms);
+    const { from, to } = range;
+    if (from > to) return wrong(["range", "to"], "the range ends before it starts", `${String(from)} or more`);
+    return ok({ extent: rangeExtent(from, to), version: `${String(from)}-${String(to)}` });
+  }
+  if (prefix === undefined) return wrong([], "a pool needs a range or a prefix", forms);
+  const whole = parsePrefix(prefix);
+  if (whole === undefined)
+    return wrong(["prefix"], `${prefix} is not a prefix`, "a prefix such as 192.0.2.0/24 or 2001:db8::/48");
+  const network = formatPrefix(networkOf(whole));
+  if (network !== formatPrefix(whole)) return wrong(["prefix"], `${prefix} has host bits`, network);
+  const lengths = `a length from ${String(whole.length)} to ${String(bitsOf(whole.version))}`;
+  if (length === undefined) return wrong(["prefix"], "a prefix pool needs the length of its values", lengths);
+  if (length < whole.length || length > bitsOf(whole.version))
+    return wrong(["length"], `${network} has no subnets of length ${String(length)}`, lengths);
+  return ok({ extent: prefixExtent(whole, Number(length)), version: `${network} by /${String(length)}` });
+}
