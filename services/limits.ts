@@ -13,6 +13,10 @@ export const SERVICE_LIMITS = {
   rules: 1_000,
   /** Lists that one rule goes through, one in the other. */
   loops: 4,
+  /** Levels of definitions below an instance's own. */
+  nestingDepth: 8,
+  /** Rounds of nested definitions, at all levels, of one instance on one device. */
+  nestedParts: 10_000,
   /** Devices of one instance. */
   targets: 10_000,
   /** Items of one list among the parameters. */

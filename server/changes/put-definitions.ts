@@ -9,6 +9,8 @@ import { storedDefinition } from "../services/definitions.ts";
 import type { DefinitionDocument, InstanceDocument } from "../../services/documents/document-types.ts";
 import { type KnownDefinition } from "../../services/compile/prepare-instances.ts";
 import { collect } from "./compile-context.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import { withNested } from "../../services/nested/submission-nesting.ts";
 
 export async function definitionsOf(
   store: DesiredNow,
@@ -17,7 +19,7 @@ export async function definitionsOf(
   errors: Diagnostic[],
 ): Promise<ReadonlyMap<InstanceDocument, KnownDefinition>> {
   const sources = { given, stored: await store.definitions(), services: await store.services() };
-  const read = new Map<string, DefinitionDocument>();
+  const read = definitionReader(store);
   const known = new Map<InstanceDocument, KnownDefinition>();
   for (const instance of instances) {
     const found = collect(findDefinition(instance, sources), errors);
@@ -32,14 +34,24 @@ export async function definitionsOf(
         break;
       case "stored": {
         const { document } = found;
-        const definition =
-          read.get(document) ?? storedDefinition(await store.documents.getText(document), instance.definition.name);
-        read.set(document, definition);
-        known.set(instance, { definition, document });
+        known.set(instance, { definition: await read(document, instance.definition.name), document });
       }
     }
   }
-  return known;
+  return withNested(
+    known,
+    { ...sources, read, digestOf: ({ json }) => digestOf(canonicalText(json as object)) },
+    errors,
+  );
+}
+
+/** Parses each stored document once. */
+export function definitionReader({
+  documents,
+}: Pick<DesiredNow, "documents">): (document: string, name: string) => Promise<DefinitionDocument> {
+  const read = new Map<string, Promise<DefinitionDocument>>();
+  return (document, name) =>
+    getOrCreate(read, document, async () => storedDefinition(await documents.getText(document), name));
 }
 
 export async function definitionWrites(

@@ -13,6 +13,7 @@ import { ruleProblem } from "./rule-problem.ts";
 import { resourceTemplates } from "../resources/expand-resources.ts";
 import type { DefinitionDocument, Rule } from "../documents/document-types.ts";
 import { getOrCreate } from "../../model/grouped.ts";
+import { nestedTemplates } from "../nested/nested-templates.ts";
 
 export interface CompiledRule {
   readonly rule: Rule;
@@ -39,6 +40,8 @@ function compileRules(definition: DefinitionDocument): Result<readonly CompiledR
   if (checks.kind === "error") errors.push(...checks.diagnostics);
   const resources = resourceTemplates(definition);
   if (resources.kind === "error") errors.push(...resources.diagnostics);
+  const nested = nestedTemplates(definition);
+  if (nested.kind === "error") errors.push(...nested.diagnostics);
   return errors.length > 0 ? failure(errors) : ok(rules.flatMap((rule) => rule ?? []));
 }
 

@@ -12,6 +12,9 @@ import { type DeviceResult, byDevice } from "./device-results.ts";
 import type { CompileOptions, InstanceTarget, PreparedInstance } from "./prepare-instances.ts";
 import { withAllocations } from "../pools/with-allocations.ts";
 import { watchedBy } from "../inputs/input-log.ts";
+import type { InstanceDetails } from "../instance-details.ts";
+import { hasAny, overParts } from "../nested/parts.ts";
+import { usedDefinitions } from "../nested/used-definitions.ts";
 
 /** What the instances of a submission put, compiled on each target. Errors of all of them. */
 export function compileInstances(
@@ -28,20 +31,20 @@ async function compileInOrder(
   const { targetOf, canonicalText, breathe } = options;
   const changes: PutInstance[] = [];
   const errors: Diagnostic[] = [];
-  for (const { instance, definition, document, parameters } of prepared) {
+  for (const each of prepared) {
+    const { instance, definition, document } = each;
     const targets = instance.targets
       .flatMap(({ name }) => targetOf(name) ?? [])
       .map((target) => ({
         ...watchedBy(options.inputLog, instance.name, target),
         allocate: options.allocator?.of(instance.name),
       }));
-    const yields = await compileOnTargets({ definition, instance, parameters }, targets, breathe);
+    const yields = await compileOnTargets(each, targets, breathe);
     if (yields.kind === "error") {
       errors.push(...yields.diagnostics);
       continue;
     }
-    const spellings =
-      (definition.resources && instance.parametersSource && spellingEntries(instance.parametersSource)) ?? [];
+    const details = detailsOf(each);
     const change: PutInstance = {
       kind: "put",
       name: instance.name,
@@ -49,25 +52,37 @@ async function compileInOrder(
       parameters: canonicalText(instance.parametersJson),
       yields: yields.value,
       position: instance.position,
-      ...(spellings.length > 0 && { details: { spellings: Object.fromEntries(spellings) } }),
+      ...(Object.keys(details).length > 0 && { details }),
     };
-    const checked = withChecks(change, { definition, parameters }, targets);
+    const checked = withChecks(change, each, targets);
     if (checked.kind === "ok") changes.push(checked.value);
     else errors.push(...checked.diagnostics);
   }
   return errors.length > 0 ? failure(errors) : addResources(changes, prepared, options);
 }
 
+function detailsOf(prepared: PreparedInstance): InstanceDetails {
+  const { parametersSource } = prepared.instance;
+  const spellings = parametersSource && hasAny(prepared, "resources") ? spellingEntries(parametersSource) : [];
+  const documents = usedDefinitions(prepared);
+  return {
+    ...(spellings.length > 0 && { spellings: Object.fromEntries(spellings) }),
+    ...(documents.length > 0 && { documents }),
+  };
+}
+
 /** What the instance yields by device; errors name their devices. */
 async function compileOnTargets(
-  { definition, instance, parameters }: Pick<PreparedInstance, "definition" | "instance" | "parameters">,
+  prepared: PreparedInstance,
   targets: readonly InstanceTarget[],
   breathe: () => Promise<void>,
 ): Promise<Result<ReadonlyMap<DeviceId, readonly Yield[]>>> {
   const results: DeviceResult<readonly Yield[]>[] = [];
   for (const target of targets) {
     await breathe();
-    const clear = compileInstance(definition, instance, parameters, target);
+    const clear = overParts(prepared, target, ({ definition, parameters }) =>
+      compileInstance(definition, prepared.instance, parameters, target),
+    );
     results.push({
       id: target.id,
       device: target.device,

@@ -14,12 +14,16 @@ import type { InputLog } from "../inputs/input-log.ts";
 export interface KnownDefinition {
   readonly definition: DefinitionDocument;
   readonly document: string;
+  /** One for each entry of `definition.nested`. */
+  readonly nested?: readonly KnownDefinition[];
 }
 
 export interface PreparedInstance extends KnownDefinition {
   readonly instance: InstanceDocument;
   /** As the definition's JSON Schema completes them. */
   readonly parameters: unknown;
+  /** The names of all its targets, if `instance` lists only those to compile. */
+  readonly allTargets?: readonly string[];
 }
 
 /** Instances with their definitions and checked parameters. Errors of all of them, each once. */

@@ -7,6 +7,7 @@ import { type PlainValue, type SealedValue, plainValue } from "../../model/value
 import { describeType, parseValue } from "../../model/values/canonical-value.ts";
 import type { Yield } from "./yield.ts";
 import { referenceError } from "./secret-reference.ts";
+import { inChain } from "../nested/chain.ts";
 
 export interface SecretKeeper {
   /** Absent offline, where the reference stands in for its secret. `problem` never quotes the secret. */
@@ -34,7 +35,7 @@ export async function sealYields(yields: readonly Yield[], target: SecretTarget)
       sealed.push(each);
       continue;
     }
-    const result = await sealYield(each, schema, target);
+    const result = inChain(await sealYield(each, schema, target), each.chain);
     if (result.kind === "ok") sealed.push(result.value);
     else errors.push(...result.diagnostics);
   }

@@ -9,6 +9,7 @@ import type { LinkRelation, LinkScope, OnRemove, Placement } from "../desired-st
 import type { Allocate } from "../pools/allocate-call.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import type { DeviceReads } from "../inputs/input-log.ts";
+import type { Chain } from "../nested/chain.ts";
 
 /** One item that a rule yields on one device. */
 export interface Yield {
@@ -30,6 +31,8 @@ export interface Yield {
   readonly onRemove: OnRemove;
   /** Rule and value that say it. */
   readonly writer: SourcePosition;
+  /** Present if a nested definition says it. */
+  readonly chain?: Chain;
 }
 
 export interface CompileTarget {

@@ -5,7 +5,7 @@
 import { z } from "zod";
 import { checkRuleShape } from "../health/check-rule.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
-import { targetsSchema } from "./targets.ts";
+import { selectorSchema, targetsSchema } from "./targets.ts";
 import { FAMILIES, KINDS } from "../../resources/families.ts";
 
 /** Numbers come as bigint: YAML is read without losing digits. */
@@ -89,9 +89,16 @@ const resourceRule = rule.pick({ for: true, when: true }).extend({
 const nestedRule = rule.pick({ for: true, when: true }).extend({
   definition: name.describe("Name of the nested definition."),
   version: version.optional().describe("Its version. Default: the newest."),
-  parameters: z.union([fields, z.string()], "a map of its parameters").optional(),
+  parameters: z
+    .union([fields, z.string()], "a map of its parameters")
+    .optional()
+    .describe("Its parameters, or one expression that gives them."),
+  parametersAsTyped: fields.optional().describe("Added on storing: the spellings of numbers that JSON would lose."),
   targets: z
-    .union([z.array(z.string().min(1)).min(1), z.string().min(1)], "a list of device names and selectors")
+    .union(
+      [z.array(z.string().min(1)).min(1), z.string().min(1), selectorSchema],
+      "a list of device names and selectors",
+    )
     .optional()
     .describe("Apply it only to these of the instance's targets."),
 });

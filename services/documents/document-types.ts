@@ -90,6 +90,7 @@ export interface ResourceRule extends Pick<Rule, "for" | "when" | "position"> {
 export interface NestedRule extends Pick<Rule, "for" | "when" | "position"> {
   readonly definition: { readonly name: string; readonly version: string | undefined };
   readonly definitionPosition: SourcePosition;
+  readonly versionPosition: SourcePosition;
   /** A map, or one expression that gives a map. */
   readonly parameters: PositionedValue | undefined;
   /** Device names and selectors, or one expression that gives them. Undefined: all targets. */

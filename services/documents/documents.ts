@@ -43,6 +43,7 @@ import { poolDefinition } from "../pools/pool-document.ts";
 import { roundsOf } from "./round-fields.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 import type { DefinitionDocument, InstanceDocument, ServiceDocument } from "./document-types.ts";
+import { nestedRuleOf } from "../nested/nested-fields.ts";
 
 export type DocumentDiagnosticCode =
   | "document-kind"
@@ -284,13 +285,9 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
     }),
     ...(resources.value.length > 0 && { resources: resources.value }),
     ...(data.definitions && {
-      nested: data.definitions.map((each, index) => ({
-        definition: { name: each.definition, version: each.version },
-        definitionPosition: positionAt(value, ["definitions", index, "definition"]),
-        parameters: valueAt(value, ["definitions", index, "parameters"]),
-        targets: valueAt(value, ["definitions", index, "targets"]),
-        ...roundsOf(each, value, ["definitions", index]),
-      })),
+      nested: data.definitions.map((each, index) =>
+        nestedRuleOf(valueAt(value, ["definitions", index]) ?? value, each),
+      ),
     }),
     rules: (data.rules ?? []).map((rule, index) => {
       const at = (field: string): SourcePosition => positionAt(value, ["rules", index, field]);

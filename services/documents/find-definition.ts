@@ -17,6 +17,14 @@ export interface DefinitionSources {
   readonly services: readonly ServiceState[];
 }
 
+/** An instance, or an entry of `definitions` with the name of the instance that it is resolved for. */
+type DefinitionReference = Pick<
+  InstanceDocument,
+  "definition" | "ownDefinition" | "definitionPosition" | "versionPosition"
+> & {
+  readonly name: string | undefined;
+};
+
 export type FoundDefinition =
   | { readonly kind: "given"; readonly definition: DefinitionDocument }
   /** Digest of its canonical document. */
@@ -27,7 +35,7 @@ export type FoundDefinition =
  * changed definition another version) the instance's own is meant. Error: `unknown-definition` at the name or the
  * version, saying which there are.
  */
-export function findDefinition(instance: InstanceDocument, sources: DefinitionSources): Result<FoundDefinition> {
+export function findDefinition(instance: DefinitionReference, sources: DefinitionSources): Result<FoundDefinition> {
   if (instance.ownDefinition !== undefined) return ok({ kind: "given", definition: instance.ownDefinition });
   const { name, version } = instance.definition;
   const fits = (each: { readonly name: string; readonly version: string }): boolean =>
@@ -38,15 +46,24 @@ export function findDefinition(instance: InstanceDocument, sources: DefinitionSo
   const stored = sources.stored.find(fits);
   if (stored !== undefined) return ok({ kind: "stored", document: stored.document });
   if (version === undefined) return failure([unknownName(instance, sources)]);
-  const standing = sources.services.filter((service) => fits(service.definition));
+  const standing = sources.services.filter((service) => documentsOf(service).some(fits));
   const own = standing.find((service) => service.name === instance.name);
-  const documents = new Set((own === undefined ? standing : [own]).map((service) => service.definition.document));
+  const documents = new Set(
+    (own === undefined ? standing : [own])
+      .flatMap(documentsOf)
+      .filter(fits)
+      .map((each) => each.document),
+  );
   const [document, another] = documents;
   if (document !== undefined && another === undefined) return ok({ kind: "stored", document });
   return failure([unknownVersion(instance, sources, another === undefined ? "none" : "several")]);
 }
 
-function unknownName(instance: InstanceDocument, { given, stored }: DefinitionSources): Diagnostic {
+function documentsOf({ definition, details }: ServiceState): readonly ServiceState["definition"][] {
+  return [definition, ...(details?.documents ?? [])];
+}
+
+function unknownName(instance: DefinitionReference, { given, stored }: DefinitionSources): Diagnostic {
   const { name } = instance.definition;
   const names = [...new Set([...given, ...stored].map((each) => each.name))].sort();
   return {
@@ -60,12 +77,12 @@ function unknownName(instance: InstanceDocument, { given, stored }: DefinitionSo
 }
 
 function unknownVersion(
-  instance: InstanceDocument,
+  instance: DefinitionReference,
   { given, stored, services }: DefinitionSources,
   found: "none" | "several",
 ): Diagnostic {
   const { name, version = "" } = instance.definition;
-  const all = [...given, ...stored, ...services.map((service) => service.definition)];
+  const all = [...given, ...stored, ...services.flatMap(documentsOf)];
   const versions = [...new Set(all.filter((each) => each.name === name).map((each) => each.version))].sort();
   const there = versions.length === 0 ? "the definition is unknown" : `available: ${versions.join(", ")}`;
   return {

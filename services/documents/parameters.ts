@@ -13,6 +13,8 @@ import { getOrCreate } from "../../model/grouped.ts";
 
 export type ParameterDiagnosticCode = "parameter" | "definition-schema";
 
+type GivenParameters = Pick<InstanceDocument, "parameters" | "parametersSource" | "position">;
+
 /** Keywords beside `properties` that can let other parameters in. */
 const OPENERS = [
   ...["additionalProperties", "unevaluatedProperties", "patternProperties", "propertyNames", "$ref", "$dynamicRef"],
@@ -87,7 +89,7 @@ function compileSchema(definition: DefinitionDocument): Result<ValidateFunction>
  * Checks the parameters; defaults of the schema are filled in. Needs: a definition whose `parameterSchema` compiles.
  * Errors of all parameters at once (`parameter`), each where it is written in the instance.
  */
-export function checkParameters(definition: DefinitionDocument, instance: InstanceDocument): Result<unknown> {
+export function checkParameters(definition: DefinitionDocument, instance: GivenParameters): Result<unknown> {
   const schema = parameterSchema(definition);
   if (schema.kind === "error") return schema;
   // A copy of its own: the check fills in defaults.
@@ -130,7 +132,7 @@ function restoreIntegers(checked: unknown, written: unknown): unknown {
   return typeof checked === "number" && Number.isSafeInteger(checked) ? BigInt(checked) : checked;
 }
 
-function parameterProblem(error: ErrorObject, definition: DefinitionDocument, instance: InstanceDocument): Diagnostic {
+function parameterProblem(error: ErrorObject, definition: DefinitionDocument, instance: GivenParameters): Diagnostic {
   const { path, isUnknown, position } = fieldOfSchemaError(instance.parametersSource, error);
   const where = path.length === 0 ? "parameters" : `parameters.${path.join(".")}`;
   const names = path.length === 1 && isUnknown ? [...(parameterNames(definition) ?? [])].sort() : [];

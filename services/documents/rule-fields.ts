@@ -3,6 +3,7 @@ import { type PositionedValue, asTyped } from "../../codec/yaml/positioned-value
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { Placement } from "../desired-state.ts";
 import { withDefaultSpellings } from "./default-spellings.ts";
+import { withParameterSpellings } from "../nested/parameter-annotation.ts";
 
 export interface RuleValue {
   readonly data: PositionedValue;
@@ -40,6 +41,7 @@ export function withValuesAsTyped(data: PositionedValue): PositionedValue {
   if (data.kind === "sequence") return { ...data, items: data.items.map(withValuesAsTyped) };
   const entries = data.entries.map((entry) => {
     if (entry.key === "parameters") return { ...entry, value: withDefaultSpellings(entry.value) };
+    if (entry.key === "definitions") return { ...entry, value: withParameterSpellings(entry.value) };
     if (entry.key === "rules") return { ...entry, value: withValuesAsTyped(entry.value) };
     return entry.key === "value" || entry.key === "insert" ? { ...entry, value: asTyped(entry.value) } : entry;
   });

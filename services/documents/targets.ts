@@ -41,9 +41,11 @@ const labels = z
   .refine((given) => Object.keys(given).length > 0, 'at least one label, or "*" for all devices')
   .meta({ minProperties: 1 });
 
+export const selectorSchema = z.strictObject({ selector: z.union([target, labels]) });
+
 export const targetsSchema = z
   .union(
-    [targetList, z.strictObject({ selector: z.union([target, labels]) })],
+    [targetList, selectorSchema],
     `a list of 1 to ${String(SERVICE_LIMITS.targets)} device names and selectors, or { selector: SELECTOR }`,
   )
   .describe("Device names and selectors such as role=leaf, or one selector as a string or a map of labels.");
@@ -71,7 +73,7 @@ export function resolveTargets<T extends { readonly targets: readonly Target[] }
 }
 
 /** YAML reads `[role=leaf,site=ams]` as two targets, which would select more devices than one selector with both terms. */
-function splitSelectors(targets: readonly Target[]): readonly Diagnostic[] {
+export function splitSelectors(targets: readonly Target[]): readonly Diagnostic[] {
   return targets.flatMap(({ name, position }, index): readonly Diagnostic[] => {
     const next = targets[index + 1];
     const isAdjacent =

@@ -15,6 +15,8 @@ import { type CheckSpec, checkSpecSchema } from "./check-spec.ts";
 import { readEscapedTemplate } from "./escaped-template.ts";
 import { parseStatePath } from "./state-path.ts";
 import type { CheckRule, DefinitionDocument } from "../documents/document-types.ts";
+import type { PreparedInstance } from "../compile/prepare-instances.ts";
+import { hasAny, overParts } from "../nested/parts.ts";
 
 interface CompiledCheck {
   readonly rounds: Rounds;
@@ -35,16 +37,18 @@ export function compileCheckRules(definition: DefinitionDocument): Result<readon
 /** Adds the checks of each target to the instance's details. Reports the errors of the first target that has any. */
 export function withChecks(
   change: PutInstance,
-  { definition, parameters }: { readonly definition: DefinitionDocument; readonly parameters: unknown },
+  prepared: PreparedInstance,
   targets: readonly (CompileTarget & { readonly id: string })[],
 ): Result<PutInstance> {
-  if (definition.checks === undefined) return ok(change);
+  if (!hasAny(prepared, "checks")) return ok(change);
   const checks: { readonly device: string; readonly checks: readonly CheckSpec[] }[] = [];
   for (const target of [...targets].sort((a, b) => compareText(a.id, b.id))) {
-    const specs = instanceChecks(definition, parameters, target);
+    const specs = overParts(prepared, target, ({ definition, parameters }) =>
+      mapOk(instanceChecks(definition, parameters, target), (all) => all.map((spec) => ({ spec }))),
+    );
     if (specs.kind === "error")
       return failure(specs.diagnostics.map((each) => ({ ...each, message: `on ${target.device}: ${each.message}` })));
-    checks.push({ device: target.id, checks: specs.value });
+    checks.push({ device: target.id, checks: specs.value.map(({ spec }) => spec) });
   }
   return ok({ ...change, details: { ...change.details, checks } });
 }

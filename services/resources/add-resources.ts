@@ -22,6 +22,8 @@ import type {
 } from "../compile/prepare-instances.ts";
 import { watchedBy } from "../inputs/input-log.ts";
 import { providerConfigNames } from "./provider-config.ts";
+import { inChain } from "../nested/chain.ts";
+import { hasAny } from "../nested/parts.ts";
 
 interface InstanceOnDevice {
   readonly service: string;
@@ -36,7 +38,7 @@ export async function addResources(
 ): Promise<Result<readonly PutInstance[]>> {
   const results: DeviceResult<readonly InstanceOnDevice[]>[] = [];
   const placed = prepared
-    .filter(({ definition }) => definition.resources !== undefined)
+    .filter((each) => hasAny(each, "resources"))
     .flatMap((each) => each.instance.targets.map(({ name }) => ({ name, each })));
   const changes = [...(options.alongside ?? []), ...puts];
   for (const [name, instances] of grouped(placed, (each) => each.name)) {
@@ -99,7 +101,10 @@ async function compileDevice(
 
 function noFamily(resource: ExpandedResource): Result<never> {
   const message = `the device's managed modules are of no model family (${FAMILIES.map(({ name }) => name).join(", ")})`;
-  return failure([resourceError(resource, { reason: "CapabilityMissing", field: "", message })]);
+  return inChain(
+    failure([resourceError(resource, { reason: "CapabilityMissing", field: "", message })]),
+    resource.chain,
+  );
 }
 
 function replacedOn(device: DeviceId, changes: readonly Change[]): ReadonlyMap<string, readonly Yield[]> {

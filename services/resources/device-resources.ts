@@ -10,6 +10,7 @@ import { SERVICE_LIMITS } from "../limits.ts";
 import { SubmissionView } from "./desired-view.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
+import { inChain } from "../nested/chain.ts";
 
 export interface DeviceSubmission {
   readonly resources: readonly ExpandedResource[];
@@ -56,7 +57,7 @@ function mapInOrder(
         deferred.push(resource);
         continue;
       }
-      results.push(result);
+      results.push(inChain(result, resource.chain));
       if (result.kind === "error") continue;
       view.add(result.value.yields);
       if (context.target.budget?.takeItem(result.value.yields.length) === false) return tooManyItems(resource);

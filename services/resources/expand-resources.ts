@@ -12,6 +12,8 @@ import type { ResourceSummary } from "../instance-details.ts";
 import { readSpec } from "./resource-spec.ts";
 import type { DefinitionDocument, ResourceRule } from "../documents/document-types.ts";
 import type { PreparedInstance } from "../compile/prepare-instances.ts";
+import type { Chain } from "../nested/chain.ts";
+import { type Part, overParts } from "../nested/parts.ts";
 
 interface ResourceTemplate {
   readonly rule: ResourceRule;
@@ -26,6 +28,7 @@ export interface ExpandedResource {
   readonly source: PositionedValue;
   readonly spec: unknown;
   readonly summary: ResourceSummary;
+  readonly chain?: Chain;
 }
 
 const compiled = new WeakMap<DefinitionDocument, Result<readonly ResourceTemplate[]>>();
@@ -46,7 +49,15 @@ function templateOf(rule: ResourceRule, definition: DefinitionDocument): Result<
 }
 
 export function expandResources(
-  { definition, instance, parameters }: PreparedInstance,
+  prepared: PreparedInstance,
+  target: CompileTarget,
+): Result<readonly ExpandedResource[]> {
+  return overParts(prepared, target, (part) => partResources(prepared.instance.name, part, target));
+}
+
+function partResources(
+  service: string,
+  { definition, parameters }: Part,
   target: CompileTarget,
 ): Result<readonly ExpandedResource[]> {
   const templates = resourceTemplates(definition);
@@ -57,7 +68,7 @@ export function expandResources(
     templates.value.flatMap(({ rule, rounds, spec }) =>
       Array.from(runner.scopes(rounds), (scope) => {
         const source = scope.kind === "ok" ? spec(scope.value, budget) : scope;
-        return source.kind === "ok" ? checked(instance.name, rule, source.value) : source;
+        return source.kind === "ok" ? checked(service, rule, source.value) : source;
       }),
     ),
   );

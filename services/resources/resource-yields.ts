@@ -88,6 +88,7 @@ function yieldOf(
     service: resource.service,
     onRemove: "delete",
     writer: positionOf(resource, field),
+    ...(resource.chain && { chain: resource.chain }),
   };
   if (item.secretRef === undefined) return ok(made);
   const leaf = { path: item.text, isSecret: target.isSecret(item.schema) };

@@ -25,7 +25,7 @@ import {
   prepareInstances,
 } from "../../../services/compile/prepare-instances.ts";
 import type { DesiredDevice, DesiredState, RevisionBody } from "../../../services/desired-state.ts";
-import type { InstanceDocument } from "../../../services/documents/document-types.ts";
+import type { DefinitionDocument, InstanceDocument } from "../../../services/documents/document-types.ts";
 import type { Submission } from "../../../services/documents/documents.ts";
 import { findDefinition } from "../../../services/documents/find-definition.ts";
 import { type Proposal, type ProposeOptions, type PutInstance, propose } from "../../../services/ownership/propose.ts";
@@ -33,6 +33,7 @@ import { DesiredChange } from "../../../services/ownership/unsent-nodes.ts";
 import type { Allocator } from "../../../services/pools/allocator.ts";
 import { offlineAllocator } from "../../../services/pools/offline-allocator.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
+import { withNested } from "../../../services/nested/submission-nesting.ts";
 import { CliError } from "../../cli-error.ts";
 import { offlineSecrets } from "./marked-secrets.ts";
 
@@ -123,7 +124,13 @@ async function compileChanges(
       known.set(instance, { definition, document: digestOf(definition.json) });
     }
   }
-  const prepared = prepareInstances(known);
+  const library = {
+    given: definitions,
+    stored: [],
+    services: [],
+    digestOf: ({ json }: DefinitionDocument) => digestOf(json),
+  };
+  const prepared = prepareInstances(await withNested(known, library, errors));
   if (prepared.kind === "error") errors.push(...prepared.diagnostics);
   if (errors.length > 0 || prepared.kind === "error")
     throw refusal([...new Map(errors.map((each) => [JSON.stringify(each), each])).values()]);

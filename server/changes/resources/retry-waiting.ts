@@ -1,6 +1,6 @@
 /** Compiles stored instances again on the devices where they wait for a precondition. */
 import type { ProposalFinding } from "../../../contract/documents.ts";
-import type { Result } from "../../../model/diagnostic.ts";
+import { type Result, mapOk, ok } from "../../../model/diagnostic.ts";
 import { KINDS } from "../../../resources/families.ts";
 import { compileInstances } from "../../../services/compile/compile-targets.ts";
 import type { DesiredState, DeviceId, ServiceState } from "../../../services/desired-state.ts";
@@ -15,6 +15,8 @@ import {
   type PreparedInstance,
   prepareInstances,
 } from "../../../services/compile/prepare-instances.ts";
+import { withRecordedNested } from "../../../services/nested/used-definitions.ts";
+import { definitionReader } from "../put-definitions.ts";
 
 interface RetryOptions extends CompileOptions {
   readonly store: DesiredNow;
@@ -46,7 +48,8 @@ async function retry(
   options: RetryOptions,
 ): Promise<PutInstance | undefined> {
   const names = devices.flatMap((id) => options.state.devices.get(id)?.name ?? []);
-  const prepared = prepareStored(await options.store.documents.getText(service.definition.document), service, names);
+  const stored = prepareStored(await options.store.documents.getText(service.definition.document), service, names);
+  const prepared = stored.kind === "ok" ? await withItsNested(stored.value, service, options.store) : stored;
   const compiled = prepared.kind === "ok" ? await compileInstances(prepared.value, options) : prepared;
   const [put] = compiled.kind === "ok" ? compiled.value : [];
   const ready = new Set(devices.filter((id) => put?.yields.has(id) === true && put.waitingOn?.has(id) !== true));
@@ -63,6 +66,19 @@ async function retry(
     details: { ...service.details, resources },
   };
   return options.allocator?.record(retried) ?? retried;
+}
+
+async function withItsNested(
+  prepared: readonly PreparedInstance[],
+  { details, targets }: ServiceState,
+  store: DesiredNow,
+): Promise<Result<readonly PreparedInstance[]>> {
+  const [only] = prepared;
+  if (only?.definition.nested === undefined) return ok(prepared);
+  const ids = new Set(targets);
+  const allTargets = (await store.devices()).flatMap(({ id, name }) => (ids.has(id) ? name : []));
+  const known = await withRecordedNested(only, details?.documents ?? [], definitionReader(store));
+  return mapOk(known, (whole) => [{ ...only, ...whole, allTargets }]);
 }
 
 export function prepareStored(

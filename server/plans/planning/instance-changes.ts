@@ -2,16 +2,14 @@
 import { grouped } from "../../../model/grouped.ts";
 import { namesOf } from "../../../services/compile/device-results.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
-import { parseShortPath } from "../../../codec/path/short-path.ts";
 import { redactParameters } from "../../../services/compile/secret-parameters.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { storedDefinition } from "../../services/definitions.ts";
+import { secretParameters } from "./secret-parameters.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import type { PlainJson } from "../../../plan/documents/plain-json.ts";
 import type { InstanceText, PlannedInstance } from "../../../plan/documents/plan-document.ts";
 import type { RevisionBody, ServiceState } from "../../../services/desired-state.ts";
 import { type InstanceContent, instanceDifferences } from "../../../services/ownership/instance-differences.ts";
-import type { Rule } from "../../../services/documents/document-types.ts";
 
 /** `names` holds device names by id. An instance that is put unchanged is left out. */
 export function instanceChanges(
@@ -54,14 +52,14 @@ export async function redactedInstanceChanges(
   present: ReadonlyMap<string, ServiceState>,
   names: ReadonlyMap<string, string>,
 ): Promise<readonly PlannedInstance[]> {
-  const rulesOf = secretRules(context);
+  const secretsOf = secretParameters(context);
   const put = new Map(body.services.flatMap((write) => (write.kind === "put" ? [[write.name, write] as const] : [])));
   const changes: PlannedInstance[] = [];
   for (const { service, before, after, ...rest } of instanceChanges(body, present, names)) {
-    const rules = [...(await rulesOf(present.get(service))), ...(await rulesOf(put.get(service)))];
+    const secrets = new Set([...(await secretsOf(present.get(service))), ...(await secretsOf(put.get(service)))]);
     const redact = (text: InstanceText): InstanceText => ({
       ...text,
-      parameters: redactParameters(text.parameters, rules),
+      parameters: redactParameters(text.parameters, secrets),
     });
     changes.push({
       service,
@@ -71,28 +69,4 @@ export async function redactedInstanceChanges(
     });
   }
   return changes;
-}
-
-/** Finds the rules of an instance that set a secret on any of its targets. */
-function secretRules(context: ServerContext): (instance: InstanceContent | undefined) => Promise<ReadonlySet<Rule>> {
-  const known = new Map<string, readonly Rule[]>();
-  const onDevice = async ({ document, name }: InstanceContent["definition"], id: string): Promise<readonly Rule[]> => {
-    const device = await context.store.device(id);
-    if (device?.moduleSet === undefined) return [];
-    const key = JSON.stringify([document, device.moduleSet, device.chosenProfile ?? device.profile]);
-    const schema = await context.schemaOf(device.moduleSet);
-    const setsSecret = ({ path }: Rule): boolean => {
-      const parsed = parseShortPath(schema, path, { keys: "as-written" });
-      return parsed.kind === "ok" && parsed.value.schema !== undefined && context.isSecret(device, parsed.value.schema);
-    };
-    const rules = known.get(key) ?? storedDefinition(await context.read(document), name).rules.filter(setsSecret);
-    known.set(key, rules);
-    return rules;
-  };
-  return async (instance) => {
-    const rules = new Set<Rule>();
-    if (instance === undefined) return rules;
-    for (const id of instance.targets) for (const rule of await onDevice(instance.definition, id)) rules.add(rule);
-    return rules;
-  };
 }

@@ -8,6 +8,7 @@ import { formatInstancePath, subtreeRoots } from "../../../model/path.ts";
 import { type ParentSchemaNode, type Schema, childSchemas, isParentSchema } from "../../../model/schema.ts";
 import { displayValue } from "../../../model/value.ts";
 import type { Yield } from "../../compile/yield.ts";
+import { chainText } from "../../nested/chain.ts";
 
 export interface SubmittedYield {
   readonly device: string;
@@ -89,7 +90,7 @@ function casesOf({
 function distinct(said: readonly Claim[]): readonly Claim[] {
   const seen = new Map<string, Claim>();
   for (const each of said) {
-    const key = JSON.stringify([each.by.yield.service, each.what, each.by.yield.writer]);
+    const key = JSON.stringify([each.by.yield.service, each.what, each.by.yield.writer, each.by.yield.chain?.steps]);
     if (!seen.has(key)) seen.set(key, each);
   }
   return [...seen.values()];
@@ -106,8 +107,10 @@ const PHRASES: Readonly<Record<Matter, { readonly verb: string; readonly gets: s
 function conflict({ matter, on, said }: Claims): Diagnostic {
   const { verb, gets } = PHRASES[matter];
   const writers = said.map(({ by, what }) => {
-    const [rule, instance] = placesOf(by).map(formatPlace);
-    return `${by.yield.service} ${verb} ${what} (${rule ?? ""}, instance ${instance ?? ""})`;
+    const { service, chain } = by.yield;
+    const places = placesOf(by).map(formatPlace);
+    const where = `${places.slice(0, -1).join(" from ")}, instance ${places.at(-1) ?? ""}`;
+    return `${service}${chain ? ` in ${chainText(chain.definitions)}` : ""} ${verb} ${what} (${where})`;
   });
   return {
     code: "conflict",
@@ -130,5 +133,8 @@ function resolution(matter: Matter, [first = "", ...others]: readonly string[]):
 }
 
 function placesOf(by: SubmittedYield): readonly DiagnosticPlace[] {
-  return [by.yield.writer, by.instance].map((position) => ({ kind: "source", position }));
+  return [by.yield.writer, ...(by.yield.chain?.steps ?? []), by.instance].map((position) => ({
+    kind: "source",
+    position,
+  }));
 }
