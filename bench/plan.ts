@@ -25,6 +25,7 @@ import { withFolder } from "./folder.ts";
 import { type WorkReport, inTurn, repetitionsFor, runReporting, runWork } from "./measure.ts";
 import { benchModules } from "./model/modules.ts";
 import { buildLibyangDiff } from "./plan/build-libyang-diff.ts";
+import { directoryFigures } from "./plan/directory.ts";
 import { discoveryFigures } from "./plan/discovery.ts";
 import { CHANGES, type ListOrder, type TreePair, networkPair, rulePair } from "./plan/pair.ts";
 import { resourceFigures } from "./plan/resources.ts";
@@ -52,6 +53,7 @@ export const planBench: Bench = {
     fleet: fleetFigures,
     resources: resourceFigures,
     discovery: discoveryFigures,
+    directory: directoryFigures,
   },
 };
 

@@ -1,4 +1,5 @@
 /** Documents that pass between the graph's owner and device workers by digest. All are canonical JSON (RFC 8785). */
+import type { UnchangedServices } from "../plan/documents/plan-document.ts";
 import type { AssignedCheck } from "../services/health/plan-checks.ts";
 import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
@@ -35,6 +36,8 @@ export interface SubmissionDocument extends SubmittedFiles {
   readonly format: "tenure-submission/1";
   /** Stored instances to compile again where they wait for a precondition. */
   readonly retry?: readonly string[] | undefined;
+  /** Puts every instance on all its targets, also where desired state stays the same. */
+  readonly allTargets?: boolean | undefined;
 }
 
 /** The request is encrypted, because a value or file may contain secrets. */
@@ -60,6 +63,10 @@ export interface ProposalDocument {
     readonly version: string;
     readonly effect: "put" | "removed";
   }[];
+  /** Submitted instances that are left out. Absent: none. */
+  readonly unchanged?: UnchangedServices | undefined;
+  /** Ids of the targets of submitted instances that are left out. Absent: none. */
+  readonly skippedDevices?: readonly string[] | undefined;
   readonly explanations: readonly Explanation[];
   /** Digest of the wish of each device, by device id. */
   readonly wishes: readonly { readonly device: string; readonly name: string; readonly wish: string }[];

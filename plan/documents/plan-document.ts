@@ -90,6 +90,13 @@ export interface UnmetRequirement {
   readonly found?: PlainJson;
 }
 
+export interface UnchangedServices {
+  readonly services: number;
+  /** The number of their devices, and of those that are not in the plan. */
+  readonly devices: number;
+  readonly unread: number;
+}
+
 export interface PlanHeader {
   readonly format: typeof headerFormat;
   readonly direction: PlanDirection;
@@ -114,6 +121,8 @@ export interface PlanHeader {
   readonly unread?: readonly string[];
   /** Per-device plans. Absent: no batches and no failure limit. */
   readonly rollout?: Rollout;
+  /** Puts: the submitted services that the plan leaves out. */
+  readonly unchanged?: UnchangedServices;
   /** Rollbacks: the revision of the first import of each device that is newer than the target. */
   readonly importedLater?: Readonly<Record<string, number>>;
   /** Present: the plan has no operations, and was made by `service put --adopt` or `service remove --keep`. */
@@ -403,6 +412,10 @@ export const headerShape = objectOf(
     definitions: described(
       arrayOf(objectOf({ name: text, version: text, effect: oneOf(["put", "removed"]) })),
       "Service definitions that are created, updated or deleted.",
+    ),
+    unchanged: described(
+      objectOf({ services: count, devices: count, unread: count }),
+      "Submitted services that the plan leaves out, their devices, and how many of these were not read.",
     ),
     importedLater: described(recordOf(count), "Rollbacks: first import of each device that is newer than the target."),
     ownershipOnly: described(oneOf(["adopt", "keep"]), "Made by `service put --adopt` or `service remove --keep`."),

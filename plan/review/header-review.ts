@@ -3,7 +3,7 @@ import { describeNeeds } from "../approval/approvals.ts";
 import type { GoalChange } from "../compare/goal-changes.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
 import type { AffectedService, PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
-import { isContent, valueText } from "../text/value-text.ts";
+import { counted, isContent, valueText } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import { pathWords } from "./path-words.ts";
 import type { DiffLine, ReviewBlock } from "./review.ts";
@@ -67,6 +67,14 @@ export function headerWarnings(header: PlanHeader): readonly string[] {
       waiting.map((each) => `service ${service} waits and changes nothing on ${each}.`),
     ),
   ];
+}
+
+export function unchangedText({ services, devices, unread }: NonNullable<PlanHeader["unchanged"]>): string {
+  const subject = counted(services, "unchanged service");
+  if (unread === 0) return `${subject}.`;
+  const whose = services === 1 ? "its" : "their";
+  if (unread === devices) return `${subject}; ${whose} devices were not read.`;
+  return `${subject}; ${String(unread)} of ${whose} ${String(devices)} devices ${unread === 1 ? "was" : "were"} not read.`;
 }
 
 export function importedLaterText(device: string, revision: number): string {

@@ -4,7 +4,7 @@ import { isUndecided } from "../finding.ts";
 import { counted } from "../text/value-text.ts";
 import { compareNames, deviceRanges } from "./device-ranges.ts";
 import { type DeviceReview, reviewDevice } from "./device-review.ts";
-import { headerBlocks, headerWarnings, planTerms } from "./header-review.ts";
+import { headerBlocks, headerWarnings, planTerms, unchangedText } from "./header-review.ts";
 import { changeKind } from "./nested-diff.ts";
 import type { Note } from "./notes.ts";
 import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
@@ -31,7 +31,7 @@ export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[])
       ...headerWarnings(header),
     ],
     totals,
-    summary: summaryOf(header, totals, sections),
+    summary: summaryOf(header, totals, sections) + (header.unchanged ? ` ${unchangedText(header.unchanged)}` : ""),
   };
 }
 

@@ -1,5 +1,5 @@
 /** The input and output of every kind of submission. */
-import type { ProposalFinding } from "../../contract/documents.ts";
+import type { ProposalDocument, ProposalFinding } from "../../contract/documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { Diagnostic, Result } from "../../model/diagnostic.ts";
@@ -27,6 +27,8 @@ export interface CompiledSubmission {
   readonly state: DesiredState;
   readonly proposal: Proposal;
   readonly warnings?: readonly ProposalFinding[];
+  /** What a put leaves out because it is unchanged. */
+  readonly leftOut?: Pick<ProposalDocument, "unchanged" | "skippedDevices">;
 }
 
 export async function schemasFor(

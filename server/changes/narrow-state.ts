@@ -1,4 +1,5 @@
 /** Reads only the devices that a change concerns, even if one of their services covers the whole fleet. */
+import { compareText } from "../../model/compare-text.ts";
 import type { DesiredState, DeviceId } from "../../services/desired-state.ts";
 import type { Proposal } from "../../services/ownership/propose.ts";
 import type { DesiredNow } from "../devices/current-desired.ts";
@@ -13,7 +14,9 @@ export async function narrowState(
   const names = new Set(instances);
   const near = new Set([...devices, ...services.flatMap(({ name, targets }) => (names.has(name) ? targets : []))]);
   for (const { name, targets } of services) if (targets.some((target) => near.has(target))) names.add(name);
-  return store.desiredState({ devices: [...near].sort(), services: [...names].sort() });
+  const state = await store.desiredState({ devices: [...near].sort(), services: [] });
+  const named = services.filter(({ name }) => names.has(name)).sort((a, b) => compareText(a.name, b.name));
+  return { ...state, services: new Map(named.map((service) => [service.name, service])) };
 }
 
 /** Also reads every other device of those services, because a status covers all devices of its service. */

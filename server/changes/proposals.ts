@@ -20,6 +20,7 @@ import { compileStoredEdit } from "./edit.ts";
 import { withUnsentNodes } from "./unsent-nodes.ts";
 import { inGroups } from "../in-groups.ts";
 import { refuseDesiredChanges } from "./ownership-only.ts";
+import { knownRepairs } from "./known-repairs.ts";
 import { planTarget } from "./plan-target.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
@@ -46,7 +47,7 @@ async function compile(context: ServerContext, submission: Submission, actor: st
   switch (submission.kind) {
     case "put": {
       const document = await readFormat<SubmissionDocument>(context.read, submission.document, "tenure-submission/1");
-      const compiled = await compilePut(context, document);
+      const compiled = await compilePut(context, document, (services) => knownRepairs(context, services));
       if (submission.adopt === true) await refuseDesiredChanges(context, compiled);
       return compiled;
     }
@@ -103,6 +104,7 @@ async function storeProposal(
         effect: "removed" as const,
       })),
     ],
+    ...compiled.leftOut,
     explanations: await redacted(context, await schemasFor(context, state), proposal.explanations),
     wishes,
     statuses: proposal.body.statuses.map(({ service, status }) => ({ service, status: status.kind })),

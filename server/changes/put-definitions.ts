@@ -1,6 +1,7 @@
 /** The definitions that a put uses and stores. */
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 import type { DefinitionWrite } from "../../services/desired-state.ts";
 import { findDefinition } from "../../services/documents/find-definition.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
@@ -68,12 +69,15 @@ export async function definitionWrites(
   return writes;
 }
 
+const digests = new WeakMap<DefinitionDocument, string>();
+
 /** A resource's own definition is not among the definition writes, so it is stored here. */
 async function digestOfGiven(
   store: DesiredNow,
   definition: DefinitionDocument,
   instance: InstanceDocument,
 ): Promise<string> {
-  const text = canonicalText(definition.json as object);
-  return instance.ownDefinition === undefined ? digestOf(text) : store.documents.put(text);
+  const text = (): string => canonicalText(definition.json as object);
+  if (instance.ownDefinition !== undefined) return store.documents.put(text());
+  return getOrCreate(digests, definition, () => digestOf(text()));
 }

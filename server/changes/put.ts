@@ -4,7 +4,10 @@ import type { SubmissionDocument } from "../../contract/documents.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
 import { compileInstances } from "../../services/compile/compile-targets.ts";
-import { readSubmission } from "../../services/documents/documents.ts";
+import type { ServiceState } from "../../services/desired-state.ts";
+import type { Repairs } from "../../services/ownership/put-effect.ts";
+import { readFiles } from "../services/read-files.ts";
+import { leftOut, putScope } from "./put-scope.ts";
 import { propose } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../devices/current-desired.ts";
@@ -32,9 +35,16 @@ import { refuseNotImported, targetDevices, targetFinder } from "./put-targets.ts
 import { InputLog } from "../../services/inputs/input-log.ts";
 import { withInputs } from "../../services/inputs/record-inputs.ts";
 
-/** Reports all errors of the first stage that has any: syntax; definitions, devices and parameters; rule output; conflicts. */
-export async function compilePut(context: CompileContext, submission: SubmissionDocument): Promise<CompiledSubmission> {
-  const { definitions, instances: written } = orRefuse(readSubmission(submission.files));
+/**
+ * Reports all errors of the first stage that has any: syntax; definitions, devices and parameters; rule output; conflicts.
+ * Without `repairsOf`, every instance is put on all its targets.
+ */
+export async function compilePut(
+  context: CompileContext,
+  submission: SubmissionDocument,
+  repairsOf?: (services: readonly ServiceState[]) => Promise<Repairs>,
+): Promise<CompiledSubmission> {
+  const { definitions, instances: written } = orRefuse(readFiles(submission.files));
   const errors: Diagnostic[] = [];
   for (const definition of definitions) collect(compileDefinition(definition), errors);
   const store = await desiredNow(context.store);
@@ -46,12 +56,20 @@ export async function compilePut(context: CompileContext, submission: Submission
   if (errors.length > 0) throw refusal(unique(errors));
   refuseNotImported(devices);
   const pruned = prunedInstances(submission, instances, await store.services());
-  const ids = new Set([...devices.values()].map(({ record }) => record.id));
+  const writes = await definitionWrites(store, definitions);
+  const present = { written, definitions: [...(await store.definitions()), ...writes] };
+  const submitted = new Set(instances.map(({ name }) => name));
+  const resubmitted = (await store.services()).filter(({ name }) => submitted.has(name));
+  const repairs = submission.allTargets === true ? undefined : await repairsOf?.(resubmitted);
+  const scope = await putScope(store, context.store, { ...present, submission, prepared, pruned, records, repairs });
+  const ids = scope.devices;
   const waiting = (await store.services()).filter((each) => waitingDevices(each).some((id) => ids.has(id)));
-  const names = [...instances, ...pruned, ...waiting].map(({ name }) => name).concat(submission.retry ?? []);
+  const names = [...scope.compiled.map(({ instance }) => instance), ...pruned, ...waiting]
+    .map(({ name }) => name)
+    .concat(submission.retry ?? []);
   const state = await narrowState(store, [...ids], names);
   const schemas = await schemasFor(context, state);
-  const used = prepared.map(({ definition }) => definition);
+  const used = scope.compiled.map(({ definition }) => definition);
   const allocator = await allocatorFor(context, store, { given: definitions, used, waiting });
   const options: CompileOptions = {
     allocator,
@@ -61,10 +79,8 @@ export async function compilePut(context: CompileContext, submission: Submission
     providerConfigs: await providerConfigs(store, definitions),
   };
   const log = new InputLog();
-  const compiled = orRefuse(await compileInstances(prepared, { ...options, inputLog: log, alongside: pruned }));
-  const writes = await definitionWrites(store, definitions);
-  const sources = { written, log, definitions: [...(await store.definitions()), ...writes] };
-  const puts = withOrigins(submission, withInputs(compiled, sources), state.services);
+  const compiled = orRefuse(await compileInstances(scope.compiled, { ...options, inputLog: log, alongside: pruned }));
+  const puts = withOrigins(submission, withInputs(compiled, { ...present, log }), state.services);
   const retried = await retryWaiting({
     ...options,
     store,
@@ -75,11 +91,13 @@ export async function compilePut(context: CompileContext, submission: Submission
   });
   const changes = [...puts, ...retried];
   refuseShrunkPools(allocator, await store.services(), [...changes, ...pruned]);
+  const proposed = await proposeNarrowly(store, state, async (read) => {
+    const terms = { linksElsewhere: await linksElsewhere(store, read, changes), repairs };
+    return orRefuse(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, terms));
+  });
   return {
-    ...(await proposeNarrowly(store, state, async (read) => {
-      const elsewhere = { linksElsewhere: await linksElsewhere(store, read, changes) };
-      return orRefuse(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, elsewhere));
-    })),
+    ...proposed,
+    leftOut: leftOut(scope, proposed.proposal),
     warnings: [...literalWarnings(state, changes), ...waitingWarnings(state, changes)],
   };
 }

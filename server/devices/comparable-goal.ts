@@ -7,6 +7,34 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import { withoutImportedState } from "../../plan/device/imported-state.ts";
 import { fingerprintTree } from "../secrets/encrypt-tree.ts";
 import type { ServerContext } from "../server-context.ts";
+import { treeFromItems } from "../../codec/items.ts";
+import { must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
+import { type DesiredComparison, compareDesired } from "../../plan/device/compare-desired.ts";
+import { readKnowledge } from "./behaviour/device-knowledge.ts";
+import { readMemory } from "./behaviour/stored-behaviour.ts";
+
+/** The comparison of a drift check, on a stored read. Undefined if the modules differ. */
+export async function compareStoredRead(
+  context: ServerContext,
+  observation: string,
+  revision: number,
+): Promise<DesiredComparison | undefined> {
+  const { store, read } = context;
+  const observed = await readObservation(read, observation);
+  const desired = await store.desiredDevice(observed.device, { revision });
+  if (desired?.moduleSet !== observed.moduleSet || observed.knowledge === undefined) return undefined;
+  const schema = await context.schemaOf(observed.moduleSet);
+  const { profile } = await readKnowledge(read, observed.knowledge);
+  const running = treeOfContent(schema, await read(observed.content));
+  const items = [...desired.items.values()].map(({ item }) => item);
+  const stored = must("desired state", treeFromItems(schema, items));
+  const goal = await comparableGoal(context, observed, profile, { goal: stored, running });
+  return compareDesired(goal, running, {
+    defaultsMode: observed.basicMode,
+    device: { quirks: profile.quirks, memory: await readMemory(store, observed.device) },
+    policy: context.validationPolicy,
+  });
+}
 
 /** Secrets become fingerprints and unmanaged nodes are left out, except deactivated ones, which are a difference. */
 export async function comparableGoal(

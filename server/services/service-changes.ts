@@ -5,24 +5,24 @@ import type { SubmissionDocument } from "../../contract/documents.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import { PAUSED } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { readSubmission } from "../../services/documents/documents.ts";
 import { type ChangeContext, startChange } from "../changes/start-change.ts";
 import { deviceNames } from "../devices/device-views.ts";
 import { RequestError } from "../request-error.ts";
+import { readFiles } from "./read-files.ts";
 import { findService, serviceView } from "./service-views.ts";
 
 /** Syntax errors are reported at once, before anything is stored. */
 export async function putServices(
   context: ChangeContext,
-  { files, directories, prune, adopt, ...change }: PutServicesRequest,
+  { files, directories, prune, adopt, allTargets, ...change }: PutServicesRequest,
   actor: string,
 ): Promise<StartedSubmission> {
-  const read = readSubmission(files);
+  const read = readFiles(files);
   if (read.kind === "error") {
     const message = "the submission is invalid; nothing was written";
     throw new RequestError(400, { code: "Refused", message, diagnostics: read.diagnostics });
   }
-  const submission: SubmissionDocument = { format: "tenure-submission/1", files, directories, prune };
+  const submission: SubmissionDocument = { format: "tenure-submission/1", files, directories, prune, allTargets };
   const document = await context.store.documents.put(canonicalJson(submission));
   const started = await startChange(
     context,

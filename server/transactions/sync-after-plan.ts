@@ -1,15 +1,10 @@
 /** Whether a device is in sync after a plan's outcome. */
-import { treeFromItems } from "../../codec/items.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
-import { readMemory } from "../devices/behaviour/stored-behaviour.ts";
 import { isStoreError } from "../../graph/store-error.ts";
-import { compareDesired } from "../../plan/device/compare-desired.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { type Finding, isUndecided } from "../../plan/finding.ts";
-import { readKnowledge } from "../devices/behaviour/device-knowledge.ts";
-import { must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
-import { comparableGoal } from "../devices/comparable-goal.ts";
+import { compareStoredRead } from "../devices/comparable-goal.ts";
 import type { ServerContext } from "../server-context.ts";
 import { hasChangedGoal } from "../plans/staleness/changed-goals.ts";
 import type { DeviceCondition } from "../devices/record-condition.ts";
@@ -70,22 +65,9 @@ async function compareRead(
   observation: string,
   revision: number,
 ): Promise<SyncAfterPlan | undefined> {
-  const { store, read } = context;
-  const observed = await readObservation(read, observation);
-  const desired = await store.desiredDevice(observed.device, { revision });
-  if (desired?.moduleSet !== observed.moduleSet || observed.knowledge === undefined) return undefined;
-  const schema = await context.schemaOf(observed.moduleSet);
-  const { profile } = await readKnowledge(read, observed.knowledge);
-  const running = treeOfContent(schema, await read(observed.content));
-  const items = [...desired.items.values()].map(({ item }) => item);
-  const stored = must("desired state", treeFromItems(schema, items));
-  const goal = await comparableGoal(context, observed, profile, { goal: stored, running });
-  const { inSync } = compareDesired(goal, running, {
-    defaultsMode: observed.basicMode,
-    device: { quirks: profile.quirks, memory: await readMemory(store, observed.device) },
-    policy: context.validationPolicy,
-  });
-  return inSync
+  const compared = await compareStoredRead(context, observation, revision);
+  if (compared === undefined) return undefined;
+  return compared.inSync
     ? { status: "true", reason: "NoDrift", message: "the device matches its desired configuration" }
     : { status: "false", reason: "Drift", message: "the device differs from its desired configuration" };
 }

@@ -108,7 +108,10 @@ export interface Submission {
  * Reads every document of every file. Errors of all files at once; among them two documents of one kind and name
  * (`document-duplicate-name`, both places) and more documents than a submission may have (`document-limit`).
  */
-export function readSubmission(files: readonly { readonly name: string; readonly text: string }[]): Result<Submission> {
+export function readSubmission(
+  files: readonly { readonly name: string; readonly text: string }[],
+  readFile: typeof readServiceDocuments = readServiceDocuments,
+): Result<Submission> {
   const errors: Diagnostic[] = [];
   const documents: ServiceDocument[] = [];
   const warnings: Diagnostic[] = [];
@@ -119,7 +122,7 @@ export function readSubmission(files: readonly { readonly name: string; readonly
       const start = { source: file.name, line: 1, column: 1 };
       return failure([tooMuch("the submission has too many characters", SERVICE_LIMITS.characters, start)]);
     }
-    const read = readServiceDocuments(file.name, file.text);
+    const read = readFile(file.name, file.text);
     if (read.kind === "ok") {
       documents.push(...read.value);
       warnings.push(...read.warnings);

@@ -36,13 +36,23 @@ export function withOrigins(
   changes: readonly PutInstance[],
   services: ReadonlyMap<string, ServiceState>,
 ): readonly PutInstance[] {
-  const directories = new Map(submission.files.map(({ name, directory }) => [name, directory]));
+  const originOf = originFinder(submission, services);
   return changes.map((change) => {
-    const directory = directories.get(change.position.source);
-    const recorded = services.get(change.name)?.details?.origin;
-    // A single file comes with its absolute directory, which does not say whether it has left a named origin.
-    const follows = isSubmitted(submission, directory) || recorded?.startsWith("/") === true;
-    const origin = follows ? (directory ?? recorded) : recorded;
+    const origin = originOf(change);
     return origin === undefined ? change : { ...change, details: { ...change.details, origin } };
   });
+}
+
+export function originFinder(
+  submission: SubmittedFiles,
+  services: ReadonlyMap<string, ServiceState>,
+): (instance: Pick<PutInstance, "name" | "position">) => string | undefined {
+  const directories = new Map(submission.files.map(({ name, directory }) => [name, directory]));
+  return ({ name, position }) => {
+    const directory = directories.get(position.source);
+    const recorded = services.get(name)?.details?.origin;
+    // A single file comes with its absolute directory, which does not say whether it has left a named origin.
+    const follows = isSubmitted(submission, directory) || recorded?.startsWith("/") === true;
+    return follows ? (directory ?? recorded) : recorded;
+  };
 }

@@ -1,13 +1,14 @@
 /** Adds to compiled instances what is needed to tell when they are outdated, and to write their documents again. */
+import serialize from "canonicalize";
 import type { PositionedValue } from "../../codec/yaml/positioned-value.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { DefinitionWrite } from "../desired-state.ts";
 import type { InstanceDocument } from "../documents/document-types.ts";
 import { largeIntegerPaths, spellingEntries } from "../documents/parameter-spellings.ts";
-import type { InstanceInputs, UsedDocument } from "../instance-details.ts";
+import type { InstanceDetails, InstanceInputs, UsedDocument } from "../instance-details.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { CONFIG_PREFIX } from "../resources/resource-documents.ts";
-import type { InputLog } from "./input-log.ts";
+import { InputLog } from "./input-log.ts";
 
 export interface InputSources {
   /** The documents, with their selectors not yet expanded. */
@@ -40,6 +41,15 @@ export function withInputs(
     };
     return { ...put, details };
   });
+}
+
+/** Whether these details were recorded from this document, as far as they do not depend on devices. */
+export function isWrittenAs(instance: InstanceDocument, { inputs, spellings = {} }: InstanceDetails = {}): boolean {
+  const data = writtenData(instance);
+  return (
+    serialize([{ ...inputs, metadata: undefined }, spellings]) ===
+    serialize([inputsOf(instance, new InputLog()), Object.fromEntries(data === undefined ? [] : spellingEntries(data))])
+  );
 }
 
 function writtenData({ ownDefinition, parametersSource }: InstanceDocument): PositionedValue | undefined {

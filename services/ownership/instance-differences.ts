@@ -11,7 +11,8 @@ export function instanceDifferences(
   a: InstanceContent,
   b: InstanceContent,
 ): readonly ("definition" | "parameters" | "targets")[] {
-  const isSameTargets = a.targets.length === b.targets.length && a.targets.every((id) => b.targets.includes(id));
+  const others = new Set(b.targets);
+  const isSameTargets = a.targets.length === b.targets.length && a.targets.every((id) => others.has(id));
   return [
     ...(a.definition.document === b.definition.document ? [] : (["definition"] as const)),
     ...(a.parameters === b.parameters ? [] : (["parameters"] as const)),

@@ -35,7 +35,8 @@ import { release } from "./draft/release.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual, unmetRequirement } from "../status.ts";
 import { deleteNodes } from "./draft/delete-nodes.ts";
 import { structuralOverrides } from "./checks/overrides.ts";
-import { placeEntries, placedLists } from "./draft/placement.ts";
+import { placeEntries } from "./draft/placement.ts";
+import { type Repairs, assertedPaths, effectivePuts } from "./put-effect.ts";
 
 /** One instance of the submission, compiled on each target. */
 export interface PutInstance {
@@ -85,6 +86,8 @@ export interface ProposeOptions {
   readonly linksElsewhere?: Iterable<ServiceLink>;
   /** `unknown`: `state` says nothing of what the devices have, so what an instance depends on may be there. Default: `known`. */
   readonly configuration?: "known" | "unknown";
+  /** Narrows the proposal to what changes, and to these repairs. Default: every put is asserted on all its targets. */
+  readonly repairs?: Repairs | undefined;
 }
 
 /**
@@ -101,18 +104,15 @@ export function propose(
   schemas: ReadonlyMap<DeviceId, Schema>,
   submitted: readonly Change[],
   definitions: readonly DefinitionWrite[],
-  { linksElsewhere = [], configuration = "known" }: ProposeOptions = {},
+  { linksElsewhere = [], configuration = "known", repairs }: ProposeOptions = {},
 ): Result<Proposal> {
   const refused = [...unknownServices(state, submitted), ...conflictsOf(submittedYields(state, schemas, submitted))];
   if (refused.length > 0) return failure(refused);
   const changes = [...submitted].sort((a, b) => compareText(a.name, b.name));
   const explanations: Explanation[] = [];
   const drafts = draftsOf(state, schemas);
-  const asserted = new Map<DeviceId, string[]>();
   const writers = new Map<string, string>();
-  const misplaced = [...drafts.values()].flatMap((draft) =>
-    applyChanges(draft, changes, asserted, writers, explanations),
-  );
+  const misplaced = [...drafts.values()].flatMap((draft) => applyChanges(draft, changes, writers, explanations));
   if (misplaced.length > 0) return failure(misplaced);
   const cycles = dependencyCycles({
     links: [...[...drafts.values()].flatMap((draft) => [...draft.links()]), ...linksElsewhere],
@@ -131,16 +131,30 @@ export function propose(
     ),
   );
   if (missing.length > 0) return failure(missing);
+  const effective = repairs === undefined ? changes : effectiveChanges(state, drafts, changes, repairs);
   return ok(
     proposalOf(state, {
       drafts,
-      changes,
+      changes: effective,
       definitions,
       explanations,
-      asserted,
-      cleared: (id) => absentPaths(yieldsOn(id, changes)),
+      asserted: new Map([...drafts.keys()].map((id) => [id, assertedPaths(yieldsOn(id, effective))])),
+      cleared: (id) => absentPaths(yieldsOn(id, effective)),
       writers: (device, path) => writers.get(`${device} ${path}`),
     }),
+  );
+}
+
+function effectiveChanges(
+  state: DesiredState,
+  drafts: ReadonlyMap<DeviceId, DeviceDraft>,
+  changes: readonly Change[],
+  repairs: Repairs,
+): readonly Change[] {
+  const puts = changes.filter((change) => change.kind === "put");
+  const effective = new Map(effectivePuts(state, drafts, puts, repairs).map((put) => [put.name, put]));
+  return changes.flatMap((change): Change | [] =>
+    change.kind === "put" ? (effective.get(change.name) ?? []) : change,
   );
 }
 
@@ -264,7 +278,6 @@ function serviceWrite(change: Change): ServiceWrite {
 function applyChanges(
   draft: DeviceDraft,
   changes: readonly Change[],
-  asserted: Map<DeviceId, string[]>,
   writers: Map<string, string>,
   explanations: Explanation[],
 ): readonly Diagnostic[] {
@@ -272,11 +285,11 @@ function applyChanges(
   const released: ServiceLink[] = [];
   const explained = explanations.length;
   const submitted = yieldsOn(device, changes);
-  const paths = [...placedLists(submitted)];
   for (const change of changes) {
     if (change.kind === "put" && change.waitingOn?.has(device) === true) continue;
     const before = draft.linksOf(change.name);
     const yields = yieldsOn(device, [change]);
+    if (before.length + yields.length === 0) continue;
     for (const path of absentPaths(yields))
       deleteNodes(draft, draft.subtree(path), { kind: "service", service: change.name }, explanations);
     const after = assertYields(draft, change.name, yields, explanations);
@@ -285,13 +298,8 @@ function applyChanges(
     const kept = new Set(after.map((link) => `${link.relation} ${link.path}`));
     if (isKeeping(change)) keepNodes(draft, before, explanations);
     else released.push(...before.filter((link) => !kept.has(`${link.relation} ${link.path}`)));
-    for (const each of yields) {
-      if (each.relation !== "owns") continue;
-      writers.set(`${device} ${each.text}`, change.name);
-      paths.push(each.text);
-    }
+    for (const each of yields) if (each.relation === "owns") writers.set(`${device} ${each.text}`, change.name);
   }
-  if (paths.length > 0) asserted.set(device, paths);
   for (const each of explanations.slice(explained))
     if (each.kind === "case-ended") writers.set(`${device} ${each.path}`, each.service);
   release(draft, released, explanations);

@@ -4,7 +4,7 @@ import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { setByText, valueText } from "../output/value-text.ts";
 import { placementText } from "../../../services/ownership/draft/list-order.ts";
 import { linesText } from "../output/terminal-text.ts";
-import { importedLaterText } from "../../../plan/review/header-review.ts";
+import { importedLaterText, unchangedText } from "../../../plan/review/header-review.ts";
 
 /** Lists by device the nodes that are set, deleted and kept, with the reasons. */
 export function proposalText(proposal: ProposalDocument): string {
@@ -33,6 +33,7 @@ export function proposalText(proposal: ProposalDocument): string {
   if (proposal.moreFindings !== undefined)
     lines.push(`and ${String(proposal.moreFindings)} more violated YANG constraints`);
   if (explained.length === 0) lines.push("no configuration changes");
+  if (proposal.unchanged !== undefined) lines.push(unchangedText(proposal.unchanged));
   return linesText(lines);
 }
 

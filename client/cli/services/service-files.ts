@@ -4,7 +4,7 @@ import { dirname, relative } from "node:path";
 import type { SubmittedFiles } from "../../../services/documents/origins.ts";
 import { usageError } from "../../cli-error.ts";
 import { listFiles } from "../../list-files.ts";
-import { readTextFile } from "../../text-file.ts";
+import { readTextFile, readTextFileSync } from "../../text-file.ts";
 
 export interface DirectoryOptions {
   readonly prune?: true;
@@ -42,7 +42,8 @@ export async function readServiceFiles(
 async function readDirectory(directory: string, root: string): Promise<readonly SubmittedFile[]> {
   const files: SubmittedFile[] = [];
   for (const path of await listFiles(directory, /\.(?:ya?ml|json)$/iu, "follow")) {
-    const file = await readTextFile(path);
+    // Thousands of small files are read several times faster without the thread pool.
+    const file = readTextFileSync(path);
     if (/^[ \t]*(?!---\s*$)[^\s#]/mu.test(file.text))
       files.push({ ...file, directory: [root, relative(directory, dirname(path))].filter(Boolean).join("/") });
   }

@@ -15,7 +15,7 @@ import { linesText } from "../output/terminal-text.ts";
 export function addService(program: Command, cli: CliRun): void {
   const service = program.command("service").description("Put, remove, pause, compile and show network services");
 
-  addCommand<ChangeFlags & DirectoryOptions & { readonly adopt?: true }>(service, cli, {
+  addCommand<ChangeFlags & DirectoryOptions & { readonly adopt?: true; readonly allTargets?: true }>(service, cli, {
     usage: "put <files...>",
     summary: "Create or update services and show the plan. Nothing is applied until it is approved.",
     examples: [
@@ -27,6 +27,7 @@ export function addService(program: Command, cli: CliRun): void {
     ],
     options: [
       option("--adopt", "only take ownership; refuse if any device would change"),
+      option("--all-targets", "also read and correct the devices on which nothing changes"),
       option("--prune", "also remove instances that came from these directories and are gone"),
       option("--origin <name>", "identify the directory by this name instead of its absolute path"),
       ...changeFlags(),
@@ -36,6 +37,7 @@ export function addService(program: Command, cli: CliRun): void {
         ...(await changeOptions(options)),
         ...(await readServiceFiles(args, options)),
         adopt: options.adopt,
+        allTargets: options.allTargets,
       };
       const started = await session.api.call("POST /v1/services", { body });
       reportWarnings(session, started.warnings ?? []);

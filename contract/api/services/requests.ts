@@ -8,6 +8,7 @@ export const putServicesRequest = z
     directories: z.array(z.string().min(1)).optional().describe("The directories that were submitted whole."),
     prune: z.boolean().optional().describe("Remove the instances of these directories that no file defines."),
     adopt: z.boolean().optional().describe("Only take ownership: refuse the request if any device would change."),
+    allTargets: z.boolean().optional().describe("Also read and correct the devices on which nothing changes."),
     ...changeOptionsShape,
   })
   .refine(({ files, prune }) => files.length > 0 || prune === true, { path: ["files"], error: "at least one file" });

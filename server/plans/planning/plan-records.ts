@@ -184,14 +184,19 @@ async function effectsOf(
 async function proposalTerms(
   context: ServerContext,
   { proposal }: StorePlanRequest,
-): Promise<Pick<PlanHeader, "definitions" | "importedLater">> {
+): Promise<Pick<PlanHeader, "definitions" | "importedLater" | "unchanged">> {
   if (proposal === undefined) return {};
-  const { definitions, explanations } = await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
+  const { definitions, explanations, unchanged } = await readFormat<ProposalDocument>(
+    context.read,
+    proposal,
+    "tenure-proposal/1",
+  );
   const later = explanations.flatMap((each) =>
     each.kind === "left-alone" && each.importedAt !== undefined ? [[each.name, each.importedAt] as const] : [],
   );
   return {
     ...(definitions.length === 0 ? {} : { definitions }),
+    ...(unchanged && { unchanged }),
     ...(later.length === 0 ? {} : { importedLater: Object.fromEntries(later) }),
   };
 }

@@ -56,7 +56,9 @@ export async function refuseUnusedChecks(context: ServerContext, request: StoreP
     proposal,
   } = request;
   if (proposal === undefined || !checks.some(({ check }) => check === "resources")) return;
-  const { body } = await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
+  const { body, unchanged } = await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
+  // The resources may be among the unchanged services, as when every put of a directory has the same options.
+  if (unchanged !== undefined) return;
   const { services } = await readFormat<RevisionBody>(context.read, body, "tenure-revision/1");
   if (
     services.some((each) => each.kind === "put" && each.targets.some((id) => monitoredResources(each, id).length > 0))
@@ -69,12 +71,13 @@ export async function refuseUnusedChecks(context: ServerContext, request: StoreP
 }
 
 async function refuseUnknownDevices(
-  { store }: ServerContext,
-  { options, sections, unreachable }: StorePlanRequest,
+  { store, read }: ServerContext,
+  { options, sections, unreachable, proposal }: StorePlanRequest,
 ): Promise<void> {
   const named = options.checks?.flatMap(({ devices = [] }) => devices) ?? [];
   if (named.length === 0) return;
-  const ids = new Set([...sections, ...unreachable].map(({ device }) => device));
+  const document = proposal === undefined ? undefined : await sharedDocument<ProposalDocument>(read, proposal);
+  const ids = new Set([...sections, ...unreachable].map(({ device }) => device).concat(document?.skippedDevices ?? []));
   const all = await store.devices();
   const planned = all.filter(({ id }) => ids.has(id));
   const unused = named.find((each) => !planned.some((device) => selects(each, device)));
