@@ -59,11 +59,14 @@ export type DocumentDiagnosticCode =
  */
 export function readServiceDocuments(source: string, text: string): Result<readonly ServiceDocument[]> {
   const read = readYaml(source, text);
-  if (read.kind === "error") return failure(read.diagnostics);
+  return read.kind === "error" ? failure(read.diagnostics) : serviceDocumentsOf(read.value);
+}
+
+export function serviceDocumentsOf(values: readonly PositionedValue[]): Result<readonly ServiceDocument[]> {
   const errors: Diagnostic[] = [];
   const warnings: Diagnostic[] = [];
   const documents: ServiceDocument[] = [];
-  for (const value of read.value) {
+  for (const value of values) {
     const kind = value.kind === "map" ? value.entries.find((entry) => entry.key === "kind") : undefined;
     if (kind?.value.kind !== "scalar") {
       errors.push(problem("document-kind", "the document has no `kind`", value.position, "kind: definition | service"));

@@ -16,6 +16,11 @@ function fingerprint({ type, text }: PlainValue): SealedValue {
   return { kind: "sealed", type, keyId: "this-run", hmac: createHmac("sha256", KEY).update(text).digest("hex") };
 }
 
+/** For output that must be the same in every run. */
+export function withoutFingerprints(text: string): string {
+  return text.replace(/this-run:[\da-f]+/gu, "(redacted)");
+}
+
 /** For compiling services. References are not resolved. */
 export function offlineSecrets(
   profile: DeviceProfile = STANDARD,

@@ -11,26 +11,29 @@ export interface DirectoryOptions {
   readonly origin?: string;
 }
 
+export const DOCUMENT_NAME = /\.(?:ya?ml|json)$/iu;
+
 type SubmittedFile = SubmittedFiles["files"][number];
 
 export async function readServiceFiles(
   paths: readonly string[],
   { prune, origin }: DirectoryOptions = {},
 ): Promise<SubmittedFiles> {
-  const files: SubmittedFile[] = [];
+  const found: SubmittedFile[] = [];
   const directories: string[] = [];
   for (const path of paths) {
     const kind = await stat(path).catch(() => undefined);
     if (kind?.isDirectory() === true) {
       const root = origin ?? (await realpath(path));
       directories.push(root);
-      files.push(...(await readDirectory(path, root)));
+      found.push(...(await readDirectory(path, root)));
     } else
-      files.push({
+      found.push({
         ...(await readTextFile(path)),
         directory: kind?.isFile() === true ? await realpath(dirname(path)) : undefined,
       });
   }
+  const files = await withoutTests(found, paths);
   if (directories.length === 0 && (prune ?? origin) !== undefined)
     throw usageError("--prune and --origin need a directory");
   if (files.length === 0 && prune !== true)
@@ -38,10 +41,18 @@ export async function readServiceFiles(
   return directories.length === 0 ? { files } : { files, directories, prune };
 }
 
+/** Loads the parsers only if a file may be a service test. */
+async function withoutTests(files: SubmittedFile[], roots: readonly string[]): Promise<SubmittedFile[]> {
+  const candidates = files.filter(({ text }) => /\bkind["']?\s*:\s*["']?test\b/u.test(text));
+  if (candidates.length === 0) return files;
+  const isPartOfTests = (await import("../offline/service-tests/find-tests.ts")).partOfTests(candidates, roots);
+  return files.filter(({ name }) => !isPartOfTests(name));
+}
+
 /** A file that holds only comments counts as deleted. */
 async function readDirectory(directory: string, root: string): Promise<readonly SubmittedFile[]> {
   const files: SubmittedFile[] = [];
-  for (const path of await listFiles(directory, /\.(?:ya?ml|json)$/iu, "follow")) {
+  for (const path of await listFiles(directory, DOCUMENT_NAME, "follow")) {
     // Thousands of small files are read several times faster without the thread pool.
     const file = readTextFileSync(path);
     if (/^[ \t]*(?!---\s*$)[^\s#]/mu.test(file.text))

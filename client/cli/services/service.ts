@@ -4,6 +4,7 @@ import { type Inconsistency, MANUAL_EDIT } from "../../../services/desired-state
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
 import { addServiceCompile } from "../offline/service-compile.ts";
+import { addServiceTest } from "../offline/service-tests/service-test.ts";
 import { table } from "../output/table.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, option } from "../command.ts";
 import { conditionsText, valueText } from "../output/value-text.ts";
@@ -81,6 +82,7 @@ export function addService(program: Command, cli: CliRun): void {
   }
 
   addServiceCompile(service, cli);
+  addServiceTest(service, cli);
 
   addCommand<AtRevisionOptions>(service, cli, {
     usage: "list",

@@ -1,5 +1,6 @@
 /** Generates the JSON Schemas of service documents in docs/schemas. */
 import { z } from "zod";
+import { testFileSchema } from "../../../client/cli/offline/service-tests/test-schema.ts";
 import { SERVICE_LIMITS } from "../../../services/limits.ts";
 import { definitionSchema, instanceSchema } from "../../../services/documents/document-schema.ts";
 
@@ -29,8 +30,16 @@ function published(schema: z.ZodType, integers: object): unknown {
   return { ...json, $defs: { data: dataSchema(integers) } };
 }
 
-/** JSON Schemas (2020-12) of the two kinds of documents. */
-export function serviceJsonSchemas(): { readonly definition: unknown; readonly instance: unknown } {
+/** JSON Schemas (2020-12) of each kind of document. */
+export function serviceJsonSchemas(): {
+  readonly definition: unknown;
+  readonly instance: unknown;
+  readonly test: unknown;
+} {
   const exact = { minimum: Number.MIN_SAFE_INTEGER, maximum: Number.MAX_SAFE_INTEGER };
-  return { definition: published(definitionSchema, exact), instance: published(instanceSchema, {}) };
+  return {
+    definition: published(definitionSchema, exact),
+    instance: published(instanceSchema, {}),
+    test: published(testFileSchema, {}),
+  };
 }

@@ -1,0 +1,168 @@
+/** Reads a test file into cases that stand alone: defaults are applied, and paths are relative to the working directory. */
+import { dirname, isAbsolute, join, parse } from "node:path";
+import { fieldProblems, valueAt } from "../../../../codec/yaml/document-fields.ts";
+import { asTyped } from "../../../../codec/yaml/positioned-value.ts";
+import {
+  type PositionedValue,
+  jsonData,
+  plainData,
+  positionAt,
+  readYamlDocument,
+} from "../../../../codec/yaml/read-yaml.ts";
+import type { DeviceMetadata, Variables } from "../../../../model/device-metadata.ts";
+import {
+  type Diagnostic,
+  type Result,
+  type SourcePosition,
+  allOk,
+  failure,
+  ok,
+  sourceError,
+} from "../../../../model/diagnostic.ts";
+import { PLAIN_MESSAGES } from "../../../../model/field-messages.ts";
+import type { TextFile } from "../../../text-file.ts";
+import type { SchemaOptions } from "../schema-options.ts";
+import { type DeviceFields, type DiagnosticPattern, type TestFields, testFileSchema } from "./test-schema.ts";
+
+export interface TestDevice {
+  readonly name: string;
+  readonly schema: SchemaOptions;
+  /** The name of a built-in profile, or a path. */
+  readonly profile: string | undefined;
+  readonly base: string | undefined;
+  readonly metadata: DeviceMetadata;
+}
+
+export interface TestCase {
+  readonly name: string;
+  readonly position: SourcePosition;
+  readonly services: readonly string[];
+  readonly documents: readonly PositionedValue[];
+  readonly policy: string | undefined;
+  readonly devices: readonly TestDevice[];
+  /** Empty if the submission must be accepted. */
+  readonly errors: readonly DiagnosticPattern[];
+  readonly warnings: readonly DiagnosticPattern[];
+  readonly expectedFile: string;
+}
+
+interface Source {
+  readonly document: PositionedValue;
+  /** The same with strings for numbers such as `010` and `1.10`, as `device set --vars` reads them. */
+  readonly typed: PositionedValue;
+  readonly fields: TestFields;
+}
+
+const problem = sourceError<"test-field">;
+
+/** Errors: those of YAML, and `test-field` at every field that is wrong. */
+export function readTestFile({ name, text }: TextFile): Result<readonly TestCase[]> {
+  const read = readYamlDocument(name, text);
+  if (read.kind === "error") return read;
+  const document = read.value;
+  const typed = asTyped(document, ({ value }) => typeof value !== "boolean");
+  const parsed = testFileSchema.safeParse(plainData(typed), PLAIN_MESSAGES);
+  if (!parsed.success)
+    return failure(
+      fieldProblems(document, parsed.error).map((each) => problem("test-field", each.message, each.position)),
+    );
+  const source = { document, typed, fields: parsed.data };
+  const cases = allOk(parsed.data.cases.map((each, index) => caseOf(source, each, index)));
+  const errors = cases.kind === "ok" ? sameNames(cases.value) : cases.diagnostics;
+  return errors.length === 0
+    ? cases
+    : failure([...new Map(errors.map((each) => [JSON.stringify(each), each])).values()]);
+}
+
+function caseOf(source: Source, own: TestFields["cases"][number], index: number): Result<TestCase> {
+  const { document, fields } = source;
+  const position = positionAt(document, ["cases", index, "name"]);
+  const names = new Set([...Object.keys(fields.devices ?? {}), ...Object.keys(own.devices ?? {})]);
+  const devices = allOk([...names].map((name) => deviceOf(source, index, name)));
+  if (devices.kind === "error") return devices;
+  const services = [...(fields.services ?? []), ...(own.services ?? [])].map((path) => beside(source, path));
+  const inline = valueAt(document, ["cases", index, "documents"]);
+  const documents = inline?.kind === "sequence" ? inline.items : [];
+  if (services.length + documents.length === 0)
+    return failure([problem("test-field", `case ${own.name} has no services and no documents`, position)]);
+  const stem = parse(position.source).name.replace(/\.test$/iu, "");
+  return ok({
+    name: own.name,
+    position,
+    services,
+    documents,
+    policy: fields.policy && beside(source, fields.policy),
+    devices: devices.value,
+    errors: own.errors ?? [],
+    warnings: own.warnings ?? [],
+    expectedFile: beside(source, join("expected", `${stem}.${own.name.toLowerCase().replaceAll(" ", "-")}.txt`)),
+  });
+}
+
+function deviceOf(source: Source, index: number, name: string): Result<TestDevice> {
+  const { typed, fields } = source;
+  const shared = fields.devices?.[name];
+  const own = fields.cases[index]?.devices?.[name];
+  const device: DeviceFields = { ...fields, ...shared, ...own };
+  const written = [
+    ["devices", name],
+    ["cases", index, "devices", name],
+  ].flatMap((path) => valueAt(typed, path) ?? []);
+  const variables = written.flatMap((each) => valueAt(each, ["variables"]) ?? []);
+  const errors = variables.flatMap(refusedVariables);
+  if (errors.length > 0) return failure(errors);
+  if (device.yang === undefined) {
+    const position = (written[0] ?? typed).position;
+    return failure([
+      problem(
+        "test-field",
+        `device ${name} has no YANG modules`,
+        position,
+        "yang: DIRECTORY, for the file or the device",
+      ),
+    ]);
+  }
+  const { modules, features, capabilities, profile, base } = device;
+  return ok({
+    name,
+    schema: {
+      yang: beside(source, device.yang),
+      ...(modules && { module: modules }),
+      ...(features && { features }),
+      ...(capabilities && { capabilities: capabilities.map((path) => beside(source, path)) }),
+    },
+    profile: profile !== undefined && /[./]/u.test(profile) ? beside(source, profile) : profile,
+    base: base && beside(source, base),
+    metadata: {
+      labels: { ...shared?.labels, ...own?.labels },
+      variables: Object.fromEntries(variables.flatMap((each) => Object.entries(jsonData(each) as Variables))),
+      providerConfigRef: device.providerConfig,
+    },
+  });
+}
+
+/** The server stores neither nulls nor fractions. */
+function refusedVariables(value: PositionedValue): readonly Diagnostic[] {
+  if (value.kind === "map") return value.entries.flatMap((entry) => refusedVariables(entry.value));
+  if (value.kind === "sequence") return value.items.flatMap(refusedVariables);
+  if (value.value !== null && typeof value.value !== "number") return [];
+  const expected = "a string, an integer, a boolean, or a list or map of these; put a fraction in quotes";
+  return [problem("test-field", "invalid value of a variable", value.position, expected)];
+}
+
+function sameNames(cases: readonly TestCase[]): readonly Diagnostic[] {
+  return cases
+    .filter((each) => cases.find(({ expectedFile }) => expectedFile === each.expectedFile) !== each)
+    .map(({ name, position }) =>
+      problem(
+        "test-field",
+        `an earlier case has the name ${name}`,
+        position,
+        "a name that differs in more than letter case, spaces and hyphens",
+      ),
+    );
+}
+
+function beside({ document }: Source, path: string): string {
+  return isAbsolute(path) ? path : join(dirname(document.position.source), path);
+}
