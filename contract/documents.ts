@@ -4,6 +4,7 @@ import type { AssignedCheck } from "../services/health/plan-checks.ts";
 import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
 import type { ScopeReport } from "../plan/device/scope/scope-report.ts";
+import type { PlannedDefinition, PlannedInstance, PlannedUpgrade } from "../plan/documents/plan-document.ts";
 import type { Explanation } from "../services/ownership/explanation.ts";
 import type { DeviceWish } from "../services/ownership/propose.ts";
 import type { SealedValue } from "../model/value.ts";
@@ -58,11 +59,10 @@ export interface ProposalDocument {
   /** Revision that a rollback returns to. */
   readonly to?: number | undefined;
   readonly services: readonly { readonly name: string; readonly effect: "put" | "removed" }[];
-  readonly definitions: readonly {
-    readonly name: string;
-    readonly version: string;
-    readonly effect: "put" | "removed";
-  }[];
+  readonly definitions: readonly PlannedDefinition[];
+  /** As in a plan's header. Absent: none, or the proposal of an earlier release. */
+  readonly upgrades?: readonly PlannedUpgrade[];
+  readonly instances?: readonly PlannedInstance[];
   /** Submitted instances that are left out. Absent: none. */
   readonly unchanged?: UnchangedServices | undefined;
   /** Ids of the targets of submitted instances that are left out. Absent: none. */

@@ -24,7 +24,6 @@ export async function runCli(argv: readonly string[], terminal: Terminal = proce
   };
   const program = new Command("tenure")
     .description("Keep a network's configuration as desired state, and change it through approved plans.")
-    .version(packageVersion())
     .showHelpAfterError("(add --help for usage)")
     .exitOverride()
     .configureOutput({
@@ -37,6 +36,8 @@ export async function runCli(argv: readonly string[], terminal: Terminal = proce
       "after",
       "\nResults go to standard output, everything else to standard error.\nExit codes: 0 ok, 1 refused or failed, 2 usage, 3 drift found, 4 stale.\n",
     );
+  // Commander would take the `--version` of `definition show` for the program's own.
+  if (argv[0] !== "definition" || argv[1] !== "show") program.version(packageVersion());
   await addGroups(program, cli, firstWord(argv));
   if (argv[0] === COMPLETE) {
     await (await import("./system/completion.ts")).complete(program, argv.slice(1), terminal);

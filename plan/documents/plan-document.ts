@@ -117,6 +117,8 @@ export interface PlanHeader {
   readonly instances?: readonly PlannedInstance[];
   /** Definitions of services that come, change or go with it. Absent: none. */
   readonly definitions?: readonly PlannedDefinition[];
+  /** Other texts that instances change to, where `definitions` does not show the difference. Absent: none. */
+  readonly upgrades?: readonly PlannedUpgrade[];
   /** Devices of the plan that could not be read, by name: they have no section. Absent: none. */
   readonly unread?: readonly string[];
   /** Per-device plans. Absent: no batches and no failure limit. */
@@ -140,6 +142,22 @@ export interface PlannedInstance {
   readonly after?: InstanceText;
   /** The failed preconditions of its resources, each with the devices on which the instance therefore changes nothing. */
   readonly waiting?: readonly string[];
+  /** Its other changes, such as selector, pinning, health checks and nested definitions. */
+  readonly fields?: readonly PlannedField[];
+  readonly allocations?: readonly PlannedAllocation[];
+}
+
+export interface PlannedField {
+  readonly name: string;
+  readonly before?: string;
+  readonly after?: string;
+}
+
+export interface PlannedAllocation {
+  readonly pool: string;
+  readonly key: string;
+  readonly value: string;
+  readonly effect: "taken" | "freed";
 }
 
 export interface InstanceText {
@@ -154,6 +172,20 @@ export interface PlannedDefinition {
   readonly name: string;
   readonly version: string;
   readonly effect: "put" | "removed";
+  /** The version that was stored before. */
+  readonly replaces?: string;
+  /** Lines of YAML without secrets, each after `+`, `-` or a space. Absent in plans of earlier releases. */
+  readonly diff?: readonly string[];
+  /** The instances that keep another text, directly or nested. */
+  readonly behind?: readonly string[];
+  /** The instances that name another version. */
+  readonly pinned?: readonly string[];
+  /** The instances that may use it; an earlier release did not record that. */
+  readonly unrecorded?: readonly string[];
+}
+
+export interface PlannedUpgrade extends Required<Pick<PlannedDefinition, "name" | "version" | "replaces" | "diff">> {
+  readonly services: readonly string[];
 }
 
 /** Why an item goes or stays, as a reviewer reads it. */
@@ -374,6 +406,7 @@ function sortBy<T>(values: readonly T[], key: (value: T) => string = String): re
 }
 
 const instanceShape = objectOf({ definition: text, parameters: anyJson, targets: arrayOf(text) });
+const diffShape = described(arrayOf(text), "Lines of YAML without secrets, each after `+`, `-` or a space.");
 
 export const headerShape = objectOf(
   {
@@ -406,12 +439,41 @@ export const headerShape = objectOf(
     ),
     revisionBody: described(digest, "The new revision of desired state; absent if it does not change."),
     instances: described(
-      arrayOf(objectOf({ service: text }, { before: instanceShape, after: instanceShape, waiting: arrayOf(text) })),
+      arrayOf(
+        objectOf(
+          { service: text },
+          {
+            before: instanceShape,
+            after: instanceShape,
+            waiting: arrayOf(text),
+            fields: described(
+              arrayOf(objectOf({ name: text }, { before: text, after: text })),
+              "Other changes, such as selector, pinning and health checks.",
+            ),
+            allocations: arrayOf(objectOf({ pool: text, key: text, value: text, effect: oneOf(["taken", "freed"]) })),
+          },
+        ),
+      ),
       "Service instances that are created, updated or deleted.",
     ),
     definitions: described(
-      arrayOf(objectOf({ name: text, version: text, effect: oneOf(["put", "removed"]) })),
-      "Service definitions that are created, updated or deleted.",
+      arrayOf(
+        objectOf(
+          { name: text, version: text, effect: oneOf(["put", "removed"]) },
+          {
+            replaces: described(text, "The version that was stored before."),
+            diff: diffShape,
+            behind: described(arrayOf(text), "Instances that keep another text."),
+            pinned: described(arrayOf(text), "Instances that name another version."),
+            unrecorded: described(arrayOf(text), "Instances of an earlier release that may use it."),
+          },
+        ),
+      ),
+      "Service definitions, vendor documents (config.NAME) and pools (pool.NAME) that are created, updated or deleted.",
+    ),
+    upgrades: described(
+      arrayOf(objectOf({ name: text, version: text, replaces: text, diff: diffShape, services: arrayOf(text) })),
+      "Other texts that instances change to, where `definitions` does not show the difference.",
     ),
     unchanged: described(
       objectOf({ services: count, devices: count, unread: count }),

@@ -2,12 +2,13 @@
 import { describeNeeds } from "../approval/approvals.ts";
 import type { GoalChange } from "../compare/goal-changes.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
-import type { AffectedService, PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
+import type { AffectedService, PlanHeader, PlannedAllocation, PlannedInstance } from "../documents/plan-document.ts";
 import { counted, isContent, valueText } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import { pathWords } from "./path-words.ts";
 import type { DiffLine, ReviewBlock } from "./review.ts";
 import { rolloutLines } from "../rollout/rollout-text.ts";
+import { type Abridged, definitionLines, definitionWarnings } from "./services/definition-lines.ts";
 import { groupBy } from "./group-by.ts";
 import { testTermsText } from "../device-test/terms.ts";
 
@@ -36,16 +37,11 @@ function policyText({ scope, direction, policy, ownershipOnly }: PlanHeader): st
     : "Per-device: if one device fails, the others keep the change.";
 }
 
-export function headerBlocks(header: PlanHeader): readonly ReviewBlock[] {
-  const { scope, instances = [], definitions = [], affected = [], changes = [] } = header;
+export function headerBlocks(header: PlanHeader, cut?: Abridged): readonly ReviewBlock[] {
+  const { scope, instances = [], affected = [], changes = [] } = header;
   if (scope.kind === "host")
     return [{ title: `Host ${scope.host}`, devices: [], lines: changes.flatMap(goalLines), notes: [] }];
-  const lines = [
-    ...definitions.map(({ name, version, effect }) =>
-      line(effect === "put" ? "create" : "delete", 0, `definition ${name} ${version}`),
-    ),
-    ...instances.flatMap(instanceLines),
-  ];
+  const lines = [...definitionLines(header, cut), ...instances.flatMap(instanceLines)];
   const created = new Set(instances.flatMap(({ service, before }) => (before === undefined ? service : [])));
   const notes = affected.flatMap(({ service, status }) =>
     status === "consistent" && !created.has(service) ? [`Service ${service} becomes consistent`] : [],
@@ -53,7 +49,7 @@ export function headerBlocks(header: PlanHeader): readonly ReviewBlock[] {
   return [{ title: "Services", devices: [], lines, notes }];
 }
 
-export function headerWarnings(header: PlanHeader): readonly string[] {
+export function headerWarnings(header: PlanHeader, cut?: Abridged): readonly string[] {
   const { scope, sections, revisionBody, affected = [] } = header;
   // Headers without `unread` show it by their scope.
   const unread =
@@ -62,6 +58,7 @@ export function headerWarnings(header: PlanHeader): readonly string[] {
   return [
     ...(unread.length === 0 ? [] : [`${deviceRanges(unread)}: could not be read. ${effect}.`]),
     ...Object.entries(header.importedLater ?? {}).map(([name, revision]) => importedLaterText(name, revision)),
+    ...definitionWarnings(header, cut),
     ...affected.filter(({ status }) => status === "inconsistent").map(inconsistencyText),
     ...(header.instances ?? []).flatMap(({ service, waiting = [] }) =>
       waiting.map((each) => `service ${service} waits and changes nothing on ${each}.`),
@@ -103,17 +100,25 @@ function goalLines({ op, path, before, after }: GoalChange): readonly DiffLine[]
   return json.split("\n").map((text, index) => line(op, 0, index === 0 ? `${path} ${text}` : text));
 }
 
-export function instanceLines({ service, before, after }: PlannedInstance): readonly DiffLine[] {
-  if (after === undefined) return [line("delete", 0, `service ${service}`)];
+export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
+  const { service, before, after, fields = [], allocations = [] } = instance;
+  if (after === undefined) return [line("delete", 0, `service ${service}`), ...allocations.map(allocationLine)];
   const [old, next] = [parameterTexts(before?.parameters), parameterTexts(after.parameters)];
   const details = [
     ...fieldLines("definition", before?.definition, after.definition),
     ...targetLines("create", after.targets, before?.targets ?? []),
     ...targetLines("delete", before?.targets ?? [], after.targets),
     ...[...new Set([...old.keys(), ...next.keys()])].flatMap((name) => fieldLines(name, old.get(name), next.get(name))),
+    ...fields.flatMap((each) => fieldLines(each.name, each.before, each.after)),
+    ...allocations.map(allocationLine),
   ];
   const remark = details.length === 0 ? `the rules of ${after.definition} changed` : undefined;
   return [{ ...line(before === undefined ? "create" : "update", 0, `service ${service}`), remark }, ...details];
+}
+
+function allocationLine({ pool, key, value, effect }: PlannedAllocation): DiffLine {
+  const text = `${value} from pool ${pool}${key === "" ? "" : `, key ${JSON.stringify(key)}`}`;
+  return effect === "taken" ? line("create", 1, `allocates ${text}`) : line("delete", 1, `frees ${text}`);
 }
 
 function parameterTexts(parameters: PlainJson | undefined): ReadonlyMap<string, string> {

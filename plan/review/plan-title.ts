@@ -1,7 +1,9 @@
 /** The title of a plan whose author gave none. */
 import type { PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
 import { namesText } from "../text/value-text.ts";
+import { groupBy } from "./group-by.ts";
 import { instanceLines } from "./header-review.ts";
+import { KIND_WORDS, documentKind, ownName } from "./services/document-label.ts";
 
 const LONGEST_DETAIL = 50;
 
@@ -24,9 +26,10 @@ export function defaultTitle({
   if (services.length > 0) return services.join("; ") + changedParameters(instances);
   if (ownershipOnly === "adopt" && definitions.length === 0) return "adopt existing configuration";
   const verb = definitions.every(({ effect }) => effect === "removed") ? "remove" : "put";
-  return definitions.length === 0
-    ? "change configuration"
-    : `${verb} definition ${namesText(definitions.map(({ name }) => name))}`;
+  const documents = groupBy(definitions, ({ name }) => documentKind(name)).map(
+    (group) => `${KIND_WORDS[documentKind(group[0].name)]} ${namesText(group.map(({ name }) => ownName(name)))}`,
+  );
+  return documents.length === 0 ? "change configuration" : `${verb} ${documents.join("; ")}`;
 }
 
 function verbOf({ before, after }: PlannedInstance): string {
@@ -34,7 +37,8 @@ function verbOf({ before, after }: PlannedInstance): string {
 }
 
 function changedParameters(instances: readonly PlannedInstance[]): string {
-  const lines = instances.length === 1 ? instances.flatMap(instanceLines).slice(1) : [];
+  const lines =
+    instances.length === 1 ? instances.flatMap((each) => instanceLines({ ...each, fields: [] })).slice(1) : [];
   const detail = lines.map(({ text }) => text).join(", ");
   const isComplete = lines.length > 0 && lines.every(({ kind }) => kind === "update");
   return isComplete && detail.length <= LONGEST_DETAIL ? ` (${detail})` : "";

@@ -8,15 +8,16 @@ import { headerBlocks, headerWarnings, planTerms, unchangedText } from "./header
 import { changeKind } from "./nested-diff.ts";
 import type { Note } from "./notes.ts";
 import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
+import type { Abridged } from "./services/definition-lines.ts";
 import { type Group, groupBy } from "./group-by.ts";
 
-export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[]): PlanReview {
+export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[], cut?: Abridged): PlanReview {
   const devices = sections
     .map((section) => reviewDevice(section, header.direction))
     .sort((a, b) => compareNames(a.name, b.name));
   const groups = groupBy(devices, ({ cause, lines }) => JSON.stringify([cause, lines]));
   const totals = totalsOf(header, devices);
-  const blocks = [...headerBlocks(header), ...groups.map(deviceBlock)];
+  const blocks = [...headerBlocks(header, cut), ...groups.map(deviceBlock)];
   return {
     terms: planTerms(header),
     // Unchanged devices are named only beside changed ones.
@@ -28,7 +29,7 @@ export function reviewPlan(header: PlanHeader, sections: readonly PlanSection[])
       ...[...sharedNotes(devices, "warning"), ...sharedNotes(devices, "risk")].map(
         ({ names, text }) => `${deviceRanges(names)}: ${text}`,
       ),
-      ...headerWarnings(header),
+      ...headerWarnings(header, cut),
     ],
     totals,
     summary: summaryOf(header, totals, sections) + (header.unchanged ? ` ${unchangedText(header.unchanged)}` : ""),

@@ -21,6 +21,8 @@ import { withUnsentNodes } from "./unsent-nodes.ts";
 import { inGroups } from "../in-groups.ts";
 import { refuseDesiredChanges } from "./ownership-only.ts";
 import { knownRepairs } from "./known-repairs.ts";
+import { definitionChanges } from "../plans/planning/definition-changes.ts";
+import { redactedInstanceChanges } from "../plans/planning/instance-changes.ts";
 import { planTarget } from "./plan-target.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
@@ -91,19 +93,14 @@ async function storeProposal(
   }));
   const validated = findingsOf(judged);
   const findings = [...(compiled.warnings ?? []), ...(validated?.findings ?? [])];
+  const instances = await redactedInstanceChanges(context, proposal.body, state.services);
   const document: ProposalDocument = {
     format: "tenure-proposal/1",
     kind: PROPOSAL_KINDS[submission.kind],
     ...(submission.kind === "rollback" ? { to: submission.to } : {}),
     services: services.map(({ name, kind }) => ({ name, effect: kind === "put" ? "put" : "removed" })),
-    definitions: [
-      ...definitions.map(({ name, version }) => ({ name, version, effect: "put" as const })),
-      ...removedDefinitions.map((name) => ({
-        name,
-        version: state.definitions.get(name)?.version ?? "",
-        effect: "removed" as const,
-      })),
-    ],
+    ...(await definitionChanges(context, proposal.body, state)),
+    ...(instances.length === 0 ? {} : { instances }),
     ...compiled.leftOut,
     explanations: await redacted(context, await schemasFor(context, state), proposal.explanations),
     wishes,

@@ -10,7 +10,6 @@ import { storedDefinition } from "../services/definitions.ts";
 import type { DefinitionDocument, InstanceDocument } from "../../services/documents/document-types.ts";
 import { type KnownDefinition } from "../../services/compile/prepare-instances.ts";
 import { collect } from "./compile-context.ts";
-import { getOrCreate } from "../../model/grouped.ts";
 import { withNested } from "../../services/nested/submission-nesting.ts";
 
 export async function definitionsOf(

@@ -1,5 +1,6 @@
 import { propose } from "../../services/ownership/propose.ts";
 import { removeDefinition } from "../../services/ownership/remove-definition.ts";
+import { nestedNames } from "../../services/review/stored-json.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
 import { narrowState, proposeNarrowly } from "./narrow-state.ts";
@@ -16,5 +17,10 @@ export async function compileRemove(
 
 export async function compileRemoveDefinition({ store }: CompileContext, name: string): Promise<CompiledSubmission> {
   const state = await store.desiredState({ devices: [], services: "all" });
-  return { state, proposal: orRefuse(removeDefinition(state, name)) };
+  const nesting: string[] = [];
+  for (const { name: outer, document } of state.definitions.values()) {
+    const nested = nestedNames(JSON.parse(await store.documents.getText(document)));
+    if (outer !== name && nested.includes(name)) nesting.push(outer);
+  }
+  return { state, proposal: orRefuse(removeDefinition(state, name, nesting)) };
 }

@@ -5,17 +5,67 @@ import type { RevisionQuery } from "../../contract/api/history/requests.ts";
 import type { DefinitionDetail, DefinitionView } from "../../contract/api/services/views.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { revisionOf } from "../history/revision-query.ts";
-import { notFound } from "../request-error.ts";
+import { badRequest, notFound } from "../request-error.ts";
+import type { DefinitionQuery } from "../../contract/api/services/requests.ts";
+import { grouped } from "../../model/grouped.ts";
+import { compareNames } from "../../plan/review/device-ranges.ts";
+import { documentKind, documentLabel } from "../../plan/review/services/document-label.ts";
+import { documentUses, userNames } from "../../services/review/document-users.ts";
 
 export async function listDefinitions(store: GraphStore, query: RevisionQuery): Promise<readonly DefinitionView[]> {
-  return store.definitions({ revision: await revisionOf(store, query) });
+  const at = { revision: await revisionOf(store, query) };
+  const uses = documentUses(await store.services(at));
+  return (await store.definitions(at)).map((stored) => {
+    const kind = documentKind(stored.name);
+    // Values are always held in the pool as it is now.
+    const texts = grouped(uses.get(stored.name) ?? [], (use) => (kind === "pool" ? stored : use).document);
+    const older = [...texts]
+      .filter(([document]) => document !== stored.document)
+      .map(([document, users]) => ({ version: users[0]?.version ?? "", document, instances: userNames(users).length }))
+      .sort((a, b) => compareNames(b.version, a.version) || compareNames(a.document, b.document));
+    const instances = userNames(texts.get(stored.document) ?? []).length;
+    return { ...stored, kind, instances, older };
+  });
 }
 
-export async function getDefinition(store: GraphStore, name: string, query: RevisionQuery): Promise<DefinitionDetail> {
+export async function getDefinition(
+  store: GraphStore,
+  name: string,
+  query: DefinitionQuery,
+): Promise<DefinitionDetail> {
   const found = (await listDefinitions(store, query)).find((each) => each.name === name);
   if (found === undefined)
-    throw notFound("unknown-definition", `there is no definition ${name}`, "tenure definition list shows the names");
-  return { ...found, content: JSON.parse(await store.documents.getText(found.document)) as unknown };
+    throw notFound(
+      "unknown-definition",
+      `there is no ${documentLabel(name)}`,
+      "tenure definition list shows the names",
+    );
+  const text = chosenText(found, query);
+  return { ...found, ...text, content: JSON.parse(await store.documents.getText(text.document)) as unknown };
+}
+
+/** Of several texts with the version, the newest one is meant if it is among them. */
+function chosenText(
+  view: DefinitionView,
+  { version, document = "" }: DefinitionQuery,
+): DefinitionView["older"][number] {
+  const all = [view, ...view.older];
+  const fitting = all.filter(
+    (each) => (version ?? each.version) === each.version && each.document.startsWith(document),
+  );
+  const [first, second] = fitting;
+  if (first !== undefined && (first === view || second === undefined)) return first;
+  const choices = (first === undefined ? all : fitting).map(
+    (each) => `${each.version} (${each.document.slice(0, 12)})`,
+  );
+  const label = documentLabel(view.name, version);
+  if (first !== undefined)
+    throw badRequest(`${label} has several texts: ${choices.join(", ")}; choose one with --document`);
+  throw notFound(
+    "unknown-definition",
+    `no such text of ${label} is the newest or in use; available: ${choices.join(", ")}`,
+    `read an earlier one with: tenure definition show ${view.name} --revision N`,
+  );
 }
 
 const MAX_INDENTED_LENGTH = 1_000_000;

@@ -7,8 +7,6 @@ import { withParameterSpellings } from "../nested/parameter-annotation.ts";
 
 export interface RuleValue {
   readonly data: PositionedValue;
-  /** The literals and templates in `data`, one per line, without secret references. */
-  readonly template: string;
   readonly position: SourcePosition;
 }
 
@@ -20,13 +18,7 @@ export interface RuleInsert {
 }
 
 export function ruleValue(data: PositionedValue | undefined): RuleValue | undefined {
-  return data && { data, template: literals(data).join("\n"), position: data.position };
-}
-
-function literals(data: PositionedValue): readonly string[] {
-  if (data.kind === "scalar") return [String(data.value)];
-  if (data.kind === "sequence") return data.items.flatMap(literals);
-  return data.entries.flatMap(({ key, value }) => (key === "secretRef" ? [] : literals(value)));
+  return data && { data, position: data.position };
 }
 
 export function ruleInsert(data: PositionedValue | undefined): RuleInsert | undefined {

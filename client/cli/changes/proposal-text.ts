@@ -4,15 +4,22 @@ import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { setByText, valueText } from "../output/value-text.ts";
 import { placementText } from "../../../services/ownership/draft/list-order.ts";
 import { linesText } from "../output/terminal-text.ts";
-import { importedLaterText, unchangedText } from "../../../plan/review/header-review.ts";
+import { importedLaterText, instanceLines, unchangedText } from "../../../plan/review/header-review.ts";
+import { diffLineText } from "../../../plan/review/review-text.ts";
+import { CHANGE_MARKS, type DiffLine } from "../../../plan/review/review.ts";
+import { type Abridged, definitionLines, definitionWarnings } from "../../../plan/review/services/definition-lines.ts";
+
+const ABRIDGED: Abridged = { showAll: "--json shows all" };
 
 /** Lists by device the nodes that are set, deleted and kept, with the reasons. */
 export function proposalText(proposal: ProposalDocument): string {
   const names = new Map(proposal.wishes.map((wish) => [wish.device, wish.name]));
-  const services = proposal.services.map((each) => `service ${each.name} is ${each.effect}`);
-  const definitions = proposal.definitions.map(
-    (each) => `definition ${each.name} ${each.version}${each.effect === "removed" ? " is removed" : ""}`,
-  );
+  const instances = new Map(proposal.instances?.map((each) => [each.service, instanceLines(each).slice(1)]));
+  const services = proposal.services.flatMap(({ name, effect }) => [
+    `service ${name} is ${effect}`,
+    ...(instances.get(name) ?? []).map(markedText),
+  ]);
+  const definitions = definitionLines(proposal, ABRIDGED).map(markedText);
   const head = proposal.to === undefined ? [] : [`back to revision ${proposal.to}`];
   const lines = [...head, ...definitions, ...services];
   for (const each of proposal.explanations) if (each.kind === "left-alone") lines.push(explanationText(each));
@@ -29,12 +36,17 @@ export function proposalText(proposal: ProposalDocument): string {
     for (const each of explained) if (each.device === device) lines.push(`  ${explanationText(each)}`);
   }
   for (const { service, status } of proposal.statuses) lines.push(`service ${service} becomes ${status}`);
+  for (const text of definitionWarnings(proposal, ABRIDGED)) lines.push(`Warning: ${text}`);
   for (const each of proposal.findings ?? []) lines.push(findingText(each));
   if (proposal.moreFindings !== undefined)
     lines.push(`and ${String(proposal.moreFindings)} more violated YANG constraints`);
   if (explained.length === 0) lines.push("no configuration changes");
   if (proposal.unchanged !== undefined) lines.push(unchangedText(proposal.unchanged));
   return linesText(lines);
+}
+
+function markedText(line: DiffLine): string {
+  return diffLineText(line, CHANGE_MARKS[line.kind]);
 }
 
 /** The warnings about entries that a load left out. */

@@ -1,6 +1,7 @@
 /** The difference between two revisions as text: `+` created, `-` deleted, `~` changed. */
 import type { DiffView } from "../../../contract/api/history/diff.ts";
 import { linkVerb } from "../../../plan/review/link-verb.ts";
+import { documentLabel } from "../../../plan/review/services/document-label.ts";
 import type { Inconsistency, ServiceStatus } from "../../../services/desired-state.ts";
 import { itemText, valueText } from "../output/value-text.ts";
 import { linesText } from "../output/terminal-text.ts";
@@ -20,9 +21,10 @@ export function diffText(diff: DiffView): string {
 }
 
 function definitionLine({ definition, before, after }: DiffView["definitions"][number]): string {
-  if (before === undefined) return `+ definition ${definition} ${after?.version ?? ""}`;
-  if (after === undefined) return `- definition ${definition} ${before.version}`;
-  return `~ definition ${definition}: ${before.version} -> ${after.version}`;
+  if (before === undefined) return `+ ${documentLabel(definition, after?.version)}`;
+  if (after === undefined) return `- ${documentLabel(definition, before.version)}`;
+  const change = before.version === after.version ? "the text changed" : `${before.version} -> ${after.version}`;
+  return `~ ${documentLabel(definition)}: ${change}`;
 }
 
 function serviceLines({ service, change, differs, before, after }: DiffView["services"][number]): readonly string[] {

@@ -25,10 +25,12 @@ export async function presentPlan(
   { apply, as = "text" }: NewPlanFlags,
 ): Promise<ExitCode> {
   // Loaded here, so that commands which show no plan start faster.
-  const { fetchPlan } = await import("./plan-file.ts");
+  const { fetchHeader, fetchPlan } = await import("./plan-file.ts");
   const { displayLines, planDisplay } = await import("./plan-display.ts");
   const documents = session.form === "text" ? await fetchPlan(session, plan.plan, plan.digest) : undefined;
-  session.result(plan, () => (documents === undefined ? [] : displayLines(planDisplay(plan, documents), as)));
+  const hasProposal = documents === undefined && plan.proposal !== undefined;
+  const value = hasProposal ? { ...plan, header: await fetchHeader(session, plan.digest) } : plan;
+  session.result(value, () => (documents === undefined ? [] : displayLines(planDisplay(plan, documents), as)));
   if (apply !== true || plan.state !== PlanState.waiting) return exitCodeOfState(plan.state);
   if (!canApprove(plan)) return ExitCode.stale;
   const typed = await session.terminal.ask?.("\nApprove and apply this plan? [y/N] ");

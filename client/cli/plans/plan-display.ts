@@ -7,6 +7,7 @@ import { bullets, reviewMarkdown } from "../../../plan/review/review-markdown.ts
 import { reviewPlan } from "../../../plan/review/review-plan.ts";
 import { type TextLine, paragraphs, reviewText } from "../../../plan/review/review-text.ts";
 import type { PlanReview } from "../../../plan/review/review.ts";
+import type { Abridged } from "../../../plan/review/services/definition-lines.ts";
 import { needsApproval } from "../../../plan/documents/plan-document.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
 import { approveLines, canApprove, createdText, nextLines, outcomeLines, stateLines } from "./plan-text.ts";
@@ -20,8 +21,16 @@ interface PlanDisplay {
   readonly next: readonly string[];
 }
 
-export function planDisplay(plan: PlanDetail, { header, sections }: PlanDocuments): PlanDisplay {
-  const review = reviewPlan(header, sections);
+interface Extent {
+  readonly full?: true | undefined;
+}
+
+function abridged(plan: string, { full }: Extent): Abridged | undefined {
+  return full ? undefined : { showAll: `see: tenure plan show ${plan} --full` };
+}
+
+export function planDisplay(plan: PlanDetail, { header, sections }: PlanDocuments, extent: Extent = {}): PlanDisplay {
+  const review = reviewPlan(header, sections, abridged(plan.plan, extent));
   const title = `Plan ${plan.plan}: ${plan.title}`;
   if (plan.state === PlanState.applied && !needsApproval(header, sections))
     return { title, review: { ...review, terms: [] }, outcomes: [], next: [] };
@@ -42,8 +51,8 @@ function staleWarnings(plan: PlanDetail): readonly string[] {
 }
 
 /** A plan file holds no state or outcomes. */
-export function savedPlanDisplay(saved: SavedPlan): PlanDisplay {
-  const review = reviewPlan(saved.header, saved.sections);
+export function savedPlanDisplay(saved: SavedPlan, extent: Extent = {}): PlanDisplay {
+  const review = reviewPlan(saved.header, saved.sections, abridged("FILE", extent));
   return {
     title: `Plan ${saved.plan}: ${defaultTitle(saved.header)}`,
     review: { ...review, terms: [`${createdText(saved)} Saved copy.`, ...review.terms] },

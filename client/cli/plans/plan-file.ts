@@ -60,6 +60,14 @@ export async function fetchPlan(session: Session, plan: string, digest: string):
   );
 }
 
+export async function fetchHeader(session: Session, digest: string): Promise<PlanHeader> {
+  return verified(
+    parseHeaderDocument,
+    digest,
+    await session.api.text("GET /v1/documents/:digest", { params: { digest } }),
+  );
+}
+
 /** Writes the plan with all its documents, never over an existing file. */
 export async function savePlan(session: Session, plan: PlanSummary, file: string): Promise<void> {
   const { header } = await fetchPlan(session, plan.plan, plan.digest);

@@ -45,6 +45,7 @@ export function addPlanReads(plan: Command, cli: CliRun): void {
         ...["text", "markdown", "json"],
         ...Object.keys(PROTOCOL_NAMES),
       ]).default("text"),
+      option("--full", "do not shorten long diffs of definitions and lists of services"),
       option("--observation <device>", "print the running configuration that the plan is based on"),
       option("--out <file>", "save the plan to a file"),
     ],

@@ -12,6 +12,7 @@ export interface ShowOptions {
   readonly as: DisplayForm | "json" | ProtocolForm;
   readonly observation?: string;
   readonly out?: string;
+  readonly full?: true;
 }
 
 export function show(session: Session, name: string, options: ShowOptions): Promise<ExitCode> {
@@ -22,7 +23,7 @@ function isProtocol(form: string): form is ProtocolForm {
   return Object.keys(PROTOCOL_NAMES).some((each) => each === form);
 }
 
-async function showFile(session: Session, file: string, { as, observation }: ShowOptions): Promise<ExitCode> {
+async function showFile(session: Session, file: string, { as, observation, full }: ShowOptions): Promise<ExitCode> {
   const saved = await loadPlan(file);
   if (isProtocol(as) || observation !== undefined) {
     throw new CliError({
@@ -32,11 +33,15 @@ async function showFile(session: Session, file: string, { as, observation }: Sho
     });
   }
   const value = documentFields(saved);
-  session.result(value, () => (as === "json" ? indented(value) : displayLines(savedPlanDisplay(saved), as)));
+  session.result(value, () => (as === "json" ? indented(value) : displayLines(savedPlanDisplay(saved, { full }), as)));
   return ExitCode.ok;
 }
 
-async function showPlan(session: Session, name: string, { as, observation, out }: ShowOptions): Promise<ExitCode> {
+async function showPlan(
+  session: Session,
+  name: string,
+  { as, observation, out, full }: ShowOptions,
+): Promise<ExitCode> {
   if (/[./\\]/u.test(name)) throw new CliError({ code: "no-file", message: `there is no plan file ${name}` });
   if (observation !== undefined) {
     const params = { plan: name, device: observation };
@@ -56,7 +61,9 @@ async function showPlan(session: Session, name: string, { as, observation, out }
   const documents = await fetchPlan(session, detail.plan, detail.digest);
   if (out !== undefined) await savePlan(session, detail, out);
   const value = { ...detail, ...documentFields(documents) };
-  session.result(value, () => (as === "json" ? indented(value) : displayLines(planDisplay(detail, documents), as)));
+  session.result(value, () =>
+    as === "json" ? indented(value) : displayLines(planDisplay(detail, documents, { full }), as),
+  );
   return ExitCode.ok;
 }
 

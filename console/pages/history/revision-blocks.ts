@@ -10,6 +10,7 @@ import { type Change, nestedDiff } from "../../../plan/review/nested-diff.ts";
 import { linkVerb } from "../../../plan/review/link-verb.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { ReviewBlock } from "../../../plan/review/review.ts";
+import { documentLabel } from "../../../plan/review/services/document-label.ts";
 import { itemLabel } from "../../components/text.tsx";
 
 export function revisionBlocks(diff: DiffView): readonly ReviewBlock[] {
@@ -34,7 +35,7 @@ function servicesBlock({ definitions, services, statuses }: DiffView): ReviewBlo
     lines: [
       ...definitions
         .flatMap(({ definition, before, after }) =>
-          fieldLines(`definition ${definition}`, version(before), version(after)),
+          fieldLines(documentLabel(definition), version(before), version(after)),
         )
         .map((line) => ({ ...line, depth: 0 })),
       ...services.flatMap((each) => instanceLines({ service: each.service, ...bothSides(each, instanceText) })),

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { revisionQuery } from "../history/requests.ts";
 import { changeOptionsShape } from "../changes/requests.ts";
 import type { Output } from "../schema.ts";
 
@@ -25,3 +26,9 @@ export const discoveryQuery = z.object({
   definition: z.string().min(1).optional().describe("Find instances of this definition instead of resources."),
 });
 export type DiscoveryQuery = Output<typeof discoveryQuery>;
+
+export const definitionQuery = revisionQuery.extend({
+  version: z.string().min(1).optional().describe("A version that is the newest or in use. The default is the newest."),
+  document: z.string().min(1).optional().describe("The start of a digest, for a version with several texts."),
+});
+export type DefinitionQuery = Output<typeof definitionQuery>;

@@ -3,7 +3,7 @@ import { pageQuery, pageShape, startedSubmission } from "../common.ts";
 import { selectorQuery } from "../devices/requests.ts";
 import { revisionQuery } from "../history/requests.ts";
 import type { RouteTable } from "../route.ts";
-import { discoveryQuery, putServicesRequest, removeServiceRequest } from "./requests.ts";
+import { definitionQuery, discoveryQuery, putServicesRequest, removeServiceRequest } from "./requests.ts";
 import {
   coverageView,
   definitionDetail,
@@ -60,7 +60,7 @@ export const serviceRoutes = {
   "GET /v1/definitions/:definition": {
     role: "viewer",
     summary: "Get a service definition",
-    query: revisionQuery,
+    query: definitionQuery,
     reply: definitionDetail,
   },
   "POST /v1/definitions/:definition/removal": {

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { DOCUMENT_KINDS } from "../../../plan/review/services/document-label.ts";
 import type { Placement, ServiceStatus } from "../../../services/desired-state.ts";
 import { type Findings, SKIP_REASONS } from "../../../services/discovery/findings.ts";
 import { conditionLine, resourceConditionShape, strings, value } from "../common.ts";
@@ -99,8 +100,20 @@ export const serviceDetail = serviceView
   .meta({ id: "ServiceDetail" });
 export type ServiceDetail = Output<typeof serviceDetail>;
 
+const definitionTextShape = {
+  version: z.string(),
+  document: z.string().describe("A digest."),
+  instances: z.int().describe("How many instances were compiled from this text, directly or nested."),
+};
+
 export const definitionView = z
-  .object({ name: z.string(), version: z.string(), document: z.string().describe("A digest."), revision: z.int() })
+  .object({
+    name: z.string().describe("`config.NAME` for a vendor document, `pool.NAME` for a pool."),
+    kind: z.enum(DOCUMENT_KINDS),
+    ...definitionTextShape,
+    revision: z.int().describe("The revision that stored the newest text."),
+    older: z.array(z.object(definitionTextShape)).describe("Other versions and texts that instances still use."),
+  })
   .meta({ id: "Definition" });
 
 export const definitionDetail = definitionView.extend({ content: z.unknown() }).meta({ id: "DefinitionDetail" });

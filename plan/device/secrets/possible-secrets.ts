@@ -17,6 +17,13 @@ export function hasSecretName({ name, parent, schemaPath }: DataSchemaNode): boo
   return parent?.kind === "container" && VALUE_NAME.test(name) && SECRET_NAME.test(parent.name);
 }
 
+/** The same for the names on the way to a node whose schema is unknown. */
+export function isSecretName(names: readonly string[]): boolean {
+  const [name = "", parent = ""] = names.filter((each) => each !== "config").reverse();
+  if (SECRET_NAME.test(name) || SNMP_COMMUNITY.test(names.join("/:"))) return true;
+  return VALUE_NAME.test(name) && SECRET_NAME.test(parent);
+}
+
 export function hasSecretValue(text: string): boolean {
   return SECRET_VALUE.test(text);
 }

@@ -2,14 +2,18 @@
 import { grouped } from "../../../model/grouped.ts";
 import { namesOf } from "../../../services/compile/device-results.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { redactParameters } from "../../../services/compile/secret-parameters.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { secretParameters } from "./secret-parameters.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import type { PlainJson } from "../../../plan/documents/plain-json.ts";
 import type { InstanceText, PlannedInstance } from "../../../plan/documents/plan-document.ts";
 import type { RevisionBody, ServiceState } from "../../../services/desired-state.ts";
 import { type InstanceContent, instanceDifferences } from "../../../services/ownership/instance-differences.ts";
+import { secretParameters } from "../../../services/review/document-secrets.ts";
+import { documentsOf } from "../../../services/review/document-users.ts";
+import { changedAllocations, changedFields } from "../../../services/review/instance-fields.ts";
+import { secretTest, secretsKey } from "./secret-test.ts";
 
 /** `names` holds device names by id. An instance that is put unchanged is left out. */
 export function instanceChanges(
@@ -26,9 +30,13 @@ export function instanceChanges(
     .flatMap((write): readonly PlannedInstance[] => {
       const before = present.get(write.name);
       const was = before === undefined ? {} : { before: textOf(before) };
-      if (write.kind === "remove") return [{ service: write.name, ...was }];
-      if (before !== undefined && instanceDifferences(before, write).length === 0) return [];
-      return [{ service: write.name, ...was, after: textOf(write), ...waitingOf(write, names) }];
+      const allocations = changedAllocations(before, write.kind === "put" ? write : undefined);
+      const common = { service: write.name, ...was, ...(allocations.length > 0 && { allocations }) };
+      if (write.kind === "remove") return [common];
+      const fields = changedFields(before, write, (id) => names.get(id) ?? id);
+      const isSame = before !== undefined && instanceDifferences(before, write).length === 0;
+      if (isSame && fields.length + allocations.length === 0) return [];
+      return [{ ...common, after: textOf(write), ...(fields.length > 0 && { fields }), ...waitingOf(write, names) }];
     })
     .sort((a, b) => compareText(a.service, b.service));
 }
@@ -50,9 +58,11 @@ export async function redactedInstanceChanges(
   context: ServerContext,
   body: Pick<RevisionBody, "services">,
   present: ReadonlyMap<string, ServiceState>,
-  names: ReadonlyMap<string, string>,
 ): Promise<readonly PlannedInstance[]> {
-  const secretsOf = secretParameters(context);
+  if (body.services.length === 0) return [];
+  const devices = new Map((await context.store.devices()).map((device) => [device.id, device]));
+  const names = new Map([...devices].map(([id, { name }]) => [id, name]));
+  const secretsOf = secretFinder(context, devices);
   const put = new Map(body.services.flatMap((write) => (write.kind === "put" ? [[write.name, write] as const] : [])));
   const changes: PlannedInstance[] = [];
   for (const { service, before, after, ...rest } of instanceChanges(body, present, names)) {
@@ -69,4 +79,23 @@ export async function redactedInstanceChanges(
     });
   }
   return changes;
+}
+
+/** Finds the names of the parameters from which an instance computes a secret on any of its targets. */
+function secretFinder(
+  context: ServerContext,
+  devices: ReadonlyMap<string, DeviceRecord>,
+): (instance: InstanceContent | undefined) => Promise<ReadonlySet<string>> {
+  const known = new Map<string, ReadonlySet<string>>();
+  return async (instance) => {
+    if (instance === undefined) return new Set();
+    const targets = instance.targets.flatMap((id) => devices.get(id) ?? []);
+    const digests = documentsOf(instance).map(({ document }) => document);
+    const key = JSON.stringify([digests, [...new Set(targets.map(secretsKey))]]);
+    const read = async (digest: string): Promise<unknown> => JSON.parse(await context.read(digest)) as unknown;
+    const names =
+      known.get(key) ?? secretParameters(await Promise.all(digests.map(read)), await secretTest(context, targets));
+    known.set(key, names);
+    return names;
+  };
 }

@@ -177,16 +177,16 @@ async function effectsOf(
   const names = new Map((await store.devices()).map(({ id, name }) => [id, name]));
   const { services } = await store.desiredState({ devices: [], services: body.services.map(({ name }) => name) });
   const affected = statusChanges(body, names);
-  const instances = await redactedInstanceChanges(context, body, services, names);
+  const instances = await redactedInstanceChanges(context, body, services);
   return { ...(affected.length === 0 ? {} : { affected }), ...(instances.length === 0 ? {} : { instances }) };
 }
 
 async function proposalTerms(
   context: ServerContext,
   { proposal }: StorePlanRequest,
-): Promise<Pick<PlanHeader, "definitions" | "importedLater" | "unchanged">> {
+): Promise<Pick<PlanHeader, "definitions" | "importedLater" | "unchanged" | "upgrades">> {
   if (proposal === undefined) return {};
-  const { definitions, explanations, unchanged } = await readFormat<ProposalDocument>(
+  const { definitions, explanations, unchanged, upgrades } = await readFormat<ProposalDocument>(
     context.read,
     proposal,
     "tenure-proposal/1",
@@ -197,6 +197,7 @@ async function proposalTerms(
   return {
     ...(definitions.length === 0 ? {} : { definitions }),
     ...(unchanged && { unchanged }),
+    ...(upgrades && { upgrades }),
     ...(later.length === 0 ? {} : { importedLater: Object.fromEntries(later) }),
   };
 }

@@ -78,8 +78,8 @@ const proposal: ProposalDocument = {
 
 test("each item with why; what is left alone by its name; definitions that go", () => {
   expect(proposalText(proposal)).toBe(`back to revision 4
-definition mtu 1
-definition late 3 is removed
++ definition mtu 1
+- definition late 3
 service ring is put
 service spur is removed
 Warning: r2: first imported at revision 6, after the rollback target. It loses whatever its removed services own. To return to its imported configuration, use --to 6.

@@ -167,7 +167,7 @@ describe("service documents", () => {
       parameters,
       rules: rules.map(({ path, value, scope, relation, onRemove }) => [
         path,
-        value?.template,
+        value && jsonData(value.data),
         scope,
         relation,
         onRemove,

@@ -5,7 +5,9 @@ import { CompileBudget } from "../../../../services/compile/compile-budget.ts";
 import { compileDefinition } from "../../../../services/compile/compile-definition.ts";
 import { compileInstances } from "../../../../services/compile/compile-targets.ts";
 import { type KnownDefinition, prepareInstances } from "../../../../services/compile/prepare-instances.ts";
-import { redactParameters, secretNames } from "../../../../services/compile/secret-parameters.ts";
+import { redactParameters } from "../../../../services/compile/secret-parameters.ts";
+import { definitionsIn } from "../../../../services/nested/parts.ts";
+import { secretParameters } from "../../../../services/review/document-secrets.ts";
 import type { DefinitionDocument, InstanceDocument } from "../../../../services/documents/document-types.ts";
 import { readSubmission } from "../../../../services/documents/documents.ts";
 import { withNested } from "../../../../services/nested/submission-nesting.ts";
@@ -136,7 +138,8 @@ describe("parameters", () => {
       middle: nests("{definition: login, parameters: {word: '${params.user.key}'}}"),
       login: `rules: [{path: /system/password, value: "\${params.word}"}]`,
     });
-    const names = secretNames([...known.values()][0]!, () => true);
+    const documents = definitionsIn([...known.values()][0]!).map(({ definition }) => definition.json);
+    const names = secretParameters(documents, () => true);
     const shown = JSON.stringify(redactParameters({ ...given, site: "ams" }, names));
     expect(shown).not.toContain("hunter2");
     expect(shown).toContain("ams");

@@ -1,0 +1,32 @@
+import { childrenNamed } from "../../../codec/path/short-path.ts";
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
+import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
+import type { SecretTest } from "../../../services/review/document-secrets.ts";
+import type { ServerContext } from "../../server-context.ts";
+
+/** Devices with the same key have the same secrets. */
+export function secretsKey({ moduleSet, provider, chosenProfile, profile }: DeviceRecord): string {
+  return JSON.stringify([moduleSet, provider, chosenProfile ?? profile]);
+}
+
+/** A node is a secret if it is one on any of the devices. */
+export async function secretTest(context: ServerContext, devices: readonly DeviceRecord[]): Promise<SecretTest> {
+  const tests: SecretTest[] = [];
+  for (const device of new Map(devices.map((each) => [secretsKey(each), each])).values()) {
+    if (device.moduleSet === undefined) continue;
+    const schema = await context.schemaOf(device.moduleSet);
+    tests.push((steps) => nodesAt(schema, steps).some((node) => node !== undefined && context.isSecret(device, node)));
+  }
+  return (steps) => tests.some((test) => test(steps));
+}
+
+function nodesAt(schema: Schema, steps: readonly string[]): readonly (DataSchemaNode | undefined)[] {
+  return steps.reduce<readonly (DataSchemaNode | undefined)[]>(
+    (parents, step) => {
+      const colon = step.indexOf(":");
+      const name = { qualifier: colon < 0 ? undefined : step.slice(0, colon), name: step.slice(colon + 1) };
+      return parents.flatMap((parent) => childrenNamed(schema, parent, name));
+    },
+    [undefined],
+  );
+}
