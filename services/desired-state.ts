@@ -63,6 +63,8 @@ export interface ServiceLink {
   readonly existedBefore: ExistedBefore | undefined;
   /** True for ancestors that the rule had to create: owned, but asserted by no rule of its own. */
   readonly implied: boolean;
+  /** If a nested definition yields it: the names of the definitions from the instance's own to that one. */
+  readonly chain?: readonly string[] | undefined;
 }
 
 export interface ExistedBefore {

@@ -90,3 +90,14 @@ export interface FailedPrecondition {
   readonly field: string;
   readonly position: SourcePosition;
 }
+
+/** Its definition first. */
+export function documentsOf({
+  definition,
+  details,
+}: {
+  readonly definition: UsedDocument;
+  readonly details?: InstanceDetails;
+}): readonly UsedDocument[] {
+  return [definition, ...(details?.documents ?? [])];
+}

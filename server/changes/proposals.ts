@@ -118,6 +118,7 @@ async function storeProposal(
       ...new Set([
         ...definitions.map((each) => each.name),
         ...removedDefinitions,
+        ...proposal.body.basis.definitions.map((each) => each.name),
         ...services.flatMap((write) => (write.kind === "put" ? [write.definition.name] : [])),
       ]),
     ].sort(),

@@ -34,6 +34,7 @@ import { allocatorFor, refuseShrunkPools } from "./put-pools.ts";
 import { refuseNotImported, targetDevices, targetFinder } from "./put-targets.ts";
 import { InputLog } from "../../services/inputs/input-log.ts";
 import { withInputs } from "../../services/inputs/record-inputs.ts";
+import { withNestedBasis } from "./nested-basis.ts";
 
 /**
  * Reports all errors of the first stage that has any: syntax; definitions, devices and parameters; rule output; conflicts.
@@ -93,7 +94,8 @@ export async function compilePut(
   refuseShrunkPools(allocator, await store.services(), [...changes, ...pruned]);
   const proposed = await proposeNarrowly(store, state, async (read) => {
     const terms = { linksElsewhere: await linksElsewhere(store, read, changes), repairs };
-    return orRefuse(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, terms));
+    const proposal = orRefuse(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, terms));
+    return withNestedBasis(proposal, definitions, { store, state: read });
   });
   return {
     ...proposed,

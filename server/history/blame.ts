@@ -42,6 +42,9 @@ function blameLines(desired: DesiredDevice, path: string): readonly BlameLine[] 
     .map((each) => {
       const { item, setBy, since, retained = false } = desired.items.get(each) ?? {};
       const links = linksAt.get(each) ?? [];
+      const chains = links.flatMap(({ service, relation, chain }) =>
+        chain === undefined ? [] : [{ service, relation, definitions: chain }],
+      );
       return {
         path: each,
         item,
@@ -53,6 +56,7 @@ function blameLines(desired: DesiredDevice, path: string): readonly BlameLine[] 
         dependants: links
           .filter((link) => link.relation === "depends")
           .map(({ service, value }) => ({ service, value })),
+        ...(chains.length > 0 && { chains }),
       };
     });
 }

@@ -31,10 +31,10 @@ export function serviceNodes(
         ?.push({ service: link.service, relation: link.relation, absent: link.absent });
   }
   const nodes = new Map<string, ServiceNode & { readonly devices: string[] }>();
-  for (const { device, path, relation, absent } of own) {
+  for (const { device, path, relation, absent, chain } of own) {
     const sharedWith = others.get(device + path) ?? [];
-    const key = JSON.stringify([path, relation, absent, sharedWith]);
-    const node = nodes.get(key) ?? { path, relation, absent, sharedWith, devices: [] as string[] };
+    const key = JSON.stringify([path, relation, absent, chain, sharedWith]);
+    const node = nodes.get(key) ?? { path, relation, absent, chain, sharedWith, devices: [] as string[] };
     node.devices.push(names.get(device) ?? device);
     nodes.set(key, node);
   }

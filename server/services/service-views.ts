@@ -35,9 +35,9 @@ export async function getService(store: GraphStore, name: string, query: Revisio
     origin: service.details?.origin,
     parameters: JSON.parse(service.parameters) as unknown,
     links: links
-      .map(({ device, path, relation, value, scope, kept, absent, insert, ...link }) => {
+      .map(({ device, path, relation, value, scope, kept, absent, insert, chain, ...link }) => {
         const onRemove = kept === true ? "keep" : link.onRemove;
-        return { device: names.get(device) ?? device, path, relation, value, scope, onRemove, absent, insert };
+        return { device: names.get(device) ?? device, path, relation, value, scope, onRemove, absent, insert, chain };
       })
       .sort((a, b) => compareText(a.device, b.device) || compareText(a.path, b.path)),
   };

@@ -7,6 +7,7 @@ import { type Diagnostic, type Result, failure, ok } from "../../model/diagnosti
 import { nearNames } from "../../model/near-names.ts";
 import type { DefinitionState, ServiceState } from "../desired-state.ts";
 import type { DefinitionDocument, InstanceDocument } from "./document-types.ts";
+import { documentsOf } from "../instance-details.ts";
 
 export type FindDefinitionDiagnosticCode = "unknown-definition";
 
@@ -57,10 +58,6 @@ export function findDefinition(instance: DefinitionReference, sources: Definitio
   const [document, another] = documents;
   if (document !== undefined && another === undefined) return ok({ kind: "stored", document });
   return failure([unknownVersion(instance, sources, another === undefined ? "none" : "several")]);
-}
-
-function documentsOf({ definition, details }: ServiceState): readonly ServiceState["definition"][] {
-  return [definition, ...(details?.documents ?? [])];
 }
 
 function unknownName(instance: DefinitionReference, { given, stored }: DefinitionSources): Diagnostic {

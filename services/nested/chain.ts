@@ -1,5 +1,6 @@
 /** The way from an instance's definition to a nested one. */
 import { type Diagnostic, type Result, type SourcePosition, failure, formatPlace } from "../../model/diagnostic.ts";
+import { chainText } from "./chain-text.ts";
 
 export interface Chain {
   /** Names, from the instance's own definition to the nested one. */
@@ -7,10 +8,6 @@ export interface Chain {
   /** The entries of `definitions` that lead there, innermost first. */
   readonly steps: readonly SourcePosition[];
   readonly instance: SourcePosition;
-}
-
-export function chainText(definitions: readonly string[]): string {
-  return definitions.join(" > ");
 }
 
 /** The errors of a nested definition name the chain, and are also located at each step and at the instance. */

@@ -3,7 +3,7 @@ import type { Diagnostic, Result } from "../../model/diagnostic.ts";
 import type { KnownDefinition } from "../compile/prepare-instances.ts";
 import type { NestedRule } from "../documents/document-types.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
-import { chainText } from "./chain.ts";
+import { chainText } from "./chain-text.ts";
 
 export type NestingDiagnosticCode = "definition-cycle" | "definition-depth";
 

@@ -7,6 +7,7 @@ import { linksEqual } from "./draft/device-draft.ts";
 import { instancesEqual } from "./instance-differences.ts";
 import { linkText } from "./link-index.ts";
 import { setterText } from "./setter-text.ts";
+import { documentsOf } from "../instance-details.ts";
 
 /** Something right before the change, right after it, and today. */
 export interface Versions<T> {
@@ -40,7 +41,7 @@ export function withoutChange(states: Versions<DesiredState>, plan: string): Res
     (a, b) => a.document === b.document,
   );
   // A definition stays as it is while a newer instance uses it.
-  for (const { definition } of services.merged.values()) {
+  for (const definition of [...services.merged.values()].flatMap(documentsOf)) {
     const current = states.now.definitions.get(definition.name);
     if (current?.document === definition.document) definitions.set(definition.name, current);
   }

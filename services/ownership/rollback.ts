@@ -34,6 +34,7 @@ import { release } from "./draft/release.ts";
 import { retypeDevice, retypeWords } from "./retype.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual } from "../status.ts";
 import { instancesEqual } from "./instance-differences.ts";
+import { documentsOf } from "../instance-details.ts";
 
 export type RollbackDiagnosticCode = "rollback-outside" | "rollback-removed-device";
 
@@ -128,11 +129,7 @@ function proposalOf(request: RollbackRequest, restored: Restored): Proposal {
     basis: basisOf(now, judged, {
       services: names,
       definitions: [
-        ...new Set([
-          ...definitions.put.map((each) => each.name),
-          ...definitions.remove,
-          ...changed.flatMap((each) => each.after?.definition.name ?? []),
-        ]),
+        ...new Set([...definitions.put.map((each) => each.name), ...definitions.remove, ...usedNames(changed)]),
       ].sort(),
     }),
   };
@@ -215,9 +212,13 @@ function serviceWrite({ name, after }: InstanceChange): ServiceWrite {
   return { kind: "put", name, definition, parameters, targets, ...(details && { details }) };
 }
 
+function usedNames(changed: readonly InstanceChange[]): readonly string[] {
+  return changed.flatMap(({ after }) => (after ? documentsOf(after) : [])).map(({ name }) => name);
+}
+
 /** A partial rollback leaves definitions alone, which belong to no device; only one that is gone and needed comes back. */
 function definitionWrites({ now, then, devices }: RollbackRequest, changed: readonly InstanceChange[]) {
-  const needed = new Set(changed.flatMap((each) => each.after?.definition.name ?? []));
+  const needed = new Set(usedNames(changed));
   const put = [...then.definitions.values()]
     .filter(({ name, document }) => {
       const present = now.definitions.get(name);

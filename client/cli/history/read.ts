@@ -10,6 +10,9 @@ import { causeText, instantText, itemText, setByText } from "../output/value-tex
 import { printDocument } from "../output/terminal-text.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import type { Evidence } from "../../../services/desired-state.ts";
+import type { BlameLine } from "../../../contract/api/history/views.ts";
+import type { LinkRelation } from "../../../services/desired-state.ts";
+import { chainText } from "../../../services/nested/chain-text.ts";
 
 interface ShowOptions extends AtRevisionOptions {
   readonly as: "goal" | "xml" | "json";
@@ -95,8 +98,8 @@ export function addRead(program: Command, cli: CliRun): void {
         `${itemText(each.item)}${each.absent === true ? " (must be absent)" : ""}`,
         `${setByText(each.setBy)}${each.retained ? ", retained" : ""}`,
         each.since === undefined ? "" : String(each.since),
-        each.owners.join(" "),
-        each.dependants.map((one) => one.service).join(" "),
+        each.owners.map((service) => userText(each, service, "owns")).join(" "),
+        each.dependants.map(({ service }) => userText(each, service, "depends")).join(" "),
       ]);
       session.result(lines, () =>
         table(["path", "value", "set by", "since", "owners", "dependants"], rows, "no configuration at this path"),
@@ -162,4 +165,9 @@ function historyRow(line: HistoryLine): readonly string[] {
 
 function evidenceText({ kind, services }: Pick<Evidence, "kind" | "services">): string {
   return services.length === 0 ? kind : `${kind}, affects ${services.join(", ")}`;
+}
+
+function userText({ chains = [] }: BlameLine, service: string, relation: LinkRelation): string {
+  const chain = chains.find((each) => each.service === service && each.relation === relation);
+  return chain === undefined ? service : `${service} (${chainText(chain.definitions)})`;
 }

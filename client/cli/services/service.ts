@@ -12,6 +12,7 @@ import { type DirectoryOptions, readServiceFiles } from "./service-files.ts";
 import { reportWarnings } from "../offline/findings.ts";
 import { requirementText } from "../../../services/ownership/draft/list-order.ts";
 import { linesText } from "../output/terminal-text.ts";
+import { chainText } from "../../../services/nested/chain-text.ts";
 
 export function addService(program: Command, cli: CliRun): void {
   const service = program.command("service").description("Put, remove, pause, compile and show network services");
@@ -147,14 +148,16 @@ function serviceText(detail: ServiceDetail): string {
       ? detail.status.because.map((each) => `  ${inconsistencyText(each)}`)
       : []),
   ];
+  const isNesting = detail.links.some(({ chain }) => chain !== undefined);
   const rows = detail.links.map((link) => [
     link.device,
     link.relation,
     link.path,
     requirementText(link) ?? valueText(link.value),
     link.scope,
+    ...(isNesting ? [chainText(link.chain ?? [detail.definition.name])] : []),
   ]);
-  return `${linesText(head)}\n${table(["device", "relation", "path", "required", "scope"], rows, "no items")}${conditionsText(detail.conditions)}`;
+  return `${linesText(head)}\n${table(["device", "relation", "path", "required", "scope", ...(isNesting ? ["definition"] : [])], rows, "no items")}${conditionsText(detail.conditions)}`;
 }
 
 function inconsistencyText(inconsistency: Inconsistency): string {

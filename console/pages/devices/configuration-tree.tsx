@@ -8,6 +8,7 @@ import { Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { Pager } from "../../components/table.tsx";
 import { Text, itemLabel } from "../../components/text.tsx";
+import { chainText } from "../../../services/nested/chain-text.ts";
 
 interface TreeProps {
   readonly device: string;
@@ -65,7 +66,7 @@ function TreeNode({ node: { path, label, hasChildren, blame }, isOnly, tree }: N
   );
 }
 
-function Blame({ blame: { owners, dependants, setBy, since } }: { readonly blame: BlameLine }): ReactNode {
+function Blame({ blame: { owners, dependants, setBy, since, chains = [] } }: { readonly blame: BlameLine }): ReactNode {
   const isOwnersValue = setBy?.kind === "service" && owners.length === 1 && owners[0] === setBy.service;
   return (
     <span className="blame">
@@ -79,6 +80,11 @@ function Blame({ blame: { owners, dependants, setBy, since } }: { readonly blame
           required by <Links to="services" names={dependants.map(({ service }) => service)} />
         </span>
       )}
+      {chains.map(({ service, relation, definitions }) => (
+        <span key={`${service} ${relation}`}>
+          <Text>{`${service} through ${chainText(definitions)}`}</Text>
+        </span>
+      ))}
       {!isOwnersValue && <Text>{setBy === undefined ? "absent" : setterText(setBy)}</Text>}
       {since !== undefined && <span>revision {since}</span>}
     </span>

@@ -12,6 +12,7 @@ import { url } from "../../api/request.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Pager } from "../../components/table.tsx";
+import { chainText } from "../../../services/nested/chain-text.ts";
 
 interface Place {
   readonly x: number;
@@ -87,10 +88,11 @@ function Drawing({ service, nodes }: { readonly service: string; readonly nodes:
   );
 }
 
-function nodeDetail({ relation, absent, devices, sharedWith }: ServiceNode): string {
+function nodeDetail({ relation, absent, chain, devices, sharedWith }: ServiceNode): string {
   const shared = sharedWith.map((use) => `${use.service} ${linkVerb(use.relation, use.absent)} it`);
   const state = absent ? "must be absent" : { owns: "owned", depends: "required" }[relation];
-  return [`${state} on ${deviceRanges(devices)}`, ...shared].join("; ");
+  const through = chain === undefined ? "" : ` through ${chainText(chain)}`;
+  return [`${state} on ${deviceRanges(devices)}${through}`, ...shared].join("; ");
 }
 
 function curve(from: Place, to: Place): string {

@@ -3,6 +3,7 @@ import type { Setter } from "../../../services/desired-state.ts";
 import type { RevisionCause } from "../../activities/transaction.ts";
 import { item, strings, value } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
+import { linkRelation } from "../services/views.ts";
 
 const plan = z.string();
 
@@ -80,6 +81,10 @@ export const blameLine = z
     absent: z.literal(true).optional().describe("A service requires that the node does not exist."),
     owners: strings,
     dependants: z.array(z.object({ service: z.string(), value: value.optional() })),
+    chains: z
+      .array(z.object({ service: z.string(), relation: linkRelation, definitions: strings }))
+      .optional()
+      .describe("For each service that uses the node through nested definitions, their names from its own inwards."),
   })
   .meta({ id: "BlameLine" });
 export type BlameLine = Output<typeof blameLine>;

@@ -43,8 +43,19 @@ export const serviceStatus = schemaOf<ServiceStatus>()(
 const serviceUse = z.object({ service: z.string(), relation: linkRelation, absent }).meta({ id: "ServiceUse" });
 export type ServiceUse = Output<typeof serviceUse>;
 
+const chain = strings
+  .optional()
+  .describe("If a nested definition gives the node: the definitions from the service's own to that one.");
+
 export const serviceNode = z
-  .object({ path: z.string(), relation: linkRelation, absent, devices: strings, sharedWith: z.array(serviceUse) })
+  .object({
+    path: z.string(),
+    relation: linkRelation,
+    absent,
+    chain,
+    devices: strings,
+    sharedWith: z.array(serviceUse),
+  })
   .meta({
     id: "ServiceNode",
     description: "A path that a service owns or depends on, on all devices where the same other services use it.",
@@ -94,6 +105,7 @@ export const serviceDetail = serviceView
         onRemove: z.enum(["delete", "keep"]),
         absent,
         insert: placement.optional(),
+        chain,
       }),
     ),
   })

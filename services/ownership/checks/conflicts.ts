@@ -8,7 +8,7 @@ import { formatInstancePath, subtreeRoots } from "../../../model/path.ts";
 import { type ParentSchemaNode, type Schema, childSchemas, isParentSchema } from "../../../model/schema.ts";
 import { displayValue } from "../../../model/value.ts";
 import type { Yield } from "../../compile/yield.ts";
-import { chainText } from "../../nested/chain.ts";
+import { chainText } from "../../nested/chain-text.ts";
 
 export interface SubmittedYield {
   readonly device: string;

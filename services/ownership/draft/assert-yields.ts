@@ -60,9 +60,10 @@ export function assertYields(
             scope: "subtree",
             implied: true,
             existedBefore: existedBefore(text, known),
+            ...chainOf(each),
           }),
         );
-      else if (known?.implied === true) addLink(known);
+      else if (known?.implied === true) addLink(withChainOf(each, known));
       if (draft.item(text) !== undefined) continue;
       draft.put(structuralItem(draft, ancestor, schema), setBy);
       draft.reorder(ancestor, "append", setBy);
@@ -81,6 +82,7 @@ export function assertYields(
       }),
       value: each.value,
       onRemove: each.onRemove,
+      ...chainOf(each),
       ...(known?.kept && { kept: true }),
     });
     draft.put(yieldItem(draft, each), setBy);
@@ -103,9 +105,18 @@ export function assertYields(
       onRemove: each.onRemove,
       existedBefore: undefined,
       implied: false,
+      ...chainOf(each),
     });
   }
   return [...links.values()];
+}
+
+function chainOf({ chain }: Yield): Pick<ServiceLink, "chain"> {
+  return chain === undefined ? {} : { chain: chain.definitions };
+}
+
+function withChainOf(each: Yield, link: ServiceLink): ServiceLink {
+  return (each.chain ?? link.chain) === undefined ? link : { ...link, chain: each.chain?.definitions };
 }
 
 export function needsNode({ absent }: Pick<ServiceLink, "absent">): boolean {
@@ -168,7 +179,7 @@ function ownLink(
   service: string,
   device: string,
   path: string,
-  rest: Pick<ServiceLink, "scope" | "implied" | "existedBefore">,
+  rest: Pick<ServiceLink, "scope" | "implied" | "existedBefore" | "chain">,
 ): ServiceLink {
   return { service, device, path, relation: "owns", value: undefined, onRemove: "delete", ...rest };
 }

@@ -270,6 +270,7 @@ export function linksEqual(a: ServiceLink | undefined, b: ServiceLink): boolean 
     a.scope === b.scope &&
     a.onRemove === b.onRemove &&
     a.kept === b.kept &&
+    a.chain?.join() === b.chain?.join() &&
     a.implied === b.implied &&
     a.absent === b.absent &&
     placementsEqual(a.insert, b.insert) &&

@@ -21,6 +21,8 @@ export interface CompiledItem {
   readonly onRemove: "delete" | "keep";
   /** `file:line:column` of what says it. */
   readonly rule: string;
+  /** If a nested definition says it: the definitions from the service's own to that one. */
+  readonly chain?: readonly string[];
 }
 
 export interface CompiledDevice {
@@ -115,6 +117,7 @@ function deviceOf(
     scope: scopes.get(`${each.service} ${each.relation} ${each.text}`) ?? each.scope ?? "node",
     onRemove: each.onRemove,
     rule: formatPlace({ kind: "source", position: each.writer }),
+    ...(each.chain && { chain: each.chain.definitions }),
   });
   const effects = after === base || base.roots.size === 0 ? [] : effectMessages(profile, base, after);
   return {

@@ -2,6 +2,7 @@ import { explanationText } from "../../changes/proposal-text.ts";
 import { table } from "../../output/table.ts";
 import { findingLine } from "../findings.ts";
 import type { CompiledService, CompiledServices } from "./compiled-services.ts";
+import { chainText } from "../../../../services/nested/chain-text.ts";
 
 export function compiledLines({ devices, services }: CompiledServices): readonly string[] {
   const lines = services.flatMap(serviceLines);
@@ -11,7 +12,7 @@ export function compiledLines({ devices, services }: CompiledServices): readonly
       each.value === undefined ? each.path : `${each.path} = ${shown(each.value)}`,
       each.scope,
       each.onRemove,
-      each.service,
+      each.chain === undefined ? each.service : `${each.service} (${chainText(each.chain)})`,
       each.rule,
     ]);
     const head = ["relation", "item", "scope", "on remove", "service", "rule"];
