@@ -61,6 +61,8 @@ export type Submission =
   /** With `keep`, the service's configuration stays. */
   | { readonly kind: "remove"; readonly service: string; readonly keep?: true }
   | { readonly kind: "remove-definition"; readonly definition: string }
+  /** Device ids. */
+  | { readonly kind: "decommission"; readonly devices: readonly string[] }
   /** Digest of an EditDocument. */
   | { readonly kind: "edit"; readonly document: string }
   /** Configuration, links, instances and definitions of revision `to`; of these devices (ids), or of all. */

@@ -38,6 +38,8 @@ export interface CommitRequest {
   readonly cause: RevisionCause;
   /** The body's statuses build on those of this revision: it is stale if one of these services changed since. */
   readonly statusesAt?: number | undefined;
+  /** A further check of the basis. No write runs between it and the commit. */
+  readonly staleReasons?: () => Promise<readonly string[]>;
 }
 
 /**
@@ -55,7 +57,10 @@ export interface StoreWrites {
     readonly actor: string;
     readonly key: string;
   }): Promise<Written>;
-  /** Errors: `bad-body` and `stale-basis`, each with `reasons`; nothing is then written. */
+  /**
+   * Each of the body's `removedDevices` takes a further record, which a repeat adds if it is missing.
+   * Errors: `bad-body` and `stale-basis`, each with `reasons`; nothing is then written.
+   */
   commitRevision(request: CommitRequest): Promise<Written & { readonly revision: number }>;
   /** Errors: `key-conflict` when the plan id stands with another digest. */
   putPlan(request: { readonly plan: PlanRecord; readonly state: PlanState }): Promise<Written>;
@@ -238,6 +243,18 @@ export function createWrites(options: WritesOptions): Writes {
     }
   }
 
+  async function removeDevices(
+    { removedDevices = [] }: RevisionBody,
+    { revision, actor, key }: { readonly revision: number; readonly actor: string; readonly key: string },
+  ): Promise<void> {
+    for (const id of removedDevices) {
+      const present = await reads.device(id);
+      if (present === undefined || present.state === "removed") continue;
+      const device: DeviceRecord = { ...present, state: "removed", decommissionedAt: revision };
+      await journalAndApply({ kind: "device", body: { device, actor, key: `${key}/${id}` } });
+    }
+  }
+
   /** The devices with the same name or address. */
   async function rivalsOf(device: DeviceRecord): Promise<readonly DeviceRecord[]> {
     const { devices } = await graph.catalog();
@@ -266,7 +283,7 @@ export function createWrites(options: WritesOptions): Writes {
         return { kind: "device", body: { device, actor, key } };
       }),
 
-    commitRevision: async ({ body, key, actor, cause, statusesAt }) => {
+    commitRevision: async ({ body, key, actor, cause, statusesAt, staleReasons }) => {
       // Stored while earlier writes still run; the place in the queue is that of the call.
       const stored = canonicalJsonInTurns(body).then(async (text) => {
         await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
@@ -275,7 +292,12 @@ export function createWrites(options: WritesOptions): Writes {
       stored.catch(() => undefined);
       return writing(async () => {
         const answered = await reads.answerTo("revision", key);
-        if (answered !== undefined) return { revision: Number(answered), alreadyThere: true };
+        if (answered !== undefined) {
+          await removeDevices(body, { revision: Number(answered), actor, key });
+          return { revision: Number(answered), alreadyThere: true };
+        }
+        const reasons = (await staleReasons?.()) ?? [];
+        if (reasons.length > 0) throw new StoreError("stale-basis", reasons.join("; "), { reasons });
         await refuseBadBody(body);
         await refuseStaleBasis(body.basis);
         if (statusesAt !== undefined) await refuseStaleStatuses(body, statusesAt);
@@ -283,6 +305,7 @@ export function createWrites(options: WritesOptions): Writes {
         const revision = (await reads.currentRevision()) + 1;
         const devices = body.devices.map((writes) => writes.device).sort();
         await journalAndApply({ kind: "revision", body: { revision, actor, cause, key, body: digest, devices } });
+        await removeDevices(body, { revision, actor, key });
         return { revision, alreadyThere: false };
       });
     },

@@ -225,6 +225,8 @@ export interface RevisionBody {
   readonly definitions: readonly DefinitionWrite[];
   /** Names of the definitions to remove. Absent: none. */
   readonly removedDefinitions?: readonly string[] | undefined;
+  /** Ids of the devices that are decommissioned with it. Absent: none. */
+  readonly removedDevices?: readonly DeviceId[] | undefined;
   readonly statuses: readonly StatusWrite[];
   readonly evidence: readonly Evidence[];
   readonly basis: RevisionBasis;

@@ -20,6 +20,7 @@ import { rolloutSteps } from "../../server/transactions/rollout/rollouts.ts";
 import { transactionSteps } from "../../server/transactions/transaction-steps.ts";
 import { beating } from "../heartbeat.ts";
 import { logDefect, translated } from "../to-application-failure.ts";
+import { decommissionSteps } from "../../server/devices/lifecycle/decommission.ts";
 
 const runtime: StepRuntime = {
   activityId: () => Context.current().info.activityId,
@@ -42,6 +43,7 @@ export function createGraphActivities(options: ServerOptions): GraphActivities {
       ...transactionSteps(context, runtime),
       ...rolloutSteps(context, runtime),
       ...hostGoalSteps(context),
+      ...decommissionSteps(context),
       ...revisionSteps(context),
       ...listSteps(context.store),
 

@@ -49,6 +49,10 @@ export type ExportVerdict =
   /** The plan compares with a goal file that is not the exported one any more. */
   | { readonly kind: "stale"; readonly reason: string };
 
+export type DecommissionVerdict =
+  | { readonly kind: "applied"; readonly revision: number }
+  | { readonly kind: "stale" | "expired"; readonly reason: string };
+
 export interface JournalApprovalRequest {
   readonly plan: string;
   readonly approve: ApproveArgs;
@@ -102,6 +106,8 @@ export interface PlanControl {
   }): Promise<StoredPlan>;
   /** Lets the host fetch the goal file of an approved plan. Needs the lock `host/NAME`. */
   exportHostGoal(request: { readonly plan: string }): Promise<ExportVerdict>;
+  /** Commits an approved decommissioning plan. Needs the locks of its devices and services. */
+  decommissionDevices(request: { readonly plan: string }): Promise<DecommissionVerdict>;
   journalApproval(request: JournalApprovalRequest): Promise<ApprovalVerdict>;
   journalRefusal(request: {
     readonly plan: string;

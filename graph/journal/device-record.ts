@@ -49,6 +49,8 @@ export interface DeviceRecord {
   readonly discovery?: Digest | undefined;
   /** `paused` stops writes, not imports or drift checks; `removed` keeps history only and frees the name. */
   readonly state: "managed" | "paused" | "removed";
+  /** The revision that took it out of its services and removed it. */
+  readonly decommissionedAt?: number | undefined;
 }
 
 type HostKeySetting =

@@ -129,6 +129,10 @@ export interface PlanHeader {
   readonly importedLater?: Readonly<Record<string, number>>;
   /** Present: the plan has no operations, and was made by `service put --adopt` or `service remove --keep`. */
   readonly ownershipOnly?: "adopt" | "keep";
+  /** Names of the devices that the plan removes from Tenure. It has no sections then. */
+  readonly decommissioned?: readonly string[];
+  /** Rollbacks: the devices that were decommissioned since, with the services that they had. */
+  readonly notRestored?: Readonly<Record<string, readonly string[]>>;
   /** Present: the plan is a device test. */
   readonly test?: TestTerms;
   /** Section digests by device name. */
@@ -481,6 +485,8 @@ export const headerShape = objectOf(
     ),
     importedLater: described(recordOf(count), "Rollbacks: first import of each device that is newer than the target."),
     ownershipOnly: described(oneOf(["adopt", "keep"]), "Made by `service put --adopt` or `service remove --keep`."),
+    decommissioned: described(arrayOf(text), "Devices that are removed from Tenure without being contacted."),
+    notRestored: described(recordOf(arrayOf(text)), "Rollbacks: decommissioned devices, with their former services."),
     rollout: rolloutShape,
     test: testTermsShape,
     unread: described(arrayOf(text), "Devices that could not be read when the plan was made: nothing is sent to them."),

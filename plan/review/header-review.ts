@@ -25,11 +25,13 @@ export function planTerms(header: PlanHeader): readonly string[] {
   ];
 }
 
-function policyText({ scope, direction, policy, ownershipOnly }: PlanHeader): string {
+function policyText({ scope, direction, policy, ownershipOnly, decommissioned }: PlanHeader): string {
   if (scope.kind === "host")
     return scope.exported === undefined
       ? `Exports the first goal file of host ${scope.host}.`
       : `Replaces goal file ${scope.exported} of host ${scope.host}.`;
+  if (decommissioned !== undefined)
+    return `Removes ${deviceRanges(decommissioned)} from Tenure and keeps the history. No device is contacted.`;
   if (ownershipOnly !== undefined) return "Changes ownership only. Nothing is sent to devices.";
   if (direction === "accept") return "Updates desired state only. Nothing is sent to devices.";
   return policy === "all-or-nothing"
@@ -57,6 +59,8 @@ export function headerWarnings(header: PlanHeader, cut?: Abridged): readonly str
   const effect = revisionBody === undefined ? "Nothing is planned" : "Desired state changes, but nothing is sent";
   return [
     ...(unread.length === 0 ? [] : [`${deviceRanges(unread)}: could not be read. ${effect}.`]),
+    ...(header.decommissioned === undefined ? [] : [decommissionText(header.decommissioned)]),
+    ...Object.entries(header.notRestored ?? {}).map(([name, services]) => notRestoredText(name, services)),
     ...Object.entries(header.importedLater ?? {}).map(([name, revision]) => importedLaterText(name, revision)),
     ...definitionWarnings(header, cut),
     ...affected.filter(({ status }) => status === "inconsistent").map(inconsistencyText),
@@ -72,6 +76,15 @@ export function unchangedText({ services, devices, unread }: NonNullable<PlanHea
   const whose = services === 1 ? "its" : "their";
   if (unread === devices) return `${subject}; ${whose} devices were not read.`;
   return `${subject}; ${String(unread)} of ${whose} ${String(devices)} devices ${unread === 1 ? "was" : "were"} not read.`;
+}
+
+function decommissionText(devices: readonly string[]): string {
+  return `${deviceRanges(devices)}: the configuration is left as it is, including all that services wrote and any unresolved change. A rollback cannot undo this plan.`;
+}
+
+export function notRestoredText(device: string, services: readonly string[]): string {
+  const lost = services.length === 0 ? "" : `, nor its part of ${services.map((name) => `service ${name}`).join(", ")}`;
+  return `${device}: decommissioned since. The rollback does not restore the device or its configuration${lost}.`;
 }
 
 export function importedLaterText(device: string, revision: number): string {

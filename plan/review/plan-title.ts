@@ -13,8 +13,10 @@ export function defaultTitle({
   instances = [],
   definitions = [],
   ownershipOnly,
+  decommissioned,
 }: PlanHeader): string {
   if (scope.kind === "host") return `export the goal file of host ${scope.host}`;
+  if (decommissioned !== undefined) return `decommission ${namesText(decommissioned)}`;
   if (direction !== "change") return direction === "accept" ? "accept drift" : "enforce desired state";
   const services = (["create", "update", "remove"] as const).flatMap((verb) => {
     const names = instances.filter((each) => verbOf(each) === verb).map(({ service }) => service);

@@ -52,8 +52,9 @@ export function refuseWriteOptions(submission: Submission, options: ChangeOption
     ...(options.rollout === undefined ? [] : ["rollout options"]),
     ...(options.checks === undefined ? [] : ["health checks"]),
   ];
-  if (mode !== undefined && flags.length > 0)
-    throw badRequest(`--${mode} writes to no device, so it cannot be combined with ${flags.join(" or ")}`);
+  const subject = submission.kind === "decommission" ? "decommissioning" : mode && `--${mode}`;
+  if (subject !== undefined && flags.length > 0)
+    throw badRequest(`${subject} writes to no device, so it cannot be combined with ${flags.join(" or ")}`);
 }
 
 /** Refuses an adoption that changes desired configuration, or in which a service would wait. Values may be secrets, and are not shown. */

@@ -73,7 +73,7 @@ async function earlierGoal(
 function refuseOtherModules({ name, moduleSet }: DeviceRecord, desired: DesiredDevice): void {
   if (moduleSet === desired.moduleSet) return;
   throw new RefusedError(
-    `the YANG modules of ${name} changed since its last import. Review with: tenure import ${name} --preview; then run: tenure import ${name}`,
+    `the YANG modules of ${name} changed since its last import. Review with: tenure import ${name} --preview; then run: tenure import ${name} (with --keep-desired if it lost its configuration)`,
     [],
   );
 }

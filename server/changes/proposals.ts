@@ -24,6 +24,7 @@ import { knownRepairs } from "./known-repairs.ts";
 import { definitionChanges } from "../plans/planning/definition-changes.ts";
 import { redactedInstanceChanges } from "../plans/planning/instance-changes.ts";
 import { planTarget } from "./plan-target.ts";
+import { compileDecommission } from "../devices/lifecycle/decommission-proposal.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
@@ -57,6 +58,8 @@ async function compile(context: ServerContext, submission: Submission, actor: st
       return compileRemove(context, submission);
     case "remove-definition":
       return compileRemoveDefinition(context, submission.definition);
+    case "decommission":
+      return compileDecommission(context.store, submission.devices);
     case "edit":
       return compileStoredEdit(context, submission.document, actor);
     case "rollback":
@@ -71,6 +74,7 @@ const PROPOSAL_KINDS = {
   edit: "edit",
   remove: "remove",
   "remove-definition": "remove",
+  decommission: "remove",
   rollback: "rollback",
   revert: "rollback",
 } as const;
@@ -135,6 +139,7 @@ function changesNothing(body: RevisionBody, state: DesiredState): boolean {
     writesNothing &&
     body.definitions.length === 0 &&
     (body.removedDefinitions ?? []).length === 0 &&
+    body.removedDevices === undefined &&
     body.statuses.every(({ service, status }) => {
       const present = state.services.get(service);
       return present !== undefined && statusesEqual(present.status, status);

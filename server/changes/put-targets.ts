@@ -1,7 +1,7 @@
 /** The devices that the instances of a put target. */
 import { FailureType } from "../../contract/failure.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import type { Diagnostic } from "../../model/diagnostic.ts";
+import type { Diagnostic, SourcePosition } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import { acceptsLiteral } from "../../plan/device/secrets/secret-rule.ts";
 import { CompileBudget } from "../../services/compile/compile-budget.ts";
@@ -30,16 +30,33 @@ export async function targetDevices(
     if (devices.has(name)) continue;
     const record = all.get(name);
     if (record === undefined) {
-      errors.push({
-        code: "unknown-device",
-        severity: "error",
-        message: `no device ${name}`,
-        places: [{ kind: "source", position }],
-        expected: someOf(name, [...all.keys()].sort()) ?? "a device from tenure device list",
-      });
+      const former = (await store.everyDevice()).find(
+        (each) => each.name === name && each.decommissionedAt !== undefined,
+      )?.decommissionedAt;
+      errors.push(
+        former !== undefined
+          ? decommissionedTarget(name, former, position)
+          : {
+              code: "unknown-device",
+              severity: "error",
+              message: `no device ${name}`,
+              places: [{ kind: "source", position }],
+              expected: someOf(name, [...all.keys()].sort()) ?? "a device from tenure device list",
+            },
+      );
     } else devices.set(name, { record, isImported: (await store.desiredDevice(record.id)) !== undefined });
   }
   return devices;
+}
+
+function decommissionedTarget(name: string, revision: number, position: SourcePosition): Diagnostic {
+  return {
+    code: "unknown-device",
+    severity: "error",
+    message: `device ${name} was decommissioned in revision ${String(revision)}`,
+    places: [{ kind: "source", position }],
+    remedy: "remove it from the targets, or delete the document if it has no other target",
+  };
 }
 
 export function refuseNotImported(devices: ReadonlyMap<string, TargetDevice>): void {

@@ -12,6 +12,7 @@ import type { StartedSubmission } from "../../contract/api/common.ts";
 import { findDevices } from "../devices/find-device.ts";
 import { revisionOf } from "../history/revision-query.ts";
 import { type ChangeContext, startChange } from "./start-change.ts";
+import { withoutDecommissioned } from "../devices/lifecycle/earlier-state.ts";
 
 export async function submitRollback(
   context: ChangeContext,
@@ -52,15 +53,16 @@ export async function compileRollback(
     { revision: current },
   );
   const then = await store.desiredState({ devices: near, services: "all" }, { revision: to });
+  const restorable = await withoutDecommissioned(store, then);
   const made = rollback({
     now,
-    then: await withCurrentKey(context, then),
+    then: await withCurrentKey(context, restorable.state),
     schemas: await schemasFor(context, now),
     devices,
   });
   const proposal = orRefuse(made);
   const explanations = await Promise.all(proposal.explanations.map((each) => withFirstImport(store, each)));
-  return { state: now, proposal: { ...proposal, explanations } };
+  return { state: now, proposal: { ...proposal, explanations: [...explanations, ...restorable.explanations] } };
 }
 
 async function withFirstImport(store: GraphStore, explanation: Explanation): Promise<Explanation> {

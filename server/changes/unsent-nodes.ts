@@ -15,6 +15,7 @@ export async function withUnsentNodes(
   { kind }: Submission,
   compiled: CompiledSubmission,
 ): Promise<CompiledSubmission> {
+  if (kind === "decommission") return compiled;
   const { state, proposal } = compiled;
   const schemas = await schemasFor(context, state);
   const requested = new Map(

@@ -2,7 +2,7 @@ import type { GraphStore } from "../../graph/store.ts";
 
 export type DesiredNow = Pick<
   GraphStore,
-  "documents" | "devices" | "services" | "definitions" | "desiredDevice" | "desiredState" | "linksOf"
+  "documents" | "devices" | "everyDevice" | "services" | "definitions" | "desiredDevice" | "desiredState" | "linksOf"
 >;
 
 /**
@@ -14,6 +14,7 @@ export async function desiredNow(store: DesiredNow & Pick<GraphStore, "currentRe
   return {
     documents: store.documents,
     devices: () => store.devices(),
+    everyDevice: () => store.everyDevice(),
     services: once(() => store.services(at)),
     definitions: once(() => store.definitions(at)),
     desiredDevice: (device) => store.desiredDevice(device, at),

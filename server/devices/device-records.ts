@@ -3,6 +3,8 @@ import type { InventoryControl } from "../../contract/activities/inventory.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { type MetadataChange, changedMetadata } from "../../model/device-metadata.ts";
 import type { ServerContext } from "../server-context.ts";
+import { RefusedError } from "../refused-error.ts";
+import { noteChangedDevice } from "./lifecycle/replacement.ts";
 
 export function inventorySteps(context: ServerContext): InventoryControl {
   const { store } = context;
@@ -15,6 +17,7 @@ export function inventorySteps(context: ServerContext): InventoryControl {
           : (JSON.parse(await context.read(request.metadataChange)) as MetadataChange);
       const present = await store.device(device.id);
       const set = { ...recordedFields(request), ...(change && changedMetadata(present ?? {}, change)) };
+      if (present !== undefined) await noteChangedDevice(store, present, set);
       if (present === undefined)
         await store.putDevice({
           device: { ...set, ...request.metadata, providerConfig: undefined, state: "managed" },
@@ -24,7 +27,12 @@ export function inventorySteps(context: ServerContext): InventoryControl {
       else await store.updateDevice({ id: device.id, set, actor, key });
     },
 
-    deviceReference: async ({ device }) => context.referenceOf(await context.device(device)),
+    async deviceReference({ device }) {
+      const record = await context.device(device);
+      // A read may have waited for the lock while the device was decommissioned.
+      if (record.state === "removed") throw new RefusedError(`device ${record.name} was removed`, []);
+      return context.referenceOf(record);
+    },
   };
 }
 

@@ -13,8 +13,19 @@ export interface DeviceCondition {
 /** Whether the last import of a device succeeded. */
 export const IMPORTED = "Imported";
 
+/** The device may be new hardware, and has not matched its desired configuration since. */
+export const REPLACED = "Replaced";
+
 /** The newest revision that an import, a drift check or a verified write found complete on the device. */
 const SEEN = "Seen";
+
+/** For a read that shows the whole desired configuration of `revision`. It ends a replacement. */
+export async function recordMatch(store: GraphStore, device: string, revision: number): Promise<void> {
+  const message = "the device matched its desired configuration";
+  if ((await store.condition({ kind: "device", id: device }, REPLACED))?.status === "true")
+    await recordCondition(store, { id: device, type: REPLACED, status: "false", reason: "Matched", message });
+  await recordSeen(store, device, revision);
+}
 
 /** The recorded revision never decreases. */
 export async function recordSeen(store: GraphStore, device: string, revision: number): Promise<void> {

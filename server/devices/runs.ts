@@ -25,7 +25,7 @@ export async function startImport(
   const devices = await storeList(store, await deviceIds(store, request.devices));
   const submission = newRunId("import");
   const run = workflowId.importDevices(submission);
-  const input = { submission, devices, actor, mode: request.mode, empty: request.empty };
+  const input = { submission, devices, actor, mode: request.mode, empty: request.empty, desired: request.desired };
   await temporal.start({ workflow: "importDevices", id: run, input, reuse: "once" });
   return { run };
 }

@@ -49,7 +49,7 @@ function refuseInUse({ name }: DeviceRecord, services: readonly string[], plans:
   throw conflict(
     "device-in-use",
     `device ${name} is ${uses.map(({ as, names }) => `${as} ${names.join(", ")}`).join(" and ")}`,
-    `first ${uses.map(({ remedy }) => remedy).join(", and ")}`,
+    `first ${uses.map(({ remedy }) => remedy).join(", and ")}${services.length === 0 ? "" : `; or, without contacting it: tenure device decommission ${name}`}`,
   );
 }
 

@@ -32,7 +32,8 @@ function damageReason(error: unknown): readonly string[] {
 export async function planDetail(context: RequestContext, view: PlanView): Promise<PlanDetail> {
   const { store } = context;
   const { plan, digest } = view.plan;
-  const { sections, allowUnrelated, test } = await readHeader(store, digest);
+  const { sections, allowUnrelated, test, decommissioned } = await readHeader(store, digest);
+  const offersUnrelated = !allowUnrelated && test === undefined && decommissioned === undefined;
   const line = await planLine(context, view);
   const outcomes = await planOutcomes(store, await store.outcomes(plan));
   const window = await planWindow(store, plan);
@@ -57,7 +58,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     approvals: (await store.approvals(plan)).map(planApproval),
     outcomes,
     window: (at ?? until) === undefined ? undefined : { at, until },
-    next: await nextCommands(store, view, { ...line, outcomes, allowUnrelated, isTest: test !== undefined }),
+    next: await nextCommands(store, view, { ...line, outcomes, offersUnrelated }),
   };
 }
 

@@ -41,7 +41,7 @@ export async function plansOf(store: GraphStore, device: DeviceRecord): Promise<
   const found: string[] = [];
   for (const { plan } of (await store.plans()).filter(({ state }) => !FINAL_PLAN_STATES.has(state))) {
     const header = await readHeader(store, plan.digest);
-    const named = header.scope.kind === "devices" ? header.scope.devices : [];
+    const named = header.scope.kind === "devices" ? header.scope.devices : (header.decommissioned ?? []);
     // By id too: the device may have had another name when the plan was made.
     const sections = await Promise.all(Object.values(header.sections).map((digest) => readSection(store, digest)));
     if (

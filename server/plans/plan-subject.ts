@@ -44,7 +44,9 @@ async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSub
   return {
     title: options?.title ?? (await submissionTitle(store, header, submission)) ?? defaultTitle(header),
     comment: options?.comment,
-    devices: [...Object.keys(header.sections), ...(header.unread ?? [])].sort(compareNames),
+    devices: [...Object.keys(header.sections), ...(header.unread ?? []), ...(header.decommissioned ?? [])].sort(
+      compareNames,
+    ),
     services: [...new Set([...(header.instances ?? []), ...(header.affected ?? [])].map(({ service }) => service))],
   };
 }

@@ -2,7 +2,7 @@ import type { StorePlanRequest } from "../../contract/activities/plan.ts";
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { ServerContext } from "../server-context.ts";
-import { recordCondition, recordSeen } from "../devices/record-condition.ts";
+import { recordCondition, recordMatch } from "../devices/record-condition.ts";
 import { syncAfterPlan } from "./sync-after-plan.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { inGroups } from "../in-groups.ts";
@@ -42,7 +42,7 @@ export async function recordOutcomes(
       ...sync,
       ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation },
     });
-    if (sync.status === "true") await recordSeen(store, device, verified);
+    if (sync.status === "true") await recordMatch(store, device, verified);
   });
 }
 

@@ -129,6 +129,8 @@ export type RollbackExplanation =
       readonly path: string;
       readonly name: string;
       readonly reason: "imported-later" | "removed";
+      /** Of a decommissioned device: the services that it had at the target revision. */
+      readonly services?: readonly string[];
       /** The revision of its first import, if that came later. */
       readonly importedAt?: number;
     };

@@ -24,6 +24,7 @@ import { emptyPlanState } from "../../contract/final-plan-state.ts";
 import { isStored } from "../../contract/list.ts";
 import { applyPerDevice } from "./apply-per-device.ts";
 import { runTest } from "../device-test/run-test.ts";
+import { decommission } from "./decommission.ts";
 
 export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult> {
   const run = newPlanRun(withFittingPolicy(input));
@@ -72,7 +73,10 @@ async function planThenApply(run: PlanRun): Promise<void> {
 }
 
 function apply(run: PlanRun, made: MadePlan): Promise<void> {
-  const { policy, test } = run.input.options;
+  const { source, options } = run.input;
+  const { policy, test } = options;
+  if (source.kind === "change" && source.submission?.kind === "decommission")
+    return decommission(run, made, source.submission.devices);
   if (test !== undefined) return runTest(run, made, test);
   return policy === "all-or-nothing" ? applyTogether(run, made) : applyPerDevice(run, made);
 }

@@ -35,8 +35,8 @@ async function readAndRecord(input: ImportJob, device: string): Promise<ImportOu
     return { kind: "failed", device, code: words.type, message: words.message };
   }
   await recordReachable(device);
-  const { submission, actor, mode, empty } = input;
-  return graph.importObservation({ submission, device, observation, actor, mode, empty });
+  const { submission, actor, mode, empty, desired } = input;
+  return graph.importObservation({ submission, device, observation, actor, mode, empty, desired });
 }
 
 function failed(device: string, error: unknown): ImportOutcome {

@@ -4,7 +4,7 @@ import type { ChangeOptions } from "../../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { ProposalDocument } from "../../../contract/documents.ts";
 import { ExitCode } from "../exit-code.ts";
-import { followText, proposalText, skippedLines } from "./proposal-text.ts";
+import { explanationText, followText, proposalText, skippedLines } from "./proposal-text.ts";
 import type { Session } from "../session.ts";
 import { choice, noWait, option } from "../command.ts";
 import { waitForSubmission } from "../wait.ts";
@@ -73,7 +73,9 @@ function warnOfSkipped(session: Session, proposal: ProposalDocument): void {
   for (const line of skippedLines(proposal)) session.remark(line);
 }
 
-function nothingToDo({ kind, to }: ProposalDocument): string {
+function nothingToDo({ kind, to, explanations }: ProposalDocument): string {
+  const lost = explanations.filter((each) => each.kind === "left-alone" && each.services !== undefined);
+  if (lost.length > 0) return [...lost.map(explanationText), "No changes. Nothing else differs."].join("\n");
   if (kind === "rollback" && to === undefined) return "nothing of that plan is left to revert";
   return to === undefined
     ? "No changes. Desired state already matches; nothing was recorded."

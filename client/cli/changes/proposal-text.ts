@@ -4,7 +4,12 @@ import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { setByText, valueText } from "../output/value-text.ts";
 import { placementText } from "../../../services/ownership/draft/list-order.ts";
 import { linesText } from "../output/terminal-text.ts";
-import { importedLaterText, instanceLines, unchangedText } from "../../../plan/review/header-review.ts";
+import {
+  importedLaterText,
+  instanceLines,
+  notRestoredText,
+  unchangedText,
+} from "../../../plan/review/header-review.ts";
 import { diffLineText } from "../../../plan/review/review-text.ts";
 import { CHANGE_MARKS, type DiffLine } from "../../../plan/review/review.ts";
 import { type Abridged, definitionLines, definitionWarnings } from "../../../plan/review/services/definition-lines.ts";
@@ -122,6 +127,7 @@ export function explanationText(each: Explanation): string {
       return `@ ${each.path}: ${each.service} ${relation} it ${how}`;
     }
     case "left-alone":
+      if (each.services !== undefined) return `Warning: ${notRestoredText(each.name, each.services)}`;
       return each.importedAt === undefined
         ? `= device ${each.name} has been removed and is not changed`
         : `Warning: ${importedLaterText(each.name, each.importedAt)}`;

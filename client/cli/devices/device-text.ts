@@ -18,7 +18,7 @@ export function addedText(detail: DeviceDetail, modules: number): string {
     `device ${detail.name} (${detail.id}): ${counted(modules, "module")}, profile ${detail.profile.name ?? "none"}, ${trust}`,
     ...factLines([["provider", `${detail.provider} at ${detail.address}`], ...writeFacts(detail)]),
     ...discoveryLines(detail.discovery),
-    ...(detail.needsImport === true ? [`next: tenure import ${detail.name}`] : []),
+    ...nextSteps(detail),
   ]);
 }
 
@@ -163,4 +163,13 @@ function assignments(values: Readonly<Record<string, string | number>> = {}): st
 
 function factLines(facts: readonly Fact[]): readonly string[] {
   return facts.flatMap(([label, value = ""]) => (value === "" ? [] : [`${label.padEnd(11)} ${value}`]));
+}
+
+function nextSteps({ name, needsImport, conditions }: DeviceDetail): readonly string[] {
+  if (!conditions.some(({ type, status }) => type === "Replaced" && status === "true"))
+    return needsImport === true ? [`next: tenure import ${name}`] : [];
+  return [
+    ...(needsImport === true ? [`next: tenure import ${name} --keep-desired`] : []),
+    `next: tenure drift ${name}; if it is new hardware: tenure plan create --device ${name} --direction enforce`,
+  ];
 }

@@ -14,6 +14,7 @@ import { formatLabels } from "../../../model/device-metadata.ts";
 import { isSelector } from "../../../model/device-selector.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { addDeviceTest } from "./device-test.ts";
+import { addDeviceDecommission } from "./decommission.ts";
 
 interface ContactOptions extends SettingOptions, MetadataOptions {
   readonly wait: boolean;
@@ -170,6 +171,7 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addDeviceRecovery(device, cli);
   addDeviceTest(device, cli);
+  addDeviceDecommission(device, cli);
 
   addCommand(device, cli, {
     usage: "remove <name>",

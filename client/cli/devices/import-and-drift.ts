@@ -26,6 +26,7 @@ interface SelectionOptions {
 interface ImportOptions extends SelectionOptions {
   readonly preview?: true;
   readonly allowEmpty?: true;
+  readonly keepDesired?: true;
 }
 
 export function addObserve(program: Command, cli: CliRun): void {
@@ -37,6 +38,10 @@ export function addObserve(program: Command, cli: CliRun): void {
       option("--all", "all devices"),
       option("--preview", "show the changes without recording them"),
       option("--allow-empty", "accept an empty configuration"),
+      option(
+        "--keep-desired",
+        "take only the device's new YANG modules, and convert the desired configuration to them",
+      ).conflicts("allowEmpty"),
       noWait(),
     ],
     run: async ({ session, args, options }) => {
@@ -44,6 +49,7 @@ export function addObserve(program: Command, cli: CliRun): void {
         ...deviceSelection(args, options.all),
         mode: options.preview === true ? "preview" : "record",
         empty: options.allowEmpty === true ? "allow" : "refuse",
+        ...(options.keepDesired === true ? { desired: "keep" } : {}),
       };
       const { run } = await session.api.call("POST /v1/imports", { body });
       if (!options.wait) return started(session, run);

@@ -14,11 +14,15 @@ export interface PermissionFlags extends PlanLabel, NewPlanFlags, CheckFlags, Ro
   readonly allowDeleteUnmanaged?: readonly string[];
 }
 
-export const permissionFlags = (): readonly Option[] => [
+export const reviewFlags = (): readonly Option[] => [
   option("--apply", "show the plan, then ask for approval").conflicts(["preview", "record", "wait", "json"]),
   option("--title <text>", "title of the plan (default: a summary of the change)"),
   option("--comment <text>", "reason for the change, shown in the plan and in history"),
   choice("--as <form>", "how to show the plan", ["text", "markdown"]).conflicts(["preview", "record"]),
+];
+
+export const permissionFlags = (): readonly Option[] => [
+  ...reviewFlags(),
   option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
   option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
   repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),

@@ -52,6 +52,13 @@ export const rollbackRequest = z.strictObject({
 });
 export type RollbackRequest = Output<typeof rollbackRequest>;
 
+export const decommissionRequest = z.strictObject({
+  devices: z.array(text).min(1).describe("Names, ids or selectors."),
+  title: permissionsShape.title,
+  comment: permissionsShape.comment,
+});
+export type DecommissionRequest = Output<typeof decommissionRequest>;
+
 const insert = z.discriminatedUnion("where", [
   z.strictObject({ where: z.enum(["first", "last"]) }),
   z.strictObject({ where: z.enum(["before", "after"]), anchor: z.string() }),

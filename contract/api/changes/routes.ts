@@ -1,6 +1,6 @@
 import { startedSubmission, waitQuery } from "../common.ts";
 import type { RouteTable } from "../route.ts";
-import { editRequest, rollbackRequest } from "./requests.ts";
+import { decommissionRequest, editRequest, rollbackRequest } from "./requests.ts";
 import { submissionView } from "./views.ts";
 
 export const changeRoutes = {
@@ -15,6 +15,13 @@ export const changeRoutes = {
     role: "operator",
     summary: "Plan a rollback to a revision",
     body: rollbackRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "POST /v1/decommissions": {
+    role: "operator",
+    summary: "Plan to take devices out of their services and remove them",
+    body: decommissionRequest,
     status: 202,
     reply: startedSubmission,
   },

@@ -171,6 +171,10 @@ export const importRequest = z.strictObject({
   devices: deviceSelection,
   mode: z.enum(["record", "preview"]),
   empty: z.enum(["refuse", "allow"]).describe("Whether to accept an empty configuration."),
+  desired: z
+    .literal("keep")
+    .optional()
+    .describe("Convert the desired configuration to the device's modules instead of replacing it."),
 });
 export type ImportRequest = Output<typeof importRequest>;
 

@@ -19,13 +19,14 @@ import { canonicalText, readFormat, readObservation, treeOfContent } from "../..
 import { desiredNow } from "../current-desired.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { type TakenConfiguration, configurationToImport, learnFromRevision, redacted } from "./imported-changes.ts";
-import { IMPORTED, recordCondition, recordSeen, seenRevision } from "../record-condition.ts";
+import { IMPORTED, recordCondition, recordMatch, seenRevision } from "../record-condition.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
 import { createMutex } from "../../../graph/mutex.ts";
 import { type UnsentLinks, withUnsentStatuses } from "../../../services/ownership/unsent-nodes.ts";
 import { deviceChange } from "../../changes/unsent-nodes.ts";
 import type { AcceptedSection } from "../../../contract/planned-devices.ts";
+import { desiredItemsFor, isReplaced, recordUncompared, replacedRefusal } from "../lifecycle/replacement.ts";
 
 export function observationSteps(
   context: ServerContext,
@@ -34,9 +35,14 @@ export function observationSteps(
   "importObservation" | "compileAccept" | "recordFailedImport" | "recordReach" | "recordSyncState"
 > {
   return {
-    async importObservation({ submission, device, observation, actor, mode, empty }): Promise<ImportOutcome> {
-      const { scope, ...observed } = await observedDevice(context, device, observation);
-      if (observed.items.length === 0 && empty === "refuse") {
+    async importObservation({ submission, device, observation, actor, mode, empty, desired }): Promise<ImportOutcome> {
+      const { scope, ...running } = await observedDevice(context, device, observation);
+      const key = `import/${submission}/${device}`;
+      const keeps = desired === "keep";
+      const observed = keeps ? await withDesiredItems(context, running) : running;
+      const refusal = keeps || mode === "preview" ? undefined : await overwriteRefusal(context, key, observed);
+      if (refusal !== undefined) return { kind: "failed", device, code: "DeviceReplaced", message: refusal, ...scope };
+      if (observed.items.length === 0 && empty === "refuse" && !keeps) {
         return {
           kind: "failed",
           device,
@@ -45,14 +51,16 @@ export function observationSteps(
           ...scope,
         };
       }
-      const key = `import/${submission}/${device}`;
       const { before, body, recorded } =
         mode === "preview"
           ? await changeOfImport(context, key, observed)
           : await recordedChange(context, observed, { key, actor, cause: { kind: "import", submission, observation } });
       const unchanged = changesNothing(body);
       const revision = recorded ?? (await context.store.currentRevision());
-      if (mode === "record") {
+      if (mode === "record" && keeps) {
+        if (!unchanged) await recordUncompared(context.store, device, "not compared since its modules changed");
+        await recordImported(context.store, device);
+      } else if (mode === "record") {
         await learnFromRevision(context, body);
         await recordImport(context.store, { device, observation, revision, unchanged });
         await recordScope(context.store, device, scope.scopeReport);
@@ -134,7 +142,7 @@ export function observationSteps(
         revision,
         observation,
       });
-      if (inSync === "yes") await recordSeen(context.store, device, revision);
+      if (inSync === "yes") await recordMatch(context.store, device, revision);
     },
   };
 }
@@ -160,6 +168,13 @@ async function recordImport(store: GraphStore, { device, observation, revision, 
       observation,
     });
   }
+  await recordImported(store, device);
+  // Revisions after the last one that changed this device are the same for it.
+  const seen = unchanged ? await store.newestRevision({ kind: "device", id: device }) : revision;
+  await recordMatch(store, device, seen);
+}
+
+async function recordImported(store: GraphStore, device: string): Promise<void> {
   await recordCondition(store, {
     id: device,
     type: IMPORTED,
@@ -167,9 +182,27 @@ async function recordImport(store: GraphStore, { device, observation, revision, 
     reason: "Imported",
     message: "the last import succeeded",
   });
-  // Revisions after the last one that changed this device are the same for it.
-  const seen = unchanged ? await store.newestRevision({ kind: "device", id: device }) : revision;
-  await recordSeen(store, device, seen);
+}
+
+/** The desired configuration in place of the running one, typed by the modules of the read. */
+async function withDesiredItems(context: ServerContext, running: TypedObservation): Promise<TypedObservation> {
+  const { device, observation, moduleSet } = running;
+  const desired = await context.imported(await context.device(device));
+  return { device, observation, moduleSet, items: desiredItemsFor(desired, await context.schemaOf(moduleSet)) };
+}
+
+/** An import from a replaced device may add nodes, but not change or delete any. */
+async function overwriteRefusal(
+  context: ServerContext,
+  key: string,
+  observed: TypedObservation,
+): Promise<string | undefined> {
+  if (!(await isReplaced(context.store, observed.device))) return undefined;
+  const { before, body } = await changeOfImport(context, key, observed);
+  const { totals } = importReport(before, await context.schemaOf(observed.moduleSet), body);
+  return totals.changed + totals.removed === 0
+    ? undefined
+    : replacedRefusal(await context.device(observed.device), before);
 }
 
 interface ImportChange {

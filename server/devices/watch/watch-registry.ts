@@ -71,6 +71,21 @@ export class WatchRegistry {
     });
   }
 
+  /** Takes removed devices out of the watches, and stops a watch that names no other. */
+  dropDevices(isRemoved: (id: string) => Promise<boolean>): Promise<void> {
+    return this.#mutex.run(async () => {
+      for (const watch of this.#watches) {
+        const devices: string[] = [];
+        for (const each of watch.devices) if (!(await isRemoved(each))) devices.push(each);
+        if (devices.length === watch.devices.length) continue;
+        // Without devices, a watch would select all of them.
+        const rest = devices.length === 0 ? [] : [{ ...watch, devices }];
+        await this.#save(this.#watches.flatMap((each) => (each === watch ? rest : each)));
+        if (devices.length === 0) await this.schedules.remove(watch.name);
+      }
+    });
+  }
+
   /** The watch of a schedule that has fired. A schedule that has none, after a crash or a restore, is deleted. */
   scheduled(name: string): Promise<DriftWatch | undefined> {
     return this.#mutex.run(async () => {

@@ -59,6 +59,10 @@ export class WatchService {
     };
   }
 
+  dropRemovedDevices(): Promise<void> {
+    return this.registry.dropDevices(async (id) => (await this.#options.store.device(id))?.state === "removed");
+  }
+
   /** The devices that should have a subscription. */
   subscribable(): Promise<ReadonlyMap<string, WatchedDevice>> {
     return watchedDevices(
@@ -93,6 +97,7 @@ export class WatchService {
       try {
         if (!hasSchedules) await this.registry.restoreSchedules();
         hasSchedules = true;
+        await this.dropRemovedDevices();
         await this.#early.startDue(this.registry.watches);
         delay = TICK_MS;
       } catch (error) {

@@ -45,6 +45,7 @@ export function requireWatches(service: WatchService | undefined): WatchService 
 
 export async function watchStatus(store: GraphStore, given: WatchService | undefined): Promise<DriftWatchStatus> {
   const service = requireWatches(given);
+  await service.dropRemovedDevices();
   const { watches, schedules } = service.registry;
   const described = watches.map(async (watch) => ({
     ...(await watchView(store, watch)),

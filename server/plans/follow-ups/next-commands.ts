@@ -6,8 +6,8 @@ import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 
 interface PlanFacts extends Pick<PlanDetail, "outcomes" | "staleBecause" | "revision"> {
-  readonly allowUnrelated: boolean;
-  readonly isTest: boolean;
+  /** `--allow-unrelated` applies to the plan and was not given. */
+  readonly offersUnrelated: boolean;
 }
 
 export async function nextCommands(
@@ -18,7 +18,7 @@ export async function nextCommands(
   const { plan, direction } = view.plan;
   const refresh = { purpose: "plan again", command: `tenure plan refresh ${plan}` };
   if (view.state === PlanState.stale || facts.staleBecause !== undefined) {
-    if (facts.allowUnrelated || facts.isTest || direction === "accept" || direction === "export") return [refresh];
+    if (!facts.offersUnrelated || direction === "accept" || direction === "export") return [refresh];
     return [
       refresh,
       { purpose: "plan again and tolerate other changes", command: `${refresh.command} --allow-unrelated` },

@@ -5,6 +5,7 @@ import { startChange } from "../../changes/start-change.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
+import { planContents } from "../stored-plan.ts";
 
 export async function revertPlan(
   context: RequestContext,
@@ -22,6 +23,12 @@ export async function revertPlan(
     );
   if (state !== PlanState.applied && state !== PlanState.partial)
     throw conflict("wrong-state", `plan ${plan} is ${state}; only an applied or partial plan can be reverted`);
+  if ((await planContents(context.store, record)).submission?.kind === "decommission")
+    throw conflict(
+      "wrong-state",
+      `plan ${plan} decommissioned devices and cannot be reverted`,
+      "add and import the devices again, then put their services",
+    );
   const link = { kind: "revert", plan } as const;
   return startChange(context, link, {
     change: { policy: change.rollout === undefined ? policy : "per-device", ...change },

@@ -6,7 +6,7 @@ import { emptyPlanState } from "../../../contract/final-plan-state.ts";
 import { journalledEnd } from "../../transactions/end-plan.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
-import { requirementOf } from "../../../plan/approval/approval-policy.ts";
+import { type PlanInQuestion, requirementOf } from "../../../plan/approval/approval-policy.ts";
 import { POLICY_CLASSES } from "../../../plan/operation.ts";
 import {
   type PlanHeader,
@@ -59,13 +59,17 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
       if (refusal !== undefined) throw new RefusedError(refusal, []);
       const effects = await effectsOf(context, request);
+      const leaving = await decommissionedDevices(context, request);
       const approval = requirementOf(context.approvalPolicy, {
         direction: request.direction,
-        devices: risks.map(({ name, impact }, index) => ({
-          name,
-          labels: named[index]?.labels,
-          impact: POLICY_CLASSES.filter((each) => each in impact),
-        })),
+        devices: [
+          ...leaving,
+          ...risks.map(({ name, impact }, index) => ({
+            name,
+            labels: named[index]?.labels,
+            impact: POLICY_CLASSES.filter((each) => each in impact),
+          })),
+        ],
       });
       const header = planHeader({
         direction: request.direction,
@@ -81,6 +85,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         approval,
         ...(test === undefined ? {} : { test }),
         ...(ownershipOnly === undefined ? {} : { ownershipOnly }),
+        ...(leaving.length === 0 ? {} : { decommissioned: leaving.map(({ name }) => name).sort() }),
         ...effects,
         ...(await rolloutTerms(context.store, request)),
         ...(await proposalTerms(context, request)),
@@ -140,6 +145,16 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
   };
 }
 
+/** For the approval policy, decommissioning is a deletion that concerns the whole device. */
+async function decommissionedDevices(
+  context: ServerContext,
+  { submission }: StorePlanRequest,
+): Promise<PlanInQuestion["devices"]> {
+  const ids = submission?.kind === "decommission" ? submission.devices : [];
+  const devices = await Promise.all(ids.map((id) => context.device(id)));
+  return devices.map(({ name, labels }) => ({ name, labels, impact: ["whole-device", "delete"] }));
+}
+
 async function refuseUnsafeTest(
   { read }: ServerContext,
   sections: readonly { readonly name: string; readonly section: string }[],
@@ -184,12 +199,15 @@ async function effectsOf(
 async function proposalTerms(
   context: ServerContext,
   { proposal }: StorePlanRequest,
-): Promise<Pick<PlanHeader, "definitions" | "importedLater" | "unchanged" | "upgrades">> {
+): Promise<Pick<PlanHeader, "definitions" | "importedLater" | "notRestored" | "unchanged" | "upgrades">> {
   if (proposal === undefined) return {};
   const { definitions, explanations, unchanged, upgrades } = await readFormat<ProposalDocument>(
     context.read,
     proposal,
     "tenure-proposal/1",
+  );
+  const removed = explanations.flatMap((each) =>
+    each.kind === "left-alone" && each.services !== undefined ? [[each.name, each.services] as const] : [],
   );
   const later = explanations.flatMap((each) =>
     each.kind === "left-alone" && each.importedAt !== undefined ? [[each.name, each.importedAt] as const] : [],
@@ -198,6 +216,7 @@ async function proposalTerms(
     ...(definitions.length === 0 ? {} : { definitions }),
     ...(unchanged && { unchanged }),
     ...(upgrades && { upgrades }),
+    ...(removed.length === 0 ? {} : { notRestored: Object.fromEntries(removed) }),
     ...(later.length === 0 ? {} : { importedLater: Object.fromEntries(later) }),
   };
 }

@@ -9,6 +9,7 @@ import { checkBasis } from "../../../services/ownership/basis.ts";
 import { IMPORTED } from "../../devices/record-condition.ts";
 import { rekeyStaleness } from "../../secrets/last-rotation.ts";
 import { type GoalContext, changedWrite, hasChangedGoal } from "./changed-goals.ts";
+import { lifecycleStaleness, removedReasons } from "../../devices/lifecycle/decommission-proposal.ts";
 
 export type StaleCause =
   | { readonly kind: "key-rotated" | "basis"; readonly device?: never; readonly text: string }
@@ -38,8 +39,13 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
   const { devices = sections.map(({ device }) => device) } = question;
   for (const text of await rekeyStaleness(store, view.opened, devices[0] ?? sections[0]?.device))
     yield { kind: "key-rotated", text };
+  const removed =
+    body === undefined ? [] : await lifecycleStaleness(store, await sharedDocument<RevisionBody>(context.read, body));
+  for (const text of removed) yield { kind: "basis", text };
+  if (removed.length > 0) return;
   const change = body ?? (await assertedBody(context, view.plan));
   for (const device of devices) {
+    for (const text of await removedReasons(store, [device])) yield { kind: "device-changed", device, text };
     if ((await store.condition({ kind: "device", id: device }, IMPORTED))?.status === "false")
       yield { kind: "import-failed", device };
     for (const { section } of entriesFor(sections, [device])) {

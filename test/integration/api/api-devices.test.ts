@@ -228,7 +228,8 @@ describe("removal", () => {
     await putPlan(api.store, { id: "p-bbbbbbbb", device: R1, moduleSet, state: PlanState.waiting });
     expect((await api.delete("/v1/devices/r1")).body).toMatchObject({
       message: "device r1 is targeted by mtu and in open plan p-bbbbbbbb",
-      remedy: "first remove it from the targets of these services, and finish or withdraw these plans",
+      remedy:
+        "first remove it from the targets of these services, and finish or withdraw these plans; or, without contacting it: tenure device decommission r1",
     });
   });
 

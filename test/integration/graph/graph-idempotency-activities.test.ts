@@ -6,7 +6,7 @@ import { MockActivityEnvironment } from "@temporalio/testing";
 import { expect, onTestFinished, test } from "vitest";
 import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
-import type { StoredPlan } from "../../../contract/activities/plan.ts";
+import type { CompiledProposal, StoredPlan } from "../../../contract/activities/plan.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
 import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
@@ -36,6 +36,8 @@ interface Redelivered {
   /** How many records one delivery makes. */
   readonly records: number;
 }
+
+const DECOMMISSION = { kind: "decommission", devices: ["d1"] } as const;
 
 const addDevice = (store: GraphStore) => store.putDevice({ device: deviceRecord("d1"), actor: "t", key: "add d1" });
 
@@ -161,6 +163,29 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
     },
     run: (activities) => activities.exportHostGoal({ plan: "p1" }),
     records: 1,
+  },
+  decommissionDevices: {
+    prepare: async (store) => {
+      await addDevice(store);
+      const { proposal, body } = (await attempt(
+        store,
+        (activities) => activities.compileProposal({ submissionId: "s1", submission: DECOMMISSION, actor: "t" }),
+        1,
+      )) as CompiledProposal;
+      const options = { policy: "all-or-nothing", includeDrift: "leave", unrelated: "refuse" } as const;
+      const request = { plan: "p1", actor: "t", direction: "change", options, proposal, body } as const;
+      const { digest } = (await attempt(
+        store,
+        (activities) =>
+          activities.storePlan({ ...request, paths: [], sections: [], unreachable: [], submission: DECOMMISSION }),
+        1,
+      )) as StoredPlan;
+      const words = { comment: undefined, expires: undefined, hold: "start", key: "approve/p1" } as const;
+      await store.recordApproval({ plan: "p1", digest, approver: "anna", ...words });
+    },
+    run: (activities) => activities.decommissionDevices({ plan: "p1" }),
+    // The revision and the device.
+    records: 2,
   },
   journalApproval: {
     prepare: waitingPlan,

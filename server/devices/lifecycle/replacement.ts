@@ -1,0 +1,63 @@
+/** A device with another identity may be new hardware. Its desired configuration is protected until it matches again. */
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import type { Item } from "../../../model/item.ts";
+import { isWithin } from "../../../model/path.ts";
+import type { Schema } from "../../../model/schema.ts";
+import type { DesiredDevice } from "../../../services/desired-state.ts";
+import { retypeItem } from "../../../services/ownership/retype.ts";
+import { REPLACED, recordCondition } from "../record-condition.ts";
+import { itemsOf, treeFromItems } from "../../../codec/items.ts";
+import { RefusedError } from "../../refused-error.ts";
+
+type Identity = Pick<DeviceRecord, "provider" | "host" | "port" | "hostKey" | "tls" | "moduleSet">;
+
+/** The address counts only where no key is pinned. Another protocol says nothing about the hardware. */
+function changedIdentity(before: Identity, after: Identity): string | undefined {
+  if (before.provider !== after.provider || (before.tls === undefined) !== (after.tls === undefined)) return undefined;
+  if (after.tls === undefined && before.hostKey.kind === "pinned" && after.hostKey.kind === "pinned")
+    return before.hostKey.sha256 === after.hostKey.sha256 ? undefined : "host key";
+  if (before.tls?.pin !== undefined && after.tls?.pin !== undefined)
+    return before.tls.pin === after.tls.pin ? undefined : "certificate";
+  return before.host === after.host && before.port === after.port ? undefined : "address";
+}
+
+/** Call before the new settings are recorded, so that a repeat still sees the change. */
+export async function noteChangedDevice(store: GraphStore, before: DeviceRecord, after: Identity): Promise<void> {
+  const { id } = before;
+  const changed = changedIdentity(before, after);
+  const desired = await store.desiredDevice(id);
+  if (desired === undefined) return;
+  if (after.moduleSet !== before.moduleSet && after.moduleSet !== desired.moduleSet)
+    await recordUncompared(store, id, "not compared since its modules changed");
+  if (changed === undefined) return;
+  const message = `its ${changed} changed, and it has not matched its desired configuration since`;
+  await recordCondition(store, { id, type: REPLACED, status: "true", reason: "IdentityChanged", message });
+  await recordUncompared(store, id, `not compared since its ${changed} changed`);
+}
+
+export function recordUncompared(store: GraphStore, id: string, message: string): Promise<void> {
+  return recordCondition(store, { id, type: "InSync", status: "unknown", reason: "NotCompared", message });
+}
+
+export async function isReplaced(store: GraphStore, id: string): Promise<boolean> {
+  return (await store.condition({ kind: "device", id }, REPLACED))?.status === "true";
+}
+
+export function replacedRefusal({ name, moduleSet }: DeviceRecord, desired: DesiredDevice): string {
+  const first = moduleSet === desired.moduleSet ? "" : `tenure import ${name} --keep-desired; then: `;
+  return `${name} may be new hardware, and an import would overwrite its desired configuration. Run: ${first}tenure plan create --device ${name} --direction enforce (or accept)`;
+}
+
+/** The desired nodes in the form of another schema, without those that it does not allow. */
+export function desiredItemsFor(desired: DesiredDevice, schema: Schema): readonly Item[] {
+  const typed = [...desired.items.values()].map(({ item }) => retypeItem(item, schema));
+  const unfit = new Set(typed.flatMap(({ item, fits }) => (fits ? [] : item.path)));
+  const kept = treeFromItems(
+    schema,
+    typed.flatMap(({ item }) => (isWithin(item.path, unfit) ? [] : item)),
+  );
+  if (kept.kind === "ok") return itemsOf(kept.value);
+  const why = kept.diagnostics[0]?.message ?? "it is invalid";
+  throw new RefusedError(`the desired configuration does not fit the new modules: ${why}`, kept.diagnostics);
+}
