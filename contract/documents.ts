@@ -39,6 +39,10 @@ export interface SubmissionDocument extends SubmittedFiles {
   readonly retry?: readonly string[] | undefined;
   /** Puts every instance on all its targets, also where desired state stays the same. */
   readonly allTargets?: boolean | undefined;
+  /** Stored instances to put again, instead of files. */
+  readonly refresh?: readonly string[] | undefined;
+  /** The version that those instances move to. */
+  readonly upgrade?: { readonly definition: string; readonly version: string } | undefined;
 }
 
 /** The request is encrypted, because a value or file may contain secrets. */

@@ -6,6 +6,8 @@ import type { ServerContext } from "../../server/server-context.ts";
 import { coverage } from "../../server/services/coverage.ts";
 import { getDefinition, listDefinitions } from "../../server/services/definitions.ts";
 import { discoverer } from "../../server/services/discovery.ts";
+import { exportServices } from "../../server/services/lifecycle/export-services.ts";
+import { refreshServices, upgradeServices } from "../../server/services/lifecycle/refresh-requests.ts";
 import { putServices, removeService, setPaused } from "../../server/services/service-changes.ts";
 import { listServiceNodes } from "../../server/services/service-nodes.ts";
 import { getService, listServices } from "../../server/services/service-views.ts";
@@ -26,6 +28,11 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext, 
   route(app, "POST /v1/services/:service/resume", ({ params, actor }) =>
     setPaused(store, params.service, false, actor),
   );
+  route(app, "POST /v1/service-refreshes", ({ body, actor }) => refreshServices(context, body, actor));
+  route(app, "POST /v1/definitions/:definition/upgrade", ({ params, body, actor }) =>
+    upgradeServices(context, params.definition, body, actor),
+  );
+  route(app, "POST /v1/service-exports", ({ body }) => exportServices(store, body.services));
   route(app, "GET /v1/coverage", ({ query }) => coverage(store, query));
 
   const discover = discoverer(store, control);

@@ -7,7 +7,7 @@ import { Text } from "./text.tsx";
 const TONES = {
   good: ["applied", "in-sync", "consistent"],
   busy: ["waiting", "held", "planning", "applying"],
-  warn: ["drift", "stale", "partial", "paused", "rolled-back", "compensated", "inconsistent"],
+  warn: ["drift", "stale", "partial", "paused", "rolled-back", "compensated", "inconsistent", "outdated"],
   bad: ["aborted", "failed", "rejected", "unknown", "not-applied", "compensation-refused"],
 };
 

@@ -38,6 +38,8 @@ export interface DesiredReads {
   /** What an instance owns and depends on, on all devices. */
   linksOf(service: string, at?: AtRevision): Promise<readonly ServiceLink[]>;
   definitions(at?: AtRevision): Promise<readonly DefinitionState[]>;
+  /** Every document that was stored under the name and is not pruned, oldest first. */
+  definitionHistory(name: string): Promise<readonly DefinitionState[]>;
 }
 
 export function createDesiredReads(
@@ -141,5 +143,7 @@ export function createDesiredReads(
         return [...owns, ...depends].sort(byServiceAndPath);
       }),
     definitions: (at) => lookAt(at, definitionsAt),
+    definitionHistory: (name) =>
+      lookAt(undefined, () => forms<DefinitionForm>(statements.DEFINITION_HISTORY, { name })),
   };
 }

@@ -65,6 +65,8 @@ export const SERVICE_REVISION =
 export const KNOWN_SERVICES = "UNWIND $ids AS id MATCH (s:Service {id: id}) RETURN s.id AS service";
 export const DEFINITIONS_AT =
   "MATCH (n:Definition) WHERE n.valid_from <= $revision AND n.valid_to > $revision RETURN n.id AS id, n.name AS name, n.form AS form ORDER BY n.name";
+export const DEFINITION_HISTORY =
+  "MATCH (n:Definition) WHERE n.name = $name RETURN n.valid_from AS since, n.form AS form ORDER BY since";
 
 /* ---- revisions ---- */
 export const CURRENT_REVISION = "MATCH (n:Revision) RETURN max(n.id) AS revision";

@@ -51,16 +51,20 @@ export async function putScope(store: DesiredNow, history: History, request: Sco
   const isSame = documentComparison(request, services);
   const mayDiffer = deviceComparison(store, history);
   const devices = new Set(request.pruned.flatMap(({ name }) => services.get(name)?.targets ?? []));
+  const changed = new Set<string>();
   for (const each of prepared) {
     const { name } = each.instance;
     const stored = services.get(name);
-    if (stored === undefined || !isSame(each, stored, targets.get(name) ?? []))
+    if (stored === undefined || !isSame(each, stored, targets.get(name) ?? [])) {
+      changed.add(name);
       for (const id of [...(targets.get(name) ?? []), ...(stored?.targets ?? [])]) devices.add(id);
-    else
+    } else
       for (const id of stored.targets)
         if (!devices.has(id) && (repairs.get(name)?.has(id) === true || (await mayDiffer(stored, id)))) devices.add(id);
   }
-  const compiled = prepared.filter(({ instance }) => targets.get(instance.name)?.some((id) => devices.has(id)));
+  const compiled = prepared.filter(
+    ({ instance: { name } }) => changed.has(name) || targets.get(name)?.some((id) => devices.has(id)),
+  );
   return { compiled, devices, targets };
 }
 

@@ -6,14 +6,12 @@ import { compileDefinition } from "../../services/compile/compile-definition.ts"
 import { compileInstances } from "../../services/compile/compile-targets.ts";
 import type { ServiceState } from "../../services/desired-state.ts";
 import type { Repairs } from "../../services/ownership/put-effect.ts";
-import { readFiles } from "../services/read-files.ts";
 import { leftOut, putScope } from "./put-scope.ts";
 import { propose } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import { linksElsewhere } from "./links-elsewhere.ts";
 import { literalWarnings } from "../services/service-secrets.ts";
-import { resolveTargets } from "../../services/documents/targets.ts";
 import { prunedInstances, withOrigins } from "../../services/documents/origins.ts";
 import { providerConfigs } from "./resources/provider-configs.ts";
 import { includableServices } from "./resources/retry-options.ts";
@@ -35,6 +33,8 @@ import { refuseNotImported, targetDevices, targetFinder } from "./put-targets.ts
 import { InputLog } from "../../services/inputs/input-log.ts";
 import { withInputs } from "../../services/inputs/record-inputs.ts";
 import { withNestedBasis } from "./nested-basis.ts";
+import { readPresentInputs } from "../services/lifecycle/outdated-services.ts";
+import { submittedDocuments } from "./put-documents.ts";
 
 /**
  * Reports all errors of the first stage that has any: syntax; definitions, devices and parameters; rule output; conflicts.
@@ -45,12 +45,17 @@ export async function compilePut(
   submission: SubmissionDocument,
   repairsOf?: (services: readonly ServiceState[]) => Promise<Repairs>,
 ): Promise<CompiledSubmission> {
-  const { definitions, instances: written } = orRefuse(readFiles(submission.files));
+  const store = await desiredNow(context.store);
+  const inputs = await readPresentInputs(context.store, store);
+  const { definitions, written, targeted } = await submittedDocuments(submission, {
+    history: context.store,
+    store,
+    present: inputs,
+  });
   const errors: Diagnostic[] = [];
   for (const definition of definitions) collect(compileDefinition(definition), errors);
-  const store = await desiredNow(context.store);
   const records = await store.devices();
-  const instances = written.flatMap((instance) => collect(resolveTargets(instance, records), errors) ?? []);
+  const instances = targeted.flatMap((instance) => collect(instance, errors) ?? []);
   const known = await definitionsOf(store, definitions, instances, errors);
   const devices = await targetDevices(store, instances, errors);
   const prepared = collect(prepareInstances(known), errors) ?? [];
@@ -86,6 +91,7 @@ export async function compilePut(
     ...options,
     store,
     state,
+    inputs,
     devices: submission.retry === undefined ? ids : new Set(state.devices.keys()),
     only: submission.retry ?? (await includableServices(context.store, waiting)),
     alongside: [...puts, ...pruned],

@@ -8,18 +8,42 @@ import { conditionLine } from "../conditions.ts";
 import { deviceNames } from "../devices/device-views.ts";
 import { revisionOf } from "../history/revision-query.ts";
 import { notFound } from "../request-error.ts";
+import { isSelector } from "../../model/device-selector.ts";
+import { outdatedServices, writtenTargets } from "./lifecycle/outdated-services.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
   const service = await store.service(name, at);
   if (service !== undefined) return service;
-  throw notFound("unknown-service", `there is no service ${name}`, "tenure service list shows the names");
+  throw unknownService(name);
+}
+
+/** Without names: all. */
+export async function findServices(
+  store: Pick<GraphStore, "services">,
+  names: readonly string[] | undefined,
+): Promise<readonly ServiceState[]> {
+  const services = await store.services();
+  if (names === undefined) return services;
+  const missing = new Set(names);
+  const found = services.filter(({ name }) => missing.delete(name));
+  if (missing.size > 0) throw unknownService([...missing].join(", "));
+  return found;
+}
+
+function unknownService(name: string): Error {
+  return notFound("unknown-service", `there is no service ${name}`, "tenure service list shows the names");
 }
 
 export async function listServices(store: GraphStore, query: RevisionQuery): Promise<readonly ServiceView[]> {
   const revision = await revisionOf(store, query);
   const names = await deviceNames(store);
   const isCurrent = revision === (await store.currentRevision());
-  return (await store.services({ revision })).map((service) => serviceView(service, names, isCurrent));
+  const services = await store.services({ revision });
+  const outdated = await outdatedServices(store, isCurrent ? services : []);
+  return services.map((service) => ({
+    ...serviceView(service, names, isCurrent),
+    outdated: outdated.get(service.name),
+  }));
 }
 
 export async function getService(store: GraphStore, name: string, query: RevisionQuery): Promise<ServiceDetail> {
@@ -29,9 +53,14 @@ export async function getService(store: GraphStore, name: string, query: Revisio
   const links = await store.linksOf(name, { revision });
   const isCurrent = revision === (await store.currentRevision());
   const view = serviceView(service, names, isCurrent);
+  const inputs = service.details?.inputs;
   return {
     ...view,
     conditions: isCurrent ? await serviceConditions(store, view) : [],
+    outdated: (await outdatedServices(store, isCurrent ? [service] : [])).get(name),
+    selectors: (await writtenTargets(store, service))?.filter(isSelector),
+    pinned: inputs && inputs.pinned === true,
+    inputsRecorded: inputs !== undefined,
     origin: service.details?.origin,
     parameters: JSON.parse(service.parameters) as unknown,
     links: links

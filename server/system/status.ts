@@ -8,6 +8,7 @@ import { planLine } from "../plans/plan-detail.ts";
 import { progressOf, progressText } from "../plans/plan-progress.ts";
 import { isOpen } from "../plans/plan-views.ts";
 import type { RequestContext } from "../request-context.ts";
+import { outdatedServices } from "../services/lifecycle/outdated-services.ts";
 
 export const NEEDS_ATTENTION: readonly string[] = ["Quarantined", "NotSaved"];
 
@@ -31,6 +32,7 @@ export async function serverStatus(context: RequestContext, selector: string | u
     devices: await deviceViews(store, await listDevices(store, { selector })),
     openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
+    outdatedServices: [...(await outdatedServices(store, services))].map(([name, outdated]) => ({ name, outdated })),
     pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),
     attention: (await trueDeviceConditions(store)).filter(({ type }) => NEEDS_ATTENTION.includes(type)),
     holders: holders.map(lockLine),

@@ -4,6 +4,7 @@ import { PlanState } from "../../contract/plan-state.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { deviceViews } from "../devices/device-views.ts";
 import { NEEDS_ATTENTION, trueDeviceConditions } from "./status.ts";
+import { outdatedServices } from "../services/lifecycle/outdated-services.ts";
 
 interface Count {
   readonly name: string;
@@ -71,6 +72,14 @@ export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
       },
     });
   }
+  new Gauge({
+    name: "tenure_services_outdated",
+    help: "Service instances whose inputs changed since they were compiled.",
+    registers: [metrics],
+    async collect() {
+      this.set((await outdatedServices(store, await store.services())).size);
+    },
+  });
   new Gauge({
     name: "tenure_revision",
     help: "The current revision of desired state.",

@@ -3,6 +3,14 @@ import type { Draft } from "./findings.ts";
 
 const WIDTH = 110;
 
+/** A number or boolean in a given spelling, such as `0x8100`. */
+export class Verbatim {
+  readonly text: string;
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
 export function documentText({ head, body }: Draft, name: string, targets: readonly string[]): string {
   return `${head}name: ${scalarText(name)}\n${fieldText("targets", targets)}${body}`;
 }
@@ -31,6 +39,7 @@ function blockLines(value: unknown, depth: number): string[] {
 }
 
 function flowText(value: unknown): string {
+  if (value instanceof Verbatim) return value.text;
   if (Array.isArray(value)) return `[${value.map(flowText).join(", ")}]`;
   if (!isCollection(value)) return typeof value === "string" ? scalarText(value) : String(value);
   const members = entriesOf(value).map(([key, each]) => `${scalarText(key)}: ${flowText(each)}`);
@@ -51,7 +60,7 @@ function scalarText(text: string): string {
 }
 
 export function isCollection(value: unknown): value is object {
-  return typeof value === "object" && value !== null;
+  return typeof value === "object" && value !== null && !(value instanceof Verbatim);
 }
 
 export function entriesOf(value: unknown): [string, unknown][] {

@@ -189,6 +189,10 @@ export const instanceSchema = z
     name,
     definition: name.describe("Name of the definition."),
     version: version.optional().describe("Version of the definition. Default: the newest."),
+    pinned: z
+      .literal(false)
+      .optional()
+      .describe("With `version`: a refresh still moves the instance to the newest version."),
     description,
     parameters: z.record(z.string(), z.unknown()).default({}),
     targets: targetsSchema,

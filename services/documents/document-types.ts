@@ -61,6 +61,10 @@ export interface InstanceDocument {
   readonly kind: "service";
   readonly name: string;
   readonly definition: { readonly name: string; readonly version: string | undefined };
+  /** False if a refresh may leave the version that the document names. */
+  readonly pinned?: boolean | undefined;
+  /** For an upgrade: the digest of the definition, which only the history may have. */
+  readonly storedDefinition?: string | undefined;
   readonly description?: string | undefined;
   /** Present if this is a resource document. */
   readonly ownDefinition?: DefinitionDocument;

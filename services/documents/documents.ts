@@ -322,6 +322,7 @@ function instanceOf(value: PositionedValue): Result<InstanceDocument> {
     kind: "service",
     name: data.name,
     definition: { name: data.definition, version: data.version },
+    pinned: data.pinned,
     description: data.description,
     definitionPosition: positionAt(value, ["definition"]),
     versionPosition: positionAt(value, [data.version === undefined ? "definition" : "version"]),

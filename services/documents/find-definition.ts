@@ -21,7 +21,7 @@ export interface DefinitionSources {
 /** An instance, or an entry of `definitions` with the name of the instance that it is resolved for. */
 type DefinitionReference = Pick<
   InstanceDocument,
-  "definition" | "ownDefinition" | "definitionPosition" | "versionPosition"
+  "definition" | "ownDefinition" | "storedDefinition" | "definitionPosition" | "versionPosition"
 > & {
   readonly name: string | undefined;
 };
@@ -38,6 +38,7 @@ export type FoundDefinition =
  */
 export function findDefinition(instance: DefinitionReference, sources: DefinitionSources): Result<FoundDefinition> {
   if (instance.ownDefinition !== undefined) return ok({ kind: "given", definition: instance.ownDefinition });
+  if (instance.storedDefinition !== undefined) return ok({ kind: "stored", document: instance.storedDefinition });
   const { name, version } = instance.definition;
   const fits = (each: { readonly name: string; readonly version: string }): boolean =>
     each.name === name && (version === undefined || each.version === version);

@@ -11,13 +11,13 @@ export interface InventoryDevice extends DeviceMetadata {
 }
 
 export class Inventory {
-  readonly #devices: readonly InventoryDevice[];
+  readonly devices: readonly InventoryDevice[];
   readonly #byId: ReadonlyMap<DeviceId, InventoryDevice>;
   readonly #byName: ReadonlyMap<string, InventoryDevice>;
   readonly #selected = new Map<string, readonly InventoryDevice[]>();
 
   constructor(devices: readonly InventoryDevice[]) {
-    this.#devices = devices;
+    this.devices = devices;
     this.#byId = new Map(devices.map((each) => [each.id, each]));
     this.#byName = new Map(devices.map((each) => [each.name, each]));
   }
@@ -28,7 +28,7 @@ export class Inventory {
 
   /** The devices that a stored target means now. A name stays with a covered device that was renamed. */
   resolve(target: string, covered: readonly DeviceId[]): readonly InventoryDevice[] {
-    if (isSelector(target)) return getOrCreate(this.#selected, target, () => filterDevices(target, this.#devices));
+    if (isSelector(target)) return getOrCreate(this.#selected, target, () => filterDevices(target, this.devices));
     const named = this.#byName.get(target);
     if (named !== undefined && covered.includes(named.id)) return [named];
     const renamed = covered.map((id) => this.device(id)).find((each) => each?.formerNames?.includes(target));

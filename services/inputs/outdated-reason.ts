@@ -1,3 +1,6 @@
+/** Why an instance is outdated. */
+import { shellWord } from "../../plan/device/scope/scope-text.ts";
+
 export const OUTDATED_KINDS = [
   "not-covered",
   "not-imported",
@@ -21,6 +24,21 @@ export interface OutdatedReason {
   readonly message: string;
   /** The command that resolves it. After `import`, a refresh is due. */
   readonly remedy: "refresh" | "upgrade" | "import";
-  /** For `upgrade`, the newest version. */
+  /** The newest version of the definition, if the service uses another. */
   readonly version?: string | undefined;
+}
+
+/** Without a service: for all of them. */
+export function remedyCommand(
+  service: string | undefined,
+  { remedy, name = "", version = "", devices = [] }: OutdatedReason,
+): string {
+  switch (remedy) {
+    case "refresh":
+      return `tenure service refresh ${service ?? "--all"}`;
+    case "upgrade":
+      return `tenure service upgrade ${name} ${service === undefined ? "" : `${service} `}--to ${/^\w[\w.-]*$/u.test(version) ? version : shellWord(version)}`;
+    case "import":
+      return `tenure import ${devices.join(" ")}`;
+  }
 }

@@ -30,11 +30,15 @@ export function presentInputs(
  * Empty if no recorded input has changed; an instance without `details.inputs` has only its definition and families.
  * These are no inputs: pools, the values behind `secretRef`, a device's modules and profile, and its other configuration.
  */
-export function outdatedReasons(service: Service, present: PresentInputs): readonly OutdatedReason[] {
+export function outdatedReasons(
+  service: Service,
+  present: PresentInputs,
+  written = service.details?.inputs?.targets,
+): readonly OutdatedReason[] {
   return [
     ...definitionReasons(service, present),
     ...(service.details?.documents ?? []).flatMap((used) => documentReasons(used, present)),
-    ...targetReasons(service, present),
+    ...(written === undefined ? [] : targetReasons(service, written, present)),
     ...metadataReasons(service, present),
     ...familyReasons(service, present),
   ];
@@ -45,9 +49,10 @@ function definitionReasons({ definition, details }: Service, { definitions }: Pr
   const now = KINDS.has(name) ? undefined : definitions.get(name);
   if (now === undefined || now.document === document) return [];
   const reason = { kind: "definition", name, message: changeText(`definition ${name}`, version, now) } as const;
+  if (now.version === version) return [{ ...reason, remedy: "refresh" }];
   // Without inputs it is unknown whether the version is pinned, so only an upgrade changes it.
-  if (now.version === version || (details?.inputs !== undefined && details.inputs.pinned !== true))
-    return [{ ...reason, remedy: "refresh" }];
+  if (details?.inputs !== undefined && details.inputs.pinned !== true)
+    return [{ ...reason, remedy: "refresh", version: now.version }];
   const message = details?.inputs === undefined ? reason.message : `${reason.message}, which is pinned`;
   return [{ ...reason, message, remedy: "upgrade", version: now.version }];
 }
@@ -72,11 +77,14 @@ function documentReasons(used: UsedDocument, { definitions }: PresentInputs): Ou
   return [{ kind: "nested-definition", name: used.name, message, remedy: "refresh" }];
 }
 
-function targetReasons({ targets, details }: Service, { inventory, isImported }: PresentInputs): OutdatedReason[] {
-  if (details?.inputs === undefined) return [];
+function targetReasons(
+  { targets }: Service,
+  written: readonly string[],
+  { inventory, isImported }: PresentInputs,
+): OutdatedReason[] {
   const unmatched = new Set(targets);
   const matched = new Set<InventoryDevice>();
-  for (const target of details.inputs.targets) for (const each of inventory.resolve(target, targets)) matched.add(each);
+  for (const target of written) for (const each of inventory.resolve(target, targets)) matched.add(each);
   const added = [...matched].filter(({ id }) => !unmatched.delete(id));
   const names = (imported: boolean): string[] =>
     added.filter(({ id }) => isImported(id) === imported).map(({ name }) => name);

@@ -63,7 +63,9 @@ function inputsOf(instance: InstanceDocument, log: InputLog): InstanceInputs {
   const integers = data === undefined ? [] : largeIntegerPaths(data).sort();
   return {
     targets: targets.map((each) => each.name).sort(),
-    ...(ownDefinition === undefined && definition.version !== undefined && { pinned: true }),
+    ...(ownDefinition === undefined &&
+      definition.version !== undefined &&
+      instance.pinned !== false && { pinned: true }),
     ...(description !== undefined && { description }),
     ...(integers.length > 0 && { integers }),
     ...(metadata.length > 0 && { metadata }),

@@ -28,7 +28,7 @@ export function includesDevice(
     const read = targetOf(item);
     if (read.kind === "error") return read;
     const { name, position } = read.value;
-    if (!isSelector(name) || name.includes("*")) target.reads?.noteName();
+    if (!isSelector(name) || /(?:^|,)[^=(,]*\*/u.test(name)) target.reads?.noteName();
     // Without an inventory, an instance's selector stands for devices of any name.
     if (isSelector(name) || all.has(name) || [...all].some(isSelector))
       return ok(name === device.name || selects(name, device));

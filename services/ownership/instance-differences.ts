@@ -2,6 +2,7 @@ import serialize from "canonicalize";
 import type { ServiceState } from "../desired-state.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { KINDS } from "../../resources/families.ts";
+import type { InstanceDetails } from "../instance-details.ts";
 
 /** What an instance is: all that a put says of it. Targets are a set. */
 export type InstanceContent = Pick<ServiceState, "definition" | "parameters" | "targets" | "details">;
@@ -28,5 +29,14 @@ export function instancesEqual(stored: InstanceContent, next: InstanceContent): 
     stored.details?.inputs === undefined && !addsSelector
       ? { inputs: undefined, documents: undefined, spellings: undefined }
       : {};
-  return serialize({ ...stored.details, ...ignored }) === serialize({ ...next.details, ...ignored });
+  return detailsText({ ...stored.details, ...ignored }) === detailsText({ ...next.details, ...ignored });
+}
+
+/** The file and line of a failed precondition say only where the document was. */
+function detailsText({ resources, ...others }: Pick<InstanceDetails, "resources">): string | undefined {
+  const placeless = resources?.map((each) => ({
+    ...each,
+    preconditions: each.preconditions?.map(({ message, field }) => ({ message, field })),
+  }));
+  return serialize({ ...others, resources: placeless });
 }

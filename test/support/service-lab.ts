@@ -19,7 +19,7 @@ export class ServiceLab {
   readonly #activities: GraphActivities;
   #keys = 0;
 
-  private constructor(store: GraphStore) {
+  constructor(store: GraphStore) {
     this.store = store;
     this.#activities = createGraphActivities({
       store,

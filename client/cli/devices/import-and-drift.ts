@@ -18,6 +18,7 @@ import { nestedDiff } from "../../../plan/review/nested-diff.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
 import { type TextLine, diffText, paragraphs } from "../../../plan/review/review-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
+import { someNames } from "../services/outdated-text.ts";
 
 interface SelectionOptions {
   readonly all?: true;
@@ -78,8 +79,9 @@ export function addObserve(program: Command, cli: CliRun): void {
       const { outcomes } = await waitForRun(session, "drift", run, "reading and comparing");
       const named = await withNames(session, outcomes);
       const details = await Promise.all(named.map((each) => driftDetails(session, each)));
+      const hint = await outdatedHint(session, new Set(named.map(({ name }) => name)));
       session.result({ run, outcomes: named }, () =>
-        paragraphs([outcomeTable(named.map(driftRow)), scopeDetails(named, "drift"), ...details]),
+        paragraphs([outcomeTable(named.map(driftRow)), scopeDetails(named, "drift"), ...details, hint]),
       );
       if (outcomes.some((outcome) => outcome.kind === "drift")) return ExitCode.drift;
       return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
@@ -89,6 +91,18 @@ export function addObserve(program: Command, cli: CliRun): void {
 
 function outcomeTable(rows: readonly (readonly string[])[]): readonly string[] {
   return table(["device", "outcome", "detail"], rows, "no devices").trimEnd().split("\n");
+}
+
+/** A device can be in sync with a desired state that is itself behind its services. */
+async function outdatedHint(session: Session, devices: ReadonlySet<string>): Promise<readonly string[]> {
+  const names = (await session.api.call("GET /v1/services"))
+    .filter(({ targets, outdated = [] }) =>
+      outdated.some((reason) => (reason.devices ?? targets).some((name) => devices.has(name))),
+    )
+    .map(({ name }) => name);
+  return names.length === 0
+    ? []
+    : [`Desired state is behind outdated services: ${someNames(names)}. Run: tenure service list`];
 }
 
 const SHOWN_OPERATIONS = 20;

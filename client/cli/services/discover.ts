@@ -1,15 +1,15 @@
 /** `tenure discover`: asks the server device by device, merges the replies and writes the documents. */
-import { lstat, mkdir, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import type { Command } from "commander";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import type { DeviceDiscovery } from "../../../contract/api/services/views.ts";
-import { type DiscoveredFile, mergeFindings } from "../../../services/discovery/merge-findings.ts";
-import { CliError, usageError } from "../../cli-error.ts";
+import { mergeFindings } from "../../../services/discovery/merge-findings.ts";
+import { usageError } from "../../cli-error.ts";
 import { type CliRun, type CommandCall, addCommand, option, repeated } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { type DiscoveryReport, discoveryLines } from "./discovery-text.ts";
+import { writeNewFiles } from "./write-new-files.ts";
 
 interface DiscoverOptions {
   readonly kind?: readonly string[];
@@ -48,7 +48,7 @@ async function discover({ session, args, options }: CommandCall<DiscoverOptions>
   }
   const taken = (await session.api.call("GET /v1/services")).map(({ name }) => name);
   const { files, parts, skipped } = mergeFindings(replies, taken);
-  await writeFiles(options.out, files);
+  await writeNewFiles(options.out, files);
   const report: DiscoveryReport = {
     devices: devices.map(({ name }) => name),
     files: files.map(({ path, services }) => ({ path: join(options.out, path), services })),
@@ -70,21 +70,4 @@ async function selected({ api }: Session, selectors: readonly string[]): Promise
 
 function hasDrift({ sync }: DeviceView): boolean {
   return sync.kind === "drift" || (sync.kind === "unchecked" && sync.last?.kind === "drift");
-}
-
-async function writeFiles(directory: string, files: readonly DiscoveredFile[]): Promise<void> {
-  for (const path of files.map((file) => join(directory, file.path))) {
-    if ((await lstat(path).catch(() => undefined)) === undefined) continue;
-    const remedy = "give another directory with --out, or remove the file";
-    throw new CliError({ code: "file-exists", message: `${path} exists. No file was written.`, remedy });
-  }
-  try {
-    for (const { path, text } of files) {
-      await mkdir(dirname(join(directory, path)), { recursive: true });
-      await writeFile(join(directory, path), text, { flag: "wx" });
-    }
-  } catch (error) {
-    const message = `cannot write to ${directory}: ${error instanceof Error ? error.message : String(error)}`;
-    throw new CliError({ code: "unwritable", message }, error);
-  }
 }

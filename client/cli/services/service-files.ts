@@ -1,6 +1,6 @@
 /** Reads the files and directories that `service put` and `service compile` are given. */
 import { realpath, stat } from "node:fs/promises";
-import { dirname, relative } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import type { SubmittedFiles } from "../../../services/documents/origins.ts";
 import { usageError } from "../../cli-error.ts";
 import { listFiles } from "../../list-files.ts";
@@ -15,6 +15,11 @@ export const DOCUMENT_NAME = /\.(?:ya?ml|json)$/iu;
 
 type SubmittedFile = SubmittedFiles["files"][number];
 
+export const EXPORT_MARKER = {
+  path: ".tenure-export",
+  text: "While this file exists, tenure service put keeps the origin of these services, unless it has --prune or --origin.\n",
+};
+
 export async function readServiceFiles(
   paths: readonly string[],
   { prune, origin }: DirectoryOptions = {},
@@ -23,14 +28,17 @@ export async function readServiceFiles(
   const directories: string[] = [];
   for (const path of paths) {
     const kind = await stat(path).catch(() => undefined);
-    if (kind?.isDirectory() === true) {
+    if (kind?.isDirectory() === true && (prune ?? origin) === undefined && (await isExported(path)))
+      found.push(...(await readDirectory(path, "")).map(({ name, text }) => ({ name, text })));
+    else if (kind?.isDirectory() === true) {
       const root = origin ?? (await realpath(path));
       directories.push(root);
       found.push(...(await readDirectory(path, root)));
     } else
       found.push({
         ...(await readTextFile(path)),
-        directory: kind?.isFile() === true ? await realpath(dirname(path)) : undefined,
+        directory:
+          kind?.isFile() === true && !(await isExported(dirname(path))) ? await realpath(dirname(path)) : undefined,
       });
   }
   const files = await withoutTests(found, paths);
@@ -47,6 +55,13 @@ async function withoutTests(files: SubmittedFile[], roots: readonly string[]): P
   if (candidates.length === 0) return files;
   const isPartOfTests = (await import("../offline/service-tests/find-tests.ts")).partOfTests(candidates, roots);
   return files.filter(({ name }) => !isPartOfTests(name));
+}
+
+/** An export keeps its instances in `services`, beside the marker. */
+async function isExported(directory: string): Promise<boolean> {
+  const places = basename(resolve(directory)) === "services" ? [".", ".."] : ["."];
+  const markers = places.map((up) => stat(join(directory, up, EXPORT_MARKER.path)).catch(() => undefined));
+  return (await Promise.all(markers)).some((each) => each !== undefined);
 }
 
 /** A file that holds only comments counts as deleted. */

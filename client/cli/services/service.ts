@@ -13,9 +13,14 @@ import { reportWarnings } from "../offline/findings.ts";
 import { requirementText } from "../../../services/ownership/draft/list-order.ts";
 import { linesText } from "../output/terminal-text.ts";
 import { chainText } from "../../../services/nested/chain-text.ts";
+import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
+import { outdatedText } from "./outdated-text.ts";
+import { addServiceLifecycle } from "./service-lifecycle.ts";
 
 export function addService(program: Command, cli: CliRun): void {
-  const service = program.command("service").description("Put, remove, pause, compile and show network services");
+  const service = program
+    .command("service")
+    .description("Put, refresh, remove, pause, compile and show network services");
 
   addCommand<ChangeFlags & DirectoryOptions & { readonly adopt?: true; readonly allTargets?: true }>(service, cli, {
     usage: "put <files...>",
@@ -82,6 +87,7 @@ export function addService(program: Command, cli: CliRun): void {
     });
   }
 
+  addServiceLifecycle(service, cli);
   addServiceCompile(service, cli);
   addServiceTest(service, cli);
 
@@ -93,18 +99,20 @@ export function addService(program: Command, cli: CliRun): void {
     run: async ({ session, options }) => {
       const query = { revision: options.revision, at: options.at };
       const services = await session.api.call("GET /v1/services", { query });
-      session.result(services, () =>
-        table(
-          ["name", "definition", "targets", "status", "revision"],
-          services.map((each) => [
-            each.name,
-            definitionText(each),
-            each.targets.join(" "),
-            statusText(each),
-            String(each.revision),
-          ]),
-          "no services",
-        ),
+      session.result(
+        services,
+        () =>
+          table(
+            ["name", "definition", "targets", "status", "revision"],
+            services.map((each) => [
+              each.name,
+              definitionText(each),
+              each.targets.join(" "),
+              statusText(each),
+              String(each.revision),
+            ]),
+            "no services",
+          ) + outdatedText(services),
       );
       return ExitCode.ok;
     },
@@ -129,24 +137,27 @@ function definitionText({ definition }: ServiceView): string {
   return `${definition.name} ${definition.version}`;
 }
 
-function statusText({ status, paused, waiting = [] }: ServiceView): string {
+function statusText({ status, paused, waiting = [], outdated = [] }: ServiceView): string {
   const states = [
     ...(status.kind === "inconsistent" || waiting.length === 0 ? [status.kind] : []),
     ...(waiting.length > 0 ? ["waiting"] : []),
+    ...(outdated.length > 0 ? ["outdated"] : []),
   ];
   return [...states, ...(paused === "paused" ? ["paused"] : [])].join(", ");
 }
 
 function serviceText(detail: ServiceDetail): string {
   const head = [
-    `service ${detail.name}, definition ${definitionText(detail)}, put in revision ${detail.revision}`,
+    `service ${detail.name}, definition ${definitionText(detail)}${detail.pinned === true ? " (pinned)" : ""}, put in revision ${detail.revision}`,
     `targets ${detail.targets.join(", ")}`,
+    ...selectorLines(detail),
     ...(detail.origin === undefined ? [] : [`origin ${detail.origin}`]),
     `parameters ${JSON.stringify(detail.parameters)}`,
     `status ${statusText(detail)}`,
     ...(detail.status.kind === "inconsistent"
       ? detail.status.because.map((each) => `  ${inconsistencyText(each)}`)
       : []),
+    ...(detail.outdated ?? []).map((each) => `  outdated: ${each.message}. Run: ${remedyCommand(detail.name, each)}`),
   ];
   const isNesting = detail.links.some(({ chain }) => chain !== undefined);
   const rows = detail.links.map((link) => [
@@ -158,6 +169,15 @@ function serviceText(detail: ServiceDetail): string {
     ...(isNesting ? [chainText(link.chain ?? [detail.definition.name])] : []),
   ]);
   return `${linesText(head)}\n${table(["device", "relation", "path", "required", "scope", ...(isNesting ? ["definition"] : [])], rows, "no items")}${conditionsText(detail.conditions)}`;
+}
+
+function selectorLines({ selectors, inputsRecorded }: ServiceDetail): readonly string[] {
+  return [
+    ...(selectors ?? []).map((each) => `selector ${each}`),
+    ...(inputsRecorded === false
+      ? [`inputs unknown: an older release did not record its ${selectors ? "" : "selector, "}labels and variables`]
+      : []),
+  ];
 }
 
 function inconsistencyText(inconsistency: Inconsistency): string {

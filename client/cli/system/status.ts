@@ -6,6 +6,7 @@ import { table } from "../output/table.ts";
 import { type CliRun, addCommand } from "../command.ts";
 import { syncText, timeText } from "../output/value-text.ts";
 import { visibleText } from "../../../model/visible-text.ts";
+import { outdatedText } from "../services/outdated-text.ts";
 
 export function addStatus(program: Command, cli: CliRun): void {
   addCommand(program, cli, {
@@ -36,6 +37,8 @@ function statusText(status: StatusView): string {
     parts.push(
       `inconsistent services: ${status.inconsistentServices.join(", ")} (for details: tenure service show NAME)\n`,
     );
+  const outdated = outdatedText(status.outdatedServices ?? []).trimStart();
+  if (outdated !== "") parts.push(outdated);
   if (status.pausedServices.length > 0) parts.push(`paused services: ${status.pausedServices.join(", ")}\n`);
   for (const { device, type, message } of status.attention ?? [])
     parts.push(`${device}: ${type}: ${visibleText(message)}\n`);

@@ -10,6 +10,7 @@ import { Links, RevisionLink } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { valueLabel } from "../../components/text.tsx";
 import { ServiceGraph } from "./service-graph.tsx";
+import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 
 export function ServicePage(): ReactNode {
   const { name = "" } = useParams();
@@ -20,13 +21,14 @@ export function ServicePage(): ReactNode {
 export function ServiceStatus({ service }: { readonly service: ServiceView }): ReactNode {
   return (
     <>
-      <Badge state={service.status.kind} /> {service.paused === "paused" && <Badge state="paused" />}
+      <Badge state={service.status.kind} /> {service.outdated !== undefined && <Badge state="outdated" />}{" "}
+      {service.paused === "paused" && <Badge state="paused" />}
     </>
   );
 }
 
 function Service({ service }: { readonly service: ServiceDetail }): ReactNode {
-  const { name, status, definition } = service;
+  const { name, status, definition, outdated = [], selectors = [] } = service;
   const parameters = Object.entries(service.parameters ?? {}).map(
     ([key, value]) => [key, parameterValue(value)] as const,
   );
@@ -36,6 +38,11 @@ function Service({ service }: { readonly service: ServiceDetail }): ReactNode {
       {status.kind === "inconsistent" && (
         <Notice tone="warn" title="Unmet requirements" lines={status.because.slice(0, 20).map(requirementText)} />
       )}
+      <Notice
+        tone="warn"
+        title="Outdated"
+        lines={outdated.map((each) => `${each.message}. Run: ${remedyCommand(name, each)}`)}
+      />
       <ServiceGraph service={name} />
       <div className="columns">
         <Card title="Parameters">
@@ -46,6 +53,7 @@ function Service({ service }: { readonly service: ServiceDetail }): ReactNode {
             facts={{
               Definition: `${definition.name} ${definition.version}`,
               Devices: <Links to="devices" names={service.targets} />,
+              ...(selectors.length > 0 && { Selectors: <Lines lines={selectors} /> }),
               Changed: <RevisionLink revision={service.revision} />,
             }}
           />

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from "react";
 import type { ServiceView } from "../../../contract/api/services/views.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
-import { Loaded } from "../../components/feedback.tsx";
+import { Lines, Loaded } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { Search, matches } from "../../components/search.tsx";
@@ -11,8 +11,8 @@ import { ServiceStatus } from "./service-page.tsx";
 
 export function ServicesPage(): ReactNode {
   const [search, setSearch] = useState("");
-  const isShown = ({ name, definition, status, targets }: ServiceView): boolean =>
-    matches(search, [name, definition.name, status.kind, ...targets]);
+  const isShown = ({ name, definition, status, targets, outdated }: ServiceView): boolean =>
+    matches(search, [name, definition.name, status.kind, ...(outdated ? ["outdated"] : []), ...targets]);
   return (
     <>
       <PageHeader title="Services" about="Each service owns or depends on parts of the configuration.">
@@ -26,7 +26,12 @@ export function ServicesPage(): ReactNode {
             empty="No services found. Create one with tenure service put."
             columns={{
               Service: ({ name }) => <Links to="services" names={[name]} />,
-              State: (service) => <ServiceStatus service={service} />,
+              State: (service) => (
+                <>
+                  <ServiceStatus service={service} />
+                  {service.outdated && <Lines lines={service.outdated.map(({ message }) => message)} />}
+                </>
+              ),
               Definition: ({ definition }) => <Text>{`${definition.name} ${definition.version}`}</Text>,
               Devices: ({ targets }) => <Links to="devices" names={targets} />,
               Changed: ({ revision }) => <RevisionLink revision={revision} />,

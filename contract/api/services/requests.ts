@@ -21,6 +21,25 @@ export const removeServiceRequest = z.strictObject({
 });
 export type RemoveServiceRequest = Output<typeof removeServiceRequest>;
 
+const serviceNames = z.array(z.string().min(1)).min(1).optional();
+
+export const refreshServicesRequest = z.strictObject({
+  services: serviceNames.describe("The default is all outdated services."),
+  ...changeOptionsShape,
+});
+export type RefreshServicesRequest = Output<typeof refreshServicesRequest>;
+
+export const upgradeServicesRequest = z.strictObject({
+  to: z.string().min(1).describe("A version that is stored, in use or in the history."),
+  services: serviceNames.describe("The default is all instances of the definition."),
+  ...changeOptionsShape,
+});
+export type UpgradeServicesRequest = Output<typeof upgradeServicesRequest>;
+
+export const exportServicesRequest = z.strictObject({
+  services: serviceNames.describe("The default is all services and all stored documents."),
+});
+
 export const discoveryQuery = z.object({
   kinds: z.string().min(1).optional().describe("Resource kinds, separated by commas. The default is all."),
   definition: z.string().min(1).optional().describe("Find instances of this definition instead of resources."),

@@ -3,13 +3,22 @@ import { pageQuery, pageShape, startedSubmission } from "../common.ts";
 import { selectorQuery } from "../devices/requests.ts";
 import { revisionQuery } from "../history/requests.ts";
 import type { RouteTable } from "../route.ts";
-import { definitionQuery, discoveryQuery, putServicesRequest, removeServiceRequest } from "./requests.ts";
+import {
+  definitionQuery,
+  discoveryQuery,
+  exportServicesRequest,
+  putServicesRequest,
+  refreshServicesRequest,
+  removeServiceRequest,
+  upgradeServicesRequest,
+} from "./requests.ts";
 import {
   coverageView,
   definitionDetail,
   definitionView,
   deviceDiscovery,
   serviceDetail,
+  serviceExport,
   serviceNode,
   serviceView,
 } from "./views.ts";
@@ -39,6 +48,26 @@ export const serviceRoutes = {
   },
   "POST /v1/services/:service/pause": { role: "operator", summary: "Pause a service", reply: serviceView },
   "POST /v1/services/:service/resume": { role: "operator", summary: "Resume a service", reply: serviceView },
+  "POST /v1/service-refreshes": {
+    role: "operator",
+    summary: "Compile stored services again with their present inputs",
+    body: refreshServicesRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "POST /v1/definitions/:definition/upgrade": {
+    role: "operator",
+    summary: "Move the instances of a definition to another version",
+    body: upgradeServicesRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "POST /v1/service-exports": {
+    role: "operator",
+    summary: "Get services and the documents that they use as YAML files",
+    body: exportServicesRequest,
+    reply: serviceExport,
+  },
   "GET /v1/coverage": {
     role: "viewer",
     summary: "Count owned, unowned and unmanaged nodes by device and area",

@@ -4,6 +4,7 @@ import type { Placement, ServiceStatus } from "../../../services/desired-state.t
 import { type Findings, SKIP_REASONS } from "../../../services/discovery/findings.ts";
 import { conditionLine, resourceConditionShape, strings, value } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
+import { OUTDATED_KINDS, type OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
 
 export const linkRelation = z.enum(["owns", "depends"]).meta({ id: "LinkRelation" });
 
@@ -62,6 +63,17 @@ export const serviceNode = z
   });
 export type ServiceNode = Output<typeof serviceNode>;
 
+export const outdatedReason = schemaOf<OutdatedReason>()(
+  z.object({
+    kind: z.enum(OUTDATED_KINDS),
+    name: z.string().optional().describe("The label, variable, model family or document."),
+    devices: strings.optional(),
+    message: z.string(),
+    remedy: z.enum(["refresh", "upgrade", "import"]),
+    version: z.string().optional().describe("The newest version of the definition, if the service uses another."),
+  }),
+).meta({ id: "OutdatedReason", description: "An input of a service that changed since it was compiled." });
+
 export const serviceView = z
   .object({
     name: z.string(),
@@ -76,6 +88,7 @@ export const serviceView = z
       .array(z.object({ ...resourceConditionShape, device: z.string() }))
       .optional()
       .describe("The failed preconditions of the service's resources."),
+    outdated: z.array(outdatedReason).optional().describe("Absent if it is not outdated, and for an earlier revision."),
     revision: z.int(),
     paused: z.enum(["paused", "active"]).optional().describe("Absent for an earlier revision."),
   })
@@ -85,6 +98,9 @@ export type ServiceView = Output<typeof serviceView>;
 export const serviceDetail = serviceView
   .extend({
     origin: z.string().optional().describe("The directory that it was put from."),
+    selectors: strings.optional().describe("The selectors among its targets. Absent if they are unknown."),
+    pinned: z.boolean().optional().describe("Whether a refresh keeps its version. Absent if that is unknown."),
+    inputsRecorded: z.boolean().optional().describe("False if it was put by a release that recorded no inputs."),
     parameters: z.unknown(),
     conditions: z
       .array(
@@ -111,6 +127,14 @@ export const serviceDetail = serviceView
   })
   .meta({ id: "ServiceDetail" });
 export type ServiceDetail = Output<typeof serviceDetail>;
+
+export const serviceExport = z
+  .object({
+    files: z.array(z.object({ path: z.string().describe("Relative."), text: z.string() })),
+    outdated: strings.describe("The services that a put of the files would refresh."),
+  })
+  .meta({ id: "ServiceExport" });
+export type ServiceExport = Output<typeof serviceExport>;
 
 const definitionTextShape = {
   version: z.string(),

@@ -4,6 +4,7 @@ import { strings } from "../common.ts";
 import { deviceView } from "../devices/views.ts";
 import { planSummary } from "../plans/views.ts";
 import { type Output, schemaOf } from "../schema.ts";
+import { outdatedReason } from "../services/views.ts";
 
 export const healthView = z
   .object({
@@ -40,6 +41,7 @@ export const statusView = z
     devices: z.array(deviceView),
     openPlans: z.array(planSummary),
     inconsistentServices: strings,
+    outdatedServices: z.array(z.object({ name: z.string(), outdated: z.array(outdatedReason) })).optional(),
     pausedServices: strings,
     attention: z
       .array(z.object({ device: z.string(), type: z.string(), message: z.string() }))

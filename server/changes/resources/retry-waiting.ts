@@ -17,10 +17,13 @@ import {
 } from "../../../services/compile/prepare-instances.ts";
 import { withRecordedNested } from "../../../services/nested/used-definitions.ts";
 import { definitionReader } from "../put-definitions.ts";
+import type { OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
+import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
 
 interface RetryOptions extends CompileOptions {
   readonly store: DesiredNow;
   readonly state: DesiredState;
+  readonly inputs: PresentInputs;
   readonly devices: ReadonlySet<DeviceId>;
   readonly only: readonly string[];
   readonly alongside: readonly Change[];
@@ -34,12 +37,33 @@ export async function retryWaiting(options: RetryOptions): Promise<readonly PutI
     const devices = waitingDevices(service).filter((id) => options.devices.has(id));
     if (devices.length === 0 || service.paused || submitted.has(service.name) || !options.only.includes(service.name))
       continue;
-    const put = await retry(service, devices, { ...options, alongside: [...options.alongside, ...retried] });
+    const current = devices.filter(hasSameInputs(service, options.inputs));
+    const put =
+      current.length === 0
+        ? undefined
+        : await retry(service, current, { ...options, alongside: [...options.alongside, ...retried] });
     if (put !== undefined) retried.push(put);
   }
   if (retried.length === 0) return [];
   return [...retried, ...(await retryWaiting({ ...options, alongside: [...options.alongside, ...retried] }))];
 }
+
+/** A retry keeps the recorded inputs, so a device on which they changed waits for a refresh. */
+function hasSameInputs(service: ServiceState, present: PresentInputs): (device: DeviceId) => boolean {
+  const changed = outdatedReasons(service, present).filter(({ kind }) => REREAD.includes(kind));
+  const names = new Set(changed.flatMap(({ devices = [] }) => devices));
+  const isEverywhere = changed.some(({ devices }) => devices === undefined);
+  return (id) => !isEverywhere && !names.has(present.inventory.device(id)?.name ?? id);
+}
+
+const REREAD: readonly OutdatedReason["kind"][] = [
+  "label",
+  "variable",
+  "renamed",
+  "provider-config",
+  "vendor-document",
+  "no-longer-matches",
+];
 
 /** An instance that no longer compiles keeps waiting: its errors must not refuse another person's change. */
 async function retry(

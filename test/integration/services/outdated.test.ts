@@ -67,3 +67,17 @@ test.each([
   await lab.record(definition("other", version));
   expect(await reasons()).toEqual([reason]);
 });
+
+test("a nested definition, and the labels that its targets read", async () => {
+  const definitions = [{ definition: "host", targets: ["site=a*"] }];
+  const outer = JSON.stringify({ kind: "definition", name: "outer", version: "1", definitions });
+  await lab.record(`${outer}\n---\n${both("h", { definition: "outer" })}`);
+  await lab.set("r1", { name: "r9", formerNames: ["r1"], labels: { role: "leaf", site: "ams", rack: "1" } });
+  expect(await reasons()).toEqual([]);
+  await lab.set("r1", { labels: { role: "leaf", site: "fra" } });
+  await lab.record(definition("other", "2"));
+  expect(await reasons()).toEqual([
+    "refresh: nested definition host is at version 2; the service uses 1",
+    "refresh: label site changed on r9",
+  ]);
+});
