@@ -225,7 +225,7 @@ export function createWrites(options: WritesOptions): Writes {
     if (empty || options.checkBasis === undefined) return;
     const state = await reads.desiredState({
       devices: basis.devices.map((device) => device.device),
-      services: basis.services.map((service) => service.name),
+      services: basis.pools === undefined ? basis.services.map((service) => service.name) : "all",
     });
     const reasons = options.checkBasis(state, basis);
     if (reasons.length > 0) {

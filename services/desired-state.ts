@@ -6,6 +6,7 @@
 import type { Item } from "../model/item.ts";
 import type { Value } from "../model/value.ts";
 import type { InstanceDetails } from "./instance-details.ts";
+import type { PoolBasis } from "./pools/pool-types.ts";
 
 /** Immutable id of a device (journal, fingerprints, workflow ids); its name may change. */
 export type DeviceId = string;
@@ -215,6 +216,8 @@ export interface RevisionBasis {
   }[];
   readonly services: readonly { readonly name: string; readonly revision: number | undefined }[];
   readonly definitions: readonly { readonly name: string; readonly document: string | undefined }[];
+  /** Checked against every service. Absent: the body changes no pool and no allocation. */
+  readonly pools?: PoolBasis | undefined;
 }
 
 /** One accepted change, whole: configuration, links, instances, definitions and status together. */

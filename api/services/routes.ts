@@ -1,6 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { startChange } from "../../server/changes/start-change.ts";
 import { pageOf } from "../../server/page.ts";
+import { getPool, listPools } from "../../server/pools/pool-views.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import type { ServerContext } from "../../server/server-context.ts";
 import { coverage } from "../../server/services/coverage.ts";
@@ -37,6 +38,9 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext, 
 
   const discover = discoverer(store, control);
   route(app, "GET /v1/devices/:device/discovery", ({ params, query }) => discover(params.device, query));
+
+  route(app, "GET /v1/pools", ({ query }) => listPools(store, query));
+  route(app, "GET /v1/pools/:pool", ({ params, query }) => getPool(store, params.pool, query));
 
   route(app, "GET /v1/definitions", ({ query }) => listDefinitions(store, query));
   route(app, "GET /v1/definitions/:definition", ({ params, query }) => getDefinition(store, params.definition, query));

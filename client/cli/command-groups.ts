@@ -74,6 +74,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./services/definition.ts")).addDefinition,
     },
     {
+      words: { pool: "List, show and remove pools of numbers and prefixes" },
+      load: async () => (await import("./services/pool.ts")).addPool,
+    },
+    {
       words: { plan: "Create, review, approve and follow plans" },
       load: async () => (await import("./plans/plan.ts")).addPlan,
     },

@@ -6,6 +6,7 @@ import { historyRoutes } from "./history/routes.ts";
 import { hostRoutes } from "./hosts/routes.ts";
 import { identityRoutes } from "./identity/routes.ts";
 import { planRoutes } from "./plans/routes.ts";
+import { poolRoutes } from "./pools/routes.ts";
 import { serviceRoutes } from "./services/routes.ts";
 import { systemRoutes } from "./system/routes.ts";
 import { workerRoutes } from "./workers/routes.ts";
@@ -14,6 +15,7 @@ type RouteTables = typeof systemRoutes &
   typeof deviceRoutes &
   typeof changeRoutes &
   typeof serviceRoutes &
+  typeof poolRoutes &
   typeof planRoutes &
   typeof historyRoutes &
   typeof hostRoutes &
@@ -25,6 +27,7 @@ export const routes: RouteTables = {
   ...deviceRoutes,
   ...changeRoutes,
   ...serviceRoutes,
+  ...poolRoutes,
   ...planRoutes,
   ...historyRoutes,
   ...hostRoutes,

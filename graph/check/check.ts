@@ -8,6 +8,7 @@ import type { PlanRecord } from "../journal/plan-record.ts";
 import { FINAL_PLAN_STATES, type PlanState } from "../../contract/plan-state.ts";
 import { confirmSuspects, findSuspects } from "./compare-rows.ts";
 import { type CheckFinding, MAX_FINDINGS } from "./finding.ts";
+import { valuesHeldTwice } from "./held-values.ts";
 import { INVARIANTS, type Invariant, type RevisionBounds } from "./invariants.ts";
 import { type WatchedDocuments, watchDocuments } from "./watched-documents.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
@@ -68,7 +69,8 @@ export async function checkStore({
   });
   await proveOpenPlans(read, watched);
   await proveExportedGoals(read, watched);
-  return [...findings, ...watched.findings.slice(0, MAX_FINDINGS)];
+  const heldTwice = await valuesHeldTwice(read, documents, (await boundsOf(read)).newest);
+  return [...findings, ...heldTwice, ...watched.findings.slice(0, MAX_FINDINGS)];
 }
 
 /** A graph cannot be computed from a journal whose documents are gone; that is then the finding. */

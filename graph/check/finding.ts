@@ -11,6 +11,7 @@ export type CheckCode =
   | "link-elsewhere"
   | "link-without-service"
   | "link-without-target"
+  | "held-twice"
   | "graph-behind"
   /** The journal says that a row is there, and it is not. */
   | "row-missing"

@@ -30,7 +30,8 @@ export type OutcomeView = OutcomeEntry & Recorded;
 
 /** What was planned, what was decided about it, and how it ended. */
 export interface PlanReads {
-  plans(): Promise<readonly PlanView[]>;
+  /** Default: in every state. */
+  plans(states?: readonly PlanState[]): Promise<readonly PlanView[]>;
   plan(id: string): Promise<PlanView | undefined>;
   /** Approvals and refusals of a plan, oldest first. */
   approvals(plan: string): Promise<readonly ApprovalView[]>;
@@ -50,7 +51,12 @@ export function createPlanReads({ rows, parse, forms, firstForm, catalog }: Read
   }
 
   return {
-    plans: async () => Promise.all((await rows(statements.PLANS)).map(view)),
+    plans: async (states) =>
+      Promise.all(
+        (await rows(statements.PLANS))
+          .filter((row) => states?.includes(String(row["state"]) as PlanState) ?? true)
+          .map(view),
+      ),
     async plan(id) {
       const [row] = await (await catalog()).cached("Plan", id, () => rows(statements.PLAN, { id }));
       return row === undefined ? undefined : view(row);

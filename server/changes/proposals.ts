@@ -23,13 +23,15 @@ import { refuseDesiredChanges } from "./ownership-only.ts";
 import { knownRepairs } from "./known-repairs.ts";
 import { definitionChanges } from "../plans/planning/definition-changes.ts";
 import { redactedInstanceChanges } from "../plans/planning/instance-changes.ts";
+import { withPoolBasis } from "../pools/pool-guard.ts";
 import { planTarget } from "./plan-target.ts";
 import { compileDecommission } from "../devices/lifecycle/decommission-proposal.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
     async compileProposal({ submission, actor }) {
-      const compiled = await withUnsentNodes(context, submission, await compile(context, submission, actor));
+      const guarded = await withPoolBasis(context, await compile(context, submission, actor));
+      const compiled = await withUnsentNodes(context, submission, guarded);
       const policy = context.validationPolicy;
       const judged = await judgeProposal(
         {

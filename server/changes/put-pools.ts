@@ -3,10 +3,12 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { failure, ok } from "../../model/diagnostic.ts";
 import type { DefinitionDocument } from "../../services/documents/document-types.ts";
-import { Allocator, type Holder, type KnownPool } from "../../services/pools/allocator.ts";
-import { holdingsOf, overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
+import { Allocator, type KnownPool } from "../../services/pools/allocator.ts";
+import { type Holder, holdingsOf } from "../../services/pools/holdings.ts";
+import { overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
 import type { Change } from "../../services/ownership/propose.ts";
 import type { DesiredNow } from "../devices/current-desired.ts";
+import { reservedValues } from "../pools/reserved-values.ts";
 import { readUsage, storedPools } from "../pools/stored-pools.ts";
 import { type CompileContext, refusal } from "./compile-context.ts";
 
@@ -45,6 +47,7 @@ export async function allocatorFor(
   return new Allocator({
     pools,
     services: await store.services(),
+    reserved: allocates && pools.size > 0 ? await reservedValues(context.store) : [],
     usesOf: ({ name }) => {
       const found = usage.get(name);
       return found?.errors.length === 0 ? ok(found.uses) : failure(found?.errors ?? []);

@@ -2,7 +2,7 @@
 import type { PositionedEntry, PositionedValue } from "../../codec/yaml/read-yaml.ts";
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
-import type { Pool } from "../pools/pool-document.ts";
+import type { Pool } from "../pools/pool-types.ts";
 import type { Target } from "./targets.ts";
 import type { RuleInsert, RuleValue } from "./rule-fields.ts";
 

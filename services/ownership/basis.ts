@@ -5,6 +5,7 @@ import type { Judged } from "./judged.ts";
 import { SortedPaths } from "./sorted-paths.ts";
 import { type WatchedReference, referring, watchText } from "./checks/watched-references.ts";
 import { subtreeRoots } from "../../model/path.ts";
+import { checkPoolBasis } from "../pools/pool-basis.ts";
 import { appendTo } from "../../model/grouped.ts";
 
 /**
@@ -90,9 +91,9 @@ function knownReferences(device: DesiredDevice, watched: readonly WatchedReferen
     .sort((a, b) => compareText(watchText(a), watchText(b)));
 }
 
-/** Reasons why a write set is stale; empty while it is valid. */
+/** Reasons why a write set is stale; empty while it is valid. With `basis.pools`, needs every service in `state`. */
 export function checkBasis(state: DesiredState, basis: RevisionBasis): readonly string[] {
-  const reasons: string[] = [];
+  const reasons = basis.pools === undefined ? [] : [...checkPoolBasis(state, basis.pools)];
   for (const each of basis.devices) {
     const device = state.devices.get(each.device);
     if (device === undefined) {

@@ -2,15 +2,15 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
-import type { ServiceState } from "../desired-state.ts";
 import { someOf } from "../documents/find-definition.ts";
 import type { Allocation, InstanceDetails, UsedDocument } from "../instance-details.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import type { Allocate, AllocationRequest } from "./allocate-call.ts";
 import { POOL_PREFIX, countOf, indexOf, valueAt } from "./extent.ts";
 import { FreeValues } from "./free-values.ts";
+import { type Holder, type Holding, holdingsOf, valueId } from "./holdings.ts";
 import type { Use } from "./in-use.ts";
-import type { Pool } from "./pool-document.ts";
+import type { Pool, PoolDiagnosticCode } from "./pool-types.ts";
 
 export interface KnownPool extends Pool {
   readonly version: string;
@@ -18,13 +18,13 @@ export interface KnownPool extends Pool {
   readonly document: string;
 }
 
-export type Holder = Pick<ServiceState, "name" | "details">;
-
 export interface PoolSources {
   /** By name, as they are after the submission. */
   readonly pools: ReadonlyMap<string, KnownPool>;
   /** Every stored instance, also those that the submission removes: their values are not free before it is applied. */
   readonly services: readonly Holder[];
+  /** Values that may still be on a device. Only their last holder gets them, for the same key. */
+  readonly reserved?: readonly Holding[];
   /** Asked when a pool first gives a new value. */
   readonly usesOf: (pool: Pool) => Result<readonly Use[]>;
 }
@@ -39,21 +39,32 @@ export class Allocator {
   readonly pools: ReadonlyMap<string, KnownPool>;
   readonly #sources: PoolSources;
   /** By service, then by `slotOf`. */
-  readonly #stored = new Map<string, ReadonlyMap<string, Allocation>>();
+  readonly #stored = new Map<string, Map<string, Allocation>>();
   readonly #evaluated = new Map<string, Map<string, Allocation>>();
   readonly #ledgers = new Map<string, Ledger>();
 
   constructor(sources: PoolSources) {
     this.pools = sources.pools;
     this.#sources = sources;
-    for (const { name, details: { allocations = [] } = {} } of sources.services) {
-      if (allocations.length > 0) this.#stored.set(name, new Map(allocations.map((each) => [slotOf(each), each])));
-      for (const { pool, value } of allocations) {
-        const known = this.pools.get(pool);
-        const index = known && indexOf(known.extent, value);
-        if (index !== undefined) this.#ledger(pool).held.set(index, name);
-      }
+    for (const each of holdingsOf(sources.services)) {
+      this.#hold(each);
+      this.#remember(each);
     }
+    for (const each of sources.reserved ?? []) if (this.#hold(each)) this.#remember(each);
+  }
+
+  /** False if the value is held already, or not in the pool. */
+  #hold({ service, pool, value }: Holding): boolean {
+    const known = this.pools.get(pool);
+    const index = known && indexOf(known.extent, value);
+    if (index === undefined || this.#ledger(pool).held.has(index)) return false;
+    this.#ledger(pool).held.set(index, service);
+    return true;
+  }
+
+  #remember({ service, pool, key, value }: Holding): void {
+    const slots = getOrCreate(this.#stored, service, () => new Map());
+    if (!slots.has(slotOf({ pool, key }))) slots.set(slotOf({ pool, key }), { pool, key, value });
   }
 
   of(service: string): Allocate {
@@ -146,11 +157,11 @@ export class Allocator {
 }
 
 /** Sorted. A kept value whose key has a new one gets a key of its own. */
-export function withKept(present: readonly Allocation[], kept: readonly Allocation[]): readonly Allocation[] {
+function withKept(present: readonly Allocation[], kept: readonly Allocation[]): readonly Allocation[] {
   const slots = new Set(present.map(slotOf));
-  const values = new Set(present.map(({ pool, value }) => `${pool} ${value}`));
+  const values = new Set(present.map(valueId));
   const others = kept
-    .filter(({ pool, value }) => !values.has(`${pool} ${value}`))
+    .filter((each) => !values.has(valueId(each)))
     .map((each) => (slots.has(slotOf(each)) ? { ...each, key: `${each.key} (was ${each.value})`.trim() } : each));
   return [...present, ...others].sort((a, b) => compareText(a.pool, b.pool) || compareText(a.key, b.key));
 }
@@ -170,6 +181,6 @@ function exhausted(service: string, pool: KnownPool, held: bigint): Diagnostic {
   );
 }
 
-export function poolError(code: string, { position }: Pool, message: string, remedy: string): Diagnostic {
+export function poolError(code: PoolDiagnosticCode, { position }: Pool, message: string, remedy: string): Diagnostic {
   return { code, severity: "error", message, places: [{ kind: "source", position }], remedy };
 }

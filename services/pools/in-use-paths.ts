@@ -3,7 +3,7 @@ import { parseShortPath } from "../../codec/path/short-path.ts";
 import { type Diagnostic, sourceError } from "../../model/diagnostic.ts";
 import { patternSteps } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
-import type { Pool } from "./pool-document.ts";
+import type { Pool } from "./pool-types.ts";
 
 interface PathProblem {
   /** How far the path was understood. */

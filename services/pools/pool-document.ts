@@ -1,23 +1,13 @@
 /** Reads `kind: pool`. */
 import type { z } from "zod";
 import { type PositionedValue, positionAt } from "../../codec/yaml/read-yaml.ts";
-import { type Result, type SourcePosition, failure, mapOk, ok, sourceError } from "../../model/diagnostic.ts";
+import { type Result, failure, mapOk, ok, sourceError } from "../../model/diagnostic.ts";
 import { bitsOf, formatPrefix, networkOf, parsePrefix } from "../addresses/address.ts";
 import type { poolSchema } from "../documents/document-schema.ts";
 import type { DefinitionDocument } from "../documents/document-types.ts";
 import { emptyDefinition } from "../resources/resource-documents.ts";
 import { type Extent, POOL_PREFIX, prefixExtent, rangeExtent } from "./extent.ts";
 import { pathSyntaxErrors } from "./in-use.ts";
-
-export interface Pool {
-  readonly name: string;
-  readonly extent: Extent;
-  /** Pools of different spaces may overlap. */
-  readonly space: string | undefined;
-  readonly inUse: readonly { readonly path: string; readonly position: SourcePosition }[];
-  /** Of its `range` or `prefix`. */
-  readonly position: SourcePosition;
-}
 
 type PoolData = z.output<typeof poolSchema>;
 

@@ -2,22 +2,12 @@
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
 import { namesOf } from "../compile/device-results.ts";
-import type { Allocation } from "../instance-details.ts";
-import { type Holder, type KnownPool, poolError } from "./allocator.ts";
+import { type KnownPool, poolError } from "./allocator.ts";
 import { indexOf } from "./extent.ts";
+import { type Holding, valueId } from "./holdings.ts";
 import { patternOf } from "./in-use.ts";
-import type { Pool } from "./pool-document.ts";
+import type { Pool } from "./pool-types.ts";
 import { overlaps } from "./span.ts";
-
-export interface Holding extends Allocation {
-  readonly service: string;
-}
-
-export function holdingsOf(services: Iterable<Holder>): readonly Holding[] {
-  return [...services].flatMap(({ name, details }) =>
-    (details?.allocations ?? []).map((each) => ({ service: name, ...each })),
-  );
-}
 
 /** One error for each changed pool that overlaps an unchanged or an earlier one. */
 export function overlapErrors(
@@ -74,5 +64,36 @@ export function shrinkErrors(pools: readonly KnownPool[], holdings: readonly Hol
     const values = namesOf(outside.map(({ value, service }) => `${value} (service ${service})`));
     const message = `pool ${pool.name} (${pool.version}) would lose values that are held: ${values}`;
     return [poolError("pool-in-use", pool, message, "keep these values in the pool, or remove their services")];
+  });
+}
+
+/** One error for each pool that does not exist, although values of it are held. */
+export function missingPoolErrors(
+  pools: ReadonlyMap<string, Pool>,
+  holdings: readonly Holding[],
+): readonly Diagnostic[] {
+  const homeless = holdings.filter(({ pool }) => !pools.has(pool));
+  return [...grouped(homeless, ({ pool }) => pool)].map(([pool, held]) => ({
+    code: "pool-in-use",
+    severity: "error",
+    message: `pool ${pool} must exist while its values are held by ${namesOf([...new Set(held.map(({ service }) => service))])}`,
+    places: [{ kind: "field", path: pool }],
+    remedy: `tenure pool show ${pool}`,
+  }));
+}
+
+/** One error for each value that a change gives to a service, although another one keeps it. */
+export function heldTwiceErrors(taken: readonly Holding[], holdings: readonly Holding[]): readonly Diagnostic[] {
+  const holders = grouped(holdings, valueId);
+  return taken.flatMap(({ service, pool, value }) => {
+    const other = holders.get(valueId({ pool, value }))?.find((each) => each.service !== service);
+    if (other === undefined) return [];
+    return {
+      code: "pool-value",
+      severity: "error",
+      message: `service ${service} cannot get ${value} of pool ${pool} back: service ${other.service} holds it now`,
+      places: [{ kind: "field", path: service }],
+      remedy: `put service ${service} again to give it a new value, or remove service ${other.service} first`,
+    };
   });
 }

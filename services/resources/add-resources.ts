@@ -37,22 +37,13 @@ export async function addResources(
   options: CompileOptions,
 ): Promise<Result<readonly PutInstance[]>> {
   const results: DeviceResult<readonly InstanceOnDevice[]>[] = [];
-  const placed = prepared
-    .filter((each) => hasAny(each, "resources"))
-    .flatMap((each) => each.instance.targets.map(({ name }) => ({ name, each })));
+  const placed = await expandInOrder(prepared, options);
   const changes = [...(options.alongside ?? []), ...puts];
   for (const [name, instances] of grouped(placed, (each) => each.name)) {
     await options.breathe();
     const target = options.targetOf(name);
     if (target === undefined) continue;
-    const expanded = allOk(
-      instances.map(({ each }) =>
-        expandResources(each, {
-          ...watchedBy(options.inputLog, each.instance.name, target),
-          allocate: options.allocator?.of(each.instance.name),
-        }),
-      ),
-    );
+    const expanded = allOk(instances.map(({ resources }) => resources));
     const compiled =
       expanded.kind === "ok" ? await compileDevice(expanded.value.flat(), changes, target, options) : expanded;
     results.push({ id: target.id, device: name, result: compiled });
@@ -61,6 +52,29 @@ export async function addResources(
     const byService = grouped([...devices.values()].flat(), ({ service }) => service);
     return puts.map((put) => withResources(put, byService.get(put.name) ?? []));
   });
+}
+
+interface PlacedResources {
+  /** The device's name. */
+  readonly name: string;
+  readonly resources: Result<readonly ExpandedResource[]>;
+}
+
+/** Instance by instance, because that is the order in which they allocate. */
+async function expandInOrder(
+  prepared: readonly PreparedInstance[],
+  { targetOf, inputLog, allocator, breathe }: CompileOptions,
+): Promise<readonly PlacedResources[]> {
+  const placed: PlacedResources[] = [];
+  for (const each of prepared.filter((one) => hasAny(one, "resources"))) {
+    const service = each.instance.name;
+    for (const target of each.instance.targets.flatMap(({ name }) => targetOf(name) ?? [])) {
+      if (placed.length % 100 === 99) await breathe();
+      const own = { ...watchedBy(inputLog, service, target), allocate: allocator?.of(service) };
+      placed.push({ name: target.device, resources: expandResources(each, own) });
+    }
+  }
+  return placed;
 }
 
 async function compileDevice(

@@ -3,7 +3,9 @@ import { MockActivityEnvironment } from "@temporalio/testing";
 import { createGraphActivities } from "../../activities/control/graph-activities.ts";
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { CompiledProposal } from "../../contract/activities/plan.ts";
+import type { CommitResult } from "../../contract/activities/transaction.ts";
 import type { SubmissionDocument } from "../../contract/documents.ts";
+import type { Submission } from "../../contract/workflows.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
@@ -50,14 +52,17 @@ export class ServiceLab {
     const document = await this.store.documents.put(
       canonicalJson({ format: "tenure-submission/1", files: [], ...fields }),
     );
-    const request = { submissionId: this.#key(), submission: { kind: "put", document }, actor: "ada" } as const;
+    return this.submit({ kind: "put", document });
+  }
+
+  submit(submission: Submission): Promise<CompiledProposal> {
+    const request = { submissionId: this.#key(), submission, actor: "ada" };
     return new MockActivityEnvironment().run(() => this.#activities.compileProposal(request));
   }
 
-  async commit({ body }: CompiledProposal): Promise<void> {
-    const key = this.#key();
+  commit({ body }: CompiledProposal, key = this.#key()): Promise<CommitResult> {
     const request = { body, key, actor: "ada", cause: { kind: "record", submission: key } } as const;
-    await new MockActivityEnvironment().run(() => this.#activities.commitRevision(request));
+    return new MockActivityEnvironment().run(() => this.#activities.commitRevision(request));
   }
 
   async record(given: LabSubmission): Promise<void> {

@@ -7,6 +7,7 @@ import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";
 import { IMPORTED } from "../../devices/record-condition.ts";
+import { valuesNowInUse } from "../../pools/pool-guard.ts";
 import { rekeyStaleness } from "../../secrets/last-rotation.ts";
 import { type GoalContext, changedWrite, hasChangedGoal } from "./changed-goals.ts";
 import { lifecycleStaleness, removedReasons } from "../../devices/lifecycle/decommission-proposal.ts";
@@ -70,9 +71,13 @@ async function changedBasis({ store, read }: GoalContext, body: string, only: re
   const basis = only === undefined ? whole : { ...whole, devices: entriesFor(whole.devices, only) };
   const state = await store.desiredState({
     devices: basis.devices.map((each) => each.device),
-    services: basis.services.map((each) => each.name),
+    services: basis.pools === undefined ? basis.services.map((each) => each.name) : "all",
   });
-  return checkBasis(state, basis).map((text) => ({ kind: "basis", text }));
+  const reasons = checkBasis(state, basis);
+  return (reasons.length > 0 ? reasons : await valuesNowInUse(store, basis.pools)).map((text) => ({
+    kind: "basis",
+    text,
+  }));
 }
 
 /**

@@ -33,6 +33,8 @@ const HIDDEN = "is not a plain key or value, such as ${params.NAME}, of any rule
 /** Why no instance of the definition can be found on any device, if so. */
 export function notInvertible(definition: DefinitionDocument): string | undefined {
   if (definition.providerConfig !== undefined) return "it is a providerConfig document";
+  if (definition.pool !== undefined) return "it is a pool";
+  if (/\ballocate\(/u.test(JSON.stringify(definition.json))) return "it allocates values from pools";
   if (definition.nested !== undefined) return "it nests other definitions";
   const required = requiredParameters(definition);
   const hidden = hiddenParameters(definition).filter((name) => required.includes(name));

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { testFileSchema } from "../../../client/cli/offline/service-tests/test-schema.ts";
 import { SERVICE_LIMITS } from "../../../services/limits.ts";
-import { definitionSchema, instanceSchema } from "../../../services/documents/document-schema.ts";
+import { definitionSchema, instanceSchema, poolSchema } from "../../../services/documents/document-schema.ts";
 
 /** What a document holds besides its own fields: canonical JSON has no form for nothing and for fractions. */
 function dataSchema(integers: object): object {
@@ -42,4 +42,19 @@ export function serviceJsonSchemas(): {
     instance: published(instanceSchema, {}),
     test: published(testFileSchema, {}),
   };
+}
+
+export function poolJsonSchema(): unknown {
+  return z.toJSONSchema(poolSchema, {
+    io: "input",
+    unrepresentable: "any",
+    override: ({ zodSchema, jsonSchema }) => {
+      if (!(zodSchema instanceof z.ZodBigInt)) return;
+      Object.assign(jsonSchema, {
+        type: "integer",
+        minimum: Number(zodSchema.minValue),
+        maximum: Number(zodSchema.maxValue),
+      });
+    },
+  });
 }

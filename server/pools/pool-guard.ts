@@ -1,0 +1,109 @@
+/** Checks every kind of change against the pools, and adds what it assumes of them to its basis. */
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import { grouped } from "../../model/grouped.ts";
+import type { DefinitionWrite, DesiredState, RevisionBody } from "../../services/desired-state.ts";
+import type { KnownPool } from "../../services/pools/allocator.ts";
+import { POOL_PREFIX } from "../../services/pools/extent.ts";
+import { type Holder, type Holding, holdingsOf } from "../../services/pools/holdings.ts";
+import type { PoolBasis, UnusedValues } from "../../services/pools/pool-types.ts";
+import { poolBasisOf, poolDefinitions } from "../../services/pools/pool-basis.ts";
+import { heldTwiceErrors, missingPoolErrors, overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
+import { usesOfTaken } from "../../services/pools/taken-in-use.ts";
+import { type CompileContext, type CompiledSubmission, refusal } from "../changes/compile-context.ts";
+import { readUses, storedPools, usageAt } from "./stored-pools.ts";
+import type { GraphStore } from "../../graph/store.ts";
+
+/** Throws Refused if a value would be held twice or outside its pool, or if pools would overlap. */
+export async function withPoolBasis(
+  { store }: Pick<CompileContext, "store">,
+  compiled: CompiledSubmission,
+): Promise<CompiledSubmission> {
+  const { proposal, state } = compiled;
+  const { body } = proposal;
+  const definitions = definitionsAfter(state, body);
+  if (
+    ![...state.definitions.keys(), ...definitions.keys()].some((name) => name.startsWith(POOL_PREFIX)) &&
+    holdingsOf(body.services).length === 0
+  )
+    return compiled;
+  const all = await store.desiredState({ devices: [], services: "all" }, { revision: state.revision });
+  const basis = poolBasisOf(all, body);
+  if (basis === undefined) return compiled;
+  const pools = await storedPools(store, definitions.values());
+  const errors = poolErrors(basis, pools, [...all.services.values(), ...body.services]);
+  if (errors.length > 0) throw refusal(errors);
+  const unused = await unusedValues(store, state.revision, pools, takenIn(basis));
+  const named = new Set(body.basis.definitions.map(({ name }) => name));
+  const added = poolDefinitions(basis)
+    .filter((name) => !named.has(name))
+    .sort()
+    .map((name) => ({ name, document: state.definitions.get(name)?.document }));
+  const whole = {
+    ...body.basis,
+    definitions: [...body.basis.definitions, ...added],
+    pools: { ...basis, ...(unused.length > 0 && { unused }) },
+  };
+  return { ...compiled, proposal: { ...proposal, body: { ...body, basis: whole } } };
+}
+
+function definitionsAfter(state: DesiredState, body: RevisionBody): ReadonlyMap<string, DefinitionWrite> {
+  const definitions = new Map([...state.definitions.values(), ...body.definitions].map((each) => [each.name, each]));
+  for (const name of body.removedDefinitions ?? []) definitions.delete(name);
+  return definitions;
+}
+
+function takenIn({ moves }: PoolBasis): readonly Holding[] {
+  return moves.flatMap(({ service, takes }) => takes.map((each) => ({ service, ...each })));
+}
+
+/** A later holder replaces an earlier one of its name. Pools that the change does not concern cannot refuse it. */
+function poolErrors(
+  basis: PoolBasis,
+  pools: ReadonlyMap<string, KnownPool>,
+  holders: readonly Holder[],
+): readonly Diagnostic[] {
+  const changed = basis.changed.map(({ pool }) => pool);
+  const taken = takenIn(basis);
+  const concerned = new Set([...changed, ...taken.map(({ pool }) => pool)]);
+  const after = new Map(holders.map((each) => [each.name, each]));
+  const holdings = holdingsOf(after.values()).filter(({ pool }) => concerned.has(pool));
+  return [
+    ...heldTwiceErrors(taken, holdings),
+    ...missingPoolErrors(pools, holdings),
+    ...shrinkErrors([...pools.values()], holdings),
+    ...overlapErrors(pools, changed),
+  ];
+}
+
+async function unusedValues(
+  store: GraphStore,
+  revision: number,
+  pools: ReadonlyMap<string, KnownPool>,
+  taken: readonly Holding[],
+): Promise<readonly UnusedValues[]> {
+  const watched = [...grouped(taken, ({ pool }) => pool)].flatMap(([pool, holdings]) => {
+    const { version, inUse = [] } = pools.get(pool) ?? {};
+    const values = holdings.map(({ value, service }) => ({ value, service }));
+    return version === undefined || inUse.length === 0
+      ? []
+      : [{ pool, version, paths: inUse.map(({ path }) => path), values }];
+  });
+  const { uses } = await readUses(usageAt(store, revision), watched);
+  return watched.flatMap((each) => {
+    const used = usesOfTaken(each, uses.get(each.pool) ?? []);
+    const values = each.values.filter((value) => !used.has(value));
+    return values.length === 0 ? [] : [{ ...each, values }];
+  });
+}
+
+/** Reasons why a plan is stale: a device has come to use a value that it takes. */
+export async function valuesNowInUse(store: GraphStore, basis: PoolBasis | undefined): Promise<readonly string[]> {
+  const unused = basis?.unused ?? [];
+  if (unused.length === 0) return [];
+  const { uses } = await readUses(usageAt(store, await store.currentRevision()), unused);
+  return unused.flatMap((each) =>
+    [...usesOfTaken(each, uses.get(each.pool) ?? [])].map(
+      ([{ value }, { device, path }]) => `${value} of pool ${each.pool} is now in use on ${device} at ${path}`,
+    ),
+  );
+}

@@ -1,0 +1,151 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { Ajv2020 } from "ajv/dist/2020.js";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { itemsOf } from "../../../../codec/items.ts";
+import { readServiceDocuments } from "../../../../services/documents/documents.ts";
+import type { PutInstance } from "../../../../services/ownership/propose.ts";
+import { Allocator, type KnownPool } from "../../../../services/pools/allocator.ts";
+import { rangeExtent } from "../../../../services/pools/extent.ts";
+import { FreeValues } from "../../../../services/pools/free-values.ts";
+import { type Use, usesOn } from "../../../../services/pools/in-use.ts";
+import { occupancy } from "../../../../services/pools/occupancy.ts";
+import { overlapErrors } from "../../../../services/pools/pool-rules.ts";
+import { spansIn } from "../../../../services/pools/span.ts";
+import { ok } from "../../../../model/diagnostic.ts";
+import { BEFORE, labTree } from "../../../support/api-lab.ts";
+import { valueOf } from "../../../support/results.ts";
+import { poolJsonSchema } from "../../../support/schemas/service-schemas.ts";
+import { testSeed } from "../../../support/seed.ts";
+
+const schemaFile = new URL("../../../../docs/schemas/pool.schema.json", import.meta.url);
+if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(schemaFile, `${JSON.stringify(poolJsonSchema(), null, 2)}\n`);
+const published = JSON.parse(readFileSync(schemaFile, "utf8")) as object;
+const validate = new Ajv2020({ strict: true }).compile(published);
+
+const range = { from: 100, to: 199 };
+const read = (fields: object): ReturnType<typeof readServiceDocuments> =>
+  readServiceDocuments("p.json", JSON.stringify({ kind: "pool", name: "p", ...fields }));
+
+function known(fields: object): KnownPool {
+  const [document] = valueOf(read(fields));
+  if (document?.kind !== "definition") throw new Error("no pool");
+  return { ...document.pool!, version: document.version, document: "digest" };
+}
+
+test("the published schema is the one of the code", () => {
+  expect(published).toEqual(JSON.parse(JSON.stringify(poolJsonSchema())));
+});
+
+test.each<[object, boolean]>([
+  [{ range }, true],
+  [{ prefix: "2001:DB8::/32", length: 64, space: "blue", inUse: ["a/b[c=1]/d"] }, true],
+  [{}, false],
+  [{ range, prefix: "10.0.0.0/8", length: 24 }, false],
+  [{ prefix: "10.0.0.0/8" }, false],
+  [{ range: { from: -1, to: 1 } }, false],
+  [{ prefix: "::/0", length: 129 }, false],
+])("the reader and the schema agree on %j", (fields, accepted) => {
+  expect([read(fields).kind === "ok", validate({ kind: "pool", name: "p", ...fields })]).toEqual([accepted, accepted]);
+});
+
+test.each<[object, string]>([
+  [{ range: { from: 2, to: 1 } }, "ends before it starts"],
+  [{ prefix: "10.0.0.1/24", length: 31 }, "has host bits"],
+  [{ prefix: "10.0.0/24", length: 31 }, "is not a prefix"],
+  [{ prefix: "10.0.0.0/24", length: 16 }, "no subnets of length 16"],
+  [{ prefix: "10.0.0.0/24", length: 33 }, "no subnets of length 33"],
+  [{ range, inUse: ["/a[b"] }, "inUse path"],
+])("%j is refused", (fields, message) => {
+  expect(read(fields)).toMatchObject({ diagnostics: [{ message: expect.stringContaining(message) as string }] });
+});
+
+test.each<[object, object, boolean]>([
+  [{}, {}, false],
+  [{ inUse: ["/vlans/vlan"] }, {}, false],
+  [{ inUse: ["/vlans/vlan"] }, { inUse: ["/acls/acl"] }, true],
+  [{ space: "vlan" }, {}, true],
+  [{ space: "vlan", inUse: ["/vlans/vlan"] }, { space: "vlan", inUse: ["/native/vlan"] }, false],
+  [{ space: "a", inUse: ["/vlans/vlan"] }, { space: "b", inUse: ["v:vlans/vlan/id"] }, false],
+])("ranges with %j and %j may overlap: %s", (one, other, allowed) => {
+  const pools = [known({ name: "a", range, ...one }), known({ name: "b", range: { from: 199, to: 300 }, ...other })];
+  expect(overlapErrors(new Map(pools.map((each) => [each.name, each])), ["a", "b"])).toHaveLength(allowed ? 0 : 1);
+});
+
+test.each([
+  ["10, 20 - 22,30..31 none", "10-10 20-22 30-31"],
+  ["0.0.0.5/30 0.0.0.9", "4-7 9-9"],
+  ["::1%eth0", "1-1"],
+  ["eth0 ge-0/0/1 1.5", ""],
+])("the values in %s", (text, expected) => {
+  expect(
+    spansIn(text)
+      .map(({ first, last }) => `${String(first)}-${String(last)}`)
+      .join(" "),
+  ).toBe(expected);
+});
+
+test.each([
+  ["/ports/port/mtu", 2],
+  ["lab:ports/port[name=a/1]/mtu", 1],
+  ["/other:ports/port/mtu", 0],
+  ["/ports/port", 0],
+  ["/dns", 2],
+])("%s selects %i values", (path, count) => {
+  const items = new Map(
+    itemsOf(labTree(BEFORE)).map((item) => [
+      item.path,
+      { item, setBy: { kind: "import" }, since: 1, retained: false } as const,
+    ]),
+  );
+  expect(usesOn({ name: "r1", items, links: [] }, [path])).toHaveLength(count);
+});
+
+test("the lowest free value and the counts are those of a search through every value", () => {
+  const service = fc.constantFrom("a", "b");
+  const use = fc.tuple(fc.nat(30), fc.nat(3), fc.option(service, { nil: undefined })).map(
+    ([first, more, owner]): Use => ({
+      span: { space: "number", first: BigInt(first), last: BigInt(first + more) },
+      ...{ device: "r1", path: "/p", owner },
+    }),
+  );
+  const extent = rangeExtent(5n, 24n);
+  const indexes = Array.from({ length: 20 }, (_, index) => BigInt(index));
+  const property = fc.property(
+    fc.array(use, { maxLength: 10 }),
+    fc.array(service, { maxLength: 25 }),
+    (uses, asking) => {
+      const held = new Set<bigint>();
+      const free = new FreeValues(extent, uses, (index) => held.has(index));
+      const freeFor = (name: string): bigint[] =>
+        indexes.filter(
+          (index) =>
+            !held.has(index) &&
+            !uses.some(({ span, owner }) => owner !== name && span.first <= index + 5n && index + 5n <= span.last),
+        );
+      for (const name of asking) {
+        const lowest = free.lowestFor(name);
+        expect(lowest).toBe(freeFor(name)[0]);
+        if (lowest !== undefined) held.add(lowest);
+      }
+      const holdings = [...held].map((index) => ({ service: "a", pool: "p", key: "", value: String(index + 5n) }));
+      expect(occupancy(extent, holdings, [], uses).free).toBe(BigInt(freeFor("").length));
+    },
+  );
+  fc.assert(property, { seed: testSeed(), numRuns: 300 });
+});
+
+test("an instance that waits on a device keeps the values that it no longer evaluates", () => {
+  const allocations = [
+    { pool: "p", key: "", value: "100" },
+    { pool: "p", key: "old", value: "101" },
+  ];
+  const pools = new Map([["p", known({ range })]]);
+  const allocator = new Allocator({ pools, services: [{ name: "s", details: { allocations } }], usesOf: () => ok([]) });
+  expect(valueOf(allocator.of("s")({ pool: "p", key: "", wanted: "150" }))).toBe("150");
+  const values = (waitingOn: string[]): string[] | undefined =>
+    allocator
+      .record({ name: "s", waitingOn: new Set(waitingOn) } as unknown as PutInstance)
+      .details?.allocations?.map(({ value }) => value);
+  expect([values(["d1"]), values([])]).toEqual([["150", "100", "101"], ["150"]]);
+});
