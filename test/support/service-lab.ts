@@ -1,5 +1,6 @@
 /** Devices of the module `lab` in a real store, on which submissions are compiled and recorded without Temporal. */
 import { MockActivityEnvironment } from "@temporalio/testing";
+import { DefaultLogger } from "@temporalio/worker";
 import { createGraphActivities } from "../../activities/control/graph-activities.ts";
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { CompiledProposal } from "../../contract/activities/plan.ts";
@@ -15,6 +16,9 @@ import { importDevice } from "./api-lab.ts";
 import { deviceRecord, testFolder } from "./graph-bodies.ts";
 
 export type LabSubmission = string | Partial<SubmissionDocument>;
+
+/** A refusal is no news in a test. */
+const SILENT = new DefaultLogger("ERROR");
 
 export class ServiceLab {
   readonly store: GraphStore;
@@ -57,7 +61,7 @@ export class ServiceLab {
 
   submit(submission: Submission): Promise<CompiledProposal> {
     const request = { submissionId: this.#key(), submission, actor: "ada" };
-    return new MockActivityEnvironment().run(() => this.#activities.compileProposal(request));
+    return new MockActivityEnvironment({}, { logger: SILENT }).run(() => this.#activities.compileProposal(request));
   }
 
   commit({ body }: CompiledProposal, key = this.#key()): Promise<CommitResult> {

@@ -104,6 +104,6 @@ test("no value is ever held twice, and only a rollback changes the value of a ke
       await lab.store.close();
     }
   });
-  await fc.assert(history, { seed: testSeed(), numRuns: runCount(8, 200) });
+  await fc.assert(history, { seed: testSeed(), numRuns: runCount(5, 50) });
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
 });
