@@ -45,10 +45,16 @@ export function headerBlocks(header: PlanHeader, cut?: Abridged): readonly Revie
     return [{ title: `Host ${scope.host}`, devices: [], lines: changes.flatMap(goalLines), notes: [] }];
   const lines = [...definitionLines(header, cut), ...instances.flatMap(instanceLines)];
   const created = new Set(instances.flatMap(({ service, before }) => (before === undefined ? service : [])));
+  const waiting = waitingInstances(instances);
   const notes = affected.flatMap(({ service, status }) =>
-    status === "consistent" && !created.has(service) ? [`Service ${service} becomes consistent`] : [],
+    status === "consistent" && !created.has(service) && !waiting.has(service) ? [`Service ${service} becomes consistent`] : [],
   );
   return [{ title: "Services", devices: [], lines, notes }];
+}
+
+/** Their stored status is `consistent`, because they require nothing while they wait. */
+export function waitingInstances(instances: PlanHeader["instances"] = []): ReadonlySet<string> {
+  return new Set(instances.filter(({ waiting }) => waiting !== undefined).map(({ service }) => service));
 }
 
 export function headerWarnings(header: PlanHeader, cut?: Abridged): readonly string[] {

@@ -1,13 +1,14 @@
 /** Compiles the files of `service put` to a proposal. Writes only documents. */
 import { setImmediate } from "node:timers/promises";
-import type { SubmissionDocument } from "../../contract/documents.ts";
+import type { ProposalFinding, SubmissionDocument } from "../../contract/documents.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
+import { emptyInstanceWarning } from "../../services/compile/empty-instance.ts";
 import { compileInstances } from "../../services/compile/compile-targets.ts";
-import type { ServiceState } from "../../services/desired-state.ts";
+import type { DesiredState, ServiceState } from "../../services/desired-state.ts";
 import type { Repairs } from "../../services/ownership/put-effect.ts";
 import { leftOut, putScope } from "./put-scope.ts";
-import { propose } from "../../services/ownership/propose.ts";
+import { type PutInstance, propose } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import { linksElsewhere } from "./links-elsewhere.ts";
@@ -106,8 +107,17 @@ export async function compilePut(
   return {
     ...proposed,
     leftOut: leftOut(scope, proposed.proposal),
-    warnings: [...literalWarnings(state, changes), ...waitingWarnings(state, changes)],
+    warnings: [...literalWarnings(state, changes), ...waitingWarnings(state, changes), ...emptyWarnings(state, puts)],
   };
+}
+
+function emptyWarnings({ devices }: DesiredState, puts: readonly PutInstance[]): readonly ProposalFinding[] {
+  return puts.flatMap((put) => {
+    const warning = emptyInstanceWarning(put);
+    const [device] = put.yields.keys();
+    if (warning === undefined || device === undefined) return [];
+    return [{ ...warning, severity: "warning", device, name: devices.get(device)?.name ?? device, path: "/" }];
+  });
 }
 
 /** An invalid definition is reported again by each of its instances. */

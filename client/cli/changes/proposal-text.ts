@@ -9,6 +9,7 @@ import {
   instanceLines,
   notRestoredText,
   unchangedText,
+  waitingInstances,
 } from "../../../plan/review/header-review.ts";
 import { diffLineText } from "../../../plan/review/review-text.ts";
 import { CHANGE_MARKS, type DiffLine } from "../../../plan/review/review.ts";
@@ -40,7 +41,9 @@ export function proposalText(proposal: ProposalDocument): string {
     lines.push(`device ${nameOf(device)}`);
     for (const each of explained) if (each.device === device) lines.push(`  ${explanationText(each)}`);
   }
-  for (const { service, status } of proposal.statuses) lines.push(`service ${service} becomes ${status}`);
+  const waiting = waitingInstances(proposal.instances);
+  for (const { service, status } of proposal.statuses)
+    lines.push(`service ${service} ${status === "consistent" && waiting.has(service) ? "is waiting" : `becomes ${status}`}`);
   for (const text of definitionWarnings(proposal, ABRIDGED)) lines.push(`Warning: ${text}`);
   for (const each of proposal.findings ?? []) lines.push(findingText(each));
   if (proposal.moreFindings !== undefined)

@@ -60,6 +60,7 @@ test("a missing VRF is a condition that clears when a put or an edit creates the
   expect(await job.tenure("service", "show", "port")).toMatch(
     /FailedPrecondition .*:7:8, spec.vrf: on r1: .*VRF red is not configured/u,
   );
+  expect(await job.tenure("status")).toContain("waiting services: port");
   expect(await desired("r1")).not.toContain("eth1");
 
   await job.approve(await site.put(yaml(resource("VRF", "red", { name: "red" }))));

@@ -2,6 +2,7 @@
 import { type Diagnostic, formatPlace } from "../../../../model/diagnostic.ts";
 import type { ValidationFinding } from "../../../../model/validation/finding.ts";
 import { displayValue } from "../../../../model/value.ts";
+import { emptyInstanceWarning } from "../../../../services/compile/empty-instance.ts";
 import type { Yield } from "../../../../services/compile/yield.ts";
 import type { Inconsistency, LinkScope } from "../../../../services/desired-state.ts";
 import type { Allocation } from "../../../../services/instance-details.ts";
@@ -63,6 +64,7 @@ export function compiledServices(compilation: OfflineCompilation): CompiledServi
 export function serviceWarnings(compilation: OfflineCompilation): readonly Diagnostic[] {
   return compilation.changes.flatMap((change) => {
     const warning = (code: string, message: string): Diagnostic => ({ code, severity: "warning", message, places: [] });
+    const empty = emptyInstanceWarning(change);
     return [
       ...waitingConditions(change).map(({ reason, source, path, device, message }) =>
         warning(reason, `${source}, ${path}: on ${device}: ${message}; add it to the files or to the base`),
@@ -70,9 +72,7 @@ export function serviceWarnings(compilation: OfflineCompilation): readonly Diagn
       ...unmetRequirements(change, compilation).map(({ device, path, reason }) =>
         warning("service-inconsistent", `service ${change.name} is inconsistent on ${device}: ${path} is ${reason}`),
       ),
-      ...(statusOf(change, compilation) === "empty"
-        ? [warning("service-empty", `service ${change.name} has no data node on any device; check its when and for`)]
-        : []),
+      ...(empty === undefined ? [] : [warning(empty.code, empty.message)]),
     ];
   });
 }
@@ -85,7 +85,7 @@ function unmetRequirements({ name }: PutInstance, { proposal }: OfflineCompilati
 function statusOf(change: PutInstance, compilation: OfflineCompilation): CompiledService["status"] {
   if (unmetRequirements(change, compilation).length > 0) return "inconsistent";
   if (waitingConditions(change).length > 0) return "waiting";
-  return [...change.yields.values()].some((yields) => yields.length > 0) ? "consistent" : "empty";
+  return emptyInstanceWarning(change) === undefined ? "consistent" : "empty";
 }
 
 function serviceOf(change: PutInstance, compilation: OfflineCompilation): CompiledService {
