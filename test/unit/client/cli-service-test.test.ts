@@ -109,6 +109,12 @@ test("expected errors and warnings pass, and --filter selects by name", async ()
   expect(await outcome("--filter", "nothing")).toEqual([1, "error invalid-test"]);
 });
 
+test("any case name gives a file name inside expected/", async () => {
+  cases(`name: "../Zürich: a /31", ${instance()}`);
+  expect(await outcome("--update")).toEqual([0, "updated"]);
+  expect(existsSync("net/tests/expected/mtu.zürich-a-31.txt")).toBe(true);
+});
+
 test("a directory without tests fails", async () => {
   rmSync("net/tests", { recursive: true });
   expect(await outcome()).toEqual([1, "error invalid-test"]);

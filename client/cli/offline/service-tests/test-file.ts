@@ -95,7 +95,7 @@ function caseOf(source: Source, own: TestFields["cases"][number], index: number)
     devices: devices.value,
     errors: own.errors ?? [],
     warnings: own.warnings ?? [],
-    expectedFile: beside(source, join("expected", `${stem}.${own.name.toLowerCase().replaceAll(" ", "-")}.txt`)),
+    expectedFile: beside(source, join("expected", `${stem}.${fileNameOf(own.name)}.txt`)),
   });
 }
 
@@ -150,6 +150,16 @@ function refusedVariables(value: PositionedValue): readonly Diagnostic[] {
   return [problem("test-field", "invalid value of a variable", value.position, expected)];
 }
 
+/** The same on file systems that ignore letter case or normalize, and short enough for all of them. */
+function fileNameOf(name: string): string {
+  const words =
+    name
+      .normalize("NFKC")
+      .toLowerCase()
+      .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  return /^.{0,60}/u.exec(words.join("-"))?.[0] ?? "";
+}
+
 function sameNames(cases: readonly TestCase[]): readonly Diagnostic[] {
   return cases
     .filter((each) => cases.find(({ expectedFile }) => expectedFile === each.expectedFile) !== each)
@@ -158,7 +168,7 @@ function sameNames(cases: readonly TestCase[]): readonly Diagnostic[] {
         "test-field",
         `an earlier case has the name ${name}`,
         position,
-        "a name that differs in more than letter case, spaces and hyphens",
+        "a name whose first 60 characters differ in more than letter case and punctuation",
       ),
     );
 }

@@ -42,10 +42,7 @@ const pattern = z
 
 const testCase = z
   .strictObject({
-    name: z
-      .string()
-      .regex(/^[A-Za-z0-9][A-Za-z0-9 ._-]{0,99}$/u, "up to 100 letters, digits, spaces and . _ -")
-      .describe("Also names its expected file."),
+    name: text.max(200).describe("Also names its expected file."),
     description,
     services: z.array(path).optional().describe("More service files and directories."),
     documents: z.array(z.record(z.string(), z.unknown())).optional().describe("More service documents, inline."),
