@@ -47,7 +47,9 @@ export function headerBlocks(header: PlanHeader, cut?: Abridged): readonly Revie
   const created = new Set(instances.flatMap(({ service, before }) => (before === undefined ? service : [])));
   const waiting = waitingInstances(instances);
   const notes = affected.flatMap(({ service, status }) =>
-    status === "consistent" && !created.has(service) && !waiting.has(service) ? [`Service ${service} becomes consistent`] : [],
+    status === "consistent" && !created.has(service) && !waiting.has(service)
+      ? [`Service ${service} becomes consistent`]
+      : [],
   );
   return [{ title: "Services", devices: [], lines, notes }];
 }

@@ -4,6 +4,7 @@ import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { deviceViews } from "../devices/device-views.ts";
 import { listDevices } from "../devices/find-device.ts";
+import { waitingDevices } from "../../services/resources/conditions.ts";
 import { planLine } from "../plans/plan-detail.ts";
 import { progressOf, progressText } from "../plans/plan-progress.ts";
 import { isOpen } from "../plans/plan-views.ts";
@@ -34,6 +35,7 @@ export async function serverStatus(context: RequestContext, selector: string | u
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
     outdatedServices: [...(await outdatedServices(store, services))].map(([name, outdated]) => ({ name, outdated })),
     pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),
+    waitingServices: services.filter((each) => waitingDevices(each).length > 0).map(({ name }) => name),
     attention: (await trueDeviceConditions(store)).filter(({ type }) => NEEDS_ATTENTION.includes(type)),
     holders: holders.map(lockLine),
     waiters: waiters.map(lockLine),

@@ -2,6 +2,7 @@
 import { Gauge, type Registry } from "prom-client";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import { waitingDevices } from "../../services/resources/conditions.ts";
 import { deviceViews } from "../devices/device-views.ts";
 import { NEEDS_ATTENTION, trueDeviceConditions } from "./status.ts";
 import { outdatedServices } from "../services/lifecycle/outdated-services.ts";
@@ -36,7 +37,10 @@ const COUNTS: readonly Count[] = [
     help: "Service instances by status.",
     label: "status",
     always: ["inconsistent"],
-    list: async (store) => (await store.services()).map(({ status }) => status.kind),
+    list: async (store) =>
+      (await store.services()).map((each) =>
+        each.status.kind === "consistent" && waitingDevices(each).length > 0 ? "waiting" : each.status.kind,
+      ),
   },
   {
     name: "tenure_plans",

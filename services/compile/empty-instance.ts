@@ -2,7 +2,13 @@
 import type { PutInstance } from "../ownership/propose.ts";
 import { waitingConditions } from "../resources/conditions.ts";
 
-export function emptyInstanceWarning(change: PutInstance): { readonly code: string; readonly message: string } | undefined {
-  if (waitingConditions(change).length > 0 || [...change.yields.values()].some((each) => each.length > 0)) return undefined;
-  return { code: "service-empty", message: `service ${change.name} has no data node on any device; check its when and for` };
+export function emptyInstanceWarning(
+  change: PutInstance,
+): { readonly code: string; readonly message: string } | undefined {
+  if (waitingConditions(change).length > 0 || [...change.yields.values()].some((each) => each.length > 0))
+    return undefined;
+  return {
+    code: "service-empty",
+    message: `service ${change.name} has no data node on any device; check its when and for`,
+  };
 }

@@ -43,7 +43,9 @@ export function proposalText(proposal: ProposalDocument): string {
   }
   const waiting = waitingInstances(proposal.instances);
   for (const { service, status } of proposal.statuses)
-    lines.push(`service ${service} ${status === "consistent" && waiting.has(service) ? "is waiting" : `becomes ${status}`}`);
+    lines.push(
+      `service ${service} ${status === "consistent" && waiting.has(service) ? "is waiting" : `becomes ${status}`}`,
+    );
   for (const text of definitionWarnings(proposal, ABRIDGED)) lines.push(`Warning: ${text}`);
   for (const each of proposal.findings ?? []) lines.push(findingText(each));
   if (proposal.moreFindings !== undefined)

@@ -3,6 +3,7 @@ import type { ServiceDetail, ServiceView } from "../../../contract/api/services/
 import { type Inconsistency, MANUAL_EDIT } from "../../../services/desired-state.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
+import { serviceStates } from "../../../services/service-states.ts";
 import { addServiceCompile } from "../offline/service-compile.ts";
 import { addServiceTest } from "../offline/service-tests/service-test.ts";
 import { table } from "../output/table.ts";
@@ -137,13 +138,8 @@ function definitionText({ definition }: ServiceView): string {
   return `${definition.name} ${definition.version}`;
 }
 
-function statusText({ status, paused, waiting = [], outdated = [] }: ServiceView): string {
-  const states = [
-    ...(status.kind === "inconsistent" || waiting.length === 0 ? [status.kind] : []),
-    ...(waiting.length > 0 ? ["waiting"] : []),
-    ...(outdated.length > 0 ? ["outdated"] : []),
-  ];
-  return [...states, ...(paused === "paused" ? ["paused"] : [])].join(", ");
+function statusText(service: ServiceView): string {
+  return serviceStates(service).join(", ");
 }
 
 function serviceText(detail: ServiceDetail): string {

@@ -40,6 +40,9 @@ function statusText(status: StatusView): string {
   const outdated = outdatedText(status.outdatedServices ?? []).trimStart();
   if (outdated !== "") parts.push(outdated);
   if (status.pausedServices.length > 0) parts.push(`paused services: ${status.pausedServices.join(", ")}\n`);
+  const { waitingServices = [] } = status;
+  if (waitingServices.length > 0)
+    parts.push(`waiting services: ${waitingServices.join(", ")} (for details: tenure service show NAME)\n`);
   for (const { device, type, message } of status.attention ?? [])
     parts.push(`${device}: ${type}: ${visibleText(message)}\n`);
   const names = new Map(status.devices.map(({ id, name }) => [`device/${id}`, `device/${name}`]));

@@ -1,8 +1,9 @@
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import { useParams } from "react-router";
 import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { Inconsistency } from "../../../services/desired-state.ts";
+import { serviceStates } from "../../../services/service-states.ts";
 import { useRoute } from "../../api/queries.ts";
 import { Conditions, Facts } from "../../components/facts.tsx";
 import { Badge, Lines, Loaded, Notice } from "../../components/feedback.tsx";
@@ -19,12 +20,11 @@ export function ServicePage(): ReactNode {
 }
 
 export function ServiceStatus({ service }: { readonly service: ServiceView }): ReactNode {
-  return (
-    <>
-      <Badge state={service.status.kind} /> {service.outdated !== undefined && <Badge state="outdated" />}{" "}
-      {service.paused === "paused" && <Badge state="paused" />}
-    </>
-  );
+  return serviceStates(service).map((state) => (
+    <Fragment key={state}>
+      <Badge state={state} />{" "}
+    </Fragment>
+  ));
 }
 
 function Service({ service }: { readonly service: ServiceDetail }): ReactNode {

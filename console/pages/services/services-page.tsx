@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from "react";
 import type { ServiceView } from "../../../contract/api/services/views.ts";
+import { serviceStates } from "../../../services/service-states.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
 import { Lines, Loaded } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
@@ -11,8 +12,8 @@ import { ServiceStatus } from "./service-page.tsx";
 
 export function ServicesPage(): ReactNode {
   const [search, setSearch] = useState("");
-  const isShown = ({ name, definition, status, targets, outdated }: ServiceView): boolean =>
-    matches(search, [name, definition.name, status.kind, ...(outdated ? ["outdated"] : []), ...targets]);
+  const isShown = (service: ServiceView): boolean =>
+    matches(search, [service.name, service.definition.name, ...serviceStates(service), ...service.targets]);
   return (
     <>
       <PageHeader title="Services" about="Each service owns or depends on parts of the configuration.">

@@ -43,6 +43,7 @@ export const statusView = z
     inconsistentServices: strings,
     outdatedServices: z.array(z.object({ name: z.string(), outdated: z.array(outdatedReason) })).optional(),
     pausedServices: strings,
+    waitingServices: strings.optional().describe("Services with a precondition that is not met."),
     attention: z
       .array(z.object({ device: z.string(), type: z.string(), message: z.string() }))
       .optional()

@@ -54,6 +54,9 @@ test("a terminal error is a condition of the refusal, and nothing is stored", as
 
 test("a missing VRF is a condition that clears when a put or an edit creates the VRF", async () => {
   const port = resource("Interface", "port", { name: "eth1", vrf: "red", ipv4: ["10.0.0.1/24"] }, { targets: ["r*"] });
+  const file = join(site.folder, "port.yaml");
+  await writeFile(file, yaml(port));
+  expect(await job.tenure("service", "put", file, "--preview")).toContain("service port is waiting\n");
   const waiting = await site.put(yaml(port));
   expect(await job.tenure("plan", "show", waiting.plan)).toContain("service port waits and changes nothing on r1, r2");
   await job.approve(waiting);
@@ -97,4 +100,10 @@ test("a stored vendor document applies through the device, and a password stays 
   expect(r1.configXml("running")).toMatch(/underlay.*not-for-plans/su);
   expect(await job.placesWith(["not-for-plans"])).toEqual([secret]);
   await job.tenure("check");
+});
+
+test("a preview warns of a service without data nodes", async () => {
+  const file = join(site.folder, "nothing.yaml");
+  await writeFile(file, yaml(resource("VRF", "nothing", { name: "blue" }, { when: "false" })));
+  expect(await job.tenure("service", "put", file, "--preview")).toContain("[service-empty]");
 });
