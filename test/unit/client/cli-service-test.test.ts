@@ -78,7 +78,7 @@ describe("expected output", () => {
     cases(`name: jumbo, devices: {r3: {yang: ../../other}}, documents: ${documents}`);
     expect(await outcome("--update")).toEqual([0, "updated"]);
     expect(readFileSync(EXPECTED, "utf8")).toContain(
-      "+ /o:password: secret (redacted) (o)\n  order of /o:hop: [.='z'] [.='a']\n",
+      "+ /o:password: secret (redacted) (o)\n  order of /o:hop: o:hop[.='z'] o:hop[.='a']\n",
     );
   });
 });
