@@ -18,6 +18,7 @@ import { PathIndex } from "./path-index.ts";
 import { schemaAlong } from "./schema-along.ts";
 import { TreeDraft, implicitAncestors } from "./compare/tree-draft.ts";
 import { itemsOf } from "../codec/items.ts";
+import { type ExclusiveList, foreignEntries } from "../model/exclusive-list.ts";
 
 /** The part of a proposal that is about one device. */
 export interface DeviceChange {
@@ -27,16 +28,24 @@ export interface DeviceChange {
   readonly remove: readonly string[];
   /** Subtrees in which everything but `put` is deleted, also if only the device has it. */
   readonly clear?: readonly string[];
+  /** Lists whose other entries are deleted in the same way. */
+  readonly only?: readonly ExclusiveList[];
 }
 
-/** `remove`, and the observed nodes that `clear` deletes. */
-export function removedPaths(observed: DataTree, { put, remove, clear = [] }: DeviceChange): readonly string[] {
-  if (clear.length === 0) return remove;
+/** `remove`, and the observed nodes that `clear` and `only` delete. */
+export function removedPaths(
+  observed: DataTree,
+  { put, remove, clear = [], only = [] }: DeviceChange,
+): readonly string[] {
+  if (clear.length === 0 && only.length === 0) return remove;
+  const items = itemsOf(observed);
   const [roots, kept] = [new Set(clear), new Set(put.map(({ path }) => path))];
-  const cleared = itemsOf(observed).filter(
+  const cleared = items.filter(
     (item) => isConfigured(item) && !kept.has(item.path) && subtreeRoots(item.path).some((root) => roots.has(root)),
   );
-  return [...new Set([...remove, ...cleared.map(({ path }) => path)])];
+  return [
+    ...new Set([...remove, ...cleared.map(({ path }) => path), ...only.flatMap((list) => foreignEntries(items, list))]),
+  ];
 }
 
 /**

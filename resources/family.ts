@@ -20,6 +20,8 @@ export interface ResourceRequest<Spec> extends ReadRequest {
   readonly existing: Partial<Found<Spec>> | undefined;
   /** The object with the nodes that earlier puts of the service created, which `root` and `existing` hide. */
   readonly stored: () => Spec | undefined;
+  /** The lists that the spec gives may have no other entries. */
+  readonly isExclusive: boolean;
 }
 
 /** An object in a device's configuration. */
@@ -51,6 +53,11 @@ export interface Capability<Spec = unknown> {
   ensure(request: ResourceRequest<Spec>): void;
   /** List entries that removing the resource deletes with all their content, even if they existed before. */
   delete(request: ResourceRequest<Spec>): readonly ConfigNode[];
+  /**
+   * By the kind's `exclusiveFields`: marks the field's lists with `ConfigNode.exclusive`. Runs after `ensure`. If neither
+   * marks any, they are the lists in which the resource yields entries inside its object.
+   */
+  exclusive?(request: ResourceRequest<Spec>, field: string): void;
   readonly status?: StatusReader;
   /** Fields that no revision of the model can express, each with the reason. */
   readonly unsupported?: Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 /** Maps one resource to the data nodes of one device. */
-import { unlistedNodes } from "./mapping/exclusive.ts";
+import { listsInside, unlistedNodes } from "./mapping/exclusive.ts";
 import { type DeviceConfig, type Reading, type ResourceReader, resourceKey, subjectKey } from "./read-resources.ts";
 import { KINDS, capabilitiesOf } from "./families.ts";
 import type { Found, ModelFamily } from "./family.ts";
@@ -12,6 +12,8 @@ export interface Resource {
   /** Output of the kind's schema. */
   readonly spec: unknown;
   readonly providerConfig: unknown;
+  /** Of an exclusive resource: the `exclusiveFields` that it gives. */
+  readonly exclusive?: readonly string[] | undefined;
 }
 
 /** The objects of the device before the submission. */
@@ -23,7 +25,7 @@ export interface EarlierObjects {
 }
 
 export function mapResource(
-  { kind, spec, providerConfig }: Resource,
+  { kind, spec, providerConfig, exclusive }: Resource,
   family: ModelFamily,
   device: DeviceConfig,
   before: EarlierObjects,
@@ -42,11 +44,34 @@ export function mapResource(
   }
   const stored = (): unknown => before.stored(kind, providerConfig).found.get(resourceKey(kind, spec))?.spec;
   const implied = existing ? lastRule({ kind, spec, providerConfig }, stored, root) : KINDS.get(kind)?.defaults?.(spec);
-  const request = { spec: withDefaults(spec, implied), root, providerConfig, existing, stored };
-  for (const entry of capability.delete(request)) entry.create("subtree");
+  const request = {
+    spec: withDefaults(spec, implied),
+    root,
+    providerConfig,
+    existing,
+    stored,
+    isExclusive: exclusive !== undefined,
+  };
+  const objects = capability.delete(request).map((entry) => entry.create("subtree").path);
   capability.ensure(request);
+  const unlisted = unlistedNodes(mapping);
+  if (exclusive?.length === 0) {
+    const fields = KINDS.get(kind)?.exclusiveFields ?? [];
+    root.refuse("InvalidArgument", "", `exclusive needs a list; give ${fields.join(" or ")}, or remove exclusive`);
+  }
+  for (const field of mapping.errors.length === 0 ? (exclusive ?? []) : []) {
+    if (capability.exclusive !== undefined) {
+      capability.exclusive({ ...request, root: root.for(field) }, field);
+      continue;
+    }
+    if (mapping.items.some((item) => item.exclusive)) continue;
+    const lists = listsInside(objects, mapping.items, field);
+    if (lists.length === 0)
+      root.refuse("UnsupportedField", field, "it maps to no list entries here, so it cannot be exclusive");
+    mapping.items.push(...lists);
+  }
   return {
-    items: [...mapping.items, ...unlistedNodes(mapping)],
+    items: [...mapping.items, ...unlisted],
     errors: distinct(mapping.errors),
     staysDisabled: staysDisabled(kind, spec, existing),
   };

@@ -7,6 +7,7 @@ import type { Item } from "../model/item.ts";
 import type { Value } from "../model/value.ts";
 import type { InstanceDetails } from "./instance-details.ts";
 import type { PoolBasis } from "./pools/pool-types.ts";
+import type { Exclusion } from "../model/exclusive-list.ts";
 
 /** Immutable id of a device (journal, fingerprints, workflow ids); its name may change. */
 export type DeviceId = string;
@@ -55,6 +56,8 @@ export interface ServiceLink {
   readonly value: Value | undefined;
   /** Requires that nothing exists at or below the path. */
   readonly absent?: true | undefined;
+  /** With `absent`, on a list: the entries in which the service owns or depends on something may exist. */
+  readonly exclusive?: Exclusion | undefined;
   readonly insert?: Placement | undefined;
   readonly scope: LinkScope;
   readonly onRemove: OnRemove;
@@ -86,6 +89,8 @@ export interface DesiredDevice {
 /** Why an instance is `inconsistent`. Evidence names the item, what was required and what was found. */
 export interface Inconsistency extends Pick<ServiceLink, "absent" | "insert"> {
   readonly reason: "overridden" | "missing" | "contradicted";
+  /** The path is a foreign entry of an exclusive list. */
+  readonly exclusive?: true | undefined;
   readonly device: DeviceId;
   readonly path: string;
   readonly required: Value | undefined;

@@ -13,6 +13,7 @@ import { isPlaced } from "./ownership/draft/list-order.ts";
 import { linkedNode } from "./ownership/link-index.ts";
 import { byKey } from "../model/compare-text.ts";
 import { appendTo } from "../model/grouped.ts";
+import { requirementsOf } from "./exclusive/foreign-entries.ts";
 
 export type StatusCause =
   /** `writers` gives the service that last wrote a path, or ended its case, in the submission. */
@@ -31,7 +32,7 @@ export function statusOf(
   for (const words of before.kind === "consistent" ? [] : before.because)
     if (!drafts.has(words.device)) because.set(reasonKey(words, words.required), words);
   for (const draft of drafts.values()) {
-    for (const link of draft.linksOf(service)) {
+    for (const link of draft.linksOf(service).flatMap((each) => requirementsOf(draft, each))) {
       const problem = unmetRequirement(draft, link);
       if (problem === undefined) continue;
       // Owning and depending on one item is one reason, not two.
@@ -88,7 +89,7 @@ export interface Unmet {
   readonly insert?: Inconsistency["insert"];
 }
 
-/** What is wrong with the item that a link requires; undefined where nothing is. */
+/** What is wrong with the item that a link requires; undefined where nothing is. An exclusive link needs `requirementsOf` first. */
 export function unmetRequirement(
   draft: DeviceDraft,
   link: Pick<ServiceLink, "path" | "value" | "absent" | "insert">,
@@ -126,6 +127,7 @@ function earlierWords(
     ?.find(
       (each) =>
         each.absent === link.absent &&
+        (each.exclusive === true) === (link.exclusive !== undefined) &&
         placementsEqual(each.insert, problem.insert) &&
         optionalValuesEqual(each.required, link.value) &&
         optionalValuesEqual(each.found, problem.found),
@@ -141,6 +143,7 @@ function newWords(link: ServiceLink, problem: Unmet, service: string, cause: Sta
     path: link.path,
     required: link.value,
     ...(link.absent && { absent: true }),
+    ...(link.exclusive && { exclusive: true }),
     ...(problem.insert && { insert: problem.insert }),
     found: problem.found,
     by,

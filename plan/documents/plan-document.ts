@@ -88,6 +88,8 @@ export interface UnmetRequirement {
   readonly required?: PlainJson;
   /** Absent where there is no value. */
   readonly found?: PlainJson;
+  /** The path is a foreign entry of an exclusive list. */
+  readonly exclusive?: true;
 }
 
 export interface UnchangedServices {
@@ -498,7 +500,7 @@ export const headerShape = objectOf(
           because: arrayOf(
             objectOf(
               { device: text, path: text, reason: oneOf(["overridden", "missing", "contradicted"]) },
-              { required: anyJson, found: anyJson },
+              { required: anyJson, found: anyJson, exclusive: flag },
             ),
           ),
         },

@@ -100,7 +100,8 @@ export function importedLaterText(device: string, revision: number): string {
 }
 
 function inconsistencyText({ service, because, more }: AffectedService): string {
-  const unmet = because.map(({ device, path, required, found }) => {
+  const unmet = because.map(({ device, path, required, found, exclusive }) => {
+    if (exclusive) return { device, text: `its exclusive list has the foreign entry ${pathWords(path)}` };
     const value = required === undefined ? "" : ` ${valueText(required)}`;
     return { device, text: `requires ${pathWords(path)}${value}, finds ${valueText(found)}` };
   });

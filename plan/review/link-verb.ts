@@ -1,5 +1,6 @@
 /** The verb between a service and a data node. */
-export function linkVerb(relation: "owns" | "depends", absent: true | undefined): string {
+export function linkVerb(relation: "owns" | "depends", absent: true | undefined, exclusive?: true): string {
+  if (exclusive) return "allows only its own entries in";
   if (absent) return "requires the absence of";
   return relation === "owns" ? "owns" : "depends on";
 }

@@ -112,6 +112,7 @@ export function unlessAny(prefix: string | undefined): string | undefined {
 }
 
 export const aclKind: Kind<AclSpec> = {
+  exclusiveFields: ["entries"],
   schema: acl
     .refine(
       ({ version, entries }) =>

@@ -52,6 +52,7 @@ export const interfaceKind: Kind<InterfaceSpec> = {
       path: ["vlan"],
       error: "only a subinterface (PORT.N) has a tag; for an access port, use switchport",
     }),
+  exclusiveFields: ["ipv4", "ipv6", "switchport.vlans"],
   defaults: () => ({ enabled: true }),
   identify: (spec) => ({ name: spec.name, ...(spec.enabled === false && { disabled: true }) }),
 };

@@ -10,6 +10,8 @@ export interface Kind<Spec = unknown> {
   endsOpen?(spec: Spec): boolean;
   /** A resource states the whole object, and deletes the entries that it does not list. */
   readonly isFilter?: true;
+  /** The lists, as dotted paths, that `exclusive` applies to. `name` stands for all objects of the kind. */
+  readonly exclusiveFields?: readonly string[];
   /** Values for omitted fields. They apply only if the resource creates the object. */
   defaults?(spec: Spec): Partial<Spec>;
   /** The name is empty for a kind that a device or VRF has once. */

@@ -45,7 +45,15 @@ export type BannerSpec = z.output<typeof banner>;
 const hasField = (spec: object): boolean => Object.values(spec).some((value) => value !== undefined);
 const EMPTY = "expected at least one field";
 
-export const userKind: Kind<UserSpec> = { schema: user, identify: (spec) => named(spec.name) };
-export const snmpKind: Kind<SnmpSpec> = { schema: snmp.refine(hasField, EMPTY), identify: () => named("") };
+export const userKind: Kind<UserSpec> = {
+  schema: user,
+  exclusiveFields: ["name", "sshKeys"],
+  identify: (spec) => named(spec.name),
+};
+export const snmpKind: Kind<SnmpSpec> = {
+  schema: snmp.refine(hasField, EMPTY),
+  exclusiveFields: ["communities"],
+  identify: () => named(""),
+};
 export const lldpKind: Kind<LldpSpec> = { schema: lldp, identify: () => named("") };
 export const bannerKind: Kind<BannerSpec> = { schema: banner.refine(hasField, EMPTY), identify: () => named("") };

@@ -83,12 +83,14 @@ export type PolicySpec = z.output<typeof policy>;
 export type PolicyStatement = z.output<typeof statement>;
 
 export const prefixListKind: Kind<PrefixListSpec> = {
+  exclusiveFields: ["entries"],
   schema: prefixList,
   isFilter: true,
   identify: (spec) => named(spec.name),
 };
 
 export const policyKind: Kind<PolicySpec> = {
+  exclusiveFields: ["statements"],
   schema: policy,
   isFilter: true,
   isOrdered: true,

@@ -47,6 +47,7 @@ export type RouteSpec = z.output<typeof route>;
 export type OspfSpec = z.output<typeof ospf>;
 
 export const routeKind: Kind<RouteSpec> = {
+  exclusiveFields: ["nextHops"],
   schema: route
     .refine((spec) => (spec.nextHops === undefined) !== (spec.discard === undefined), {
       path: ["nextHops"],

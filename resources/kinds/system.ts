@@ -43,10 +43,16 @@ export type SyslogSpec = z.output<typeof syslog>;
 
 const identify = (spec: { readonly vrf?: string | undefined }): StatusSubject => named("", spec.vrf);
 
-export const ntpKind: Kind<NtpSpec> = { schema: ntp, identify };
-export const dnsKind: Kind<DnsSpec> = { schema: dns, isOrdered: true, identify };
+export const ntpKind: Kind<NtpSpec> = { schema: ntp, exclusiveFields: ["servers"], identify };
+export const dnsKind: Kind<DnsSpec> = {
+  schema: dns,
+  isOrdered: true,
+  exclusiveFields: ["servers", "searchDomains"],
+  identify,
+};
 export const syslogKind: Kind<SyslogSpec> = {
   schema: syslog,
+  exclusiveFields: ["servers"],
   defaults: () => ({ severity: "informational" }),
   identify,
 };

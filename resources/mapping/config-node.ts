@@ -12,6 +12,8 @@ import {
 } from "./location.ts";
 import type { ConfigView, Mapping, ResourceItem } from "./mapping.ts";
 import type { ResourceError } from "./errors.ts";
+import type { EntryFilter } from "../../model/exclusive-list.ts";
+import { entryFilter } from "./exclusive.ts";
 
 type LeafValue = Scalar | { readonly secretRef: string };
 
@@ -207,6 +209,21 @@ export class ConfigNode {
     const present = isList ? this.#mapping.desired.children(parentOf(at), at.schema) : this.exists() ? [at] : [];
     for (const each of present) this.#mapping.exclusive.push({ at: each, field: this.#field });
     return this;
+  }
+
+  /**
+   * Allows only the service's entries in these lists, now and later. `where` limits that to the entries with one of the
+   * values in a leaf or key, `""` meaning none. Lists and a leaf that the device's modules lack are ignored.
+   */
+  exclusive(lists: readonly string[], where?: EntryFilter): void {
+    for (const list of lists.map((path) => this.at(path))) {
+      const item = list.#item(undefined);
+      if ("reason" in item || (item.schema.kind !== "list" && item.schema.kind !== "leaf-list")) continue;
+      const at = where && list.at(where.leaf).#at;
+      const filter =
+        where && at && "text" in at ? { where: entryFilter(this.#mapping.schema, item, at, where.values) } : {};
+      this.#yield({ ...item, absent: true, exclusive: filter });
+    }
   }
 
   /** Owns this list entry or presence container. */

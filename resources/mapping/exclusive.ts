@@ -1,6 +1,8 @@
-/** Deletes what a resource does not state below the nodes that it claimed with `only`. */
-import { parentPathText } from "../../model/path.ts";
-import type { Location } from "./location.ts";
+/** Deletes what a resource does not state: below the nodes that it claimed with `only`, and in exclusive lists. */
+import type { EntryFilter } from "../../model/exclusive-list.ts";
+import type { Schema } from "../../model/schema.ts";
+import { formatInstancePath, listPath, listPathText, parentPathText } from "../../model/path.ts";
+import { type Location, parentOf, typedValue } from "./location.ts";
 import type { Mapping, ResourceItem } from "./mapping.ts";
 
 export function unlistedNodes({ desired, items, exclusive }: Mapping): ResourceItem[] {
@@ -16,7 +18,46 @@ export function unlistedNodes({ desired, items, exclusive }: Mapping): ResourceI
     if (schema.kind === "leaf" && (present?.isDefault === true || present?.value === schema.defaultText)) return [];
     return [{ path, text, schema, field, relation: "owns", absent: true }];
   };
-  const absent = new Set(items.filter((item) => item.absent).map(({ text }) => text));
+  const absent = new Set(items.filter((item) => item.absent && !item.exclusive).map(({ text }) => text));
   const isInAbsent = (path: string): boolean => path !== "/" && (absent.has(path) || isInAbsent(parentPathText(path)));
   return exclusive.flatMap(({ at, field }) => visit(at, field)).filter(({ text }) => !isInAbsent(text));
+}
+
+/** Makes every list exclusive in which the items have an entry inside one of `objects`, or inside the entry that `name` gives. */
+export function listsInside(
+  objects: readonly Location["path"][],
+  items: readonly ResourceItem[],
+  field: string,
+): ResourceItem[] {
+  const named = items.filter((item) => item.field === "name" && item.schema.kind === "list").map(({ path }) => path);
+  const roots = [...objects, ...named].map((path) => `${formatInstancePath(path)}/`);
+  const lists = new Map<string, ResourceItem>();
+  for (const item of items.filter(({ absent }) => absent !== true))
+    for (let at: Location = item; at.schema !== undefined; at = parentOf(at)) {
+      const { schema, text: entry } = at;
+      const text = listPathText(entry);
+      if (text !== entry && roots.some((root) => text.startsWith(root)))
+        lists.set(text, {
+          path: listPath(at.path),
+          text,
+          schema,
+          field,
+          relation: "owns",
+          absent: true,
+          exclusive: {},
+        });
+    }
+  return [...lists.values()];
+}
+
+/** With the leaf's path and values in canonical form. */
+export function entryFilter(schema: Schema, list: Location, leaf: Location, values: readonly string[]): EntryFilter {
+  const canonical = values.map((text) => {
+    const value =
+      text !== "" && leaf.schema !== undefined && "type" in leaf.schema
+        ? typedValue(schema, leaf.schema, text)
+        : undefined;
+    return value !== undefined && "text" in value ? value.text : text;
+  });
+  return { leaf: leaf.text.slice(list.text.length + 1), values: [...new Set(canonical)].sort() };
 }

@@ -4,6 +4,7 @@ import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { PlainValue } from "../../model/value.ts";
 import type { ResourceError } from "./errors.ts";
 import type { Location } from "./location.ts";
+import type { Exclusion } from "../../model/exclusive-list.ts";
 
 export interface PresentNode {
   readonly value: string | undefined;
@@ -40,6 +41,7 @@ export interface ResourceItem {
   readonly value?: PlainValue;
   readonly secretRef?: string;
   readonly absent?: true;
+  readonly exclusive?: Exclusion;
   readonly scope?: "subtree";
   /** Dotted path in the spec; empty for the resource as a whole. */
   readonly field: string;

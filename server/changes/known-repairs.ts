@@ -52,8 +52,10 @@ function brokenLinks(links: readonly ServiceLink[], operations: readonly Operati
   const written = new Set(pathsOf(false));
   const containing = new Set([...written].flatMap(subtreeRoots));
   const reordered = new Set(pathsOf(true).map(listPathText));
-  return links.filter(
-    ({ path, absent }) =>
-      isWithin(path, written) || (absent === true ? containing.has(path) : reordered.has(listPathText(path))),
-  );
+  const lists = new Set([...written].map(listPathText));
+  return links.filter(({ path, absent, exclusive }) => {
+    if (isWithin(path, written)) return true;
+    if (exclusive !== undefined) return lists.has(path);
+    return absent === true ? containing.has(path) : reordered.has(listPathText(path));
+  });
 }

@@ -51,7 +51,8 @@ function blameLines(desired: DesiredDevice, path: string): readonly BlameLine[] 
         setBy,
         since,
         retained,
-        ...(links.some((link) => link.absent) ? { absent: true } : {}),
+        ...(links.some((link) => link.absent && !link.exclusive) ? { absent: true } : {}),
+        ...(links.some((link) => link.exclusive) ? { exclusive: true } : {}),
         owners: links.filter((link) => link.relation === "owns").map((link) => link.service),
         dependants: links
           .filter((link) => link.relation === "depends")

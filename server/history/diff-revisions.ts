@@ -9,6 +9,8 @@ import { deviceNames } from "../devices/device-views.ts";
 import { statusView } from "../services/service-views.ts";
 import { instanceDifferences } from "../../services/ownership/instance-differences.ts";
 import { revisionOf } from "./revision-query.ts";
+import { linkMarks } from "../../services/exclusive/link-marks.ts";
+import { exclusionsEqual } from "../../model/exclusive-list.ts";
 
 interface Span {
   readonly from: number;
@@ -72,7 +74,7 @@ export function diffLinks(device: string, old: readonly ServiceLink[], now: read
   const [before, after] = [byKey(old), byKey(now)];
   const found = keysOf(before, after).flatMap((key): DiffView["links"] => {
     const [was, is] = [before.get(key), after.get(key)];
-    return was?.absent === is?.absent
+    return was?.absent === is?.absent && exclusionsEqual(was?.exclusive, is?.exclusive)
       ? diffLink(device, was, is)
       : [...diffLink(device, was, undefined), ...diffLink(device, undefined, is)];
   });
@@ -82,9 +84,9 @@ export function diffLinks(device: string, old: readonly ServiceLink[], now: read
 function diffLink(device: string, was: ServiceLink | undefined, is: ServiceLink | undefined): DiffView["links"] {
   const link = is ?? was;
   if (link === undefined || (is !== undefined && linksEqual(was, is))) return [];
-  const { path, service, relation, absent } = link;
+  const { path, service, relation } = link;
   const change = was === undefined ? "added" : is === undefined ? "removed" : "changed";
-  return [{ device, path, service, relation, ...(absent && { absent }), change, before: was?.value, after: is?.value }];
+  return [{ device, path, service, relation, ...linkMarks(link), change, before: was?.value, after: is?.value }];
 }
 
 function byKey(links: readonly ServiceLink[]): ReadonlyMap<string, ServiceLink> {

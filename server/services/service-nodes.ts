@@ -5,6 +5,7 @@ import type { ServiceLink } from "../../services/desired-state.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { deviceNames } from "../devices/device-views.ts";
 import { notFound } from "../request-error.ts";
+import { linkMarks } from "../../services/exclusive/link-marks.ts";
 
 export async function listServiceNodes(store: GraphStore, name: string): Promise<readonly ServiceNode[]> {
   const services = await store.services();
@@ -26,15 +27,14 @@ export function serviceNodes(
   const others = new Map<string, ServiceUse[]>(own.map(({ device, path }) => [device + path, []]));
   for (const link of links) {
     if (link.service !== service)
-      others
-        .get(link.device + link.path)
-        ?.push({ service: link.service, relation: link.relation, absent: link.absent });
+      others.get(link.device + link.path)?.push({ service: link.service, relation: link.relation, ...linkMarks(link) });
   }
   const nodes = new Map<string, ServiceNode & { readonly devices: string[] }>();
-  for (const { device, path, relation, absent, chain } of own) {
+  for (const { device, path, relation, chain, ...link } of own) {
+    const marks = linkMarks(link);
     const sharedWith = others.get(device + path) ?? [];
-    const key = JSON.stringify([path, relation, absent, chain, sharedWith]);
-    const node = nodes.get(key) ?? { path, relation, absent, chain, sharedWith, devices: [] as string[] };
+    const key = JSON.stringify([path, relation, marks, chain, sharedWith]);
+    const node = nodes.get(key) ?? { path, relation, ...marks, chain, sharedWith, devices: [] as string[] };
     node.devices.push(names.get(device) ?? device);
     nodes.set(key, node);
   }

@@ -10,6 +10,7 @@ import { revisionOf } from "../history/revision-query.ts";
 import { notFound } from "../request-error.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { outdatedServices, writtenTargets } from "./lifecycle/outdated-services.ts";
+import { linkMarks } from "../../services/exclusive/link-marks.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
   const service = await store.service(name, at);
@@ -64,9 +65,19 @@ export async function getService(store: GraphStore, name: string, query: Revisio
     origin: service.details?.origin,
     parameters: JSON.parse(service.parameters) as unknown,
     links: links
-      .map(({ device, path, relation, value, scope, kept, absent, insert, chain, ...link }) => {
+      .map(({ device, path, relation, value, scope, kept, insert, chain, ...link }) => {
         const onRemove = kept === true ? "keep" : link.onRemove;
-        return { device: names.get(device) ?? device, path, relation, value, scope, onRemove, absent, insert, chain };
+        return {
+          device: names.get(device) ?? device,
+          path,
+          relation,
+          value,
+          scope,
+          onRemove,
+          ...linkMarks(link),
+          insert,
+          chain,
+        };
       })
       .sort((a, b) => compareText(a.device, b.device) || compareText(a.path, b.path)),
   };

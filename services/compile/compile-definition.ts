@@ -65,6 +65,10 @@ function compileRule(rule: Rule, parameters: KnownNames["parameters"], errors: D
         "a leaf-list entry in the path, as [.='VALUE']",
       ),
     );
+  if (rule.absent && rule.exclusive)
+    errors.push(
+      ruleProblem("rule-exclusive", "a rule cannot be both absent and exclusive", rule.position, "one of them"),
+    );
   if (rule.insert !== undefined && (rule.absent || rule.relation === "depends"))
     errors.push(ruleProblem("rule-insert", "only a rule that owns an entry can place it", rule.insert.position));
   // Which node a key value belongs to is for the schema of a device to say.

@@ -4,7 +4,7 @@
  */
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import { type Diagnostic, type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
-import type { InstancePath, PathSegment } from "../../model/path.ts";
+import { type InstancePath, type PathSegment, listPath } from "../../model/path.ts";
 import { canonicalisePath } from "../../model/paths/canonical-path.ts";
 import { isParentSchema } from "../../model/schema.ts";
 import { CompileBudget } from "./compile-budget.ts";
@@ -17,6 +17,8 @@ import { RoundRunner } from "./rounds.ts";
 import { atRule, ruleProblem } from "./rule-problem.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
 import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/document-types.ts";
+import { claimScopes, claimYields } from "../exclusive/rule-claims.ts";
+import { withKeyYields } from "./key-yields.ts";
 
 interface Compilation {
   readonly service: string;
@@ -41,8 +43,11 @@ export function compileInstance(
   const budget = target.budget ?? new CompileBudget();
   const runner = new RoundRunner(scopeOn(target, parameters), budget);
   const compilation = { service: instance.name, target, budget, runner };
-  const all = allOk(rules.value.flatMap((rule) => [...ruleYields(rule, compilation)]));
-  if (all.kind === "ok") return ok(all.value.flat());
+  const stated = allOk(
+    rules.value.flatMap((rule) => [...ruleYields(rule, compilation), ...ruleClaims(rule, compilation)]),
+  );
+  const all = stated.kind === "ok" ? withKeyYields(stated.value.flat(), target) : stated;
+  if (all.kind === "ok") return all;
   const distinct = new Map(all.diagnostics.map((each) => [JSON.stringify(each), each]));
   return failure(
     [...distinct.values()].map(
@@ -63,6 +68,27 @@ function* ruleYields(compiled: CompiledRule, compilation: Compilation): Generato
     const made = place.kind === "ok" ? roundYields(compiled, place.value, scope.value, compilation) : place;
     const more = made.kind === "ok" ? Math.max(made.value.length - 1, 0) : 0;
     yield runner.count(compiled.rounds, more) ?? made;
+  }
+}
+
+function* ruleClaims(compiled: CompiledRule, compilation: Compilation): Generator<Result<readonly Yield[]>> {
+  const { rule, rounds } = compiled;
+  const { runner, target, budget } = compilation;
+  if (rule.exclusive !== true) return;
+  const claims = (template: NodePlace, scope: Scope): Result<readonly Yield[]> => {
+    const path = filledPath(compiled, listPath(template.path), scope, compilation);
+    if (path.kind === "error") return path;
+    return claimYields({ ...template, path: path.value }, yieldContext(rule, template, compilation));
+  };
+  let place: Result<NodePlace> | undefined;
+  for (const scope of claimScopes(compiled, runner, budget)) {
+    if (scope.kind === "error") {
+      yield scope;
+      continue;
+    }
+    place ??= placeOf(rule, target);
+    const made = place.kind === "ok" ? claims(place.value, scope.value) : place;
+    yield runner.count(rounds, made.kind === "ok" ? made.value.length - 1 : 0) ?? made;
   }
 }
 

@@ -7,6 +7,7 @@ import type { RuleInsert } from "../documents/rule-fields.ts";
 import { typedValue } from "./leaf-yield.ts";
 import { ruleProblem } from "./rule-problem.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
+import { keyTargets } from "../../model/key-targets.ts";
 
 export function isKeyMember({ key }: PositionedEntry, leaf: LeafSchema): boolean {
   return key === leaf.name || key === leaf.id;
@@ -29,7 +30,7 @@ export function entrySegment(
     }));
   const keys = list.keys.map((key, index): Result<KeyValue> => {
     const alone = index === 0 ? data : undefined;
-    const given = data.kind === "map" ? data.entries.find((member) => isKeyMember(member, key))?.value : alone;
+    const given = data.kind === "map" ? keyIn(data.entries, list, key, known[index] === undefined) : alone;
     if (given !== undefined)
       return mapOk(typedValue(key, given, key.schemaPath, target), ({ text }) => ({ name: key.name, value: text }));
     const fallback = known[index];
@@ -40,6 +41,20 @@ export function entrySegment(
     ]);
   });
   return mapOk(allOk(keys), (all) => ({ kind: "entry", module, name, keys: all }));
+}
+
+/** With `orTarget`, the leaf that the key refers to stands in for a missing key. */
+function keyIn(
+  members: readonly PositionedEntry[],
+  list: ListSchema,
+  key: LeafSchema,
+  orTarget: boolean,
+): PositionedValue | undefined {
+  const given = members.find((member) => isKeyMember(member, key))?.value;
+  if (given !== undefined || !orTarget) return given;
+  const leaf = keyTargets(list).find((each) => each.key === key)?.leaf;
+  const config = members.find((member) => member.key === leaf?.parent?.name || member.key === leaf?.parent?.id)?.value;
+  return leaf && config?.kind === "map" ? config.entries.find((member) => isKeyMember(member, leaf))?.value : undefined;
 }
 
 /** Gives the yielded entries of `list` a position. */

@@ -15,6 +15,7 @@ export type CompileDiagnosticCode =
   | "rule-secret-literal"
   | "rule-path-structure"
   | "rule-insert"
+  | "rule-exclusive"
   | "rule-limit";
 
 export const ruleProblem = sourceError<CompileDiagnosticCode>;

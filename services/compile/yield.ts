@@ -10,6 +10,7 @@ import type { Allocate } from "../pools/allocate-call.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import type { DeviceReads } from "../inputs/input-log.ts";
 import type { Chain } from "../nested/chain.ts";
+import type { Exclusion } from "../../model/exclusive-list.ts";
 
 /** One item that a rule yields on one device. */
 export interface Yield {
@@ -23,6 +24,10 @@ export interface Yield {
   readonly secretRef?: string;
   /** Nothing may exist at or below the path. */
   readonly absent?: true;
+  /** With `absent`, on a list: the service's own entries may exist. */
+  readonly exclusive?: Exclusion;
+  /** The target of a key that no rule states. The service owns it only if it has to create it. */
+  readonly implied?: true | undefined;
   readonly insert?: Placement | undefined;
   /** The content of an anydata or anyxml node. */
   readonly opaque?: Item;

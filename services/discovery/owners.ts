@@ -40,7 +40,7 @@ export class Owners {
     const roots = new Set(subtrees);
     const resources = (put.details?.resources ?? []).flatMap((each) => each.resources);
     const links = (put.yields.get(this.#device) ?? [])
-      .filter(({ relation }) => relation === "owns")
+      .filter(({ relation, implied }) => relation === "owns" && implied !== true)
       .flatMap(({ text }) => this.#byPath.get(text) ?? [])
       .filter(({ service }) => !(isResource && this.#resourceDocuments.has(service)))
       .filter(({ path }) => subtreeRoots(path).some((root) => roots.has(root)));

@@ -146,7 +146,10 @@ class Proof {
     const byName = new Map(trials.map((trial) => [trial.name, trial]));
     const objections = new Map<string, Objection>();
     for (const put of puts) {
-      this.#sizes.set(put.name, put.yields.get(target.id)?.length ?? 0);
+      this.#sizes.set(
+        put.name,
+        put.yields.get(target.id)?.filter(({ implied, exclusive }) => !implied && !exclusive).length ?? 0,
+      );
       const objection = this.#obstacle(put, byName.get(put.name));
       if (objection !== undefined) objections.set(put.name, objection);
     }

@@ -1,19 +1,13 @@
 /** Keeps a list entry and the leafs that its keys refer to (`config/name` in OpenConfig) together in an edit. */
 import { type Result, allOk, mapOk } from "../../model/diagnostic.ts";
-import { type KeyTarget, keyTargets } from "../../model/key-targets.ts";
 import { type InstancePath, formatInstancePath, isInSubtree } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
-import { schemaAlong } from "../../plan/schema-along.ts";
 import { scalarAt } from "../compile/data-template.ts";
 import { type YieldContext, nodeYields } from "../compile/node-yields.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { EditTarget } from "./file-yields.ts";
 import type { CompiledEdit } from "./edit.ts";
-
-interface Found extends Pick<KeyTarget, "leaf" | "path"> {
-  readonly entry: InstancePath;
-  readonly value: string;
-}
+import { targetsAlong } from "../compile/key-yields.ts";
 
 /** The entry if deleting `path` would leave it without the target of a key; else `path`. */
 export function deletedWith(schema: Schema, path: InstancePath): InstancePath {
@@ -38,17 +32,4 @@ export function withKeyTargets(
     }
   }
   return mapOk(allOk(added), (more) => ({ yields: [...yields, ...more.flat()], clear }));
-}
-
-function targetsAlong(schema: Schema, path: InstancePath): readonly Found[] {
-  return schemaAlong(schema, path).flatMap((list, depth) => {
-    const segment = path[depth];
-    if (list.kind !== "list" || segment?.kind !== "entry") return [];
-    const entry = path.slice(0, depth + 1);
-    return keyTargets(list).flatMap(({ key, leaf, path: below }) =>
-      segment.keys
-        .filter(({ name }) => name === key.name)
-        .map(({ value }) => ({ entry, leaf, value, path: [...entry, ...below] })),
-    );
-  });
 }

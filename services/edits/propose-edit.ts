@@ -17,6 +17,7 @@ import { placeEntries, placedLists } from "../ownership/draft/placement.ts";
 import { type Proposal, proposalOf } from "../ownership/propose.ts";
 import { editProblem } from "./compile-edit.ts";
 import type { CompiledEdit } from "./edit.ts";
+import { keyProblems } from "../ownership/checks/key-references.ts";
 
 /** Needs the same state as `propose`. Deleting a node that none of the devices has is an error. */
 export function proposeEdit(
@@ -76,7 +77,7 @@ function applyEdit(draft: DeviceDraft, { yields, clear }: CompiledEdit, setBy: S
     .filter((path) => !kept.has(path) && isConfigured(draft.item(path)?.item));
   deleteNodes(draft, surplus, setBy, explain);
   for (const each of yields) writeNode(draft, each, setBy, explain);
-  const errors = placeEntries(draft, yields, () => setBy, explain);
+  const errors = [...keyProblems(draft, yields), ...placeEntries(draft, yields, () => setBy, explain)];
   return errors.length > 0 ? failure(errors) : ok([...explain, ...structuralOverrides(draft, explain)]);
 }
 

@@ -38,6 +38,10 @@ export class LinkIndex {
     return [path, ...this.#paths.startingWith(prefixBelow(path))].flatMap((each) => this.at(each));
   }
 
+  inEntries(list: string): readonly ServiceLink[] {
+    return [...this.#paths.startingWith(`${list}[`)].flatMap((each) => this.at(each));
+  }
+
   of(service: string): readonly ServiceLink[] {
     return [...(this.#byService.get(service)?.values() ?? [])];
   }

@@ -37,6 +37,9 @@ import { deleteNodes } from "./draft/delete-nodes.ts";
 import { structuralOverrides } from "./checks/overrides.ts";
 import { placeEntries } from "./draft/placement.ts";
 import { type Repairs, assertedPaths, effectivePuts } from "./put-effect.ts";
+import type { ExclusiveList } from "../../model/exclusive-list.ts";
+import { enforceLists, enforcedLists } from "../exclusive/enforce-lists.ts";
+import { keyProblems } from "./checks/key-references.ts";
 
 /** One instance of the submission, compiled on each target. */
 export interface PutInstance {
@@ -77,6 +80,8 @@ export interface DeviceWish {
   readonly remove: readonly string[];
   /** Subtrees in which the device must have nothing but `put`, whatever was added out of band. */
   readonly clear?: readonly string[];
+  /** Lists in which the device must have no other entries. */
+  readonly only?: readonly ExclusiveList[];
 }
 
 export type ProposeDiagnosticCode = "conflict" | "unknown-service" | "parent-missing" | DependencyDiagnosticCode;
@@ -194,7 +199,10 @@ export function proposalOf(state: DesiredState, drafted: Drafted): Proposal {
       .map((id) =>
         keepsAll
           ? { device: id, put: [], remove: [] }
-          : wishOf(draftOf(drafts, id), asserted.get(id) ?? [], cleared(id)),
+          : withLists(
+              wishOf(draftOf(drafts, id), asserted.get(id) ?? [], cleared(id)),
+              enforcedLists(draftOf(drafts, id), yieldsOn(id, changes)),
+            ),
       ),
     devices: [...touched.keys()].sort(),
     body: {
@@ -244,12 +252,18 @@ export function wishOf(draft: DeviceDraft, asserted: readonly string[], clear: r
   };
 }
 
+function withLists(wish: DeviceWish, only: readonly ExclusiveList[]): DeviceWish {
+  return only.length === 0 ? wish : { ...wish, only };
+}
+
 function yieldsOn(device: DeviceId, changes: readonly Change[]): readonly Yield[] {
   return changes.flatMap((change) => (change.kind === "put" ? (change.yields.get(device) ?? []) : []));
 }
 
 function absentPaths(yields: readonly Yield[]): readonly string[] {
-  return yields.filter(({ absent, relation }) => absent === true && relation === "owns").map(({ text }) => text);
+  return yields
+    .filter(({ absent, exclusive, relation }) => absent === true && exclusive === undefined && relation === "owns")
+    .map(({ text }) => text);
 }
 
 function draftOf(drafts: ReadonlyMap<DeviceId, DeviceDraft>, id: DeviceId): DeviceDraft {
@@ -298,11 +312,14 @@ function applyChanges(
     const kept = new Set(after.map((link) => `${link.relation} ${link.path}`));
     if (isKeeping(change)) keepNodes(draft, before, explanations);
     else released.push(...before.filter((link) => !kept.has(`${link.relation} ${link.path}`)));
-    for (const each of yields) if (each.relation === "owns") writers.set(`${device} ${each.text}`, change.name);
+    for (const each of yields)
+      if (each.relation === "owns" && each.implied !== true) writers.set(`${device} ${each.text}`, change.name);
   }
   for (const each of explanations.slice(explained))
     if (each.kind === "case-ended") writers.set(`${device} ${each.path}`, each.service);
   release(draft, released, explanations);
+  const refused = [...keyProblems(draft, submitted), ...enforceLists(draft, submitted, explanations)];
+  if (refused.length > 0) return refused;
   const errors = placeEntries(draft, submitted, (service) => ({ kind: "service", service }), explanations);
   for (const each of structuralOverrides(draft, explanations.slice(explained))) {
     writers.set(`${device} ${each.path}`, each.service);

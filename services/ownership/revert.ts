@@ -1,7 +1,7 @@
 /** The desired state without one earlier change: a three-way merge that never overwrites anything newer. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { type Item, itemsEqualButTypes } from "../../model/item.ts";
-import { isWithin, parentPathText, subtreeRoots } from "../../model/path.ts";
+import { isWithin, listPathText, parentPathText, subtreeRoots } from "../../model/path.ts";
 import type { DesiredDevice, DesiredState, ServiceLink } from "../desired-state.ts";
 import { linksEqual } from "./draft/device-draft.ts";
 import { instancesEqual } from "./instance-differences.ts";
@@ -83,9 +83,13 @@ function undoDevice(versions: Versions<DesiredDevice>, plan: string): UndoneDevi
     (link) => !linkVersions.after.has(linkText(link)) && !linkVersions.before.has(linkText(link)),
   );
   const restored = new Set([...items.undone].filter((path) => !removed.has(path)).flatMap(subtreeRoots));
-  const needed = newerLinks.filter(({ path, value, absent }) =>
-    absent === true ? restored.has(path) : isWithin(path, removed) || (value !== undefined && items.undone.has(path)),
-  );
+  const regrown = new Set([...items.undone].filter((path) => !now.items.has(path)).map(listPathText));
+  const needed = newerLinks.filter(({ path, value, absent, exclusive }) => {
+    if (exclusive !== undefined) return regrown.has(path);
+    return absent === true
+      ? restored.has(path)
+      : isWithin(path, removed) || (value !== undefined && items.undone.has(path));
+  });
   return {
     device: { ...now, items: items.merged, links: [...links.merged.values()] },
     conflicts: [

@@ -44,7 +44,8 @@ export class SubmissionView implements ConfigView {
       if (kept === true || !replaced.has(service)) this.#released.delete(path);
   }
 
-  add(yields: readonly Yield[]): void {
+  add(all: readonly Yield[]): void {
+    const yields = all.filter(({ exclusive, implied }) => exclusive === undefined && implied !== true);
     for (const { text, relation, absent } of yields)
       if (relation === "owns" && absent === true) this.#deleted.add(text);
     for (const { text, value } of yields.filter(({ relation, absent }) => relation === "owns" && absent !== true)) {

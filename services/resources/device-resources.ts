@@ -79,7 +79,7 @@ export function distinctYields(yields: readonly Yield[]): Yield[] {
   const distinct = new Map<string, Yield>();
   for (const each of yields) {
     if (each.relation === "depends" && owned.has(each.text)) continue;
-    const key = JSON.stringify([each.text, each.value, each.secretRef, each.absent]);
+    const key = JSON.stringify([each.text, each.value, each.secretRef, each.absent, each.exclusive]);
     if (distinct.get(key)?.scope === undefined) distinct.set(key, each);
   }
   return [...distinct.values()];

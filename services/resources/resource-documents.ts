@@ -29,17 +29,30 @@ export const CONFIG_PREFIX = "config.";
 
 export function resourceRuleOf(
   value: PositionedValue,
-  data: Pick<z.output<typeof resourceSchema>, "kind" | "for" | "when">,
+  data: Pick<z.output<typeof resourceSchema>, "kind" | "for" | "when" | "exclusive">,
 ): Result<ResourceRule> {
   const kind = KINDS.get(data.kind);
   if (kind === undefined) return failure([unknownKind(data.kind, positionAt(value, ["kind"]))]);
   const spec = valueAt(value, ["spec"]) ?? value;
   const errors = literalErrors(kind.schema, spec);
+  if (data.exclusive === true && kind.exclusiveFields === undefined) {
+    const kinds = [...KINDS].flatMap(([name, each]) => (each.exclusiveFields ? name : []));
+    const message = `${data.kind} has no list that can be exclusive`;
+    return failure([
+      sourceError(
+        "document-field",
+        message,
+        positionAt(value, ["exclusive"]),
+        `one of ${kinds.join(", ")}, or an exclusive rule`,
+      ),
+    ]);
+  }
   if (errors.length > 0) return failure(errors);
   return ok({
     kind: data.kind,
     spec,
     providerConfigRef: valueAt(value, ["providerConfigRef"]),
+    ...(data.exclusive === true && { exclusive: true }),
     ...roundsOf(data, value, []),
   });
 }
@@ -69,6 +82,7 @@ export function resourceInstance(
       ...(providerConfigRef !== undefined && { providerConfigRef }),
       ...(data.for !== undefined && { for: data.for }),
       ...(when !== undefined && { when }),
+      ...(data.exclusive === true && { exclusive: true }),
     },
     parametersSource: undefined,
     targets: readTargets(value, data.targets),

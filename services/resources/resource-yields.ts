@@ -23,6 +23,7 @@ import type { ExpandedResource } from "./expand-resources.ts";
 import { providerConfigFor } from "./provider-config.ts";
 import { fieldName, specError } from "./resource-spec.ts";
 import type { ProviderConfig } from "../documents/document-types.ts";
+import { valueAt } from "../../codec/yaml/document-fields.ts";
 
 export interface MappedResource {
   readonly service: string;
@@ -51,7 +52,7 @@ export function resourceYields(
   );
   if (config.kind === "error") return config;
   const { items, errors, staysDisabled } = mapResource(
-    { kind: rule.kind, spec, providerConfig: config.value },
+    { kind: rule.kind, spec, providerConfig: config.value, exclusive: exclusiveFields(resource) },
     family,
     { schema: target.schema, desired: view },
     before,
@@ -70,6 +71,12 @@ export function resourceYields(
     yields: KINDS.get(rule.kind)?.isOrdered === true ? inListedOrder(yields) : yields,
     preconditions,
   }));
+}
+
+/** The spec cannot tell an omitted list from an empty one, but its source can. */
+function exclusiveFields({ rule, source }: ExpandedResource): readonly string[] | undefined {
+  if (rule.exclusive !== true) return undefined;
+  return KINDS.get(rule.kind)?.exclusiveFields?.filter((field) => valueAt(source, stepsOf(field)) !== undefined);
 }
 
 export function resourceError(resource: ExpandedResource, { reason, field, message }: ResourceError): Diagnostic {

@@ -35,8 +35,10 @@ export interface StoryRule {
   readonly path: string;
   readonly value?: unknown;
   readonly absent?: boolean;
+  readonly exclusive?: boolean;
   readonly insert?: unknown;
-  readonly for?: string;
+  readonly for?: string | readonly string[];
+  readonly when?: string;
   readonly relation?: "owns" | "depends";
   readonly scope?: "node" | "subtree";
   readonly onRemove?: "delete" | "keep";

@@ -58,11 +58,12 @@ function linkLine({
   service,
   relation,
   absent,
+  exclusive,
   change,
   before,
   after,
 }: DiffView["links"][number]): string {
-  const what = `${service} ${linkVerb(relation, absent)} ${device} ${path}`;
+  const what = `${service} ${linkVerb(relation, absent, exclusive)} ${device} ${path}`;
   switch (change) {
     case "added":
       return `+ ${what}${after === undefined ? "" : ` as ${valueText(after)}`}`;

@@ -95,7 +95,7 @@ export function addRead(program: Command, cli: CliRun): void {
       const lines = await session.api.call("GET /v1/devices/:device/blame", { params, query });
       const rows = lines.map((each) => [
         each.path,
-        `${itemText(each.item)}${each.absent === true ? " (must be absent)" : ""}`,
+        `${itemText(each.item)}${each.absent === true ? " (must be absent)" : ""}${each.exclusive === true ? " (exclusive)" : ""}`,
         `${setByText(each.setBy)}${each.retained ? ", retained" : ""}`,
         each.since === undefined ? "" : String(each.since),
         each.owners.map((service) => userText(each, service, "owns")).join(" "),

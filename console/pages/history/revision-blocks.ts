@@ -73,8 +73,8 @@ function itemJson(item: Item): PlainJson {
   return "value" in item ? valueToJson(item.value) : itemLabel(item) || {};
 }
 
-function linkText({ service, relation, absent, change, path }: DiffView["links"][number]): string {
-  const verb = linkVerb(relation, absent);
+function linkText({ service, relation, absent, exclusive, change, path }: DiffView["links"][number]): string {
+  const verb = linkVerb(relation, absent, exclusive);
   const phrase = { added: `now ${verb}`, removed: `no longer ${verb}`, changed: "changed its rule for" }[change];
   return `Service ${service} ${phrase} ${pathWords(path)}`;
 }

@@ -88,9 +88,13 @@ function Drawing({ service, nodes }: { readonly service: string; readonly nodes:
   );
 }
 
-function nodeDetail({ relation, absent, chain, devices, sharedWith }: ServiceNode): string {
-  const shared = sharedWith.map((use) => `${use.service} ${linkVerb(use.relation, use.absent)} it`);
-  const state = absent ? "must be absent" : { owns: "owned", depends: "required" }[relation];
+function nodeDetail({ relation, absent, exclusive, chain, devices, sharedWith }: ServiceNode): string {
+  const shared = sharedWith.map((use) => `${use.service} ${linkVerb(use.relation, use.absent, use.exclusive)} it`);
+  const state = absent
+    ? "must be absent"
+    : exclusive
+      ? "no other entries"
+      : { owns: "owned", depends: "required" }[relation];
   const through = chain === undefined ? "" : ` through ${chainText(chain)}`;
   return [`${state} on ${deviceRanges(devices)}${through}`, ...shared].join("; ");
 }

@@ -70,8 +70,9 @@ function parameterValue(value: unknown): ReactNode {
   return isTable ? <Lines lines={value.map((each) => JSON.stringify(each))} /> : JSON.stringify(value);
 }
 
-function requirementText({ device, path, reason, required, found, when }: Inconsistency): string {
+function requirementText({ device, path, reason, required, found, when, exclusive }: Inconsistency): string {
   const values = [
+    ...(exclusive ? ["a foreign entry of an exclusive list"] : []),
     ...(required === undefined ? [] : [`required ${valueLabel(required)}`]),
     ...(found === undefined ? [] : [`found ${valueLabel(found)}`]),
     ...(when === undefined ? [] : [`its when condition is false: ${when}`]),

@@ -31,6 +31,7 @@ export const diffView = z
           relation: linkRelation,
           change,
           absent: z.literal(true).optional().describe("The service requires that the node does not exist."),
+          exclusive: z.literal(true).optional().describe("The list may have no entries but those of the service."),
           ...sides(value),
         }),
       )

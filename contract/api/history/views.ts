@@ -79,6 +79,7 @@ export const blameLine = z
     since: z.int().optional(),
     retained: z.boolean().describe("The node has no owner left, and is kept for its dependants."),
     absent: z.literal(true).optional().describe("A service requires that the node does not exist."),
+    exclusive: z.literal(true).optional().describe("A service allows only its own entries in this list."),
     owners: strings,
     dependants: z.array(z.object({ service: z.string(), value: value.optional() })),
     chains: z

@@ -9,6 +9,7 @@ import { OUTDATED_KINDS, type OutdatedReason } from "../../../services/inputs/ou
 export const linkRelation = z.enum(["owns", "depends"]).meta({ id: "LinkRelation" });
 
 const absent = z.literal(true).optional().describe("The service requires the node to be absent.");
+const exclusive = z.literal(true).optional().describe("The list may have no entries but those of the service.");
 
 export const placement = schemaOf<Placement>()(
   z.object({
@@ -31,6 +32,7 @@ export const serviceStatus = schemaOf<ServiceStatus>()(
           required: value.optional(),
           found: value.optional(),
           absent,
+          exclusive: z.literal(true).optional().describe("The path is a foreign entry of an exclusive list."),
           insert: placement.optional(),
           by: z.string().optional().describe("The service that overrode the value."),
           when: z.string().optional().describe("The false `when` condition that keeps the node off the device."),
@@ -41,7 +43,9 @@ export const serviceStatus = schemaOf<ServiceStatus>()(
   ]),
 ).meta({ id: "ServiceStatus" });
 
-const serviceUse = z.object({ service: z.string(), relation: linkRelation, absent }).meta({ id: "ServiceUse" });
+const serviceUse = z
+  .object({ service: z.string(), relation: linkRelation, absent, exclusive })
+  .meta({ id: "ServiceUse" });
 export type ServiceUse = Output<typeof serviceUse>;
 
 const chain = strings
@@ -54,6 +58,7 @@ export const serviceNode = z
     relation: linkRelation,
     absent,
     chain,
+    exclusive,
     devices: strings,
     sharedWith: z.array(serviceUse),
   })
@@ -120,6 +125,7 @@ export const serviceDetail = serviceView
         scope: z.enum(["node", "subtree"]),
         onRemove: z.enum(["delete", "keep"]),
         absent,
+        exclusive,
         insert: placement.optional(),
         chain,
       }),

@@ -42,6 +42,12 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     port.set("bind-ni-name", spec.vrf, "vrf");
     if (spec.vrf !== undefined) root.for("vrf").at(INSTANCE, spec.vrf).require(`VRF ${spec.vrf}`);
   },
+  exclusive({ root, spec }, version) {
+    root
+      .at(INTERFACES)
+      .at("interface", spec.name)
+      .exclusive([`${version}/address`]);
+  },
   delete: ownedNodesOnly,
   status: interfaceStatus,
   notes: { vrf: "an existing network instance" },

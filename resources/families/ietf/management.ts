@@ -39,6 +39,10 @@ export const userCapability: Capability<UserSpec> = {
       entry.set("key-data", data);
     }
   },
+  exclusive({ root, spec }, field) {
+    if (field === "name") root.exclusive([USERS]);
+    else root.at(USERS, spec.name).exclusive(["authorized-key"]);
+  },
   delete: ({ root, spec }) => [root.at(USERS, spec.name)],
   unsupported: { role: "the IETF modules have no roles; access follows the device's NACM groups" },
 };

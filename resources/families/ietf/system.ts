@@ -32,6 +32,9 @@ export const ntpCapability: Capability<NtpSpec> = {
     if (usesAssociations(request.root)) setAssociations(request);
     else setSystemServers(request);
   },
+  exclusive({ root }) {
+    root.exclusive([ASSOCIATIONS, `${SYSTEM_NTP}/server`]);
+  },
   delete: ownedNodesOnly,
   unsupported,
   notes: { sourceAddress: "needs ietf-ntp" },
@@ -83,6 +86,9 @@ export const dnsCapability: Capability<DnsSpec> = {
     for (const { address } of spec.servers) serverEntry(resolver, "udp-and-tcp/address", address);
     for (const domain of spec.searchDomains) resolver.set("search", domain, "searchDomains");
   },
+  exclusive({ root }, field) {
+    root.at(RESOLVER).exclusive([field === "servers" ? "server" : "search"]);
+  },
   delete: ownedNodesOnly,
   unsupported,
 };
@@ -105,8 +111,8 @@ export const syslogCapability: Capability<SyslogSpec> = {
   ensure({ root, spec, existing }) {
     const remote = root.at(REMOTE).for("servers");
     for (const { address, port } of spec.servers) {
-      const present = remote.entries("destination").find((each) => each.at("udp/udp", address).exists());
-      const destination = remote.at("destination", present?.key ?? address).create();
+      const destination = destinationOf(remote, address).create();
+      const present = destination.at("udp/udp", address).exists();
       destination.at("udp/udp", address).create().set("port", port);
       const severity = spec.severity ?? (present ? undefined : (existing?.spec?.severity ?? "informational"));
       if (severity !== undefined) {
@@ -118,9 +124,19 @@ export const syslogCapability: Capability<SyslogSpec> = {
       destination.set("source-interface", sourceInterface(root, spec.sourceAddress), "sourceAddress");
     }
   },
+  exclusive({ root, spec }) {
+    const remote = root.at(REMOTE);
+    remote.exclusive(["destination"]);
+    for (const { address } of spec.servers) destinationOf(remote, address).exclusive(["udp/udp"]);
+  },
   delete: ownedNodesOnly,
   unsupported,
 };
+
+function destinationOf(remote: ConfigNode, address: string): ConfigNode {
+  const present = remote.entries("destination").find((each) => each.at("udp/udp", address).exists());
+  return remote.at("destination", present?.key ?? address);
+}
 
 const SEVERITIES = ["emergency", "alert", "critical", "error", "warning", "notice", "informational", "debug"] as const;
 

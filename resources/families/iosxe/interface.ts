@@ -45,6 +45,14 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (spec.vrf !== undefined) setVrf(root, port.for("vrf"), spec.vrf);
     setAddresses(port, spec);
   },
+  exclusive({ root, spec }, field) {
+    const port = interfaceNamed(root, spec.name, "name")?.for(field);
+    // The VLANs of a trunk are one value, which the resource always replaces.
+    if (field === "ipv6") port?.at("ipv6/address").exclusive(["prefix-list", "link-local-address"]);
+    if (field !== "ipv4") return;
+    port?.exclusive(["ip/address/secondary"]);
+    if (spec.ipv4.length === 0) port?.remove("ip/address/primary");
+  },
   delete: ownedNodesOnly,
   status: interfaceStatus,
 };

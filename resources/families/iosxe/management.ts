@@ -40,6 +40,9 @@ export const userCapability: Capability<UserSpec> = {
     // IOS refuses a user with both a password and a secret.
     user.for("passwordHash").at("password").only();
   },
+  exclusive({ root }) {
+    native(root).exclusive(["username"]);
+  },
   delete: ({ root, spec }) => [userEntry(root, spec)],
   unsupported: { sshKeys: "IOS-XE stores only the hash of a key" },
   notes: { role: 'privilege 15, 1, or "0" to "15"', passwordHash: "type 9, or the secretType of a providerConfig" },

@@ -51,6 +51,14 @@ export const syslogCapability: Capability<SyslogSpec> = {
     setSeverity(logging.for("severity"), request);
     if (spec.sourceAddress !== undefined) setSource(root, spec.sourceAddress, spec.vrf);
   },
+  exclusive({ root, spec: { vrf } }) {
+    const lists = IP_VERSIONS.flatMap((version) =>
+      [false, true].map((hasTransport) => hostList(version, vrf !== undefined, hasTransport)),
+    );
+    native(root)
+      .at("logging")
+      .exclusive(lists, vrf === undefined ? undefined : { leaf: "vrf|vrf-name", values: [vrf] });
+  },
   delete: ownedNodesOnly,
   notes: { sourceAddress: "as its interface", severity: "for all servers of the device" },
 };

@@ -14,8 +14,14 @@ function perVrf(parent: ConfigNode): { readonly vrf: string | undefined; readonl
   return [{ vrf: undefined, node: parent }, ...parent.entries("vrf").map((node) => ({ vrf: node.key, node }))];
 }
 
+function inVrf(parent: ConfigNode, vrf: string | undefined): ConfigNode {
+  return vrf === undefined ? parent : parent.at("vrf", vrf);
+}
+
+const NTP_LISTS = ["server-list", "ip", "ipv6"];
+
 function ntpServers(parent: ConfigNode): ConfigNode[] {
-  return ["server-list", "ip", "ipv6"].flatMap((list) => parent.entries(list));
+  return NTP_LISTS.flatMap((list) => parent.entries(list));
 }
 
 export const ntpCapability: Capability<NtpSpec> = {
@@ -41,6 +47,9 @@ export const ntpCapability: Capability<NtpSpec> = {
     const context = { field: "sourceAddress", vrf: spec.vrf, present: chosenInterface(source) };
     chooseInterface(source, interfaceWith(root, spec.sourceAddress, context));
   },
+  exclusive({ root, spec }) {
+    inVrf(native(root).at("ntp/server"), spec.vrf).exclusive(NTP_LISTS);
+  },
   delete: ownedNodesOnly,
   notes: { sourceAddress: "as its interface" },
 };
@@ -51,6 +60,14 @@ const DNS_LISTS = ["no-vrf-ordered", "no-vrf", "server-ip-list-ordered", "server
 function dnsServers(parent: ConfigNode): ConfigNode[] {
   const single = parent.exists("server-ip") ? [parent.at("server-ip")] : [];
   return DNS_LISTS.map((list) => parent.entries(list)).find((entries) => entries.length > 0) ?? single;
+}
+
+/** The form that the device uses, else the newest. */
+function dnsList(parent: ConfigNode, spec: DnsSpec): string {
+  const lists = spec.vrf === undefined ? DNS_LISTS.slice(0, 2) : DNS_LISTS.slice(2);
+  const used = dnsServers(parent)[0]?.name;
+  const choices = spec.servers.length === 1 && spec.vrf !== undefined ? [...lists, "server-ip"] : lists;
+  return choices.find((each) => each === used) ?? choices.join("|");
 }
 
 const addressIn = (server: ConfigNode): string => server.value("") ?? server.key;
@@ -70,13 +87,24 @@ export const dnsCapability: Capability<DnsSpec> = {
     const parent =
       spec.vrf === undefined ? ip.at("name-server") : ip.at("name-server/vrf", requireVrf(root, spec.vrf).key).share();
     const present = dnsServers(parent);
-    const lists = spec.vrf === undefined ? DNS_LISTS.slice(0, 2) : DNS_LISTS.slice(2);
-    const used = present[0]?.name;
-    const choices = spec.servers.length === 1 && spec.vrf !== undefined ? [...lists, "server-ip"] : lists;
-    const list = choices.find((each) => each === used) ?? choices.join("|");
+    const list = dnsList(parent, spec);
     for (const { address } of spec.servers)
       parent.set(list, present.map(addressIn).find((each) => plainAddress(each) === address) ?? address);
     for (const domain of spec.searchDomains) ip.set(DOMAINS, domain, "searchDomains");
+  },
+  exclusive({ root, spec }, field) {
+    const ip = native(root).at("ip");
+    if (field === "searchDomains") {
+      ip.exclusive([DOMAINS]);
+      return;
+    }
+    const parent = inVrf(ip.at("name-server"), spec.vrf);
+    const list = dnsList(parent, spec);
+    parent.exclusive([list]);
+    // A deprecated copy of the list may keep the listed servers.
+    const listed = new Set(spec.servers.map(({ address }) => address));
+    for (const copy of DNS_LISTS.filter((each) => each !== list))
+      for (const server of parent.entries(copy)) if (!listed.has(plainAddress(server.key))) server.remove();
   },
   delete: ownedNodesOnly,
   notes: { searchDomains: "global, also with vrf", vrf: "16.9: one server" },

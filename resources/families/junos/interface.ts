@@ -50,7 +50,10 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     else setUnit(port, unit.share(), request);
     if (spec.switchport !== undefined) {
       const isInherited = inheritance(root, port, unit) !== undefined;
-      setSwitchport(root.for("switchport"), port.for("switchport"), spec.switchport, isInherited);
+      setSwitchport(root.for("switchport"), port.for("switchport"), spec.switchport, {
+        isInherited,
+        isExclusive: request.isExclusive,
+      });
     }
     if (spec.switchport !== undefined || spec.vrf !== undefined) setVrf(request);
     if (!isRouted(spec)) return;
@@ -58,6 +61,11 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (number === 0) unit.toggle(SWITCHING, false, "name");
     if (spec.vrf === undefined || unit.exists() || request.existing?.spec?.vrf !== spec.vrf) unit.share();
     setAddresses(unit, spec);
+  },
+  exclusive({ root, spec }, field) {
+    const { port, unit } = splitName(spec.name);
+    const list = field === "ipv4" || field === "ipv6" ? `family/${INET[field]}/address` : `${SWITCHING}/vlan/members`;
+    root.at(INTERFACE, port).at("unit", unit).exclusive([list]);
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,

@@ -63,6 +63,10 @@ export const userCapability: Capability<UserSpec> = {
       }
     }
   },
+  exclusive(request, field) {
+    if (field === "name") request.root.at(LOGIN).exclusive(["user"]);
+    else userEntry(request).for(field).at("authentication").exclusive(Object.values(KEY_LISTS));
+  },
   delete: (request) => [userEntry(request)],
   notes: { role: "a login class; admin is super-user" },
 };

@@ -54,7 +54,12 @@ export function readSwitchport(root: ConfigNode, port: ConfigNode): Switchport |
   return { mode, vlan: ids[0] ?? idsOf(root, "default")?.[0] };
 }
 
-export function setSwitchport(root: ConfigNode, port: ConfigNode, switchport: Switchport, isInherited: boolean): void {
+export function setSwitchport(
+  root: ConfigNode,
+  port: ConfigNode,
+  switchport: Switchport,
+  { isInherited, isExclusive }: { readonly isInherited: boolean; readonly isExclusive: boolean },
+): void {
   const unit = port.at("unit", 0);
   const switching = unit.at(SWITCHING);
   const wasTrunk = isTrunk(port);
@@ -82,16 +87,22 @@ export function setSwitchport(root: ConfigNode, port: ConfigNode, switchport: Sw
   if (switchport.vlans === undefined ? isNewTrunk : switchport.vlans === "all") {
     switching.set("vlan/members", "all");
     if (all === undefined) for (const member of members) member.remove();
+  } else if (isExclusive && switchport.vlans !== undefined) {
+    const carriesNative =
+      all !== undefined || members.some(({ key }) => idsOf(root, key)?.includes(switchport.nativeVlan ?? 0));
+    addMembers(root, switching, carriedVlans(carriesNative ? switchport : listed), "exactly");
   } else if (all !== undefined) all.dependOn("");
   else addMembers(root, switching, carriedVlans(listed));
 }
 
-function addMembers(root: ConfigNode, switching: ConfigNode, ids: readonly number[]): void {
+/** `exactly` does not count on a member that also carries other VLANs. */
+function addMembers(root: ConfigNode, switching: ConfigNode, ids: readonly number[], how?: "exactly"): void {
   const wanted = new Set(ids);
   const missing = new Set(ids);
   for (const member of switching.entries("vlan/members")) {
     const carried = idsOf(root, member.key) ?? [];
     if (!carried.some((id) => wanted.has(id))) continue;
+    if (how === "exactly" && !carried.every((id) => wanted.has(id))) continue;
     for (const id of carried) missing.delete(id);
     root.at(VLAN, member.key).dependOn("vlan-id");
     if (carried.every((id) => wanted.has(id))) switching.set("vlan/members", member.key);

@@ -14,6 +14,7 @@ import type { ConfigNode } from "../../mapping/config-node.ts";
 import { INSTANCE, routingInstance } from "./network.ts";
 import { type Read, choose, described, inheritedFrom, keysOf } from "./reading.ts";
 import { common } from "../../mapping/common-value.ts";
+import type { EntryFilter } from "../../../model/exclusive-list.ts";
 
 const SYSTEM = "configuration/system";
 
@@ -35,6 +36,9 @@ export const ntpCapability: Capability<NtpSpec> = {
     if (spec.sourceAddress !== undefined)
       createInVrf(root, entryOf(ntp.for("sourceAddress"), "source-address", spec.sourceAddress), spec.vrf);
   },
+  exclusive({ root, spec }) {
+    root.at(SYSTEM).exclusive(["ntp/server"], inVrf(spec.vrf));
+  },
   delete: ownedNodesOnly,
 };
 
@@ -54,6 +58,10 @@ export const dnsCapability: Capability<DnsSpec> = {
     for (const { address } of spec.servers)
       createInVrf(root, entryOf(system.for("servers"), "name-server", address), spec.vrf);
     for (const domain of spec.searchDomains) system.set("domain-search", domain, "searchDomains");
+  },
+  exclusive({ root, spec }, field) {
+    if (field === "servers") root.at(SYSTEM).exclusive(["name-server"], inVrf(spec.vrf));
+    else root.at(SYSTEM).exclusive(["domain-search"]);
   },
   delete: ownedNodesOnly,
 };
@@ -101,6 +109,9 @@ export const syslogCapability: Capability<SyslogSpec> = {
         );
     }
   },
+  exclusive({ root, spec }) {
+    root.at(SYSTEM).exclusive(["syslog/host"], inVrf(spec.vrf));
+  },
   delete: ownedNodesOnly,
 };
 
@@ -108,6 +119,10 @@ export const syslogCapability: Capability<SyslogSpec> = {
 function vrfOf(entry: ConfigNode): string | undefined {
   const vrf = entry.value("routing-instance") ?? keysOf(entry, "routing-instance")[0];
   return vrf === "default" ? undefined : vrf;
+}
+
+function inVrf(vrf: string | undefined): EntryFilter {
+  return { leaf: "routing-instance", values: vrf === undefined ? ["", "default"] : [vrf] };
 }
 
 function readByVrf<Spec>(

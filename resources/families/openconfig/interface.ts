@@ -74,7 +74,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const obstacle = switchportObstacle(spec, request.existing?.spec);
     if (obstacle !== undefined) root.refuse("InvalidArgument", "switchport", obstacle);
     if (spec.switchport !== undefined) {
-      setSwitchport(switchedVlan(port.for("switchport"), type), spec.switchport);
+      setSwitchport(switchedVlan(port.for("switchport"), type), spec.switchport, request.isExclusive);
       if (isEos(root) && (layer3.value(ROUTED) === "true" || holds(layer3, ROUTED, false)))
         layer3.set(ROUTED, false, "switchport");
     }
@@ -83,8 +83,16 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       helper(layer3, "config/vlan", vlan, !port.exists());
     }
     if (index > 0 && isRouted(spec)) routeParent(root, unit);
-    for (const version of IP_VERSIONS) if (spec[version].length > 0) setAddresses(unit, version, spec[version]);
+    for (const version of IP_VERSIONS)
+      if (spec[version].length > 0) setAddresses(unit, version, spec[version], request.isExclusive);
     if (spec.vrf !== undefined) bind(request, unit, spec.vrf);
+  },
+  exclusive({ root, spec }, field) {
+    const { port: name, unit: index } = splitName(spec.name);
+    const port = root.at(INTERFACES).at("interface", name);
+    const { type, layer3 } = unitOf(port, index, name);
+    if (field === "switchport.vlans") switchedVlan(port, type).exclusive(["trunk-vlans"]);
+    else layer3.exclusive([`${field}/${ADDRESS}`]);
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
@@ -169,7 +177,7 @@ function routeParent(root: ConfigNode, { port, layer3 }: Unit): void {
   else if (isEos(root) && (isNew || holds(parent.layer3, ROUTED, true))) sharedLayer3(parent).share(ROUTED, true);
 }
 
-function setAddresses(unit: Unit, version: IpVersion, prefixes: readonly string[]): void {
+function setAddresses(unit: Unit, version: IpVersion, prefixes: readonly string[], isExclusive: boolean): void {
   const ip = sharedLayer3(unit).for(version).at(version);
   const entries = prefixes.map(splitPrefix).map(({ address, length }) => {
     const entry = ownedEntry(ip, ADDRESS, { ip: addressKey(ip, ADDRESS, address) });
@@ -192,6 +200,7 @@ function setAddresses(unit: Unit, version: IpVersion, prefixes: readonly string[
   for (const entry of others)
     if (isNewPrimary || !entry.exists() || holds(entry, ADDRESS_TYPE, "SECONDARY"))
       entry.set(ADDRESS_TYPE, "SECONDARY");
+  if (isExclusive) return;
   // A second primary address would replace the first.
   const listed = new Set(entries.map(({ key }) => key));
   for (const entry of ip.entries(ADDRESS))

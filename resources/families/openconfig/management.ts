@@ -49,6 +49,10 @@ export const userCapability: Capability<UserSpec> = {
       user.set("config/password-mode", spec.passwordHash === undefined ? "PASSWORD_DISABLED" : "PASSWORD_REQUIRED");
     else user.keepPresent("config/password-mode");
   },
+  exclusive({ root, spec }, field) {
+    if (field === "name") root.exclusive([USERS]);
+    else if (spec.sshKeys?.length === 0) root.at(USERS, spec.name).remove("config/ssh-key");
+  },
   delete: (request) => [userEntry(request)],
   notes: { role: "read-only only on EOS", sshKeys: "one key, which replaces the present one" },
 };

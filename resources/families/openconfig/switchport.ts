@@ -21,7 +21,7 @@ export function switchportOf(config: ConfigNode): Switchport | undefined {
   return { mode: "trunk", vlans, nativeVlan: config.number("native-vlan") };
 }
 
-export function setSwitchport(config: ConfigNode, switchport: Switchport): void {
+export function setSwitchport(config: ConfigNode, switchport: Switchport, isExclusive: boolean): void {
   const mode = switchport.mode.toUpperCase();
   const present = switchportOf(config);
   if (addsToTrunk(switchport, present)) config.share("interface-mode", mode);
@@ -41,6 +41,14 @@ export function setSwitchport(config: ConfigNode, switchport: Switchport): void 
   const omitsNative =
     entries.length > 0 && nativeVlan === config.number("native-vlan") && !config.wasOwn("trunk-vlans", nativeVlan);
   const wanted = new Set(omitsNative ? vlans : carriedVlans(switchport));
+  if (isExclusive && vlans !== undefined) {
+    if (nativeVlan !== undefined && listed.has(nativeVlan)) wanted.add(nativeVlan);
+    const kept = entries.filter(({ ids }) => ids.every((id) => wanted.has(id)));
+    for (const { entry } of kept) config.set("trunk-vlans", entry.key);
+    for (const id of kept.flatMap(({ ids }) => ids)) wanted.delete(id);
+    for (const id of wanted) config.set("trunk-vlans", id);
+    return;
+  }
   for (const { entry, ids } of entries.filter((each) => each.ids.some((id) => wanted.has(id)))) {
     if (ids.every((id) => wanted.has(id))) config.set("trunk-vlans", entry.key);
     else entry.dependOn("");

@@ -1,5 +1,5 @@
 /** NTP, DNS and Syslog. The servers of one VRF form one resource. */
-import { type Capability, type ReadRequest, ownedNodesOnly } from "../../family.ts";
+import { type Capability, type ReadRequest, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
 import { named } from "../../kinds/kind.ts";
 import { plainAddress } from "../../kinds/notation.ts";
 import { type DnsSpec, type NtpSpec, type SyslogSpec, dnsKind, ntpKind, syslogKind } from "../../kinds/system.ts";
@@ -43,6 +43,9 @@ export const ntpCapability: Capability<NtpSpec> = {
     });
     helper(ntp, "config/enabled", true, ntp.exists("config/enabled") || servers.some((each) => !each.exists()));
   },
+  exclusive(request) {
+    onlyServers(request, "ntp", SERVER);
+  },
   delete: ownedNodesOnly,
   notes,
 };
@@ -68,6 +71,10 @@ export const dnsCapability: Capability<DnsSpec> = {
     }
     if (dns.supports(SERVER))
       for (const domain of spec.searchDomains) dns.set("config/search", domain, "searchDomains");
+  },
+  exclusive(request, field) {
+    if (field === "servers") onlyServers(request, "dns", SERVER);
+    else request.root.exclusive([`${SYSTEM}/dns/config/search`]);
   },
   delete: ownedNodesOnly,
   notes,
@@ -101,6 +108,9 @@ export const syslogCapability: Capability<SyslogSpec> = {
       for (const other of selectorsOf(server)) if (severityOf(other) !== severity) other.for("severity").remove();
     }
   },
+  exclusive(request) {
+    onlyServers(request, "logging/remote-servers", "remote-server");
+  },
   delete: ownedNodesOnly,
   notes,
 };
@@ -110,6 +120,19 @@ function serverEntry(parent: ConfigNode, list: string, key: string, address: str
   return ownedEntry(parent.for(parent.supports(list) ? "servers" : ""), list, {
     [key]: addressKey(parent, list, address),
   });
+}
+
+/** In the resource's VRF. A server without a network instance is in that of its parent. */
+function onlyServers(
+  request: ResourceRequest<{ readonly vrf?: string | undefined }>,
+  path: string,
+  list: string,
+): void {
+  const { root, spec } = request;
+  const parent = root.at(`${SYSTEM}/${path}`);
+  const names = spec.vrf === undefined ? ["default", defaultInstanceName(request)] : [spec.vrf];
+  const inherits = names.includes(parent.value(INSTANCE) ?? "default");
+  parent.exclusive([list], { leaf: INSTANCE, values: inherits ? ["", ...names] : names });
 }
 
 function byVrf(

@@ -7,7 +7,16 @@ import { configSchema } from "./config.ts";
 import { PortMtu } from "./mtu.ts";
 import { INTERFACE, Instances, TAG, joinBridge, joinVrf, vrfOf } from "./network.ts";
 import { interfaceStatus } from "./status.ts";
-import { enableTagging, isBridged, isTagging, nameIn, readSwitchport, setSwitchport, trunkVlan } from "./switchport.ts";
+import {
+  enableTagging,
+  isBridged,
+  isTagging,
+  nameIn,
+  readSwitchport,
+  onlyBridged,
+  setSwitchport,
+  trunkVlan,
+} from "./switchport.ts";
 import { adminState, isEnabled } from "./values.ts";
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
@@ -27,6 +36,8 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       port.set("ethernet/port-speed", configSchema.parse(providerConfig).portSpeed);
     if (unit > 0) setVlan(port, request);
     const bridged = spec.switchport && setSwitchport(port.for("switchport"), spec.switchport, new Instances(root));
+    if (request.isExclusive && spec.switchport?.mode === "trunk" && spec.switchport.vlans !== undefined)
+      onlyBridged(port.for("switchport"), bridged ?? [], new Instances(root));
     new PortMtu(root, port).set(spec, bridged ?? []);
     if (!isRouted(spec)) return;
     const switched =
@@ -35,6 +46,11 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       root.refuse("InvalidArgument", "name", `${spec.name} is a switchport; delete its bridged subinterface first`);
     for (const version of IP_VERSIONS) setAddresses(subinterface.share().for(version).at(version), spec[version]);
     joinVrf(root, spec.vrf, nameIn(port, subinterface));
+  },
+  exclusive({ root, spec }, field) {
+    const { port: name, unit } = splitName(spec.name);
+    const port = root.at(INTERFACE, name);
+    if (field !== "switchport.vlans") port.at("subinterface", unit).exclusive([`${field}/address`]);
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,

@@ -35,6 +35,11 @@ export const userCapability: Capability<UserSpec> = {
     user.set("password", spec.passwordHash, "passwordHash");
     for (const key of spec.sshKeys ?? []) user.set("ssh-key", key, "sshKeys");
   },
+  exclusive({ root, spec: { name } }, field) {
+    const authentication = root.at(AUTHENTICATION);
+    if (field === "name") authentication.exclusive(["user"]);
+    else (name === "admin" ? authentication.at("admin-user") : authentication.at("user", name)).exclusive(["ssh-key"]);
+  },
   delete: ({ root, spec }) =>
     spec.name === "admin" ? [] : [root.at(AUTHENTICATION).for("name").at("user", spec.name)],
   notes: { role: "admin is superuser; other roles, and admin on 23.3, must exist" },
@@ -82,6 +87,11 @@ export const snmpCapability: Capability<SnmpSpec> = {
     const present = communityEntries(root.for("communities"));
     for (const { name, secret } of spec.communities ?? [])
       (present.get(name) ?? newCommunity(root.for("communities"), name)).create().set("community", secret);
+  },
+  exclusive({ root }) {
+    const snmp = root.at(`${SYSTEM}/snmp`);
+    for (const group of [snmp.at("access-group", "tenure"), ...snmp.entries("access-group")])
+      group.exclusive(["community-entry"]);
   },
   delete: ownedNodesOnly,
   notes: { communities: "in access group tenure; starts the agent in mgmt if it runs nowhere" },

@@ -18,7 +18,7 @@ type Target = Pick<RouteSpec, "nextHops" | "discard">;
 export const routeCapability: Capability<RouteSpec> = {
   read: ({ root }) =>
     root.entries(INSTANCE).flatMap((instance) => instance.entries(ROUTE).map((route) => readRoute(instance, route))),
-  ensure({ root, spec }) {
+  ensure({ root, spec, isExclusive }) {
     const instance = networkInstance(root, spec.vrf).for("");
     const route = instance.for("prefix").at(ROUTE, spec.prefix).create();
     if (spec.nextHops?.some((hop) => hop.interface !== undefined) === true)
@@ -27,7 +27,9 @@ export const routeCapability: Capability<RouteSpec> = {
       root.refuse("InvalidArgument", "prefix", `static routes are disabled in ${instance.key}; enable them first`);
     if (route.exists("admin-state")) route.set("admin-state", "enable");
     route.set("preference", spec.preference, "preference");
-    route.set("next-hop-group", nextHopGroup(instance.for("nextHops"), route, spec).key);
+    const group = nextHopGroup(instance.for("nextHops"), route, spec);
+    route.set("next-hop-group", group.key);
+    if (isExclusive) group.exclusive(["nexthop"]);
   },
   delete: ownedNodesOnly,
   unsupported: { description: "an SR Linux static route has no description" },

@@ -52,6 +52,15 @@ export function setSwitchport(port: ConfigNode, switchport: Switchport, instance
   return [subinterface.share().share("type", "bridged")];
 }
 
+/** Allows no other bridged subinterfaces, and takes the present ones out of their MAC-VRFs. */
+export function onlyBridged(port: ConfigNode, listed: readonly ConfigNode[], instances: Instances): void {
+  port.exclusive(["subinterface"], { leaf: "type", values: ["bridged"] });
+  const keys = new Set(listed.map(({ key }) => key));
+  for (const each of port.entries("subinterface"))
+    if (isBridged(each) && !keys.has(each.key))
+      instances.bridged.get(nameIn(port, each))?.entry.for("switchport").remove();
+}
+
 /** A subinterface without an encapsulation cannot stay on a port with VLAN tagging. */
 export function enableTagging(port: ConfigNode, field: string, retagged?: ConfigNode): void {
   const isUntagged = (each: ConfigNode): boolean => each.key !== retagged?.key && !each.exists("vlan/encap");

@@ -28,6 +28,9 @@ export const ntpCapability: Capability<NtpSpec> = {
       if (prefer === true || server.exists("prefer")) server.set("prefer", prefer);
     }
   },
+  exclusive({ root }) {
+    root.exclusive([`${SYSTEM}/ntp/server`]);
+  },
   delete: ownedNodesOnly,
   notes,
 };
@@ -43,6 +46,9 @@ export const dnsCapability: Capability<DnsSpec> = {
     const dns = client(root, "dns", spec.vrf);
     for (const { address } of spec.servers) dns.set("server-list", address, "servers");
     for (const domain of spec.searchDomains) dns.set("search-list", domain, "searchDomains");
+  },
+  exclusive({ root }, field) {
+    root.at(`${SYSTEM}/dns`).exclusive([field === "servers" ? "server-list" : "search-list"]);
   },
   delete: ownedNodesOnly,
   notes,
@@ -74,6 +80,9 @@ export const syslogCapability: Capability<SyslogSpec> = {
       const fallback = server.exists() ? undefined : (existing?.spec?.severity ?? "informational");
       severityOf(logging, server).set("", spec.severity ?? fallback, "severity");
     }
+  },
+  exclusive({ root }) {
+    root.exclusive([`${SYSTEM}/logging/remote-server`]);
   },
   delete: ownedNodesOnly,
   notes: { ...notes, severity: "for the subsystem facility" },

@@ -30,13 +30,14 @@ export function statusChanges(
 }
 
 function unmetRequirement(
-  { device, path, reason, required, found }: Inconsistency,
+  { device, path, reason, required, found, exclusive }: Inconsistency,
   names: ReadonlyMap<string, string>,
 ): UnmetRequirement {
   return {
     device: names.get(device) ?? device,
     path,
     reason,
+    ...(exclusive && { exclusive }),
     ...(required === undefined ? {} : { required: valueToJson(required) }),
     ...(found === undefined ? {} : { found: valueToJson(found) }),
   };

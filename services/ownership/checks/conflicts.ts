@@ -42,8 +42,10 @@ export function conflictsOf(yields: readonly SubmittedYield[]): readonly Diagnos
     if (all === undefined) claims.set(key, { matter, on, said: [{ by, what }] });
     else all.said.push({ by, what });
   };
-  const absent = new Set(yields.filter((by) => by.yield.absent).map((by) => `${by.device} ${by.yield.text}`));
-  for (const by of yields) {
+  // Exclusive lists are checked on the draft, which knows their entries.
+  const stated = yields.filter((by) => by.yield.exclusive === undefined && by.yield.implied !== true);
+  const absent = new Set(stated.filter((by) => by.yield.absent).map((by) => `${by.device} ${by.yield.text}`));
+  for (const by of stated) {
     const { relation, text, value, onRemove, scope } = by.yield;
     const on = `${by.device} ${text}`;
     if (by.yield.absent === true) {

@@ -5,13 +5,16 @@ import { unmetRequirement } from "../../status.ts";
 import { DeviceDraft } from "../draft/device-draft.ts";
 import type { Explanation } from "../explanation.ts";
 import { requirementText } from "../draft/list-order.ts";
+import { requirementsOf } from "../../exclusive/foreign-entries.ts";
 
 type Override = Extract<Explanation, { readonly kind: "overrides" }>;
 
 /** `explained` is the change to this device so far, which already covers overridden values. */
 export function structuralOverrides(draft: DeviceDraft, explained: readonly Explanation[]): readonly Override[] {
   if (explained.length === 0) return [];
-  const unmet = [...draft.links()].filter((link) => unmetRequirement(draft, link) !== undefined);
+  const unmet = [...draft.links()]
+    .flatMap((link) => requirementsOf(draft, link))
+    .filter((link) => unmetRequirement(draft, link) !== undefined);
   if (unmet.length === 0) return [];
   const before = new DeviceDraft(draft.base, draft.schema);
   const writerOf = writers(draft, explained);

@@ -13,6 +13,7 @@ import type { ExistedBefore, ServiceLink } from "../../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 import { endOtherCases } from "./end-other-cases.ts";
 import type { Explanation } from "../explanation.ts";
+import { widerExclusion } from "../../../model/exclusive-list.ts";
 
 /**
  * Writes the rule outputs of one instance on one device into the draft. Returns its links: to the items that its rules
@@ -38,6 +39,8 @@ export function assertYields(
     const present = links.get(key);
     // An explicit rule takes precedence over an implied ancestor.
     if (present === undefined || (present.implied && !link.implied)) links.set(key, link);
+    else if (present.exclusive !== undefined)
+      links.set(key, link.exclusive ? { ...link, exclusive: widerExclusion(present.exclusive, link.exclusive) } : link);
   };
 
   const existedBefore = (path: string, known: ServiceLink | undefined): ExistedBefore | undefined =>
@@ -46,6 +49,7 @@ export function assertYields(
   // Parents come first, so that an entry with its own rule is created by that rule.
   const owns = oneEach(yields, "owns")
     .filter(needsNode)
+    .filter((each) => each.implied !== true || earlier.has(`owns ${each.text}`) || lacksKeyTarget(draft, each))
     .sort((a, b) => a.path.length - b.path.length);
   for (const each of owns) {
     for (const [index, schema] of schemaAlong(draft.schema, each.path).slice(0, -1).entries()) {
@@ -77,7 +81,7 @@ export function assertYields(
     addLink({
       ...ownLink(service, device, each.text, {
         scope: each.scope ?? known?.scope ?? (isEntryLike(each.schema) && draft.isNew(each.text) ? "subtree" : "node"),
-        implied: false,
+        implied: each.implied === true,
         existedBefore: existedBefore(each.text, known),
       }),
       value: each.value,
@@ -100,6 +104,7 @@ export function assertYields(
       path: each.text,
       relation: each.relation,
       ...(each.absent && { absent: true }),
+      ...(each.exclusive && { exclusive: each.exclusive }),
       value: each.value,
       scope: "node",
       onRemove: each.onRemove,
@@ -123,12 +128,19 @@ export function needsNode({ absent }: Pick<ServiceLink, "absent">): boolean {
   return absent !== true;
 }
 
+/** An existing entry whose key equals the default of its target is valid without it. */
+function lacksKeyTarget(draft: DeviceDraft, { text, path, schema, value }: Yield): boolean {
+  const isDefault = schema.kind === "leaf" && value?.kind === "plain" && value.text === schema.defaultText;
+  return draft.isNew(text) && (!isDefault || draft.isNew(formatInstancePath(path.slice(0, -2))));
+}
+
 /** Merges the outputs for each item. Conflicting ones were refused earlier. */
 function oneEach(yields: readonly Yield[], relation: Yield["relation"]): Yield[] {
   const byPath = new Map<string, Yield>();
   for (const each of yields) {
     if (each.relation !== relation) continue;
-    const same = byPath.get(each.text);
+    const found = byPath.get(each.text);
+    const same = found?.implied === true ? undefined : found;
     byPath.set(
       each.text,
       same === undefined ? each : { ...same, scope: same.scope ?? each.scope, value: same.value ?? each.value },

@@ -22,6 +22,7 @@ import type {
 import { LinkIndex, linkText } from "../link-index.ts";
 import { GrowingPaths, SortedPaths, prefixBelow } from "../sorted-paths.ts";
 import { type WatchedReference, watchText } from "../checks/watched-references.ts";
+import { exclusionsEqual } from "../../../model/exclusive-list.ts";
 
 export { linkText } from "../link-index.ts";
 
@@ -124,6 +125,11 @@ export class DeviceDraft {
   /** Without links that require absence: these keep nothing. */
   linksAtOrBelow(path: string): readonly ServiceLink[] {
     return this.#links.atOrBelow(path).filter((link) => link.absent !== true);
+  }
+
+  /** The same for all entries of a list. */
+  linksInEntries(list: string): readonly ServiceLink[] {
+    return this.#links.inEntries(list).filter((link) => link.absent !== true);
   }
 
   linksAt(path: string): readonly ServiceLink[] {
@@ -273,6 +279,7 @@ export function linksEqual(a: ServiceLink | undefined, b: ServiceLink): boolean 
     a.chain?.join() === b.chain?.join() &&
     a.implied === b.implied &&
     a.absent === b.absent &&
+    exclusionsEqual(a.exclusive, b.exclusive) &&
     placementsEqual(a.insert, b.insert) &&
     a.existedBefore?.since === b.existedBefore?.since &&
     optionalValuesEqual(a.existedBefore?.value, b.existedBefore?.value) &&

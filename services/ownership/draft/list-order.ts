@@ -82,6 +82,13 @@ export function placementText({ where, anchor }: Placement): string {
 }
 
 /** Undefined if the link requires only a value or presence. */
-export function requirementText({ absent, insert }: Pick<ServiceLink, "absent" | "insert">): string | undefined {
+export function requirementText({
+  absent,
+  exclusive,
+  insert,
+}: Pick<ServiceLink, "absent" | "insert"> & { readonly exclusive?: ServiceLink["exclusive"] | true }):
+  | string
+  | undefined {
+  if (exclusive !== undefined) return absent === true ? "absent from its exclusive list" : "no other entries";
   return absent === true ? "absent" : insert && placementText(insert);
 }

@@ -96,6 +96,35 @@ describe.concurrent("everyday changes", () => {
     expect((await tenure("service", "show", "base")).out).toContain("must be before dns-server[.='z']");
   });
 
+  test("an exclusive rule deletes known and out-of-band entries, and reports one that returns", async () => {
+    const initialConfigXml =
+      '<system xmlns="urn:tenure:demo:system"><syslog><server><host>own</host><port>1514</port></server><server><host>known</host></server><server><host>unknown</host></server></syslog></system>';
+    await site.imported(["sole"], { initialConfigXml });
+    await json("delete", "sole", "/system/syslog/server[host=unknown]", "--record");
+    const rules = "[{path: /system/syslog/server, value: [{host: own}], exclusive: true}]";
+    const only = await file(
+      "only.yaml",
+      `{kind: definition, name: only, version: 1, rules: ${rules}}\n---\n{kind: service, name: only, definition: only, targets: [sole]}`,
+    );
+    expect((await tenure("service", "put", only, "--adopt")).err).toContain("service only would delete this node");
+    await applied("service", "put", only);
+    expect(JSON.parse(await site.goal("sole"))).toEqual({
+      "tenure-demo-system:system": { syslog: { server: [{ host: "own", port: 1514 }] } },
+    });
+    expect(await json("drift", "sole")).toMatchObject({ outcomes: [{ kind: "in-sync" }] });
+    const edit = await applied("set", "sole", "/system/syslog/server[host=rogue]");
+    expect((await tenure("plan", "show", edit)).out).toContain("overrides service only");
+    expect((await tenure("service", "show", "only")).out).toContain(
+      "server[host='rogue'] must be absent from its exclusive list",
+    );
+    await json("delete", "sole", "/system/syslog/server[host=rogue]", "--record");
+    expect(await json("service", "show", "only")).toMatchObject({
+      status: { kind: "consistent" },
+      links: [{ exclusive: true }, { relation: "owns" }],
+    });
+    expect((await tenure("service", "put", only, "--adopt")).err).toContain("the plan would delete this node");
+  });
+
   test("a directory targets devices by label, and --prune removes only its own instances", async () => {
     const [first] = await site.imported(["leaf1"]);
     const second = await site.start("leaf2");

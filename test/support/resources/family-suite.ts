@@ -134,6 +134,83 @@ export function familySuite(set: FamilyCase): void {
     }
   });
 
+  test("exclusive resources that list what is there change nothing", async () => {
+    const lab = await labWith(documentsOf(samples));
+    const [tree, text] = [lab.tree(), lab.text()];
+    for (const { kind, name, spec } of samples) {
+      const lists = KINDS.get(kind)?.exclusiveFields ?? [];
+      const isTrunk = JSON.stringify(spec).includes('"vlans"');
+      if (kind === "User" || !(isTrunk || lists.some((field) => field in spec))) continue;
+      lab.load(tree);
+      await lab.put([resource(kind, name, spec, { exclusive: true })]);
+      expect.soft([lab.text(), lab.status(name)], `${kind} ${name}`).toEqual([text, "consistent"]);
+    }
+  });
+
+  test("an exclusive resource deletes other entries, and reports one that returns", async () => {
+    const { port } = NAMING[family];
+    const servers = (...addresses: string[]): object => ({ servers: addresses.map((address) => ({ address })) });
+    const trunk = (vlans: unknown): object => ({ name: `${port}4`, switchport: { mode: "trunk", vlans } });
+    const user = (name: string): object => ({ name, ...(family !== "ietf" && { role: "admin" }) });
+    const community = (name: string): object => ({ communities: [{ name, secret: { secretRef: `env:${name}` } }] });
+    const cases: (readonly [field: string, own: object, foreign: object])[] = [
+      ["NTP.servers", servers("192.0.2.1"), servers("192.0.2.66", "2001:db8::66")],
+      ["DNS.servers", servers("192.0.2.1"), servers("192.0.2.66")],
+      [
+        "DNS.searchDomains",
+        { ...servers("192.0.2.1"), searchDomains: [] },
+        { ...servers("192.0.2.1"), searchDomains: ["example.com"] },
+      ],
+      ["Syslog.servers", servers("192.0.2.1"), servers("192.0.2.66", "2001:db8::66")],
+      ["User.name", user("noc"), user("rogue")],
+      ["SNMP.communities", community("OWN"), community("ROGUE")],
+      ["Interface.switchport", trunk([10]), trunk([10, 11, 12])],
+      [
+        "Interface.ipv4",
+        { name: `${port}1`, ipv4: ["10.1.0.1/24"] },
+        { name: `${port}1`, ipv4: ["10.1.0.1/24", "10.2.0.1/24"] },
+      ],
+      [
+        "Interface.ipv6",
+        { name: `${port}1`, ipv6: ["2001:db8::1/64"] },
+        { name: `${port}1`, ipv6: ["2001:db8:1::1/64"] },
+      ],
+    ];
+    for (const [field, own, foreign] of cases) {
+      const [kind = ""] = field.split(".");
+      if (lacks.includes(field) || lacks.includes(kind)) continue;
+      const base = documentsOf(samples.filter((each) => each.kind === "VLAN"));
+      const [only, other] = [resource(kind, "only", own, { exclusive: true }), resource(kind, "other", foreign)];
+      const specs = (lab: ResourceLab): unknown[] => [...lab.read(kind).found.values()].map(({ spec }) => spec);
+      const wanted = specs(await labWith([...base, only]));
+      const lab = await labWith([...base, other]);
+      lab.forgetServices();
+      await lab.put([only]);
+      expect.soft([specs(lab), findings(lab), lab.status("only")], field).toEqual([wanted, [], "consistent"]);
+      await lab.put([other]);
+      expect.soft(lab.status("only"), field).toBe("inconsistent");
+    }
+  });
+
+  // EOS has one VRF for all DNS servers.
+  const perVrf = (family === "srlinux" ? [] : ["NTP", "Syslog", ...(family === "openconfig" ? [] : ["DNS"])]).filter(
+    (kind) => !lacks.includes(kind) && !lacks.includes(`${kind}.vrf`),
+  );
+  if (perVrf.length > 0)
+    test("exclusive servers leave those of another VRF", async () => {
+      for (const kind of perVrf) {
+        const put = (name: string, address: string, vrf?: string, exclusive = false): object =>
+          resource(kind, name, { servers: [{ address }], vrf }, { exclusive });
+        const lab = await labWith([resource("VRF", "red", { name: "red" }), resource("VRF", "blue", { name: "blue" })]);
+        await lab.put([put("old", "192.0.2.1", "red"), put("plain", "192.0.2.2"), put("in-blue", "192.0.2.3", "blue")]);
+        await lab.put([put("in-red", "192.0.2.4", "red", true)]);
+        const statuses = (): unknown[] => ["old", "plain", "in-blue", "in-red"].map((name) => lab.status(name));
+        expect.soft(statuses(), kind).toEqual(["inconsistent", "consistent", "consistent", "consistent"]);
+        await lab.put([put("in-default", "192.0.2.5", undefined, true)]);
+        expect.soft(statuses(), kind).toEqual(["inconsistent", "inconsistent", "consistent", "consistent"]);
+      }
+    });
+
   if (!lacks.includes("ACL"))
     test("an adopted ACL that denies the rest still does after its entries were replaced twice", async () => {
       const ssh = { action: "permit", protocol: "tcp", destinationPort: 22 };

@@ -67,6 +67,10 @@ export class ResourceLab {
     this.#accept([{ kind: "remove", name }]);
   }
 
+  status(name: string): string | undefined {
+    return this.#state.services.get(name)?.status.kind;
+  }
+
   /** Makes the present configuration unowned, as after an import. */
   forgetServices(): void {
     this.#state = stateWith(this.#state.devices.get("r1")?.items ?? new Map());

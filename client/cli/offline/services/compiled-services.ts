@@ -11,6 +11,7 @@ import type { PutInstance } from "../../../../services/ownership/propose.ts";
 import { waitingConditions } from "../../../../services/resources/conditions.ts";
 import { effectMessages } from "../../../../services/resources/read-change.ts";
 import type { ChangedDevice, OfflineCompilation } from "../compile-offline.ts";
+import { linkMarks } from "../../../../services/exclusive/link-marks.ts";
 
 export interface CompiledItem {
   readonly service: string;
@@ -18,6 +19,7 @@ export interface CompiledItem {
   readonly path: string;
   readonly value?: string;
   readonly absent?: true;
+  readonly exclusive?: true;
   readonly scope: LinkScope;
   readonly onRemove: "delete" | "keep";
   /** `file:line:column` of what says it. */
@@ -112,7 +114,7 @@ function deviceOf(
     service: each.service,
     relation: each.relation,
     path: each.text,
-    ...(each.absent && { absent: true }),
+    ...linkMarks(each),
     ...(each.value === undefined ? {} : { value: displayValue(each.value) }),
     scope: scopes.get(`${each.service} ${each.relation} ${each.text}`) ?? each.scope ?? "node",
     onRemove: each.onRemove,
@@ -122,7 +124,10 @@ function deviceOf(
   const effects = after === base || base.roots.size === 0 ? [] : effectMessages(profile, base, after);
   return {
     device,
-    items: changes.flatMap((change) => change.yields.get(device) ?? []).map(itemOf),
+    items: changes
+      .flatMap((change) => change.yields.get(device) ?? [])
+      .filter((each) => each.implied !== true || scopes.has(`${each.service} owns ${each.text}`))
+      .map(itemOf),
     explanations: proposal.explanations.filter((each) => each.device === device),
     findings,
     ...(effects.length > 0 && { effects }),

@@ -8,7 +8,7 @@ export function compiledLines({ devices, services }: CompiledServices): readonly
   const lines = services.flatMap(serviceLines);
   for (const { device, items, explanations, findings, effects = [] } of devices) {
     const rows = items.map((each) => [
-      each.absent === true ? "absent" : each.relation,
+      each.absent === true ? "absent" : each.exclusive === true ? "exclusive" : each.relation,
       each.value === undefined ? each.path : `${each.path} = ${shown(each.value)}`,
       each.scope,
       each.onRemove,

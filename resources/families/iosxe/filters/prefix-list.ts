@@ -59,6 +59,11 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
       else keep(node);
     }
   },
+  exclusive({ root, spec }) {
+    const ip = containerOf(root, ipVersionOf(spec.entries[0]?.prefix ?? ""));
+    if (ip.supports(FLAT)) ip.exclusive([FLAT], { leaf: "name", values: [spec.name] });
+    else ip.at(NESTED, spec.name).exclusive(["seq"]);
+  },
   delete: ownedNodesOnly,
 };
 

@@ -59,6 +59,13 @@ export const routeCapability: Capability<RouteSpec> = {
     }
     removeOtherHops(route, version, wanted);
   },
+  exclusive({ root, spec }) {
+    const { hops } = MODELS[ipVersionOf(spec.prefix)];
+    const route = routeEntry(root, spec);
+    route.exclusive([hops]);
+    for (const hop of spec.nextHops ?? [])
+      if (hop.interface !== undefined) route.at(hops, hop.interface).exclusive([VIA]);
+  },
   delete: ownedNodesOnly,
   notes: { description: "one word" },
 };

@@ -1,0 +1,82 @@
+/** The lists that a rule with `exclusive: true` claims. */
+import { type Result, failure, ok } from "../../model/diagnostic.ts";
+import { type Schema, childSchemas } from "../../model/schema.ts";
+import type { KnownNames } from "../compile/cel.ts";
+import type { CompileBudget } from "../compile/compile-budget.ts";
+import type { CompiledRule } from "../compile/compile-definition.ts";
+import { GLOBAL_NAMES, type Scope, evaluate, readExpression, readTemplate } from "../compile/expression.ts";
+import { type NodePlace, type YieldContext, absentYield, bareYield } from "../compile/node-yields.ts";
+import type { RoundRunner } from "../compile/rounds.ts";
+import { ruleProblem } from "../compile/rule-problem.ts";
+import type { Yield } from "../compile/yield.ts";
+
+/** `place` is a whole list or leaf-list, or a container, which stands for the lists below it outside list entries. */
+export function claimYields(place: NodePlace, context: YieldContext): Result<readonly Yield[]> {
+  const writable = absentYield(place, context);
+  if (writable.kind === "error") return writable;
+  const lists = listsAt(place, context.target.schema);
+  if (lists.length > 0)
+    return ok(lists.map((list) => ({ ...bareYield(list, context.base), absent: true, exclusive: {} })));
+  const message = `exclusive needs a list or leaf-list, but ${place.schema.schemaPath} is none and contains none`;
+  return failure([
+    ruleProblem(
+      "rule-exclusive",
+      message,
+      place.position,
+      "the path of a list or of its entry, with the rest as value",
+    ),
+  ]);
+}
+
+function listsAt(place: NodePlace, schema: Schema): readonly NodePlace[] {
+  const { schema: node, path } = place;
+  if (node.kind === "list" || node.kind === "leaf-list") return [place];
+  if (node.kind !== "container") return [];
+  return [...childSchemas(schema, node).values()]
+    .filter(({ config }) => config)
+    .flatMap((child) => {
+      const segment = { kind: "node", module: child.module, name: child.name } as const;
+      return listsAt({ ...place, schema: child, path: [...path, segment] }, schema);
+    });
+}
+
+/**
+ * A list is claimed even if the loops over its entries have no round. These are the scopes of the outer loops whose
+ * variables the rule's path needs before its last step, except where `when` is false whatever the entry.
+ */
+export function* claimScopes(
+  compiled: CompiledRule,
+  runner: RoundRunner,
+  budget: CompileBudget,
+): Generator<Result<Scope>> {
+  const { rule, rounds } = compiled;
+  const { loops, when } = rounds;
+  const namesAt = (depth: number): KnownNames => ({
+    ...rounds.names,
+    variables: new Set([...GLOBAL_NAMES, ...loops.slice(0, depth).map(({ variable }) => variable)]),
+  });
+  const keys = outerKeys(rule.path);
+  const depth = loops.findIndex((_, index) =>
+    keys.every((key) => readTemplate(key, rule.pathPosition, namesAt(index)).kind === "ok"),
+  );
+  if (depth < 0) {
+    yield* runner.scopes(rounds);
+    return;
+  }
+  const selectsEntries = when !== undefined && readExpression(when.text, when.position, namesAt(depth)).kind !== "ok";
+  const outer = { ...rounds, loops: loops.slice(0, depth), when: selectsEntries ? undefined : when };
+  for (const scope of runner.scopes(outer)) {
+    // In CEL, `false && x` is false even if x is unknown.
+    const known = selectsEntries && scope.kind === "ok" ? evaluate(when, scope.value, budget) : undefined;
+    if (known?.kind !== "ok" || known.value !== false) yield scope;
+  }
+}
+
+/** The quoted key values of a path before its last step. */
+function outerKeys(path: string): readonly string[] {
+  const tokens = [...path.matchAll(/'((?:[^']|'')*)'|"((?:[^"]|"")*)"|\[[^'"\]]*\]|\/(?=.)/gu)];
+  const last = tokens.map(([token]) => token).lastIndexOf("/");
+  return tokens
+    .slice(0, Math.max(last, 0))
+    .flatMap(([, single, double]) => single?.replaceAll("''", "'") ?? double?.replaceAll('""', '"') ?? []);
+}
