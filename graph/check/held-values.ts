@@ -1,5 +1,5 @@
 import { shared } from "../../model/grouped.ts";
-import { type Holder, holdingsOf, valueId } from "../../services/pools/holdings.ts";
+import type { ServiceForm } from "../apply/forms.ts";
 import type { Run } from "../database/ladybug.ts";
 import { loadText } from "../database/stored-text.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
@@ -13,17 +13,18 @@ export async function valuesHeldTwice(
   documents: DocumentStore,
   revision: number,
 ): Promise<readonly CheckFinding[]> {
-  const holders: Holder[] = [];
+  const held: { readonly value: string; readonly service: string }[] = [];
   for (const row of await read(SERVICES_AT, { revision })) {
     try {
-      const form = JSON.parse(await loadText(String(row["form"]), documents)) as Omit<Holder, "name">;
-      holders.push({ ...form, name: String(row["service"]) });
+      const form = JSON.parse(await loadText(String(row["form"]), documents)) as ServiceForm;
+      for (const { pool, value } of form.details?.allocations ?? [])
+        held.push({ value: `${pool} ${value}`, service: String(row["service"]) });
     } catch (error) {
       // A damaged row or document is a finding of its own.
       if (!(error instanceof SyntaxError) && !isLostDocument(error)) throw error;
     }
   }
-  return shared(holdingsOf(holders), valueId)
+  return shared(held, ({ value }) => value)
     .slice(0, MAX_FINDINGS)
     .map(([value, all]) => ({
       code: "held-twice",
