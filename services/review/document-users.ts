@@ -1,7 +1,7 @@
 /** The instances that were compiled from a stored document, directly or not. */
 import { appendTo } from "../../model/grouped.ts";
 import type { ServiceState } from "../desired-state.ts";
-import type { UsedDocument } from "../instance-details.ts";
+import { type UsedDocument, documentsOf } from "../instance-details.ts";
 
 export type User = Pick<ServiceState, "name" | "definition" | "targets" | "details">;
 
@@ -9,16 +9,13 @@ export interface DocumentUse extends UsedDocument {
   readonly service: User;
 }
 
-/** The instance's own definition comes first. */
-export function documentsOf({ definition, details }: Omit<User, "name">): readonly UsedDocument[] {
-  return [{ ...definition, ...(details?.inputs?.pinned && { pinned: true }) }, ...(details?.documents ?? [])];
-}
-
 /** By the name that the document is stored under. */
 export function documentUses(services: Iterable<User>): ReadonlyMap<string, readonly DocumentUse[]> {
   const uses = new Map<string, DocumentUse[]>();
-  for (const service of services)
-    for (const used of documentsOf(service)) appendTo(uses, used.name, { ...used, service });
+  for (const service of services) {
+    const definition = { ...service.definition, ...(service.details?.inputs?.pinned && { pinned: true as const }) };
+    for (const used of documentsOf({ ...service, definition })) appendTo(uses, used.name, { ...used, service });
+  }
   return uses;
 }
 

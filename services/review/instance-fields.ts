@@ -6,9 +6,8 @@ import type { PlannedAllocation, PlannedField } from "../../plan/documents/plan-
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import { documentKind, documentLabel } from "../../plan/review/services/document-label.ts";
 import { KINDS } from "../../resources/families.ts";
-import type { Allocation, UsedDocument } from "../instance-details.ts";
+import { type Allocation, type UsedDocument, documentsOf } from "../instance-details.ts";
 import type { InstanceContent } from "../ownership/instance-differences.ts";
-import { documentsOf } from "./document-users.ts";
 
 type NameOf = (device: string) => string;
 

@@ -28,7 +28,7 @@ export async function presentPlan(
   const { fetchHeader, fetchPlan } = await import("./plan-file.ts");
   const { displayLines, planDisplay } = await import("./plan-display.ts");
   const documents = session.form === "text" ? await fetchPlan(session, plan.plan, plan.digest) : undefined;
-  const hasProposal = documents === undefined && plan.proposal !== undefined;
+  const hasProposal = session.form === "json" && plan.proposal !== undefined;
   const value = hasProposal ? { ...plan, header: await fetchHeader(session, plan.digest) } : plan;
   session.result(value, () => (documents === undefined ? [] : displayLines(planDisplay(plan, documents), as)));
   if (apply !== true || plan.state !== PlanState.waiting) return exitCodeOfState(plan.state);

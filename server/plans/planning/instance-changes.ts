@@ -11,7 +11,7 @@ import type { InstanceText, PlannedInstance } from "../../../plan/documents/plan
 import type { RevisionBody, ServiceState } from "../../../services/desired-state.ts";
 import { type InstanceContent, instanceDifferences } from "../../../services/ownership/instance-differences.ts";
 import { secretParameters } from "../../../services/review/document-secrets.ts";
-import { documentsOf } from "../../../services/review/document-users.ts";
+import { documentsOf } from "../../../services/instance-details.ts";
 import { changedAllocations, changedFields } from "../../../services/review/instance-fields.ts";
 import { secretTest, secretsKey } from "./secret-test.ts";
 

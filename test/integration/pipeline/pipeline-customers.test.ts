@@ -45,12 +45,20 @@ async function file(name: string, text: string): Promise<string> {
 
 /** The first target is the gateway. */
 async function addCustomer(name: string, ...targets: readonly string[]): Promise<Plan> {
-  const instance = { kind: "service", name, definition: "customer", targets, parameters: { name, gateway: targets[0] } };
+  const instance = {
+    kind: "service",
+    name,
+    definition: "customer",
+    targets,
+    parameters: { name, gateway: targets[0] },
+  };
   return json("service", "put", await file(name, JSON.stringify(instance)));
 }
 
 const planned = ({ header }: Plan): readonly string[] =>
-  (header.instances ?? []).flatMap(({ allocations = [] }) => allocations.map(({ effect, value }) => `${effect} ${value}`));
+  (header.instances ?? []).flatMap(({ allocations = [] }) =>
+    allocations.map(({ effect, value }) => `${effect} ${value}`),
+  );
 
 /** Each device's VLANs and links, and each customer's values. */
 async function network(): Promise<Record<string, string>> {
@@ -68,7 +76,9 @@ async function network(): Promise<Record<string, string>> {
 }
 
 test("customers are added, rejected, removed, upgraded and rolled back", { timeout: 600_000 }, async () => {
-  await apply(await json("service", "put", ...["pools", "tagged-vlan", "routed-link", "customer", "acme"].map(example)));
+  await apply(
+    await json("service", "put", ...["pools", "tagged-vlan", "routed-link", "customer", "acme"].map(example)),
+  );
   const one = { r1: "id=100 ip=10.64.0.0 mtu=1500", r2: "id=100", r3: "", acme: "100 10.64.0.0/31" };
   expect(await network()).toEqual(one);
 
@@ -113,7 +123,11 @@ test("customers are added, rejected, removed, upgraded and rolled back", { timeo
   const upgrade = await json("service", "upgrade", "customer", "--to", "2");
   expect(planned(upgrade)).toEqual([]);
   await apply(upgrade);
-  expect(await network()).toEqual({ ...removed, r1: "id=100 ip=10.64.0.0 mtu=9000", r3: "id=102 ip=10.64.0.4 mtu=9000" });
+  expect(await network()).toEqual({
+    ...removed,
+    r1: "id=100 ip=10.64.0.0 mtu=9000",
+    r3: "id=102 ip=10.64.0.4 mtu=9000",
+  });
 
   const rollback = await json("rollback", "--to", String(withThree));
   expect(planned(rollback)).toEqual(planned(globex));
