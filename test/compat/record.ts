@@ -33,7 +33,19 @@ const RESOLVER_MODULE = `module ietf-system {
 }
 `;
 const RESOLVER = { kind: "DNS", name: "resolver", targets: ["r1"], spec: { servers: [{ address: "192.0.2.53" }] } };
+const OTHER_RESOLVER = { ...RESOLVER, spec: { servers: [{ address: "192.0.2.54" }] } };
 const CHECKS = { checks: [{ check: "path", path: mtuPath("eth1"), condition: "value == 3000" }] };
+
+/** A service that owns an existing leaf. */
+function typeService(name: string, target: string): string {
+  const rules = [{ path: "/interfaces/interface[name=eth0]/type", value: "ethernet" }];
+  return [
+    { kind: "definition", name, version: "1", rules },
+    { kind: "service", name, definition: name, targets: [target] },
+  ]
+    .map((document) => JSON.stringify(document))
+    .join("\n---\n");
+}
 
 function writeInputs(checkout: string): void {
   cpSync(join(checkout, "examples"), ".", { recursive: true });
@@ -42,6 +54,9 @@ function writeInputs(checkout: string): void {
   writeFileSync("data/config.yaml", "transaction: {confirmWindow: 300, reserve: 60}\nlocks: {reapEvery: 30}\n");
   writeFileSync("yang/ietf-system.yang", RESOLVER_MODULE);
   writeFileSync("resolver.yaml", JSON.stringify(RESOLVER));
+  writeFileSync("other-resolver.yaml", JSON.stringify(OTHER_RESOLVER));
+  writeFileSync("adopted.yaml", typeService("adopted", "r1"));
+  writeFileSync("released.yaml", typeService("released", "r2"));
   writeFileSync("checks.yaml", JSON.stringify(CHECKS));
   for (const name of Object.keys(PORTS)) writeFileSync(`${name}.xml`, TWO_PORTS + SECRET);
   for (const [file, service] of Object.entries(SERVICES)) {

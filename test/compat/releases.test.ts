@@ -93,6 +93,16 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
       });
     }
 
+    if (steps("stored").includes("service show adopted")) {
+      test("an adopted service, a release with --keep and a plan's effects survive", () => {
+        expect(valueOf(results.stored, "service show adopted")).toMatchObject({ status: { kind: "consistent" } });
+        expect(valueOf(results.online, "plan show keep.plan")).toMatchObject({ header: { ownershipOnly: "keep" } });
+        expect(valueOf(results.online, "plan show effects.plan")).toMatchObject({
+          sectionDocuments: [{ effects: [{ kind: "DNS" }] }],
+        });
+      });
+    }
+
     test("the waiting plan and the held plan reach their devices", () => {
       expect(results.running).toEqual(lines("running.jsonl").map((line) => JSON.parse(line)));
     });
