@@ -178,6 +178,28 @@ describe.concurrent("a decommissioning plan", () => {
     expect(JSON.parse(await tenure(0, "watch", "status", "--json"))).toEqual({ watches: [], devices: [] });
   });
 
+  test("frees allocations, and leaves services that refresh and export without change", async () => {
+    await site.imported(["pool1", "pool2"]);
+    await tenure(0, "device", "set", "pool1", "--label", "tier=old");
+    const allocating = (name: string, port: string, targets: string): string =>
+      `{kind: service, name: ${name}, definition: pooled, parameters: {port: ${port}}, targets: ${targets}}`;
+    const documents = [
+      "{kind: pool, name: mtus, range: {from: 1500, to: 1501}}",
+      `{kind: definition, name: pooled, version: 1, parameters: {type: object, properties: {port: {type: string}}},
+        rules: [{path: "/interfaces/interface[name='\${params.port}']/mtu", value: '\${allocate("mtus")}'}]}`,
+      allocating("both", "eth0", "[tier=old, pool2]"),
+      allocating("single", "eth1", "[pool1]"),
+    ];
+    await applied(documents.join("\n---\n"));
+    expect(await site.apply(await planOf("device", "decommission", "tier=old"))).toMatchObject({ state: "applied" });
+
+    expect(await tenure(0, "service", "refresh", "both", "--record")).toContain("No changes");
+    const exported = join(site.folder, "exported");
+    await tenure(0, "service", "export", "both", "--out", exported);
+    expect(await tenure(0, "service", "put", exported, "--record")).toContain("No changes");
+    await applied(allocating("next", "eth1", "[pool2]"));
+  });
+
   test("needs the approvals of its devices", async () => {
     await site.imported(["core-1"]);
     expect(await tenure(0, "device", "decommission", "core-1")).toContain("Needs 2 approvals");
