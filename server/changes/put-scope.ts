@@ -1,9 +1,10 @@
 /** Chooses the instances of a put that must be compiled. The others are known to give the result that is stored. */
 import serialize from "canonicalize";
+import { LRUCache } from "lru-cache";
 import type { ProposalDocument } from "../../contract/documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { grouped } from "../../model/grouped.ts";
+import { getOrCreate, grouped } from "../../model/grouped.ts";
 import { listPathText } from "../../model/path.ts";
 import type { PreparedInstance } from "../../services/compile/prepare-instances.ts";
 import type { DefinitionWrite, DeviceId, ServiceState } from "../../services/desired-state.ts";
@@ -27,45 +28,84 @@ export interface ScopeRequest {
   readonly definitions: readonly DefinitionWrite[];
   /** Undefined: every instance is put on all its targets. */
   readonly repairs: Repairs | undefined;
+  /** Devices whose instances are all compiled. */
+  readonly alsoOn: readonly DeviceId[];
+}
+
+/** An unchanged document may give another result on a device. */
+interface Doubt {
+  readonly service: string;
+  readonly device: DeviceId;
+  /** Names the versions of both. Absent if the result depends on something else. */
+  readonly key?: string;
 }
 
 export interface PutScope {
   readonly compiled: readonly PreparedInstance[];
-  /** The devices on which something may change. */
+  /** The devices on which something is expected to change. */
   readonly devices: ReadonlySet<DeviceId>;
   /** The targets of every submitted instance. */
   readonly targets: ReadonlyMap<string, readonly DeviceId[]>;
+  readonly doubts: readonly Doubt[];
 }
 
 type History = Pick<GraphStore, "newestRevision" | "moduleSets">;
 
-/** An instance that shares a device with one that may change is compiled too, so that a conflict between them is found. */
+/** An instance that shares a device with a changed one is compiled too, so that a conflict between them is found. */
 export async function putScope(store: DesiredNow, history: History, request: ScopeRequest): Promise<PutScope> {
-  const { prepared, records, repairs } = request;
+  const { prepared, records, repairs, alsoOn } = request;
   const ids = new Map(records.map(({ name, id }) => [name, id]));
   const targets = new Map(
     prepared.map(({ instance }) => [instance.name, instance.targets.flatMap(({ name }) => ids.get(name) ?? [])]),
   );
-  if (repairs === undefined) return { compiled: prepared, devices: new Set([...targets.values()].flat()), targets };
+  if (repairs === undefined)
+    return { compiled: prepared, devices: new Set([...targets.values()].flat()), targets, doubts: [] };
   const services = new Map((await store.services()).map((service) => [service.name, service]));
   const isSame = documentComparison(request, services);
-  const mayDiffer = deviceComparison(store, history);
-  const devices = new Set(request.pruned.flatMap(({ name }) => services.get(name)?.targets ?? []));
-  const changed = new Set<string>();
+  const doubtOf = doubtFinder(store, history);
+  const devices = new Set([...alsoOn, ...request.pruned.flatMap(({ name }) => services.get(name)?.targets ?? [])]);
+  const chosen = new Set<string>();
+  const doubts: Doubt[] = [];
   for (const each of prepared) {
     const { name } = each.instance;
     const stored = services.get(name);
     if (stored === undefined || !isSame(each, stored, targets.get(name) ?? [])) {
-      changed.add(name);
+      chosen.add(name);
       for (const id of [...(targets.get(name) ?? []), ...(stored?.targets ?? [])]) devices.add(id);
-    } else
-      for (const id of stored.targets)
-        if (!devices.has(id) && (repairs.get(name)?.has(id) === true || (await mayDiffer(stored, id)))) devices.add(id);
+      continue;
+    }
+    for (const id of [...(repairs.get(name) ?? []), ...waitingDevices(stored)]) devices.add(id);
+    for (const id of stored.targets) {
+      const doubt = await doubtOf(stored, id);
+      if (doubt !== undefined) doubts.push(doubt);
+    }
   }
+  for (const { service } of doubts) chosen.add(service);
   const compiled = prepared.filter(
-    ({ instance: { name } }) => changed.has(name) || targets.get(name)?.some((id) => devices.has(id)),
+    ({ instance: { name } }) => chosen.has(name) || targets.get(name)?.some((id) => devices.has(id)),
   );
-  return { compiled, devices, targets };
+  return { compiled, devices, targets, doubts };
+}
+
+/** The devices that changed although no document did, if instances on them were not compiled. The put must be compiled again. */
+export function missedDevices({ compiled, targets }: PutScope, { devices }: Proposal): readonly DeviceId[] {
+  const names = new Set(compiled.map(({ instance }) => instance.name));
+  const skipped = new Set([...targets].flatMap(([name, ids]) => (names.has(name) ? [] : ids)));
+  return devices.filter((id) => skipped.has(id));
+}
+
+/** Remembers the instances that were compiled in vain, so that they are not compiled until their device changes again. */
+export function settleDoubts(history: History, { doubts }: PutScope, { body, devices }: Proposal): void {
+  const [put, planned] = [new Set(body.services.map(({ name }) => name)), new Set(devices)];
+  for (const { service, device, key } of doubts)
+    if (key !== undefined && !put.has(service) && !planned.has(device)) settledIn(history).set(key, true);
+}
+
+const MAX_SETTLED = 100_000;
+const settled = new WeakMap<History, LRUCache<string, true>>();
+
+function settledIn(history: History): LRUCache<string, true> {
+  return getOrCreate(settled, history, () => new LRUCache<string, true>({ max: MAX_SETTLED }));
 }
 
 /** Whether a consistent instance has the document and the inputs that it was last compiled from. */
@@ -95,11 +135,10 @@ function hasSameInputs(service: ServiceState, present: PresentInputs): boolean {
   );
 }
 
-/** Whether the same document may give another result on a device. */
-function deviceComparison(
+function doubtFinder(
   store: DesiredNow,
   history: History,
-): (service: ServiceState, device: DeviceId) => Promise<boolean> {
+): (service: ServiceState, device: DeviceId) => Promise<Doubt | undefined> {
   const read = async (id: DeviceId) => {
     const desired = await store.desiredDevice(id);
     return {
@@ -116,15 +155,17 @@ function deviceComparison(
     devices.set(id, device);
     const links = device.links.get(name) ?? [];
     // The value behind a secretRef may have changed.
-    if (links.some(({ value }) => value?.kind === "sealed") || waitingDevices(service).includes(id)) return true;
-    if (device.written <= revision) return false;
+    if (links.some(({ value }) => value?.kind === "sealed")) return { service: name, device: id };
+    if (device.written <= revision) return undefined;
+    const doubt = { service: name, device: id, key: JSON.stringify([name, revision, id, device.written]) };
+    if (settledIn(history).get(doubt.key) === true) return undefined;
     // Resources read the device's other configuration.
-    if (details?.resources !== undefined) return true;
+    if (details?.resources !== undefined) return doubt;
     const isNewer = (path: string): boolean => (device.items?.get(path)?.since ?? 0) > revision;
-    if (links.some(({ path }) => isNewer(path) || isNewer(listPathText(path)))) return true;
+    if (links.some(({ path }) => isNewer(path) || isNewer(listPathText(path)))) return doubt;
     const since = modulesSince.get(id) ?? Math.max(...(await history.moduleSets(id)).map(({ from }) => from));
     modulesSince.set(id, since);
-    return since > revision;
+    return since > revision ? doubt : undefined;
   };
 }
 

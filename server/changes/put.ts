@@ -5,9 +5,9 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
 import { emptyInstanceWarning } from "../../services/compile/empty-instance.ts";
 import { compileInstances } from "../../services/compile/compile-targets.ts";
-import type { DesiredState, ServiceState } from "../../services/desired-state.ts";
+import type { DesiredState, DeviceId, ServiceState } from "../../services/desired-state.ts";
 import type { Repairs } from "../../services/ownership/put-effect.ts";
-import { leftOut, putScope } from "./put-scope.ts";
+import { leftOut, missedDevices, putScope, settleDoubts } from "./put-scope.ts";
 import { type PutInstance, propose } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../devices/current-desired.ts";
@@ -45,6 +45,7 @@ export async function compilePut(
   context: CompileContext,
   submission: SubmissionDocument,
   repairsOf?: (services: readonly ServiceState[]) => Promise<Repairs>,
+  alsoOn: readonly DeviceId[] = [],
 ): Promise<CompiledSubmission> {
   const store = await desiredNow(context.store);
   const inputs = await readPresentInputs(context.store, store);
@@ -68,7 +69,15 @@ export async function compilePut(
   const submitted = new Set(instances.map(({ name }) => name));
   const resubmitted = (await store.services()).filter(({ name }) => submitted.has(name));
   const repairs = submission.allTargets === true ? undefined : await repairsOf?.(resubmitted);
-  const scope = await putScope(store, context.store, { ...present, submission, prepared, pruned, records, repairs });
+  const scope = await putScope(store, context.store, {
+    ...present,
+    submission,
+    prepared,
+    pruned,
+    records,
+    repairs,
+    alsoOn,
+  });
   const ids = scope.devices;
   const waiting = (await store.services()).filter((each) => waitingDevices(each).some((id) => ids.has(id)));
   const names = [...scope.compiled.map(({ instance }) => instance), ...pruned, ...waiting]
@@ -104,6 +113,9 @@ export async function compilePut(
     const proposal = orRefuse(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, terms));
     return withNestedBasis(proposal, definitions, { store, state: read });
   });
+  const missed = missedDevices(scope, proposed.proposal);
+  if (missed.length > 0) return compilePut(context, submission, repairsOf, [...alsoOn, ...missed]);
+  settleDoubts(context.store, scope, proposed.proposal);
   return {
     ...proposed,
     leftOut: leftOut(scope, proposed.proposal),
