@@ -17,15 +17,15 @@ interface PutDocuments {
   readonly given: readonly DefinitionDocument[];
   /** The definitions of its instances. */
   readonly used: readonly DefinitionDocument[];
-  /** The stored instances that it may retry. */
-  readonly waiting: readonly Holder[];
+  /** It may compile stored instances that wait. */
+  readonly retries: boolean;
 }
 
 /** Refuses pools that overlap, or whose `inUse` paths no device has. */
 export async function allocatorFor(
   context: CompileContext,
   store: DesiredNow,
-  { given, used, waiting }: PutDocuments,
+  { given, used, retries }: PutDocuments,
 ): Promise<Allocator> {
   const stored = await storedPools(store, await store.definitions());
   const changed = given.flatMap(({ pool, version, json }) =>
@@ -34,7 +34,7 @@ export async function allocatorFor(
   const pools = new Map<string, KnownPool>([...stored, ...changed.map((pool) => [pool.name, pool] as const)]);
   const written = changed.filter(({ name, document }) => stored.get(name)?.document !== document);
   // Reading every device is spared where nothing can allocate.
-  const allocates = [...new Set(used)].some(mayAllocate) || holdingsOf(waiting).length > 0;
+  const allocates = retries || [...new Set(used)].some(mayAllocate);
   const usage = await readUsage(context, store, allocates ? [...pools.values()] : written);
   const errors = [
     ...overlapErrors(
@@ -50,7 +50,8 @@ export async function allocatorFor(
     reserved: allocates && pools.size > 0 ? await reservedValues(context.store) : [],
     usesOf: ({ name }) => {
       const found = usage.get(name);
-      return found?.errors.length === 0 ? ok(found.uses) : failure(found?.errors ?? []);
+      if (found === undefined) throw new RangeError(`the inUse paths of pool ${name} were not read`);
+      return found.errors.length === 0 ? ok(found.uses) : failure(found.errors);
     },
   });
 }

@@ -86,7 +86,8 @@ export async function compilePut(
   const state = await narrowState(store, [...ids], names);
   const schemas = await schemasFor(context, state);
   const used = scope.compiled.map(({ definition }) => definition);
-  const allocator = await allocatorFor(context, store, { given: definitions, used, waiting });
+  const retries = waiting.length > 0 || submission.retry !== undefined;
+  const allocator = await allocatorFor(context, store, { given: definitions, used, retries });
   const options: CompileOptions = {
     allocator,
     targetOf: targetFinder(context, records, state, schemas),

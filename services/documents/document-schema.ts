@@ -113,7 +113,12 @@ export const providerConfigSchema = z.strictObject({
   spec: fields,
 });
 
-const poolNumber = integer.min(0n).max(BigInt(Number.MAX_SAFE_INTEGER));
+const upTo = (highest: number): z.ZodBigInt =>
+  z
+    .bigint(`expected an integer from 0 to ${String(highest)}, without quotes`)
+    .min(0n)
+    .max(BigInt(highest));
+const poolNumber = upTo(Number.MAX_SAFE_INTEGER);
 
 export const poolSchema = z
   .strictObject({
@@ -125,7 +130,7 @@ export const poolSchema = z
       .optional()
       .describe("The first and the last number of the pool."),
     prefix: z.string().optional().describe("The IPv4 or IPv6 prefix that the pool divides into subnets."),
-    length: integer.min(0n).max(128n).optional().describe("The prefix length of each value."),
+    length: upTo(128).optional().describe("The prefix length of each value."),
     space: name
       .optional()
       .describe("What the values identify, such as vlan or a VRF. Pools of different spaces may overlap."),

@@ -55,6 +55,7 @@ test.each<[object, string]>([
   [{ prefix: "10.0.0/24", length: 31 }, "is not a prefix"],
   [{ prefix: "10.0.0.0/24", length: 16 }, "no subnets of length 16"],
   [{ prefix: "10.0.0.0/24", length: 33 }, "no subnets of length 33"],
+  [{ prefix: "10.0.0.0/24", length: "31" }, "from 0 to 128, without quotes"],
   [{ range, inUse: ["/a[b"] }, "inUse path"],
 ])("%j is refused", (fields, message) => {
   expect(read(fields)).toMatchObject({ diagnostics: [{ message: expect.stringContaining(message) as string }] });
