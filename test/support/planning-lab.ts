@@ -164,6 +164,23 @@ export class PlanningLab {
     return this.#run(() => this.#devices.checkDriftOf({ target }));
   }
 
+  /** A drift check whose result is stored, as by `tenure drift`. */
+  async recordDrift(): Promise<void> {
+    const target = await this.#run(() => this.#graph.planTarget({ device: DEVICE, proposal: undefined }));
+    const { observation, ...outcome } = await this.#run(() => this.#devices.checkDriftOf({ target }));
+    if (outcome.kind === "failed") throw new Error(outcome.message);
+    const inSync = outcome.kind === "in-sync" ? "yes" : "no";
+    const { revision } = outcome;
+    await this.#run(() =>
+      this.#graph.recordSyncState({
+        device: DEVICE,
+        inSync,
+        revision,
+        ...(observation !== undefined && { observation }),
+      }),
+    );
+  }
+
   async import(mode: "record" | "preview" = "record"): Promise<ImportOutcome> {
     const device = await this.#run(() => this.#graph.deviceReference({ device: DEVICE }));
     const { observation } = await this.#run(() => this.#devices.observeDevice({ device, preview: mode === "preview" }));
