@@ -36,6 +36,7 @@ import { withInputs } from "../../services/inputs/record-inputs.ts";
 import { withNestedBasis } from "./nested-basis.ts";
 import { readPresentInputs } from "../services/lifecycle/outdated-services.ts";
 import { submittedDocuments } from "./put-documents.ts";
+import { selectorWarnings } from "./nested-warnings.ts";
 
 /**
  * Reports all errors of the first stage that has any: syntax; definitions, devices and parameters; rule output; conflicts.
@@ -120,7 +121,12 @@ export async function compilePut(
   return {
     ...proposed,
     leftOut: leftOut(scope, proposed.proposal),
-    warnings: [...literalWarnings(state, changes), ...waitingWarnings(state, changes), ...emptyWarnings(state, puts)],
+    warnings: [
+      ...literalWarnings(state, changes),
+      ...waitingWarnings(state, changes),
+      ...emptyWarnings(state, puts),
+      ...selectorWarnings(scope.compiled, records),
+    ],
   };
 }
 

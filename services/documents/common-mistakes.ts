@@ -25,13 +25,14 @@ export function jinjaWarnings(value: PositionedValue): readonly Diagnostic<Mista
 
 const FIELD_HINTS: readonly (readonly [RegExp, string])[] = [
   [/^unknown field rules\.\d+\.(?:state|ensure|operation|delete)$/u, "absent: true, to delete a node"],
-  [/^unknown field rules\.\d+\.(?:loop|with_\w+|for_each)$/u, "for: NAME in EXPRESSION"],
+  [/^unknown field (?:rules|definitions)\.\d+\.(?:loop|with_\w+|for_each)$/u, "for: NAME in EXPRESSION"],
   [
     /^unknown field rules\.\d+\.(?:(?:insert)?(?:before|after)|position)$/u,
     "insert: first, last, { before: KEY } or { after: KEY }",
   ],
-  [/^unknown field (?:hosts|devices|selector)$/u, "targets"],
-  [/^unknown field (?:vars|params)$/u, "parameters"],
+  [/^unknown field (?:definitions\.\d+\.)?(?:hosts|devices|selector)$/u, "targets"],
+  [/^unknown field (?:definitions\.\d+\.)?(?:vars|params)$/u, "parameters"],
+  [/^unknown field (?:includes?|imports?|uses|nested)$/u, "definitions, to nest other definitions"],
   [/expected a string, not a (?:number|boolean)/u, "the value in quotes"],
 ];
 
@@ -41,7 +42,7 @@ export function fieldHint(message: string): string | undefined {
 
 const TYPE_HINTS: Readonly<Record<string, string>> = {
   boolean: "true or false, without quotes; yes, no, on and off are strings",
-  string: "a string; put a number or boolean in quotes",
+  string: "a string; put a number or boolean in quotes, or convert an expression with string(..)",
   integer: "a whole number without quotes",
   number: "a whole number without quotes",
   array: "a list, such as [a, b]",

@@ -1,20 +1,21 @@
 /** The `targets` of a nested definition: a subset of the instance's. */
 import type { PositionedValue } from "../../codec/yaml/positioned-value.ts";
 import { isSelector, parseSelector, selects } from "../../model/device-selector.ts";
-import { type Diagnostic, type Result, allOk, failure, mapOk, ok, sourceError } from "../../model/diagnostic.ts";
+import { type Result, allOk, failure, mapOk, ok, sourceError } from "../../model/diagnostic.ts";
 import type { CompileTarget } from "../compile/yield.ts";
 import { someOf } from "../documents/find-definition.ts";
 import { type Target, splitSelectors } from "../documents/targets.ts";
 
 const problem = sourceError<"nested-target">;
 
-/** Of the targets that contain no expression. */
-export function writtenTargetErrors(data: PositionedValue | undefined): readonly Diagnostic[] {
+/** The targets that contain no expression. */
+export function writtenTargets(data: PositionedValue | undefined): Result<readonly Target[]> {
   const written = (data === undefined ? [] : itemsOf(data)).filter(
     (item) => item.kind === "scalar" && !String(item.value).includes("${"),
   );
   const targets = allOk(written.map(targetOf));
-  return targets.kind === "ok" ? splitSelectors(targets.value) : targets.diagnostics;
+  const split = targets.kind === "ok" ? splitSelectors(targets.value) : [];
+  return split.length > 0 ? failure(split) : targets;
 }
 
 /** Whether the evaluated `targets` include the device. `all` has the instance's targets. */
@@ -33,7 +34,9 @@ export function includesDevice(
     if (isSelector(name) || all.has(name) || [...all].some(isSelector))
       return ok(name === device.name || selects(name, device));
     const message = `${name} is not a target of the instance`;
-    return failure([problem("nested-target", message, position, someOf(name, [...all].sort()))]);
+    const isExpression = /^(?:params|vars|labels)[.[]/u.test(name);
+    const expected = isExpression ? `the expression in \${..}` : someOf(name, [...all].sort());
+    return failure([problem("nested-target", message, position, expected)]);
   });
   return mapOk(allOk(matches), (each) => each.includes(true));
 }

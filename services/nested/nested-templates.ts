@@ -5,7 +5,7 @@ import { type DataTemplate, readDataTemplate } from "../compile/data-template.ts
 import { type Rounds, compileRounds } from "../compile/rounds.ts";
 import type { DefinitionDocument, NestedRule } from "../documents/document-types.ts";
 import { parameterNames } from "../documents/parameters.ts";
-import { writtenTargetErrors } from "./nested-targets.ts";
+import { writtenTargets } from "./nested-targets.ts";
 
 export interface NestedTemplate {
   readonly rule: NestedRule;
@@ -23,7 +23,8 @@ export function nestedTemplates(definition: DefinitionDocument): Result<readonly
 }
 
 function templateOf(rule: NestedRule, definition: DefinitionDocument): Result<NestedTemplate> {
-  const errors: Diagnostic[] = [...writtenTargetErrors(rule.targets)];
+  const written = writtenTargets(rule.targets);
+  const errors: Diagnostic[] = written.kind === "error" ? [...written.diagnostics] : [];
   const rounds = compileRounds(rule, parameterNames(definition), errors);
   const [parameters, targets] = [rule.parameters, rule.targets].map((data) => {
     const template = data && readDataTemplate(data, rounds.names);

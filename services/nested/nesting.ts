@@ -26,6 +26,7 @@ export class Nesting {
   readonly #find: NestedFinder;
   readonly #done = new Map<string, Resolved | undefined>();
   readonly #path: Step[] = [];
+  readonly #unknown = new Set<string>();
 
   constructor(find: NestedFinder) {
     this.#find = find;
@@ -59,6 +60,8 @@ export class Nesting {
   async #follow(rule: NestedRule): Promise<Resolved | undefined> {
     const found = await this.#find(rule);
     if (found.kind === "error") {
+      if (this.#unknown.has(rule.definition.name)) return undefined;
+      this.#unknown.add(rule.definition.name);
       const outer = namesOf(this.#path).slice(0, -1);
       const steps = placesOf(this.#path.slice(0, -1)).reverse();
       for (const { message, places, ...rest } of found.diagnostics)

@@ -24,6 +24,7 @@ import { providerConfigFor } from "./provider-config.ts";
 import { fieldName, specError } from "./resource-spec.ts";
 import type { ProviderConfig } from "../documents/document-types.ts";
 import { valueAt } from "../../codec/yaml/document-fields.ts";
+import { chainText } from "../nested/chain-text.ts";
 
 export interface MappedResource {
   readonly service: string;
@@ -59,8 +60,9 @@ export function resourceYields(
   );
   const terminal = errors.filter(({ reason }) => reason !== "FailedPrecondition");
   if (terminal.length > 0) return failure(terminal.map((error) => resourceError(resource, error)));
+  const within = resource.chain === undefined ? "" : `in ${chainText(resource.chain.definitions)}: `;
   const preconditions = errors.map(({ field, message }) => ({
-    message: `${labelOf(resource)}: ${message}`,
+    message: `${within}${labelOf(resource)}: ${message}`,
     field: fieldName(stepsOf(field)),
     position: positionOf(resource, field),
   }));

@@ -144,7 +144,10 @@ export function hideSecrets(
     return items(value).map((nested) =>
       hideEntry(
         nested,
-        (visit) => mapMembers(nested, (key, each) => (key === "parameters" ? mapScalars(each, visit) : each)),
+        (visit) =>
+          mapMembers(nested, (key, each) =>
+            key === "parameters" || key === "parametersAsTyped" ? mapScalars(each, visit) : each,
+          ),
         isParameter,
       ),
     );

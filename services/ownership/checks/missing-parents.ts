@@ -7,6 +7,7 @@ import { formatInstancePath, isAtOrBelow, parentPathText } from "../../../model/
 import type { Yield } from "../../compile/yield.ts";
 import type { DeviceDraft } from "../draft/device-draft.ts";
 import { SortedPaths } from "../sorted-paths.ts";
+import { chainText } from "../../nested/chain-text.ts";
 
 export interface PutOnDevice {
   readonly yields: readonly Yield[];
@@ -35,12 +36,17 @@ export function missingParents(
         );
         if (within === undefined) return [];
         const others = siblingsOf(draft, depends);
+        const { writer, chain } = depends;
+        const service = chain ? `${depends.service} in ${chainText(chain.definitions)}` : depends.service;
         return [
           {
             code: "parent-missing",
             severity: "error",
-            message: `${deviceName} ${depends.text} is not in desired state: ${depends.service} depends on it, and sets ${within.text} in it`,
-            places: [depends.writer, within.writer, instance].map((position) => ({ kind: "source", position })),
+            message: `${deviceName} ${depends.text} is not in desired state: ${service} depends on it, and sets ${within.text} in it`,
+            places: [writer, within.writer, ...(chain?.steps ?? []), instance].map((position) => ({
+              kind: "source",
+              position,
+            })),
             expected: others.length === 0 ? "an existing node" : `an existing entry: ${others.join(", ")}`,
             remedy: "correct the name, import the device if it has the node, or create the node with relation: owns",
           },

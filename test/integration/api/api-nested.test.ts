@@ -58,7 +58,7 @@ const nesting = (name: string, definition: string, more: object = {}) => ({
 });
 const instance = { kind: "service", name: "acme", definition: "customer", targets: ["r1"] };
 
-test("blame and service show name the chain, which follows puts and rollbacks", async () => {
+test("blame and service show name the chain, which follows puts and survives a rollback, prune and rebuild", async () => {
   const { api, store, context, put, accept, mtu } = await openLab();
   await put(port("1", 1400), nesting("access", "port"), nesting("customer", "access"));
   await put(instance);
@@ -73,6 +73,9 @@ test("blame and service show name the chain, which follows puts and rollbacks", 
   await put(nesting("customer", "port"), instance);
   expect((await api.cli("blame", "r1")).out.match(/\(customer > port\)/gu)).toHaveLength(2);
   await accept((await compileRollback(context, { to: first, devices: "all" })).proposal.body);
+  expect(await mtu()).toContain("(customer > access > port)");
+  await store.prune({ before: new Date("2999-01-01T00:00:00Z"), actor: "tester", key: "prune" });
+  await store.rebuild();
   expect(await mtu()).toContain("(customer > access > port)");
   const discovery = await api.cli("discover", "r1", "--definition", "customer", "--out", testFolder(), "--json");
   expect(JSON.parse(discovery.err)).toMatchObject({ code: "not-invertible" });
@@ -157,6 +160,9 @@ test("a waiting resource is retried with the documents of its put", async () => 
   const customer = nesting("customer", "uplink", { targets: ["r1", "r2"], parameters: { name: "eth0" } });
   await put(uplink(1400), customer, { ...instance, targets: ["r1", "r2"] });
   expect(await store.linksOf("acme")).toEqual([]);
+  expect((await store.service("acme"))?.details?.resources?.[0]?.preconditions?.[0]?.message).toContain(
+    "in customer > uplink: ",
+  );
   await put(uplink(1600));
   const text = JSON.stringify({ kind: "VRF", name: "blue", targets: ["r1"], spec: { name: "blue" } });
   const submission: SubmissionDocument = {
@@ -167,5 +173,15 @@ test("a waiting resource is retried with the documents of its put", async () => 
   await accept((await compilePut(context, submission)).proposal.body);
   expect((await store.linksOf("acme")).filter(({ path }) => path.endsWith("/mtu"))).toMatchObject([
     { device: "d1", value: { text: "1400" }, chain: ["customer", "uplink"] },
+  ]);
+});
+
+test("a selector that matches no device is a warning", async () => {
+  const { context } = await openLab();
+  const documents = [port("1", 1400), nesting("customer", "port", { targets: ["r1*", "role=laef"] }), instance];
+  const files = documents.map((each, at) => ({ name: `${String(at)}.json`, text: JSON.stringify(each) }));
+  const { warnings } = await compilePut(context, { format: "tenure-submission/1", files });
+  expect(warnings?.map(({ message }) => message)).toEqual([
+    expect.stringMatching(/^1\.json:1:\d+: targets of nested definition port: selector role=laef matches no device/u),
   ]);
 });

@@ -7,7 +7,7 @@ import { compileInstances } from "../../../../services/compile/compile-targets.t
 import { type KnownDefinition, prepareInstances } from "../../../../services/compile/prepare-instances.ts";
 import { redactParameters } from "../../../../services/compile/secret-parameters.ts";
 import { definitionsIn } from "../../../../services/nested/parts.ts";
-import { secretParameters } from "../../../../services/review/document-secrets.ts";
+import { hideSecrets, secretParameters } from "../../../../services/review/document-secrets.ts";
 import type { DefinitionDocument, InstanceDocument } from "../../../../services/documents/document-types.ts";
 import { readSubmission } from "../../../../services/documents/documents.ts";
 import { withNested } from "../../../../services/nested/submission-nesting.ts";
@@ -146,6 +146,16 @@ describe("parameters", () => {
   });
 });
 
+test("the spelling of a literal secret is hidden in a diff", async () => {
+  const { known } = await resolve({
+    outer: nests("{definition: login, parameters: {word: 0xc0ffee}}"),
+    login: `rules: [{path: /system/password, value: "\${params.word}"}]`,
+  });
+  const documents = definitionsIn([...known.values()][0]!).map(({ definition }) => definition.json);
+  expect(JSON.stringify(documents)).toContain("c0ffee");
+  expect(JSON.stringify(hideSecrets(documents, [], () => true))).not.toMatch(/c0ffee|12648430/u);
+});
+
 describe("targets", () => {
   const on = (targets: string): Definitions => ({
     outer: nests(`{definition: host, parameters: {name: x}, targets: ${targets}}`),
@@ -216,7 +226,7 @@ describe("errors", () => {
       "a:5:17, b:5:17: definitions nest each other in a cycle: a > b > a",
     ],
     [
-      { outer: nests("definition: a", "definition: a"), a: nests("definition: nope") },
+      { outer: nests("definition: a", "definition: a"), a: nests("definition: nope", "definition: nope") },
       "a:5:17, outer:5:17: in outer > a: there is no definition nope",
     ],
     [
