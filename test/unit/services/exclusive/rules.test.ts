@@ -3,6 +3,7 @@ import { treeFromItems } from "../../../../codec/items.ts";
 import type { Result } from "../../../../model/diagnostic.ts";
 import { removedPaths } from "../../../../plan/target.ts";
 import { withoutChange } from "../../../../services/ownership/revert.ts";
+import { rollback } from "../../../../services/ownership/rollback.ts";
 import { at, network } from "../../../support/ownership-network.ts";
 import { OwnershipStory, type StoryRule } from "../../../support/ownership-story.ts";
 import { valueOf } from "../../../support/results.ts";
@@ -101,6 +102,16 @@ test("the plan deletes an entry that only the device has, and nothing inside the
   const device = withVlans("9").import("r1", { set: [[at.vlanName("1"), "x"]] });
   const items = [...device.state.devices.get("id-r1")!.items.values()].map(({ item }) => item);
   expect(removedPaths(valueOf(treeFromItems(network, items)), wish!)).toEqual([at.vlan("9")]);
+});
+
+test("a rollback restores the deleted entries, and another restores the claim", () => {
+  const story = withVlans("9");
+  const [before, after] = [story.state, story.putOne("a", only(1)).state];
+  const returnTo = (then: typeof before): readonly string[] =>
+    story.commit(valueOf(rollback({ now: story.state, then, schemas: new Map([["id-r1", network]]), devices: "all" })));
+  expect([returnTo(before), story.paths()]).toEqual([[], [at.vlan("9")]]);
+  expect([returnTo(after), story.paths(), story.status("a")]).toEqual([[], [at.vlan("1")], "consistent"]);
+  expect(story.import("r1", { set: [[at.vlan("8")]] }).status("a")).toHaveLength(1);
 });
 
 test("a revert does not restore an entry of a list that has become exclusive", () => {
