@@ -107,3 +107,30 @@ test("a preview warns of a service without data nodes", async () => {
   await writeFile(file, yaml(resource("VRF", "nothing", { name: "blue" }, { when: "false" })));
   expect(await job.tenure("service", "put", file, "--preview")).toContain("[service-empty]");
 });
+
+test("case 232: resources become outdated, are refreshed in one plan and are exported without change", async () => {
+  const bgp = (bgpName: string): string =>
+    yaml({ kind: "providerConfig", name: "site", family: "openconfig", spec: { bgpName } });
+  const reasons = async (name: string) => (await site.service(name)).outdated?.map(({ message }) => message);
+  const text = `kind: Interface\nname: lo\ntargets: [role=leaf]\nspec: { name: eth7, mtu: 0x600 }\n---\n`;
+  await job.tenure("device", "set", "r1", "--label", "role=leaf");
+  await job.approve(await site.put(text + yaml(resource("Interface", "late", { name: "eth8", vrf: "blue" }))));
+  await job.tenure("device", "set", "r2", "--label", "role=leaf");
+  expect(await reasons("lo")).toEqual(["targeted but not covered: r2"]);
+  expect(await reasons("port")).toEqual(["the choice of providerConfig changed on r1"]);
+  expect(await job.tenure("drift", "--all")).toContain("Desired state is behind outdated services: lo, port, red.");
+
+  await job.tenure("service", "refresh", "--all");
+  await approveWaitingPlan();
+  expect(await desired("r2")).toContain("<mtu>1536</mtu>");
+  expect(await job.tenure("service", "list")).not.toContain("outdated");
+  expect(await job.tenure("service", "refresh", "--all")).toContain("No changes");
+
+  const out = join(site.folder, "export");
+  await job.tenure("service", "export", "--out", out);
+  expect(await job.tenure("service", "put", out)).toContain("No changes");
+  expect((await job.placesWith(["not-for-plans"])).filter((place) => place.startsWith(out))).toEqual([]);
+
+  await site.submit(bgp("overlay"), { mode: "record" });
+  expect(await reasons("bgp")).toEqual(["providerConfig site changed"]);
+});
