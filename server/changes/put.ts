@@ -5,9 +5,9 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
 import { emptyInstanceWarning } from "../../services/compile/empty-instance.ts";
 import { compileInstances } from "../../services/compile/compile-targets.ts";
-import type { DesiredState, ServiceState } from "../../services/desired-state.ts";
+import type { DesiredState, DeviceId, ServiceState } from "../../services/desired-state.ts";
 import type { Repairs } from "../../services/ownership/put-effect.ts";
-import { leftOut, putScope } from "./put-scope.ts";
+import { leftOut, missedDevices, putScope, settleDoubts } from "./put-scope.ts";
 import { type PutInstance, propose } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../devices/current-desired.ts";
@@ -36,6 +36,7 @@ import { withInputs } from "../../services/inputs/record-inputs.ts";
 import { withNestedBasis } from "./nested-basis.ts";
 import { readPresentInputs } from "../services/lifecycle/outdated-services.ts";
 import { submittedDocuments } from "./put-documents.ts";
+import { selectorWarnings } from "./nested-warnings.ts";
 
 /**
  * Reports all errors of the first stage that has any: syntax; definitions, devices and parameters; rule output; conflicts.
@@ -45,6 +46,7 @@ export async function compilePut(
   context: CompileContext,
   submission: SubmissionDocument,
   repairsOf?: (services: readonly ServiceState[]) => Promise<Repairs>,
+  alsoOn: readonly DeviceId[] = [],
 ): Promise<CompiledSubmission> {
   const store = await desiredNow(context.store);
   const inputs = await readPresentInputs(context.store, store);
@@ -68,7 +70,15 @@ export async function compilePut(
   const submitted = new Set(instances.map(({ name }) => name));
   const resubmitted = (await store.services()).filter(({ name }) => submitted.has(name));
   const repairs = submission.allTargets === true ? undefined : await repairsOf?.(resubmitted);
-  const scope = await putScope(store, context.store, { ...present, submission, prepared, pruned, records, repairs });
+  const scope = await putScope(store, context.store, {
+    ...present,
+    submission,
+    prepared,
+    pruned,
+    records,
+    repairs,
+    alsoOn,
+  });
   const ids = scope.devices;
   const waiting = (await store.services()).filter((each) => waitingDevices(each).some((id) => ids.has(id)));
   const names = [...scope.compiled.map(({ instance }) => instance), ...pruned, ...waiting]
@@ -77,7 +87,8 @@ export async function compilePut(
   const state = await narrowState(store, [...ids], names);
   const schemas = await schemasFor(context, state);
   const used = scope.compiled.map(({ definition }) => definition);
-  const allocator = await allocatorFor(context, store, { given: definitions, used, waiting });
+  const retries = waiting.length > 0 || submission.retry !== undefined;
+  const allocator = await allocatorFor(context, store, { given: definitions, used, retries });
   const options: CompileOptions = {
     allocator,
     targetOf: targetFinder(context, records, state, schemas),
@@ -104,10 +115,18 @@ export async function compilePut(
     const proposal = orRefuse(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, terms));
     return withNestedBasis(proposal, definitions, { store, state: read });
   });
+  const missed = missedDevices(scope, proposed.proposal);
+  if (missed.length > 0) return compilePut(context, submission, repairsOf, [...alsoOn, ...missed]);
+  settleDoubts(context.store, scope, proposed.proposal);
   return {
     ...proposed,
     leftOut: leftOut(scope, proposed.proposal),
-    warnings: [...literalWarnings(state, changes), ...waitingWarnings(state, changes), ...emptyWarnings(state, puts)],
+    warnings: [
+      ...literalWarnings(state, changes),
+      ...waitingWarnings(state, changes),
+      ...emptyWarnings(state, puts),
+      ...selectorWarnings(scope.compiled, records),
+    ],
   };
 }
 
