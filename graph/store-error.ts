@@ -2,6 +2,12 @@
 export type StoreErrorCode =
   /** Another process owns the data folder; details: pid, since, api. */
   | "already-open"
+  /** Another server has taken over the database, or this one is a standby. Nothing was written. */
+  | "not-leader"
+  /** PostgreSQL cannot be reached or refuses a statement. The message says so if a write may have been stored. */
+  | "database-unavailable"
+  /** The data directory and the configured database do not belong together. */
+  | "wrong-storage"
   /** A complete record is damaged or does not follow its predecessor; details: record, segment. */
   | "journal-broken"
   /** A record of a kind or form that this version does not know; details: record. */
@@ -61,6 +67,11 @@ export class StoreError extends Error {
 /** True for a store error, of the given code where one is given. */
 export function isStoreError(error: unknown, code?: StoreErrorCode): error is StoreError {
   return error instanceof StoreError && (code === undefined || error.code === code);
+}
+
+/** Says nothing about the data: the same call may succeed later, or on the leader. */
+export function isBackendError(error: unknown): error is StoreError {
+  return isStoreError(error, "not-leader") || isStoreError(error, "database-unavailable");
 }
 
 /** A document that was stored, and cannot be read any more. */

@@ -8,18 +8,19 @@ import { join } from "node:path";
 import { type DataPaths, dataPaths } from "../runtime/paths.ts";
 import { type UserDirectory, openUserDirectory } from "./access/user-directory.ts";
 import { AuditLog } from "./audit/audit-log.ts";
+import type { Claim, PostgresSettings } from "./backend/backend.ts";
+import { claimBackend } from "./backend/open-backend.ts";
 import { type BackupReport, writeBackup } from "./backup/write-backup.ts";
 import { type CheckFinding, type CheckOptions, checkStore } from "./check/check.ts";
 import { type DocumentStore, openDocumentStore } from "./documents/document-store.ts";
 import { type SealedDocuments, openSealedDocuments } from "./documents/sealed-documents.ts";
-import { type FileOperations, realFiles } from "./disk/files.ts";
+import type { FileOperations } from "./disk/files.ts";
 import { refuseWithoutSpace } from "./disk/free-space.ts";
 import { type PruneContext, type PruneReport, type PruneRequest, previewPrune, pruneHistory } from "./history/prune.ts";
 import { type VerifyReport, verifyStore } from "./history/verify.ts";
 import { type JournalOpening, openJournal } from "./journal/journal.ts";
 import { type Locks, openLocks } from "./locks/locks.ts";
 import { createMutex } from "./mutex.ts";
-import { acquireDirectoryLock } from "./disk/directory-lock.ts";
 import { type StoreReads, createReads } from "./reads.ts";
 import type { HangWatch } from "./database/hang-watch.ts";
 import { type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
@@ -41,10 +42,16 @@ export interface StoreOptions {
   /** Told when the graph's database no longer answers; without it such a call is waited for. */
   readonly hangWatch?: HangWatch;
   readonly files?: FileOperations;
+  /** Keeps the logs and documents in PostgreSQL. */
+  readonly postgres?: PostgresSettings | undefined;
+  /** The caller's claim on this data directory, in place of `files` and `postgres`. The caller releases it. */
+  readonly claim?: Claim | undefined;
 }
 
 export interface GraphStore extends StoreReads, StoreWrites {
   readonly paths: DataPaths;
+  /** Whatever must last is written through its `files`. */
+  readonly claim: Claim;
   /** What opening the journal found: how many records, and whether a torn tail was cut. */
   readonly opening: JournalOpening;
   readonly documents: DocumentStore;
@@ -86,21 +93,14 @@ const DEFAULT_RESERVE_BYTES = 128 * 1024 * 1024;
  * then being changed.
  */
 export async function openStore(options: StoreOptions): Promise<GraphStore> {
-  const files = options.files ?? realFiles;
   const clock = options.clock ?? (() => new Date());
   const report = options.report ?? (() => undefined);
   const paths = dataPaths(options.dataFolder);
-  await files.makeFolder(paths.folder);
   const { hangWatch } = options;
-  const owner = await acquireDirectoryLock({
-    lockFile: paths.ownerLock,
-    infoFile: paths.ownerInfo,
-    files,
-    clock,
-    hangWatch,
-  });
+  const claim = options.claim ?? (await claimBackend(options));
+  const { files } = claim;
   /** Undone in reverse order, at the end or when a later step fails. */
-  const closers: (() => Promise<void>)[] = [() => owner.release()];
+  const closers: (() => Promise<void>)[] = options.claim === undefined ? [() => claim.release()] : [];
   const closeAll = async () => {
     const failures: unknown[] = [];
     for (const close of closers.splice(0).reverse()) await close().catch((error: unknown) => failures.push(error));
@@ -168,6 +168,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       ...reads,
       ...writes,
       paths,
+      claim,
       opening: journal.opening,
       documents: documentsWithRoom(documents, room),
       sealedDocuments: {
@@ -181,7 +182,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       transactions,
       users,
       audit,
-      announce: (api) => owner.announce(api),
+      announce: (api) => claim.announce(api),
       check: () => upkeep.run(async () => [...(await checkStore(checking)), ...(await audit.check())]),
       prune: (request) =>
         upkeep.run(() =>

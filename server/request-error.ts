@@ -51,6 +51,8 @@ const STORE_STATUS: Readonly<Partial<Record<StoreErrorCode, number>>> = {
   "not-canonical": 400,
   "record-too-large": 413,
   "no-space": 507,
+  "not-leader": 503,
+  "database-unavailable": 503,
 };
 
 /** Undefined for an unexpected error, which the caller logs. */

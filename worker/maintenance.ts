@@ -5,6 +5,7 @@ import { defaultDataFolder } from "../runtime/paths.ts";
 import { SecretError } from "../runtime/secrets/secret-keys.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
 import { exitOnHang } from "./process/exit-on-hang.ts";
+import { readPostgresSettings } from "./settings/postgres-settings.ts";
 import type { GraphEvent } from "../graph/start/graph-database.ts";
 
 /** `value` is printed with `--json`, `text` without. */
@@ -30,6 +31,7 @@ export async function runMaintenance(work: (store: GraphStore) => Promise<Mainte
 export async function withStore<T>(work: (store: GraphStore) => Promise<T>): Promise<T> {
   const store = await openStore({
     dataFolder: defaultDataFolder(),
+    postgres: await readPostgresSettings(defaultDataFolder()),
     report: (event) => {
       if (!isJson) process.stderr.write(`${eventText(event)}\n`);
     },

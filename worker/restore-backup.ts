@@ -13,7 +13,7 @@ await runReported(async () => {
   const manifest = await restoreBackup({ from, dataFolder, files: realFiles, clock: () => new Date() });
   const { records, secretKeys } = manifest;
   return withStore(async (store) => {
-    await writeIdentity(dataFolder, "unused");
+    await writeIdentity(store, "unused");
     const { findings } = await store.verify();
     const revision = await store.currentRevision();
     const lines = [`${dataFolder} holds records ${records.first} to ${records.last}, up to revision ${revision}`];

@@ -5,7 +5,7 @@ import type { WorkflowRequest } from "../../contract/activities/admission.ts";
 import { unscoped } from "../../contract/temporal/temporal-scope.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { readIfThere } from "../backup/backup-files.ts";
-import { realFiles, replaceFile } from "../disk/files.ts";
+import { type FileOperations, replaceFile } from "../disk/files.ts";
 
 const KEY_BYTES = 32;
 
@@ -39,14 +39,14 @@ export class RequestSigner {
 }
 
 /** The key is not backed up: losing it fails only the requests that are in flight. */
-export async function openRequestSigner(folder: string): Promise<RequestSigner> {
+export async function openRequestSigner(folder: string, files: FileOperations): Promise<RequestSigner> {
   const path = join(folder, "signing-key");
-  const stored = await readIfThere(realFiles, path);
+  const stored = await readIfThere(files, path);
   if (stored?.length === KEY_BYTES) return new RequestSigner(stored);
   const key = randomBytes(KEY_BYTES);
-  await realFiles.makeFolder(folder);
-  await replaceFile(realFiles, path, `${path}.tmp`, key);
-  await realFiles.syncFolder(folder);
+  await files.makeFolder(folder);
+  await replaceFile(files, path, `${path}.tmp`, key);
+  await files.syncFolder(folder);
   return new RequestSigner(key);
 }
 

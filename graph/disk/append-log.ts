@@ -1,5 +1,5 @@
 import { type FileOperations, type OpenFile, writeWhole } from "./files.ts";
-import { StoreError } from "../store-error.ts";
+import { StoreError, isBackendError } from "../store-error.ts";
 
 /** An append-only file of whole, durable lines. Calls must not overlap. */
 export interface AppendLog {
@@ -56,6 +56,7 @@ export async function openAppendLog(options: {
         if (isClosed) throw new Error("the log is closed");
         if (file === undefined) await cutBack();
       } catch (error) {
+        if (isBackendError(error)) throw error;
         const message = `cannot recover ${path} after a failed write: ${messageOf(error)}`;
         throw new StoreError("stopped", message, {}, error);
       }
@@ -65,6 +66,7 @@ export async function openAppendLog(options: {
         try {
           await cutBack();
         } catch (second) {
+          if (isBackendError(error)) throw error;
           throw new StoreError("stopped", `cannot write or truncate ${path}: ${messageOf(second)}`, {}, error);
         }
         throw error;

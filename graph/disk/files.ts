@@ -34,6 +34,26 @@ export interface FileOperations {
   remove(path: string): Promise<void>;
   /** Without it a created or renamed file may be lost in a power cut. */
   syncFolder(folder: string): Promise<void>;
+  /** Undefined for a path on the local disk. */
+  inDatabase?(path: string): DatabasePath | undefined;
+}
+
+/** What a database does in one round trip. Its files can only be appended to, truncated or replaced. */
+export interface DatabasePath {
+  /** Atomic and durable. For equal content the modification time may stay up to a day old. */
+  replace(bytes: Uint8Array): Promise<void>;
+  /** The bytes from `offset` on. */
+  readFrom(offset: number): Promise<Uint8Array>;
+  /** Every file below this folder, at any depth. */
+  entries(): AsyncGenerator<ListedEntry>;
+}
+
+export interface ListedEntry {
+  /** Relative to the listed folder. */
+  readonly name: string;
+  readonly bytes: number;
+  /** Epoch milliseconds. */
+  readonly modified: number;
 }
 
 /** Larger reads and writes go to the thread pool. */
@@ -128,6 +148,8 @@ export async function replaceFile(
   temporary: string,
   bytes: Uint8Array,
 ): Promise<void> {
+  const stored = files.inDatabase?.(path);
+  if (stored !== undefined) return stored.replace(bytes);
   try {
     const file = await files.openForWriting(temporary);
     try {

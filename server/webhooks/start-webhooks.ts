@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Logger } from "pino";
-import { realFiles } from "../../graph/disk/files.ts";
 import { openFoldedLog } from "../../graph/disk/folded-log.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
@@ -46,13 +45,13 @@ export async function startWebhooks(
 
 /** A new webhook starts at the end of the audit log, and a removed one is forgotten. */
 async function openPositions(
-  { paths, audit }: GraphStore,
+  { paths, audit, claim }: GraphStore,
   webhooks: readonly WebhookSettings[],
 ): Promise<QueueContext["positions"]> {
   const log: QueueContext["positions"] = await openFoldedLog({
     path: join(paths.access, "webhooks.jsonl"),
     name: "webhook log",
-    files: realFiles,
+    files: claim.files,
     empty: {},
     apply: (_before, { positions }) => positions,
     lazy: true,

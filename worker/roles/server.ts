@@ -1,5 +1,4 @@
 /** The role `graph`, the Tenure server: holds the data directory, serves the API and runs the control activities. */
-import { existsSync } from "node:fs";
 import { Worker } from "@temporalio/worker";
 import { admissionSteps } from "../../server/identity/admission.ts";
 import { createGraphActivities, createLockActivities } from "../../activities/control/graph-activities.ts";
@@ -20,6 +19,7 @@ import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { openServerStore } from "../../server/system/open-server-store.ts";
 import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../settings/config.ts";
+import { postgresSettings } from "../settings/postgres-settings.ts";
 import { dataConverterPaths } from "../temporal/data-converter.ts";
 import { readGivenProfiles } from "../settings/device-profiles.ts";
 import { exitOnHang } from "../process/exit-on-hang.ts";
@@ -45,11 +45,10 @@ export interface StartedServer {
 export async function startServer(context: RoleContext, files: FileOperations | undefined): Promise<StartedServer> {
   const { dataFolder, config, logger, monitor, closers } = context;
   const listen = await listenSettings(dataFolder, config.api);
-  const isNew = !existsSync(dataPaths(dataFolder).journal);
   const graph = await openGraph(context, files);
   const scope =
     context.temporal.shared === true
-      ? await withClient(context.temporal, (client) => chooseScope(client, { dataFolder, isNew }, logger))
+      ? await withClient(context.temporal, (client) => chooseScope(client, graph.store, logger))
       : "";
   const connected = await connectTemporal({ ...context.temporal, ...dataConverterPaths, scope });
   const temporal = withSignatures(connected, graph.access.signer, graph.access.hasUsers);
@@ -108,7 +107,10 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
   const hangWatch = exitOnHang((message) => {
     logger.fatal(message);
   });
-  const store = await openServerStore({ dataFolder, hangWatch, ...(files && { files }) }, logger);
+  const store = await openServerStore(
+    { dataFolder, hangWatch, postgres: postgresSettings(config), ...(files && { files }) },
+    logger,
+  );
   closers.push(() => store.close());
   monitor.checks.set("store", () => store.currentRevision());
   if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)
@@ -116,7 +118,7 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
   const openSecrets = (): Promise<SecretBox> => openSecretBox(dataPaths(dataFolder).secretKeys);
   const access = {
     hasUsers: (): boolean => hasUsers(store.users, config.auth),
-    signer: await openRequestSigner(store.paths.access),
+    signer: await openRequestSigner(store.paths.access, store.claim.files),
     secretRefs: config.auth.secretRefs,
     usesDefaultApproval: (config.approval.author ?? config.approval.policy) === undefined,
   };

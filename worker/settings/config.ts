@@ -37,6 +37,19 @@ const fileSchema = z.strictObject({
       plaintext: z.boolean().optional(),
     })
     .prefault({}),
+  postgres: z
+    .strictObject({
+      /** Keeps the logs and documents in this database. */
+      url: z
+        .string()
+        .refine((url) => !/^[^@]*\/\/[^@]*:[^@]*@|[?&]password=/u.test(url), {
+          error: "must not hold a password, because backups copy this file; use TENURE_POSTGRES_URL or PGPASSWORD",
+        })
+        .optional(),
+      /** Seconds after the leader's last renewal at which a standby takes over. */
+      lease: z.number().int().min(1).max(600).optional(),
+    })
+    .prefault({}),
   auth: authSchema,
   webhooks: webhooksSchema,
   approval: z

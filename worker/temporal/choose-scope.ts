@@ -3,31 +3,30 @@ import type { Client } from "@temporalio/client";
 import type { Logger } from "pino";
 import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { hasPollers } from "../../runtime/temporal/pollers.ts";
-import { journalInode, readIdentity, writeIdentity } from "./directory-identity.ts";
+import { type Storage, readIdentity, writeIdentity } from "./directory-identity.ts";
 
 /** Id, type and queue of a workflow that no worker runs. Its memo names the holder of the plain names. */
 const CLAIM = "tenure-namespace-claim";
 
-interface Directory {
-  readonly dataFolder: string;
-  /** Created by this start. An older one without an identity may have open workflows under the plain names. */
-  readonly isNew: boolean;
+interface Directory extends Storage {
+  /** `isNew`: created by this start. An older one without an identity may have open workflows under the plain names. */
+  readonly claim: Storage["claim"] & { readonly isNew: boolean };
 }
 
 /** Needs: this process holds the data directory's lock. */
-export async function chooseScope(client: Client, { dataFolder, isNew }: Directory, logger: Logger): Promise<string> {
+export async function chooseScope(client: Client, store: Directory, logger: Logger): Promise<string> {
   const { id, names, inode } =
-    (await readIdentity(dataFolder)) ?? (await writeIdentity(dataFolder, isNew ? "unused" : "plain"));
-  if (inode !== (await journalInode(dataFolder))) {
+    (await readIdentity(store)) ?? (await writeIdentity(store, store.claim.isNew ? "unused" : "plain"));
+  if (inode !== (await store.claim.storageId())) {
     throw new Error(
-      `Data directory ${dataFolder} was copied or moved, and would take the Temporal tasks of its original.\n` +
+      `Data directory ${store.paths.folder} was copied or moved, and would take the Temporal tasks of its original.\n` +
         "  If it replaces the original:      tenure temporal adopt\n" +
         "  If it runs beside the original:   tenure temporal detach",
     );
   }
   const mayClaim = names === "plain" || (names === "unused" && !(await arePlainNamesInUse(client)));
   const chosen = mayClaim && (await claim(client, id)) ? "plain" : "scoped";
-  if (chosen !== names) await writeIdentity(dataFolder, chosen, id);
+  if (chosen !== names) await writeIdentity(store, chosen, id);
   if (names === "plain" && chosen === "scoped")
     logger.warn("another data directory holds this Temporal namespace; withdraw any open plans and create them again");
   return chosen === "plain" ? "" : `${id}:`;

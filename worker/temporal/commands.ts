@@ -11,7 +11,7 @@ import { TemporalServerError } from "../../runtime/temporal/temporal-server-erro
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { type MaintenanceReport, programArguments, runReported, withStore } from "../maintenance.ts";
 import { requireTemporalSettings } from "./configured-server.ts";
-import { readIdentity, writeIdentity } from "./directory-identity.ts";
+import { type Storage, readIdentity, writeIdentity } from "./directory-identity.ts";
 
 const PROPAGATION_SECONDS = 60;
 const dataFolder = defaultDataFolder();
@@ -54,15 +54,15 @@ async function untilPropagated(attempt: () => Promise<unknown>): Promise<void> {
   }
 }
 
-async function adopt(): Promise<MaintenanceReport> {
-  const earlier = await readIdentity(dataFolder);
-  const { id } = await writeIdentity(dataFolder, earlier?.names ?? "plain", earlier?.id);
+async function adopt(store: Storage): Promise<MaintenanceReport> {
+  const earlier = await readIdentity(store);
+  const { id } = await writeIdentity(store, earlier?.names ?? "plain", earlier?.id);
   const text = `${dataFolder} continues the open workflows of its original. Do not start the original again.`;
   return { value: { dataFolder, id }, text, verdict: "sound" };
 }
 
-async function detach(): Promise<MaintenanceReport> {
-  const { id } = await writeIdentity(dataFolder, "scoped");
+async function detach(store: Storage): Promise<MaintenanceReport> {
+  const { id } = await writeIdentity(store, "scoped");
   const text = `${dataFolder} now has its own task queues. Withdraw its open plans and create them again.`;
   return { value: { dataFolder, id }, text, verdict: "sound" };
 }

@@ -1,17 +1,16 @@
 /** The identity under which a data directory uses a shared Temporal server. Backups omit it. */
 import { randomBytes } from "node:crypto";
-import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
+import type { Claim } from "../../graph/backend/backend.ts";
 import { readIfThere } from "../../graph/backup/backup-files.ts";
-import { realFiles, replaceFile } from "../../graph/disk/files.ts";
-import { dataPaths } from "../../runtime/paths.ts";
+import { replaceFile } from "../../graph/disk/files.ts";
 
 const identitySchema = z.object({
   id: z.string().regex(/^[0-9a-f]{8}$/u),
   /** The names that its open workflows have. `unused`: it has started none. */
   names: z.enum(["unused", "plain", "scoped"]),
-  /** Of the journal directory. A copy has another one. */
+  /** The storage id: for a data directory, the inode of its journal. A copy has another one. */
   inode: z.string(),
 });
 export type DirectoryIdentity = z.infer<typeof identitySchema>;
@@ -20,13 +19,15 @@ function identityFile(dataFolder: string): string {
   return join(dataFolder, "temporal-identity.json");
 }
 
-export async function journalInode(dataFolder: string): Promise<string> {
-  return String((await stat(dataPaths(dataFolder).journal, { bigint: true })).ino);
+/** An open store is one. */
+export interface Storage {
+  readonly paths: { readonly folder: string };
+  readonly claim: Pick<Claim, "files" | "storageId">;
 }
 
-export async function readIdentity(dataFolder: string): Promise<DirectoryIdentity | undefined> {
-  const file = identityFile(dataFolder);
-  const bytes = await readIfThere(realFiles, file);
+export async function readIdentity({ paths, claim }: Storage): Promise<DirectoryIdentity | undefined> {
+  const file = identityFile(paths.folder);
+  const bytes = await readIfThere(claim.files, file);
   try {
     return bytes && identitySchema.parse(JSON.parse(Buffer.from(bytes).toString("utf8")));
   } catch (cause) {
@@ -38,13 +39,13 @@ export async function readIdentity(dataFolder: string): Promise<DirectoryIdentit
 
 /** Binds the identity to the directory where it is now. Without an id, a new one is made. */
 export async function writeIdentity(
-  dataFolder: string,
+  { paths, claim }: Storage,
   names: DirectoryIdentity["names"],
   id: string = randomBytes(4).toString("hex"),
 ): Promise<DirectoryIdentity> {
-  const identity = { id, names, inode: await journalInode(dataFolder) };
-  const file = identityFile(dataFolder);
-  await replaceFile(realFiles, file, `${file}.tmp`, Buffer.from(`${JSON.stringify(identity)}\n`));
-  await realFiles.syncFolder(dataFolder);
+  const identity = { id, names, inode: await claim.storageId() };
+  const file = identityFile(paths.folder);
+  await replaceFile(claim.files, file, `${file}.tmp`, Buffer.from(`${JSON.stringify(identity)}\n`));
+  await claim.files.syncFolder(paths.folder);
   return identity;
 }

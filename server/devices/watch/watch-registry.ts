@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { z } from "zod";
 import type { DriftWatch } from "../../../contract/api/devices/watches.ts";
 import { readIfThere } from "../../../graph/backup/backup-files.ts";
-import { realFiles, replaceFile } from "../../../graph/disk/files.ts";
+import { type FileOperations, replaceFile } from "../../../graph/disk/files.ts";
 import { createMutex } from "../../../graph/mutex.ts";
 import type { WatchSchedules } from "../../../runtime/temporal/watch-schedules.ts";
 import { notFound } from "../../request-error.ts";
@@ -24,10 +24,12 @@ const fileSchema: z.ZodType<readonly DriftWatch[]> = z.array(
 export class WatchRegistry {
   readonly schedules: WatchSchedules;
   readonly #path: string;
+  readonly #files: FileOperations;
   readonly #mutex = createMutex();
   #watches: readonly DriftWatch[] = [];
 
-  constructor(path: string, schedules: WatchSchedules) {
+  constructor(path: string, files: FileOperations, schedules: WatchSchedules) {
+    this.#files = files;
     this.#path = path;
     this.schedules = schedules;
   }
@@ -37,7 +39,7 @@ export class WatchRegistry {
   }
 
   async load(): Promise<void> {
-    const bytes = await readIfThere(realFiles, this.#path);
+    const bytes = await readIfThere(this.#files, this.#path);
     if (bytes === undefined) return;
     try {
       this.#watches = fileSchema.parse(JSON.parse(new TextDecoder().decode(bytes)));
@@ -97,12 +99,12 @@ export class WatchRegistry {
 
   async #save(watches: readonly DriftWatch[]): Promise<void> {
     await replaceFile(
-      realFiles,
+      this.#files,
       this.#path,
       `${this.#path}.tmp`,
       Buffer.from(`${JSON.stringify(watches, undefined, 2)}\n`),
     );
-    await realFiles.syncFolder(dirname(this.#path));
+    await this.#files.syncFolder(dirname(this.#path));
     this.#watches = watches;
   }
 }

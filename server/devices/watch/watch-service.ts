@@ -32,7 +32,7 @@ export class WatchService {
   readonly #early: EarlyChecks;
 
   constructor(options: WatchOptions) {
-    this.registry = new WatchRegistry(options.store.paths.driftWatches, options.schedules);
+    this.registry = new WatchRegistry(options.store.paths.driftWatches, options.store.claim.files, options.schedules);
     this.referenceOf = options.referenceOf;
     this.#options = options;
     this.#early = new EarlyChecks(options);

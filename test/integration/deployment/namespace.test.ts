@@ -10,6 +10,9 @@ import { createLogger } from "../../../runtime/logging.ts";
 import { checkNamespace, unusableAttributes } from "../../../runtime/temporal/namespace.ts";
 import { unservedSteps } from "../../../runtime/temporal/pollers.ts";
 import { withClient } from "../../../runtime/temporal/with-client.ts";
+import { journalInode } from "../../../graph/backend/directory-backend.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
+import { dataPaths } from "../../../runtime/paths.ts";
 import { chooseScope } from "../../../worker/temporal/choose-scope.ts";
 import { readIdentity, writeIdentity } from "../../../worker/temporal/directory-identity.ts";
 import { createLocalTemporal } from "../../support/temporal.ts";
@@ -71,7 +74,12 @@ describe("data directories in one namespace", () => {
   function start(name: string, isNew = false): Promise<string> {
     const dataFolder = join(root, name);
     mkdirSync(join(dataFolder, "journal"), { recursive: true });
-    return chooseScope(temporal.client, { dataFolder, isNew }, logger);
+    return chooseScope(temporal.client, storage(dataFolder, isNew), logger);
+  }
+
+  function storage(folder: string, isNew = false): Parameters<typeof chooseScope>[1] {
+    const paths = dataPaths(folder);
+    return { paths, claim: { files: realFiles, isNew, storageId: () => journalInode(paths) } };
   }
 
   test("get different names when they start at once, and keep them", async () => {
@@ -88,9 +96,9 @@ describe("data directories in one namespace", () => {
     const copy = join(root, "copy");
     cpSync(join(root, "renamed"), copy, { recursive: true });
     await expect(start("copy")).rejects.toThrow(/temporal adopt.*temporal detach/su);
-    await writeIdentity(copy, "plain", (await readIdentity(copy))?.id);
+    await writeIdentity(storage(copy), "plain", (await readIdentity(storage(copy)))?.id);
     expect(await start("copy")).toBe("");
-    await writeIdentity(copy, "scoped");
+    await writeIdentity(storage(copy), "scoped");
     expect(await start("copy")).not.toBe("");
   });
 

@@ -1,0 +1,117 @@
+/** PostgreSQL as a back end. The graph, the settings and the secrets keys stay in the data directory. */
+import type { DataPaths } from "../../runtime/paths.ts";
+import type { DirectoryLock } from "../disk/directory-lock.ts";
+import type { FileOperations } from "../disk/files.ts";
+import { StoreError } from "../store-error.ts";
+import type { Backend, PostgresSettings } from "./backend.ts";
+import { type Binding, bindingFile, blockJournal, hasLocalJournal, readBinding, writeBinding } from "./binding.ts";
+import { type Database, connectDatabase } from "./postgres/database.ts";
+import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
+import { type DatabaseIdentity, prepareTables } from "./postgres/tables.ts";
+import { storedFiles } from "./postgres/stored-files.ts";
+import { MOVE_MARK, routedFiles } from "./routed-files.ts";
+
+interface Options {
+  readonly paths: DataPaths;
+  readonly files: FileOperations;
+  readonly lock: DirectoryLock;
+  readonly postgres: PostgresSettings;
+}
+
+/** Errors: `wrong-storage`, `database-unavailable`. */
+export async function openPostgresBackend(options: Options): Promise<Backend> {
+  const database = await connectDatabase(options.postgres.url);
+  try {
+    const identity = await prepareTables(database);
+    return backendOf(database, identity, await bind(database, identity, options), options);
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+}
+
+function backendOf(database: Database, { storageId }: DatabaseIdentity, found: Binding, options: Options): Backend {
+  const { paths, files: local, lock, postgres } = options;
+  let binding = found;
+  let current: Leadership | undefined;
+  return {
+    kind: "postgres",
+    description: database.description,
+    files: routedFiles(paths.folder, local, storedFiles(database)),
+    async tryLead() {
+      if (current?.isHeld() === true) return undefined;
+      const leadership = await tryLead(database, { ...binding, leaseMs: postgres.leaseMs });
+      if (leadership === undefined) return undefined;
+      current = leadership;
+      try {
+        const { epoch, lost, renew, confirm, release } = leadership;
+        binding = { ...binding, epoch };
+        await writeBinding(paths, local, binding);
+        await refuseUnfinishedMove(database);
+        const files = routedFiles(paths.folder, local, storedFiles(database, leadership));
+        const isNew = (await files.list(paths.journal)).length === 0;
+        const announce = async (address: string): Promise<void> => {
+          await lock.announce(address);
+          await leadership.announce(address);
+        };
+        return {
+          epoch,
+          files,
+          isNew,
+          lost,
+          renew,
+          confirm,
+          announce,
+          release,
+          storageId: () => Promise.resolve(storageId),
+        };
+      } catch (error) {
+        await leadership.release();
+        throw error;
+      }
+    },
+    leader: () => readLeader(database),
+    async close() {
+      await current?.release();
+      await database.close();
+      await lock.release();
+    },
+  };
+}
+
+async function bind(database: Database, { identity }: DatabaseIdentity, { paths, files }: Options): Promise<Binding> {
+  const { description } = database;
+  await refuseUnfinishedMove(database);
+  const known = await readBinding(paths, files);
+  if (known !== undefined && known.identity !== identity) {
+    throw new StoreError(
+      "wrong-storage",
+      `${description} does not hold the data of ${paths.folder}, which was last seen in ${known.description}. ` +
+        `Correct the URL; or, to use this database instead, delete ${bindingFile(paths)}`,
+    );
+  }
+  if (await hasLocalJournal(paths, files)) {
+    const isEmpty = (await storedFiles(database).list("journal")).length === 0;
+    throw new StoreError(
+      "wrong-storage",
+      isEmpty
+        ? `${paths.folder} holds data, and ${description} is empty. To move the data there, run: tenure store move`
+        : `${paths.folder} and ${description} both hold data. Use an empty data directory, or remove the URL`,
+    );
+  }
+  const binding = { ...known, identity, description };
+  if (known === undefined) {
+    await files.remove(paths.graph);
+    await writeBinding(paths, files, binding);
+  }
+  await blockJournal(paths, files);
+  return binding;
+}
+
+async function refuseUnfinishedMove(database: Database): Promise<void> {
+  if ((await storedFiles(database).size(MOVE_MARK)) === undefined) return;
+  throw new StoreError(
+    "wrong-storage",
+    `a move into ${database.description} is not finished. On the host of its data directory, run: tenure store move`,
+  );
+}

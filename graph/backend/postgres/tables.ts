@@ -1,0 +1,59 @@
+import { randomUUID } from "node:crypto";
+import { StoreError } from "../../store-error.ts";
+import type { Database } from "./database.ts";
+
+const SCHEMA_VERSION = 1;
+
+export interface DatabaseIdentity {
+  /** Made with the tables. */
+  readonly identity: string;
+  /** Differs in a database that was restored from a dump, but not in a physical replica. */
+  readonly storageId: string;
+}
+
+/**
+ * `epoch` is unique so that PostgreSQL treats it as a key: changing it waits for the writes that hold the row
+ * `FOR KEY SHARE`, while renewing the lease does not. A file is its chunks in order, and always has one at position 0.
+ */
+function createTables(identity: string): string {
+  return `DO $$ BEGIN
+    PERFORM pg_advisory_xact_lock(hashtext('tenure_tables'));
+    CREATE TABLE IF NOT EXISTS tenure_leader (
+      single boolean PRIMARY KEY DEFAULT true CHECK (single),
+      schema_version integer NOT NULL,
+      identity text NOT NULL,
+      epoch bigint NOT NULL UNIQUE DEFAULT 0,
+      holder text NOT NULL DEFAULT '',
+      address text,
+      since timestamptz NOT NULL DEFAULT now(),
+      expires timestamptz NOT NULL DEFAULT '-infinity'
+    );
+    CREATE TABLE IF NOT EXISTS tenure_chunks (
+      path text COLLATE "C" NOT NULL,
+      position bigint NOT NULL,
+      bytes bytea NOT NULL,
+      modified timestamptz NOT NULL DEFAULT now(),
+      PRIMARY KEY (path, position)
+    );
+    INSERT INTO tenure_leader (schema_version, identity)
+      SELECT ${String(SCHEMA_VERSION)}, '${identity}' WHERE NOT EXISTS (SELECT FROM tenure_leader);
+  END $$`;
+}
+
+/** Creates the tables on first use. Errors: `journal-newer`, `database-unavailable`. */
+export async function prepareTables(database: Database): Promise<DatabaseIdentity> {
+  const missing = await database.query("logs", "SELECT WHERE to_regclass('tenure_leader') IS NULL");
+  if (missing.length > 0) await database.query("logs", createTables(randomUUID()));
+  const [row] = await database.query<{ schema_version: number; identity: string; place: string }>(
+    "logs",
+    `SELECT schema_version, identity,
+       (SELECT oid FROM pg_database WHERE datname = current_database()) || ':' || tableoid AS place
+     FROM tenure_leader`,
+  );
+  if (row === undefined) throw new StoreError("wrong-storage", `tenure_leader in ${database.description} is empty`);
+  if (row.schema_version !== SCHEMA_VERSION) {
+    const version = String(row.schema_version);
+    throw new StoreError("journal-newer", `${database.description} has schema version ${version}; upgrade Tenure`);
+  }
+  return { identity: row.identity, storageId: `${row.identity}:${row.place}` };
+}
