@@ -1,6 +1,5 @@
-/** One leaf on every device: Tenure's plan and apply beside a Python script, by elapsed time. */
+/** Tenure's work on every device beside a Python script that changes one leaf there, by elapsed time. */
 import { fileURLToPath } from "node:url";
-import type { PlanOptions } from "../../contract/workflows.ts";
 import { type Figure, type Sample, comparedFigure } from "../figure.ts";
 import { inTurn, runProgram } from "../measure.ts";
 import { LOGIN, mtuEdit } from "./devices.ts";
@@ -12,7 +11,7 @@ const PEER_MTU = 9000;
 
 export interface Comparison {
   readonly name: string;
-  readonly policy: PlanOptions["policy"];
+  readonly work: () => Promise<Sample>;
   readonly runner: "threads" | "nornir";
   readonly runs: number;
   readonly warmUp: "one" | "none";
@@ -21,15 +20,22 @@ export interface Comparison {
 
 /** Needs imported devices. */
 export async function againstPeer(lab: FleetLab, comparison: Comparison): Promise<Figure> {
-  const { name, policy, runner, atMost } = comparison;
-  const sides = { ours: () => lab.changeLeaf(policy), peer: () => runPeer(lab, runner) };
-  const { ours, peer } = await inTurn(sides, comparison);
+  const sides = { ours: comparison.work, peer: () => runPeer(lab, comparison.runner) };
+  return elapsedFigure({ ...comparison, ...(await inTurn(sides, comparison)) });
+}
+
+export function elapsedFigure({
+  name,
+  atMost,
+  ours,
+  peer,
+}: Pick<Comparison, "name" | "atMost"> & { readonly ours: Sample; readonly peer: Sample }): Figure {
   const elapsed = ({ wall }: Sample): Sample => ({ wall, cpu: wall });
   const note = `elapsed time; CPU time without the devices: ${ours.cpu.toFixed(1)} s against ${peer.cpu.toFixed(1)} s`;
   return comparedFigure({ name, ours: elapsed(ours), peer: elapsed(peer), atMost, note });
 }
 
-async function runPeer({ devices, mtu }: FleetLab, runner: Comparison["runner"]): Promise<Sample> {
+export async function runPeer({ devices, mtu }: FleetLab, runner: Comparison["runner"]): Promise<Sample> {
   const task = { ...LOGIN, ports: devices.map(({ port }) => port), edit: mtuEdit(PEER_MTU), expected: `>${PEER_MTU}<` };
   const run = await runProgram(PYTHON, [SCRIPT, runner, JSON.stringify(task)]);
   if (run.code !== 0) throw new Error(`peer.py ${runner} exited with ${run.code}: ${run.stderr.slice(-2000)}`);

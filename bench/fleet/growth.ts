@@ -1,12 +1,11 @@
 /** Cost per device and worker memory as the fleet grows and as plans accumulate. */
-import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type Figure, type Sample, boundedFigure, growthFigure, median } from "../figure.ts";
 import { type FleetShape, mtuEdit } from "./devices.ts";
 import { type FleetLab, withFleet } from "./lab.ts";
 
 const MAX_COST_GROWTH = 1.3;
-const MAX_WORKER_MB = 2048;
+const MAX_WORKER_MB = 4096;
 const MAX_MEMORY_GROWTH = 1.1;
 const SMALL_FLEET = 100;
 const PLANS = 20;
@@ -15,7 +14,7 @@ const PLANS = 20;
 const STEPS: Readonly<Record<string, (lab: FleetLab) => Promise<Sample>>> = {
   "first import": (lab) => lab.importAll(),
   "plan and apply": (lab) => lab.changeLeaf("per-device"),
-  drift: (lab) => lab.timed("drift", () => lab.tenure("drift", "--all")),
+  drift: (lab) => lab.checkDrift(),
   "import of one changed leaf": (lab) => {
     for (const { simulator } of lab.devices) simulator.edit(mtuEdit(1400, 1));
     return lab.importAll();
@@ -45,7 +44,10 @@ export async function scaleFigures(shape: FleetShape): Promise<readonly Figure[]
     ...Object.keys(STEPS).map((step) =>
       growthFigure({ name: `cost per device: ${step}`, costs: costs(step), atMost: MAX_COST_GROWTH, note }),
     ),
-    boundedFigure({ ...size("peak worker memory", "peakMb"), atMost: MAX_WORKER_MB }),
+    boundedFigure({
+      ...size("peak memory of server and worker, with check, backup and prune", "peakMb"),
+      atMost: MAX_WORKER_MB,
+    }),
     boundedFigure(size("data directory", "diskMb")),
   ];
 }
@@ -53,14 +55,14 @@ export async function scaleFigures(shape: FleetShape): Promise<readonly Figure[]
 async function runSteps(lab: FleetLab): Promise<Measured> {
   const cpuByStep = new Map<string, number>();
   for (const [name, step] of Object.entries(STEPS)) cpuByStep.set(name, (await step(lab)).cpu);
-  return { devices: lab.devices.length, cpuByStep, peakMb: lab.worker().peakMb, diskMb: diskMb(lab.folder) };
-}
-
-function diskMb(folder: string): number {
-  const blocks = readdirSync(folder, { recursive: true, encoding: "utf8" }).map(
-    (name) => statSync(join(folder, name), { throwIfNoEntry: false })?.blocks ?? 0,
-  );
-  return blocks.reduce((sum, count) => sum + count, 0) / 2048;
+  const diskMb = lab.diskBytes() / 2 ** 20;
+  for (const words of [
+    ["check"],
+    ["backup", join(lab.folder, "backup")],
+    ["history", "prune", "--before", new Date().toISOString()],
+  ])
+    await lab.timed(words[0] ?? "", () => lab.tenure(...words));
+  return { devices: lab.devices.length, cpuByStep, peakMb: lab.worker().peakMb, diskMb };
 }
 
 export async function memoryFigures(lab: FleetLab): Promise<readonly Figure[]> {

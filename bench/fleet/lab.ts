@@ -1,4 +1,5 @@
 /** `tenure up` on a new data directory, a fleet of simulated devices, and timed commands against them. */
+import { readdirSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { launcher } from "../../client/demo/run-tenure.ts";
@@ -57,6 +58,20 @@ export class FleetLab {
     );
     for (const { simulator } of this.devices) simulator.clearRpcs();
     return { wall, cpu: worker + temporal + cli };
+  }
+
+  /** Throws unless every device is in sync. */
+  checkDrift(): Promise<Sample> {
+    return this.timed("drift", () => this.tenure("drift", "--all"));
+  }
+
+  /** The disk blocks of the data directory. */
+  diskBytes(): number {
+    const home = join(this.folder, "data");
+    const blocks = readdirSync(home, { recursive: true, encoding: "utf8" }).map(
+      (name) => statSync(join(home, name), { throwIfNoEntry: false })?.blocks ?? 0,
+    );
+    return 512 * blocks.reduce((sum, count) => sum + count, 0);
   }
 
   importAll(): Promise<Sample> {
