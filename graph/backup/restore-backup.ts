@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { type DataPaths, dataPaths } from "../../runtime/paths.ts";
 import { digestOf } from "../canonical-json.ts";
+import { plainForm } from "../documents/compression.ts";
 import { openDocumentStore } from "../documents/document-store.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { listSegments } from "../journal/segment.ts";
@@ -59,10 +60,10 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
   const source = backupPaths(backup.folder);
   const documents = await openDocumentStore(paths.documents, files);
   for (const document of backup.documents) {
-    const bytes = await files.read(join(source.documents, document.slice(0, 2), document.slice(2)));
-    if ((await documents.put(bytes)) !== document) {
-      throw backupBroken(`document ${document} of the backup is corrupt`, { document });
-    }
+    const stored = await files.read(join(source.documents, document.slice(0, 2), document.slice(2)));
+    const bytes = await plainForm(stored, document);
+    if (bytes === undefined) throw backupBroken(`document ${document} of the backup is corrupt`, { document });
+    await documents.put(bytes);
   }
   const writer = fileWriter(paths.folder, files);
   for (const { name, sha256 } of backup.secrets) {

@@ -1,6 +1,7 @@
 import { join, resolve } from "node:path";
 import { type Digest, digestOf } from "../canonical-json.ts";
 import type { FileOperations } from "../disk/files.ts";
+import { plainForm } from "../documents/compression.ts";
 import { proveSegments } from "../journal/prove-segments.ts";
 import { segmentOf } from "../journal/segment.ts";
 import { isStoreError } from "../store-error.ts";
@@ -43,7 +44,7 @@ export async function verifyBackup(folder: string, files: FileOperations): Promi
   for (const [sha256, name] of documents) {
     const bytes = await readIfThere(files, join(paths.documents, name.slice(0, 2), name.slice(2)));
     if (bytes === undefined) throw backupBroken(`document ${name} is missing from the backup`, { document: name });
-    if (digestOf(bytes) !== sha256 || sha256 !== name) {
+    if (digestOf(bytes) !== sha256 || (await plainForm(bytes, name)) === undefined) {
       throw backupBroken(`document ${name} of the backup is corrupt`, { document: name });
     }
   }

@@ -2,6 +2,7 @@ import { join, resolve } from "node:path";
 import type { DataPaths } from "../../runtime/paths.ts";
 import { encryptingKeyId } from "../../runtime/secrets/secrets.ts";
 import { digestOf } from "../canonical-json.ts";
+import { storedForm } from "../documents/compression.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { StoredFile } from "../documents/retained-files.ts";
 import { type SealedDocuments, fingerprintOfName } from "../documents/sealed-documents.ts";
@@ -72,7 +73,7 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
   }
   const documentList = await copyAll(documents.list(), {
     writer,
-    read: (name) => documents.get(name),
+    read: async (name) => storedForm(await documents.get(name)),
     place: (name) => join(paths.documents, name.slice(0, 2), name.slice(2)),
     list: paths.documentList,
   });

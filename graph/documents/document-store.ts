@@ -9,6 +9,7 @@ import { LRUCache } from "lru-cache";
 import { type Digest, digestOf } from "../canonical-json.ts";
 import { type FileOperations, isMissing, replaceFile } from "../disk/files.ts";
 import { StoreError } from "../store-error.ts";
+import { plainForm, storedForm } from "./compression.ts";
 import { type StoredFile, retainedFiles } from "./retained-files.ts";
 
 export interface DocumentStore {
@@ -54,10 +55,11 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
       if (!isMissing(error)) throw error;
       throw new StoreError("document-missing", `document ${digest} is missing`, { digest });
     }
-    if (digestOf(bytes) !== digest) {
+    const plain = await plainForm(bytes, digest);
+    if (plain === undefined) {
       throw new StoreError("document-damaged", `document ${digest} is corrupt: its digest does not match`, { digest });
     }
-    return bytes;
+    return plain;
   }
 
   /** A document that stands there damaged is written anew: its content is at hand again. */
@@ -84,7 +86,7 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
     const isNewFolder = !durableFolders.has(parent) || (await files.size(parent)) === undefined;
     if (isNewFolder) await files.makeFolder(parent);
     durableFolders.add(parent);
-    await replaceFile(files, path, join(temporaryFolder, randomUUID()), bytes);
+    await replaceFile(files, path, join(temporaryFolder, randomUUID()), await storedForm(bytes));
     return isNewFolder ? [parent, folder] : [parent];
   }
 
@@ -111,7 +113,8 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
     putAll,
     get,
     async getText(digest) {
-      return Buffer.from(await get(digest)).toString("utf8");
+      const { buffer, byteOffset, byteLength } = await get(digest);
+      return Buffer.from(buffer, byteOffset, byteLength).toString("utf8");
     },
     async has(digest) {
       return (await files.size(pathOf(digest))) !== undefined;

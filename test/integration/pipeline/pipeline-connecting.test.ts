@@ -1,6 +1,6 @@
 /** `device probe`, `add` and `set` from the command line to the journal, over every protocol. */
 import { X509Certificate } from "node:crypto";
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -17,6 +17,7 @@ import {
   writesTo,
 } from "../../support/pipeline-site.ts";
 import { runInProcess } from "../../support/run-cli.ts";
+import { storedBytes } from "../../support/stored-bytes.ts";
 
 const YANG = fileURLToPath(new URL("../../../examples/yang", import.meta.url));
 const ALL_PROTOCOLS = { gnmi: {}, netconfTls: {}, restconf: {} };
@@ -176,7 +177,7 @@ test("NETCONF over TLS; a backup holds the certificates and no key", async () =>
   const backup = join(testFolder(), "backup");
   await tenure("backup", backup);
   const files = readdirSync(backup, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  const texts = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), "utf8"));
+  const texts = files.map(({ parentPath, name }) => storedBytes(join(parentPath, name)).toString());
   const holds = (pem: string): boolean => texts.some((text) => text.includes(pem.split("\n")[2] ?? ""));
   expect([device.tls.ca, cert, key].map(holds)).toEqual([true, true, false]);
 });

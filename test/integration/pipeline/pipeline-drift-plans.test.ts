@@ -19,6 +19,7 @@ import {
   writesTo,
 } from "../../support/pipeline-site.ts";
 import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
+import { storedBytes } from "../../support/stored-bytes.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -233,7 +234,7 @@ test("a plan whose section was changed on the disk is neither shown nor applied"
   const digest = plan.header.sections["d1"] ?? "";
   const file = join(site.folder, "documents", digest.slice(0, 2), digest.slice(2));
   const sound = readFileSync(file);
-  writeFileSync(file, sound.toString("utf8").replace("1400", "1401"));
+  writeFileSync(file, storedBytes(file).toString("utf8").replace("1400", "1401"));
   r1.clearRpcs();
   const shown = await tenure("plan", "show", plan.plan);
   expect([shown.code, shown.out]).toEqual([1, ""]);

@@ -1,10 +1,11 @@
 /** Edits, selectors and directories through the command line. */
-import { mkdir, readFile, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import { type Site, mtuOn, startSite } from "../../support/pipeline-site.ts";
 import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
+import { storedBytes } from "../../support/stored-bytes.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -75,7 +76,7 @@ describe.concurrent("everyday changes", () => {
     const documents = join(site.folder, "documents");
     for (const name of await readdir(documents, { recursive: true }))
       if (/[0-9a-f]{60}$/.test(name))
-        expect(await readFile(join(documents, name), "utf8")).not.toContain("never-on-disk");
+        expect(storedBytes(join(documents, name)).toString()).not.toContain("never-on-disk");
   });
 
   test("rules place entries and delete a node that only the device has; an edit that overrides them says so", async () => {

@@ -1,6 +1,6 @@
 /** A configuration secret: it reaches the device, and nobody who reads what Tenure keeps ever sees it. */
 import { execFile } from "node:child_process";
-import { readFile, readdir } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { Client, Connection } from "@temporalio/client";
@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { type Site, TWO_PORTS, mtuService, startSite } from "../../support/pipeline-site.ts";
+import { storedBytes } from "../../support/stored-bytes.ts";
 
 const PATH = "/tenure-demo-system:system/management/shared-secret";
 /** Neither text may occur inside another word of the test. */
@@ -29,7 +30,7 @@ async function filesWith(folder: string, texts: readonly string[]): Promise<read
   const found: string[] = [];
   for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
-    const bytes = await readFile(join(entry.parentPath, entry.name)).catch(() => Buffer.alloc(0));
+    const bytes = storedBytes(join(entry.parentPath, entry.name));
     if (texts.some((text) => bytes.includes(text))) found.push(entry.name);
   }
   return found;

@@ -1,5 +1,5 @@
 /** The steps of Tenure's main job as a user runs them, each checked against the devices' real state. */
-import { readFile, readdir } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { ChangeOptions } from "../../../contract/api/changes/requests.ts";
@@ -8,6 +8,7 @@ import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { CREDENTIALS, type World } from "../pipeline-world.ts";
 import { runInProcess } from "../run-cli.ts";
+import { storedBytes } from "../stored-bytes.ts";
 
 export const DESCRIPTION = "uplink-to-rack-17";
 
@@ -73,7 +74,7 @@ export class MainJob {
     if (holds(this.#world.worker().errors())) places.push("server log");
     for (const entry of await readdir(this.#world.folder, { recursive: true, withFileTypes: true })) {
       const file = join(entry.parentPath, entry.name);
-      if (entry.isFile() && holds(await readFile(file))) places.push(file);
+      if (entry.isFile() && holds(storedBytes(file))) places.push(file);
     }
     return places;
   }
