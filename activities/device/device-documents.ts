@@ -2,6 +2,7 @@
  * What device activities keep at the graph's owner and read from there: observations with their secrets sealed, plan
  * sections with both trees they speak of, schemas.
  */
+import { ContentWriter } from "../../codec/json/content-writer.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { ObservationDocument, ScopeDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
@@ -18,7 +19,7 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 import { type DeviceKnowledge, readKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
-import { SchemaCache, canonicalText, contentText, must } from "../../graph/documents/typed-documents.ts";
+import { SchemaCache, cacheContent, canonicalText, must } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { type SectionBase, loadSectionBase } from "../../server/transactions/section-base.ts";
@@ -31,6 +32,8 @@ export interface KeptObservation {
   readonly content: string;
   /** Sealed. */
   readonly tree: DataTree;
+  /** Writes trees that share most of their nodes with `tree` cheaply. */
+  readonly writer: ContentWriter;
   readonly read: ConfigRead;
   readonly scope: ScopeSummary;
 }
@@ -79,7 +82,8 @@ export class DeviceDocuments {
     const report = scopeReport({ ...read, tree: own }, profile);
     const scope = await this.#keepScope(report);
     const tree = await this.seal(device, preview ? withSecrets(profile, report.possibleSecrets) : profile, own);
-    const content = await this.put(contentText(tree));
+    const writer = new ContentWriter(tree.schema);
+    const content = await this.put(cacheContent(tree, writer).text);
     const document: ObservationDocument = {
       format: "tenure-observation/1",
       device: device.id,
@@ -92,7 +96,7 @@ export class DeviceDocuments {
       content,
       ...(scope.scopeReport === undefined ? {} : { scopeReport: scope.scopeReport }),
     };
-    return { observation: await this.put(canonicalText(document)), content, tree, read, scope };
+    return { observation: await this.put(canonicalText(document)), content, tree, writer, read, scope };
   }
 
   async #keepScope(report: ScopeReport): Promise<ScopeSummary> {

@@ -12,8 +12,16 @@ import type { ManagementAccess } from "../../plan/management-path.ts";
 import { instancesAt } from "../../plan/narrow.ts";
 import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { PlanningInput } from "../../plan/section/planning-input.ts";
+import { type DeviceChange, changeTarget } from "../../plan/target.ts";
 import type { DeviceKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
-import { canonicalText, contentText, readFormat, treeOfContent } from "../../graph/documents/typed-documents.ts";
+import {
+  cacheContent,
+  cachedTree,
+  canonicalText,
+  loadTree,
+  readFormat,
+  treeOfContent,
+} from "../../graph/documents/typed-documents.ts";
 import { withOwners } from "../../server/plans/planning/missing-owners.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../../server/validation-policy.ts";
@@ -90,8 +98,11 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   const { target, observed, documents, options, direction, access } = request;
   const { profile, device } = request.knowledge;
   const { schema } = observed.tree;
-  const parse = (text: string): DataTree => treeOfContent(schema, text);
-  const goalBefore = parse(await documents.get(target.goalBefore));
+  const load = (digest: string): Promise<DataTree> => loadTree((each) => documents.get(each), schema, digest);
+  const goalBefore = await load(target.goalBefore);
+  const change = (await optional<WishDocument>(documents, target.wish, "tenure-wish/1")) ?? { put: [], remove: [] };
+  if (target.goalBefore === observed.content && cachedTree(schema, target.goalAfter) === undefined)
+    cacheLikelyGoal(observed, change);
   const earlier = target.earlier && { since: target.earlier.since, text: await documents.get(target.earlier.goal) };
   return {
     direction,
@@ -106,13 +117,23 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
     policy: await readPolicyDocument((digest) => documents.get(digest), target.validationPolicy),
     observed: { ...observed.read, tree: observed.tree },
     goalBefore,
-    goalAfter: target.goalAfter === target.goalBefore ? goalBefore : parse(await documents.get(target.goalAfter)),
-    change: (await optional<WishDocument>(documents, target.wish, "tenure-wish/1")) ?? { put: [], remove: [] },
-    earlier: earlier && { since: earlier.since, goal: () => parse(earlier.text) },
+    goalAfter: target.goalAfter === target.goalBefore ? goalBefore : await load(target.goalAfter),
+    change,
+    earlier: earlier && { since: earlier.since, goal: () => treeOfContent(schema, earlier.text) },
     seal: (tree) => documents.redact(target.device, profile, tree),
     attributions: attributions(schema, proposal, target.device.id),
     cause: causeOfAll(proposal),
   };
+}
+
+/** On a device without drift, the goal after a change is nearly always this tree. It is used only if the digests agree. */
+function cacheLikelyGoal({ tree, writer }: KeptObservation, change: DeviceChange): void {
+  try {
+    cacheContent(changeTarget(tree, change), writer);
+  } catch (error) {
+    // The change may name nodes outside the managed scope. The goal is then parsed.
+    if (!(error instanceof RangeError)) throw error;
+  }
 }
 
 function refuseUnsendable({ write }: SectionRequest, { operations, scopeErrors }: DevicePlan): void {
@@ -144,7 +165,7 @@ async function storeSection(
     goalBefore: target.goalBefore,
     goalAfter: plan.accepted === undefined ? target.goalAfter : await documents.put(renderGoal(plan.accepted.goal)),
     observation: observed.observation,
-    expectedState: await documents.put(contentText(plan.expected)),
+    expectedState: await documents.put(cacheContent(plan.expected, observed.writer).text),
     moduleSet: target.device.moduleSet ?? "",
     profile: request.knowledge.knowledge,
     ...(target.validationPolicy === undefined ? {} : { validationPolicy: target.validationPolicy }),

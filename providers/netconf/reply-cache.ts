@@ -3,6 +3,7 @@
  * times. Every read goes to the device; only a reply with the same bytes is not parsed again.
  */
 import { isDeepStrictEqual } from "node:util";
+import { getHeapStatistics } from "node:v8";
 import { LRUCache } from "lru-cache";
 import type { ReadTree } from "../../codec/data-scope.ts";
 import type { DialectUse } from "../../codec/xml/xml-dialect.ts";
@@ -31,8 +32,8 @@ const REPLIES_PER_DEVICE = 2;
 
 /** Trees hold secrets as the device showed them, so they expire. */
 const replies = new LRUCache<string, readonly Entry[]>({
-  max: 500,
-  maxSize: 16 * 1024 * 1024,
+  max: 1000,
+  maxSize: Math.floor(Math.min(80 * 1024 * 1024, getHeapStatistics().heap_size_limit / 48)),
   sizeCalculation: (entries) => entries.reduce((sum, { bytes }) => sum + bytes, 1),
   ttl: 120_000,
   ttlAutopurge: true,

@@ -1,4 +1,4 @@
-import { type ReadDocument, must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
+import { type ReadDocument, loadTree, must, readObservation } from "../../graph/documents/typed-documents.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
@@ -20,8 +20,8 @@ export interface SectionBase extends DeviceKnowledge {
 export async function loadSectionBase(read: ReadDocument, schema: Schema, section: PlanSection): Promise<SectionBase> {
   const observation = await readObservation(read, section.observation);
   const [planned, expected, knowledge] = await Promise.all([
-    read(observation.content),
-    read(section.expectedState),
+    loadTree(read, schema, observation.content),
+    loadTree(read, schema, section.expectedState),
     readKnowledge(read, section.profile),
   ]);
   return {
@@ -29,8 +29,8 @@ export async function loadSectionBase(read: ReadDocument, schema: Schema, sectio
     section,
     schema,
     operations: must("operations", operationsFromDocuments(schema, section.operations)),
-    planned: treeOfContent(schema, planned),
-    expected: treeOfContent(schema, expected),
+    planned,
+    expected,
     plannedContent: observation.content,
   };
 }
