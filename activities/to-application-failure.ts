@@ -49,7 +49,13 @@ export function toApplicationFailure(error: unknown, attempt = 1): ApplicationFa
 }
 
 /** Only what may pass by itself is worth another try; a wrong state or an unknown plan stays what it is. */
-const PASSING: ReadonlySet<string> = new Set(["no-space", "stopped", "not-leader", "database-unavailable"]);
+const PASSING: ReadonlySet<string> = new Set([
+  "no-space",
+  "stopped",
+  "not-leader",
+  "database-unavailable",
+  "graph-unavailable",
+]);
 
 function ofStoreError(error: StoreError): ApplicationFailure {
   const passes = PASSING.has(error.code);

@@ -15,6 +15,7 @@ import { addServiceRoutes } from "./services/routes.ts";
 import type { AuthSettings } from "../runtime/api/auth-settings.ts";
 import { auditRequests } from "./identity/audit-requests.ts";
 import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
+import { gateOnGraph } from "./http/graph-gate.ts";
 import { openApiDocument } from "./http/openapi.ts";
 import { checkReplies } from "./http/check-replies.ts";
 import { requireDeclarations, route } from "./http/route.ts";
@@ -30,6 +31,8 @@ export interface ApiOptions extends RequestOptions, SystemOptions, WorkerOptions
   readonly auth?: AuthSettings;
   /** For the routes that need the profiles of devices. */
   readonly control?: ServerContext;
+  /** How long a request waits for a graph that is being opened or rebuilt. */
+  readonly graphPatienceMs?: number;
 }
 
 const MAX_BODY_BYTES = 16 * 1024 * 1024;
@@ -82,7 +85,8 @@ export function createApi(options: ApiOptions): FastifyInstance {
   app.setErrorHandler((error, request, reply) => {
     const answer = errorAnswer(error);
     reply.type("application/json; charset=utf-8");
-    if (answer !== undefined && answer.status < 500) return reply.code(answer.status).send(answer.body);
+    if (answer !== undefined && (answer.status < 500 || answer.body.code === "graph-unavailable"))
+      return reply.code(answer.status).send(answer.body);
     logger.error({ err: error, method: request.method, route: request.routeOptions.url }, "request failed");
     const body: ApiErrorBody = answer?.body ?? {
       code: "internal",
@@ -94,6 +98,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);
   addIdentity(app, store, options);
   auditRequests(app, store.audit, logger);
+  gateOnGraph(app, store, options.graphPatienceMs);
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
   addSystemRoutes(app, context, options);

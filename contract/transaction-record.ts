@@ -53,6 +53,8 @@ export interface DeviceFacts {
   /** Recovery waits for a person. `login`: it was rejected. `conflict`: the device holds neither state. */
   readonly blocked?: "no" | "login" | "conflict";
   readonly saving?: SaveResult;
+  /** Digest of the behaviour that the write showed, a Lesson. It is recorded with the outcome. */
+  readonly learned?: string;
   readonly outcome?: DeviceOutcome;
 }
 

@@ -14,6 +14,8 @@ export type StoreErrorCode =
   | "journal-newer"
   /** The graph holds a record that the journal does not; details: record, last. */
   | "graph-ahead"
+  /** The graph is being opened or rebuilt, and the caller cannot wait for it. */
+  | "graph-unavailable"
   /** The journal or the database failed and could not be brought back: nothing more is written until a restart. */
   | "stopped"
   /** Less free space than the store keeps in reserve; details: free, reserve. */

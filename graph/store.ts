@@ -23,6 +23,7 @@ import { type Locks, openLocks } from "./locks/locks.ts";
 import { createMutex } from "./mutex.ts";
 import { type StoreReads, createReads } from "./reads.ts";
 import type { HangWatch } from "./database/hang-watch.ts";
+import { type GraphAvailability, whileOpening } from "./start/graph-availability.ts";
 import { type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
 import { type TransactionJournal, openTransactionJournal } from "./transactions/transaction-journal.ts";
 import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
@@ -46,6 +47,8 @@ export interface StoreOptions {
   readonly postgres?: PostgresSettings | undefined;
   /** The caller's claim on this data directory, in place of `files` and `postgres`. The caller releases it. */
   readonly claim?: Claim | undefined;
+  /** Return as soon as documents, locks and journals are open. Reads and writes then wait for `graph.opened`. */
+  readonly openGraphInBackground?: boolean;
 }
 
 export interface GraphStore extends StoreReads, StoreWrites {
@@ -54,6 +57,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly claim: Claim;
   /** What opening the journal found: how many records, and whether a torn tail was cut. */
   readonly opening: JournalOpening;
+  readonly graph: GraphAvailability;
   readonly documents: DocumentStore;
   readonly sealedDocuments: SealedDocuments;
   readonly locks: Locks;
@@ -120,7 +124,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     closers.push(() => locks.close());
     const transactions = await openTransactionJournal({ folder: paths.locks, files, clock });
     closers.push(() => transactions.close());
-    const graph = await openGraphDatabase({
+    const opening = openGraphDatabase({
       folder: paths.graph,
       journal,
       documents,
@@ -129,12 +133,14 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       checkpointBytes: options.checkpointBytes,
       hangWatch,
     });
+    const { graph, availability } = whileOpening(opening);
     closers.push(() => graph.close());
+    if (options.openGraphInBackground !== true) await availability.opened;
     const reads = createReads(graph, documents);
     const users = await openUserDirectory(paths.access, files);
     closers.push(() => users.close());
     const deviceName = async (id: string): Promise<string> => (await reads.device(id))?.name ?? id;
-    const audit = new AuditLog({ folder: paths.access, files, clock, journal, deviceName });
+    const audit = new AuditLog({ folder: paths.access, files, clock, journal, deviceName, graph: availability });
     closers.push(() => audit.close());
     const reserveBytes = options.reserveBytes ?? DEFAULT_RESERVE_BYTES;
     const { writes, exclusive, writing, rebuild, record } = createWrites({
@@ -146,6 +152,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       clock,
       checkBasis: options.checkBasis,
       reserveBytes,
+      opened: availability.opened,
       isUnresolved: (device) => transactions.unresolved(device) !== undefined,
     });
     closers.push(() => exclusive(() => Promise.resolve()));
@@ -170,6 +177,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       paths,
       claim,
       opening: journal.opening,
+      graph: availability,
       documents: documentsWithRoom(documents, room),
       sealedDocuments: {
         ...sealedDocuments,

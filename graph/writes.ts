@@ -89,6 +89,8 @@ export interface WritesOptions {
   readonly dataFolder: string;
   readonly journal: Journal;
   readonly graph: GraphDatabase;
+  /** Nothing is appended to the journal before this settles: the graph is being compared with it. */
+  readonly opened: Promise<void>;
   readonly documents: DocumentStore;
   readonly reads: StoreReads;
   readonly clock: () => Date;
@@ -119,6 +121,7 @@ export interface Writes {
 export function createWrites(options: WritesOptions): Writes {
   const { journal, graph, documents, reads, clock } = options;
   const mutex = createMutex();
+  void mutex.run(() => options.opened.catch(() => undefined));
   /** Why the graph lacks records of the journal; when (monotonic milliseconds) it may be rebuilt again. */
   let behind: { readonly why: unknown; readonly again: number } | undefined;
 

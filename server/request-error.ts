@@ -58,6 +58,10 @@ const STORE_STATUS: Readonly<Partial<Record<StoreErrorCode, number>>> = {
 /** Undefined for an unexpected error, which the caller logs. */
 export function errorAnswer(error: unknown): { readonly status: number; readonly body: ApiErrorBody } | undefined {
   if (error instanceof RequestError) return error;
+  if (isStoreError(error, "graph-unavailable")) {
+    const remedy = "try again later. Confirms, rollbacks and recovery continue meanwhile";
+    return { status: 503, body: { code: error.code, message: error.message, remedy } };
+  }
   if (isStoreError(error)) {
     return { status: STORE_STATUS[error.code] ?? 500, body: { code: error.code, message: error.message } };
   }

@@ -46,7 +46,10 @@ export interface RunningWorker {
 
 const READINESS_TIMEOUT_MS = 3000;
 
-/** Starts one worker process's work. Rejects, with everything closed again, when a part cannot start. */
+/**
+ * Starts one worker process's work. Rejects, with everything closed again, when a part cannot start. It returns when the
+ * server's graph is open; the API and the Temporal workers run before that.
+ */
 export async function runWorker(options: RunWorkerOptions): Promise<RunningWorker> {
   const { role, sites = [] } = options;
   const closers: Closer[] = [];
@@ -66,14 +69,17 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
     if (has("workflows")) workers.push(await workflowWorker(context, settings.scope));
     if (server !== undefined) workers.push(await server.createWorker());
     const queues = workers.map((worker) => worker.options.taskQueue);
-    context.logger.info({ role, api: server?.api, temporal: options.temporal.address, queues }, "worker runs");
-    return {
-      api: server?.api,
-      ended: runAll(workers, server === undefined ? link : undefined).finally(() => closeAll(closers)),
-      shutdown: () => {
-        for (const worker of workers) if (worker.getState() === "RUNNING") worker.shutdown();
-      },
+    const ended = runAll(workers, server === undefined ? link : undefined).finally(() => closeAll(closers));
+    const shutdown = (): void => {
+      for (const worker of workers) if (worker.getState() === "RUNNING") worker.shutdown();
     };
+    await Promise.race([server?.ready, ended]).catch(async (error: unknown) => {
+      shutdown();
+      await ended.catch(() => undefined);
+      throw error;
+    });
+    context.logger.info({ role, api: server?.api, temporal: options.temporal.address, queues }, "worker runs");
+    return { api: server?.api, ended, shutdown };
   } catch (error) {
     await closeAll(closers);
     throw error;

@@ -78,7 +78,7 @@ export function tellRetries(session: Session, retrying: readonly RetriedStep[]):
 function isTransient({ code }: ApiErrorBody, { terminal }: Session): boolean {
   // Only the token in the data directory changes when the server restarts.
   if (code === "unauthorized") return remoteOrigin(terminal.environment) === undefined;
-  return code === "not-running" || code === "temporal-unavailable";
+  return code === "not-running" || code === "temporal-unavailable" || code === "graph-unavailable";
 }
 
 /** Retries a read while the server may be restarting. */

@@ -7,6 +7,7 @@ import type { CheckFinding } from "../check/finding.ts";
 import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
 import { createMutex } from "../mutex.ts";
+import type { GraphAvailability } from "../start/graph-availability.ts";
 import { isStoreError } from "../store-error.ts";
 import { AuditSegments } from "./audit-segments.ts";
 import { DRIFT, IN_SYNC, journalEvent, syncResult, unplannedDevice } from "./journal-events.ts";
@@ -17,6 +18,8 @@ interface AuditSources {
   readonly clock: () => Date;
   readonly journal: Journal;
   readonly deviceName: (id: string) => Promise<string>;
+  /** The source of device names. */
+  readonly graph?: GraphAvailability;
 }
 
 export class AuditLog {
@@ -36,13 +39,14 @@ export class AuditLog {
 
   /** Returns the id of the newest entry. */
   async catchUp(): Promise<number> {
-    await this.#write([]);
+    await this.#sources.graph?.opened;
+    await this.#write([], "copy");
     return this.#segments.lastId;
   }
 
-  /** Durable when it returns. */
+  /** Durable when it returns. It does not wait for the graph: the journal's entries then follow later. */
   record(event: AuditEvent): Promise<void> {
-    return this.#write([event]);
+    return this.#write([event], this.#sources.graph?.isAvailable() === false ? "skip" : "copy");
   }
 
   /** Some of the entries that follow `id`, oldest first; none at the end of the log. */
@@ -74,11 +78,11 @@ export class AuditLog {
     return this.#mutex.run(() => this.#segments.close());
   }
 
-  #write(events: readonly AuditEvent[]): Promise<void> {
+  #write(events: readonly AuditEvent[], journalEntries: "copy" | "skip"): Promise<void> {
     return this.#mutex.run(async () => {
       if (!this.#isLoaded) await this.#segments.load(this.#track);
       this.#isLoaded = true;
-      const end = this.#sources.journal.last.n;
+      const end = journalEntries === "copy" ? this.#sources.journal.last.n : this.#position;
       const time = this.#sources.clock().toISOString();
       const copied = end > this.#position ? await this.#newJournalEntries() : [];
       await this.#segments.append([...copied, ...events.map((event) => ({ time, ...event }))], this.#track);

@@ -60,6 +60,8 @@ export interface GraphDatabase {
    */
   apply(...records: readonly JournalRecord[]): Promise<void>;
   rebuild(why: string): Promise<void>;
+  /** Defined while reads wait for a rebuild; resolves at its end. */
+  outage(): Promise<unknown> | undefined;
   close(): Promise<void>;
 }
 
@@ -97,6 +99,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   let database: Promise<Ladybug>;
   /** The newest record when the file was built last: a catching up that had to rebuild is at its end. */
   let rebuiltTo = 0;
+  let outage: Promise<unknown> | undefined;
   const catalogs = new WeakMap<Ladybug, Promise<Catalog>>();
   const base = journal.base?.prune.body.last ?? 0;
   if (
@@ -128,10 +131,10 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   async function rebuild(why: string): Promise<void> {
     const old = await database.catch(() => undefined);
     const next = rebuildAndOpen(why, async () => {
-      database = next;
+      waitFor(next);
       await old?.close().catch(() => undefined);
     });
-    if (old?.spoilt === true) database = next;
+    if (old?.spoilt === true) waitFor(next);
     try {
       await next;
       database = next;
@@ -139,6 +142,11 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
     } catch (error) {
       throw stopped(error);
     }
+  }
+
+  function waitFor(next: Promise<Ladybug>): void {
+    database = next;
+    outage ??= next.catch(() => undefined).then(() => (outage = undefined));
   }
 
   async function opened(): Promise<Ladybug> {
@@ -186,6 +194,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
     catalog: async () => catalogOf(await opened()),
     apply,
     rebuild,
+    outage: () => outage,
     async close() {
       await (await database).close();
     },

@@ -13,6 +13,8 @@ interface Count {
   readonly label: string;
   /** Values that are reported even at zero. */
   readonly always: readonly string[];
+  /** Default: true. The metric is then left out while the graph is unavailable. */
+  readonly needsGraph?: boolean;
   /** The label's value for each counted object. */
   readonly list: (store: GraphStore) => Promise<readonly string[]> | readonly string[];
 }
@@ -54,6 +56,7 @@ const COUNTS: readonly Count[] = [
     help: "Lock requests that are held or waiting.",
     label: "state",
     always: ["held", "waiting"],
+    needsGraph: false,
     list: (store) => {
       const { holders, waiters } = store.locks.list();
       return [...holders.map(() => "held"), ...waiters.map(() => "waiting")];
@@ -62,15 +65,16 @@ const COUNTS: readonly Count[] = [
 ];
 
 export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
-  for (const { name, help, label, always, list } of COUNTS) {
+  for (const { name, help, label, always, list, needsGraph = true } of COUNTS) {
     new Gauge({
       name,
       help,
       labelNames: [label],
       registers: [metrics],
       async collect() {
-        const values = await list(store);
+        const values = needsGraph && !store.graph.isAvailable() ? undefined : await list(store);
         this.reset();
+        if (values === undefined) return;
         for (const value of always) this.labels(value).set(0);
         for (const value of values) this.labels(value).inc();
       },
@@ -81,7 +85,8 @@ export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
     help: "Service instances whose inputs changed since they were compiled.",
     registers: [metrics],
     async collect() {
-      this.set((await outdatedServices(store, await store.services())).size);
+      if (!store.graph.isAvailable()) this.remove();
+      else this.set((await outdatedServices(store, await store.services())).size);
     },
   });
   new Gauge({
@@ -89,7 +94,16 @@ export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
     help: "The current revision of desired state.",
     registers: [metrics],
     async collect() {
-      this.set(await store.currentRevision());
+      if (!store.graph.isAvailable()) this.remove();
+      else this.set(await store.currentRevision());
+    },
+  });
+  new Gauge({
+    name: "tenure_graph_available",
+    help: "0 while the graph database is being opened or rebuilt, else 1.",
+    registers: [metrics],
+    collect() {
+      this.set(Number(store.graph.isAvailable()));
     },
   });
 }

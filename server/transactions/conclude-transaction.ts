@@ -2,6 +2,8 @@
 import type { Abort, CommitResult } from "../../contract/activities/transaction.ts";
 import type { DeviceProgress, TransactionRecord } from "../../contract/transaction-record.ts";
 import { isStoreError } from "../../graph/store-error.ts";
+import type { Lesson } from "../../contract/documents.ts";
+import { recordBehaviour } from "../devices/behaviour/stored-behaviour.ts";
 import { outcomeOf } from "./device-progress.ts";
 import { recordQuarantine, recordSaving } from "./quarantine.ts";
 import { defectText, isDefect } from "../defect.ts";
@@ -77,6 +79,8 @@ export async function releaseDevices(
   const finished: Record<string, Partial<DeviceProgress>> = {};
   await inGroups(open, async (progress) => {
     await recordQuarantine(store, { record, progress });
+    if (progress.learned !== undefined)
+      await recordBehaviour(store, progress.device, JSON.parse(await context.read(progress.learned)) as Lesson);
     if (progress.outcome?.kind === "applied" && progress.saving !== undefined)
       await recordSaving(store, progress.device, progress.saving);
     if (!isUnresolved(progress))

@@ -21,16 +21,23 @@ import type { GraphStore } from "../../graph/store.ts";
 import { rollbackDeadline } from "./device-progress.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
 
+/** How long a step of an open transaction waits for a graph that is being opened or rebuilt. */
+export const GRAPH_PATIENCE_MS = 3_000;
+
 export async function askFence(store: GraphStore, question: FenceQuestion): Promise<JobAnswer> {
   const { transaction, device, token, write } = question;
   const record = store.transactions.find(transaction);
   const progress = record?.devices[device];
-  if (record !== undefined && progress !== undefined && precedesDecision({ record, progress }, write)) {
-    const refusal = (await approvalRefusal(store, record)) ?? (await pauseRefusal(store, progress));
+  const asked = record && progress && { record, progress };
+  const decided = asked && decisionRefusal(asked, write);
+  if (asked !== undefined && decided === undefined && precedesDecision(asked, write)) {
+    // The worker holds a session and the device's locks. It retries, until the transaction runs out of time and aborts.
+    await store.graph.requireWithin(GRAPH_PATIENCE_MS);
+    const refusal = (await approvalRefusal(store, asked.record)) ?? (await pauseRefusal(store, asked.progress));
     if (refusal !== undefined) return { refusal };
   }
   return store.transactions.advance(question, (open, now) => {
-    const refusal = decisionRefusal(open, write);
+    const refusal = decided ?? decisionRefusal(open, write);
     if (refusal !== undefined) return refusal;
     if (precedesDecision(open, write) && !store.locks.holds(token, `device/${device}`))
       return { code: "lock-lost", message: `transaction ${transaction} no longer holds the lock of the device` };

@@ -33,23 +33,25 @@ export async function superviseRecovery(options: SupervisorOptions): Promise<() 
     );
   });
   const stop = new AbortController();
-  const ended = sweepUntil(options, stop.signal);
-  return () => {
+  // Two loops, because closing waits for the graph and starting a recovery must not.
+  const loops = [startRecovery, closeFinished].map((step) => sweepUntil(options, step, stop.signal));
+  return async () => {
     stop.abort();
-    return ended;
+    await Promise.all(loops);
   };
 }
 
-async function sweepUntil(options: SupervisorOptions, signal: AbortSignal): Promise<void> {
+async function sweepUntil(options: SupervisorOptions, step: Step, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
-    await sweep(options, signal);
+    await sweep(options, step, signal);
     await setTimeout(SWEEP_MS, undefined, { signal }).catch(() => undefined);
   }
 }
 
 type IsRunning = (workflow: string) => Promise<boolean>;
+type Step = (options: SupervisorOptions, listed: TransactionRecord, isRunning: IsRunning) => Promise<void>;
 
-async function sweep(options: SupervisorOptions, signal: AbortSignal): Promise<void> {
+async function sweep(options: SupervisorOptions, step: Step, signal: AbortSignal): Promise<void> {
   const { context, temporal, logger } = options;
   // The transactions of a per-device plan share one parent.
   const running = new Map<string, boolean>();
@@ -59,40 +61,55 @@ async function sweep(options: SupervisorOptions, signal: AbortSignal): Promise<v
   };
   for (const record of context.store.transactions.list()) {
     if (signal.aborted) return;
-    await supervise(options, record, isRunning).catch((error: unknown) => {
+    await step(options, record, isRunning).catch((error: unknown) => {
       logger.warn({ err: error, transaction: record.transaction }, "cannot check an open transaction");
     });
   }
 }
 
-async function supervise(
+async function startRecovery(
   { context, temporal }: SupervisorOptions,
   listed: TransactionRecord,
   isRunning: IsRunning,
 ): Promise<void> {
   const { store } = context;
-  const { transaction, plan, timing, parent } = listed;
-  const recovery = workflowId.recoverTransaction(transaction);
-  const isOrphan = listed.concluded === true && !(await isRunning(parent));
-  if (isOrphan) {
-    await releaseRemoved(context, listed);
-    await endPlanAfter(store, listed);
-  } else if (!needsRecovery(listed)) return;
-  if ((await isAttended(listed, isRunning)) || (await isRunning(recovery))) return;
+  const { transaction, plan, timing } = listed;
+  if (!needsRecovery(listed) || (await hasWorkflow(listed, isRunning))) return;
+  // `closeFinished` releases a removed device first, so that it is not contacted.
+  const mayHaveRemoved = store.graph.isAvailable() && (await isOrphan(listed, isRunning));
+  if (mayHaveRemoved && (await removedDevices(context, listed)).length > 0) return;
   // Read again: its workflow may have concluded it just before closing.
   const record = store.transactions.find(transaction);
-  if (record === undefined) return;
-  if (needsRecovery(record)) {
-    await store.transactions.update(transaction, { header: { recovered: true } });
-    await temporal.start({
-      workflow: "recoverTransaction",
-      id: recovery,
-      input: { transaction, plan, timing },
-      reuse: "after-close",
-    });
-  } else if (isOrphan && Object.values(listed.devices).every(({ recorded }) => recorded === true)) {
-    await store.transactions.forget(transaction);
-  }
+  if (record === undefined || !needsRecovery(record)) return;
+  await store.transactions.update(transaction, { header: { recovered: true } });
+  await temporal.start({
+    workflow: "recoverTransaction",
+    id: workflowId.recoverTransaction(transaction),
+    input: { transaction, plan, timing },
+    reuse: "after-close",
+  });
+}
+
+async function closeFinished(
+  { context }: SupervisorOptions,
+  listed: TransactionRecord,
+  isRunning: IsRunning,
+): Promise<void> {
+  const { store } = context;
+  if (!(await isOrphan(listed, isRunning))) return;
+  for (const device of await removedDevices(context, listed))
+    await releaseDevice(store, device, "the device was removed before it was resolved");
+  await endPlanAfter(store, listed);
+  const isRecorded = Object.values(listed.devices).every(({ recorded }) => recorded === true);
+  if (isRecorded && !(await hasWorkflow(listed, isRunning))) await store.transactions.forget(listed.transaction);
+}
+
+async function isOrphan({ concluded, parent }: TransactionRecord, isRunning: IsRunning): Promise<boolean> {
+  return concluded === true && !(await isRunning(parent));
+}
+
+async function hasWorkflow(record: TransactionRecord, isRunning: IsRunning): Promise<boolean> {
+  return (await isAttended(record, isRunning)) || isRunning(workflowId.recoverTransaction(record.transaction));
 }
 
 /** A rollout goes on with other devices after it has left a transaction to recovery. */
@@ -107,9 +124,9 @@ function needsRecovery({ concluded, devices }: TransactionRecord): boolean {
   return concluded !== true || Object.values(devices).some(isRecoverable);
 }
 
-async function releaseRemoved({ store }: ServerContext, { devices }: TransactionRecord): Promise<void> {
-  for (const { device } of Object.values(devices).filter(isUnresolved)) {
-    if ((await store.device(device))?.state === "removed")
-      await releaseDevice(store, device, "the device was removed before it was resolved");
-  }
+/** The unresolved devices that were removed, by id. */
+async function removedDevices({ store }: ServerContext, { devices }: TransactionRecord): Promise<readonly string[]> {
+  const unresolved = Object.values(devices).filter(isUnresolved);
+  const records = await Promise.all(unresolved.map(({ device }) => store.device(device)));
+  return records.flatMap((record) => (record?.state === "removed" ? [record.id] : []));
 }

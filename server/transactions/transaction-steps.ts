@@ -1,6 +1,7 @@
 /** The server's steps of a transaction. */
 import type { TransactionControl } from "../../contract/activities/transaction.ts";
 import { isRecoverable } from "./device-progress.ts";
+import { GRAPH_PATIENCE_MS } from "./fence.ts";
 import { hasFailedSave, quarantineOf, recordSaving } from "./quarantine.ts";
 import { INTERRUPTED, transactionResult } from "./transaction-result.ts";
 import { RefusedError } from "../refused-error.ts";
@@ -24,7 +25,13 @@ export function transactionSteps(
       return checkBase(context, question);
     },
 
-    refreshDevices: ({ transaction }) => refreshReferences(context, transaction),
+    async refreshDevices({ transaction }) {
+      const refreshed = refreshReferences(context, transaction);
+      refreshed.catch(() => undefined);
+      // Until the graph is there, the decision is carried out with the journalled addresses and credentials.
+      if (await store.graph.availableWithin(GRAPH_PATIENCE_MS)) await refreshed;
+    },
+
     commitDecision: ({ transaction }) => commitDecision(context, transaction),
     releaseDevices: ({ abort = INTERRUPTED, ...request }) => releaseDevices(context, { ...request, abort }),
     recordSaving: ({ device, result }) => recordSaving(store, device, result),

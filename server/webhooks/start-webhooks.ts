@@ -10,6 +10,8 @@ import { type QueueContext, WebhookQueue } from "./webhook-queue.ts";
 
 export interface RunningWebhooks {
   readonly queues: readonly WebhookQueue[];
+  /** Resolves when every webhook knows where its events start. */
+  readonly positioned: Promise<void>;
   readonly close: () => Promise<void>;
 }
 
@@ -28,27 +30,28 @@ export async function startWebhooks(
   { store, logger, publicUrl }: WebhookOptions,
 ): Promise<RunningWebhooks> {
   for (const { secret } of webhooks) await signerOf(secret);
-  const positions = await openPositions(store, webhooks);
+  const positions = await openPositions(store);
+  // The end of the audit log is known only once the graph is open.
+  const positioned = setPositions(positions, store, webhooks);
+  if (store.graph.isAvailable()) await positioned;
+  else positioned.catch(() => undefined);
   const stopping = new AbortController();
-  const context = { audit: store.audit, positions, publicUrl, stop: stopping.signal };
+  const context = { audit: store.audit, positions, positioned, publicUrl, stop: stopping.signal };
   const queues = webhooks.map((settings) => new WebhookQueue(settings, context));
   const loops = queues.map((queue) => deliverUntil(stopping.signal, queue, logger));
   return {
     queues,
+    positioned,
     close: async () => {
       stopping.abort();
-      await Promise.all(loops);
+      await Promise.allSettled([positioned, ...loops]);
       await positions.close();
     },
   };
 }
 
-/** A new webhook starts at the end of the audit log, and a removed one is forgotten. */
-async function openPositions(
-  { paths, audit, claim }: GraphStore,
-  webhooks: readonly WebhookSettings[],
-): Promise<QueueContext["positions"]> {
-  const log: QueueContext["positions"] = await openFoldedLog({
+function openPositions({ paths, claim }: GraphStore): Promise<QueueContext["positions"]> {
+  return openFoldedLog({
     path: join(paths.access, "webhooks.jsonl"),
     name: "webhook log",
     files: claim.files,
@@ -56,13 +59,20 @@ async function openPositions(
     apply: (_before, { positions }) => positions,
     lazy: true,
   });
+}
+
+/** A new webhook starts at the end of the audit log, and a removed one is forgotten. */
+async function setPositions(
+  log: QueueContext["positions"],
+  { audit }: GraphStore,
+  webhooks: readonly WebhookSettings[],
+): Promise<void> {
   const known = new Map(Object.entries(log.table));
-  if (known.size + webhooks.length === 0) return log;
+  if (known.size + webhooks.length === 0) return;
   const end = await audit.catchUp();
   await log.record(() => ({
     positions: Object.fromEntries(webhooks.map(({ name }) => [name, Math.min(known.get(name) ?? end, end)])),
   }));
-  return log;
 }
 
 async function deliverUntil(signal: AbortSignal, queue: WebhookQueue, logger: Logger): Promise<void> {

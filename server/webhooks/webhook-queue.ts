@@ -13,6 +13,8 @@ export type Positions = Readonly<Record<string, number>>;
 export interface QueueContext {
   readonly audit: AuditLog;
   readonly positions: FoldedLog<Positions, { readonly positions: Positions }>;
+  /** Resolves when `positions` has an entry for each webhook. */
+  readonly positioned?: Promise<void>;
   readonly publicUrl: string | undefined;
   readonly stop: AbortSignal;
 }
@@ -22,29 +24,35 @@ const GIVE_UP_AFTER_MS = 3 * 86_400_000;
 export class WebhookQueue {
   readonly settings: WebhookSettings;
   readonly #context: QueueContext;
-  #position: number;
+  /** Undefined until the first entry was handled. */
+  #handled: number | undefined;
   #error: string | undefined;
 
   constructor(settings: WebhookSettings, context: QueueContext) {
     this.settings = settings;
     this.#context = context;
-    this.#position = context.positions.table[settings.name] ?? 0;
+  }
+
+  get #position(): number {
+    return this.#handled ?? this.#context.positions.table[this.settings.name] ?? 0;
   }
 
   /** Throws at the first event that has to be retried. */
   async deliverPending(): Promise<void> {
-    const { audit, positions } = this.#context;
+    const { audit, positions, positioned } = this.#context;
+    await positioned;
     for (const entry of await audit.after(this.#position)) {
       const message = this.#messageOf(entry);
       if (message !== undefined) {
         await this.#deliver(message);
         await positions.record((all) => ({ positions: { ...all, [this.settings.name]: entry.id } }));
       }
-      this.#position = entry.id;
+      this.#handled = entry.id;
     }
   }
 
   async view(): Promise<WebhookView> {
+    await this.#context.positioned;
     let pending = 0;
     for await (const entry of this.#context.audit.before()) {
       if (entry.id <= this.#position) break;

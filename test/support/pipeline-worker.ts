@@ -5,6 +5,7 @@
 import { parseArgs } from "node:util";
 import { runWorker, ROLES } from "../../worker/run-worker.ts";
 import { crashingFiles } from "./pipeline-crashing-files.ts";
+import { withGraphGate } from "./graph-gate.ts";
 import type { FromWorker, ToWorker } from "./pipeline-messages.ts";
 import { watchDatabase } from "./foreign-hang.ts";
 
@@ -21,7 +22,7 @@ const worker = await runWorker({
   role: ROLES.find((role) => role === values.role) ?? "all",
   dataFolder: folder,
   temporal: { address: temporal, ui: process.env["TENURE_TEMPORAL_UI"] },
-  files,
+  files: withGraphGate(files),
 });
 
 function tell(message: FromWorker): void {

@@ -39,6 +39,8 @@ export interface StartedServer {
   readonly api: string;
   readonly scope: string;
   readonly inProcess: ServerClient;
+  /** Resolves when the graph is open. Everything else already works; a rejection must end the server. */
+  readonly ready: Promise<unknown>;
   readonly createWorker: () => Promise<Worker>;
 }
 
@@ -91,7 +93,10 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     workerToken: workerToken(),
   });
   closers.push(() => served.close());
+  const ready = graph.store.graph.opened.then(() => webhooks.positioned);
+  ready.catch(() => undefined);
   return {
+    ready,
     api: served.address,
     scope,
     inProcess: inProcessClient(graph.store),
@@ -108,11 +113,14 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
     logger.fatal(message);
   });
   const store = await openServerStore(
-    { dataFolder, hangWatch, postgres: postgresSettings(config), ...(files && { files }) },
+    { dataFolder, hangWatch, openGraphInBackground: true, postgres: postgresSettings(config), ...(files && { files }) },
     logger,
   );
   closers.push(() => store.close());
-  monitor.checks.set("store", () => store.currentRevision());
+  monitor.checks.set("store", async () => {
+    await store.graph.requireWithin(1_000);
+    await store.currentRevision();
+  });
   if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)
     logger.warn("several secrets keys are in use; to finish the rotation, stop Tenure and run: tenure secrets rotate");
   const openSecrets = (): Promise<SecretBox> => openSecretBox(dataPaths(dataFolder).secretKeys);

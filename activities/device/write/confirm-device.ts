@@ -66,6 +66,8 @@ async function finishApplied(session: WriteSession, running: Snapshot, verdict: 
   if (saving.kind !== "saved") attempt.warn(saving.message);
   await attempt.report({ state: "confirmed", saving });
   const lesson = learnedFromWrite(attempt.base, running.tree);
-  if (isLesson(lesson)) await attempt.services.owner.recordBehaviour(attempt.device.id, lesson);
+  // Through the transaction journal, because recording it needs the graph.
+  const [learned] = isLesson(lesson) ? await attempt.services.owner.putDocuments([JSON.stringify(lesson)]) : [];
+  if (learned !== undefined) await attempt.report({ learned });
   await finish(attempt, { ...verdict, running });
 }

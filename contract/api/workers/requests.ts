@@ -44,6 +44,7 @@ const facts: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
   madeUnmanaged: strings.exactOptional(),
   seen: text,
   adopted: text,
+  learned: text,
   baseline: text,
   warnings: strings.exactOptional(),
   failure: text,
