@@ -6,6 +6,7 @@
 import { idempotencyId } from "./apply/forms.ts";
 import type { DocumentStore } from "./documents/document-store.ts";
 import type { JournalKind } from "./journal/record.ts";
+import { type ColumnReads, createColumnReads } from "./reads/column-reads.ts";
 import { type ConditionReads, createConditionReads } from "./reads/condition-reads.ts";
 import { type DesiredReads, createDesiredReads } from "./reads/desired-reads.ts";
 import { type ItemReads, createItemReads } from "./reads/item-reads.ts";
@@ -24,7 +25,7 @@ export type { AtRevision, PrunedAt, RevisionView } from "./reads/revision-reads.
  * Answers of one call belong to one revision; nothing here waits for a writer. Errors of every call that takes a
  * revision: `pruned` (with the oldest one that can be told) and `unknown-revision`.
  */
-export interface StoreReads extends DesiredReads, ItemReads, RevisionReads, PlanReads, ConditionReads {
+export interface StoreReads extends DesiredReads, ColumnReads, ItemReads, RevisionReads, PlanReads, ConditionReads {
   /** What the first delivery under an idempotency key was told; undefined when there was none. */
   answerTo(kind: JournalKind, key: string): Promise<string | undefined>;
 }
@@ -37,6 +38,7 @@ export function createReads(source: GraphSource, documents: DocumentStore): Stor
     ...timeline.reads,
     ...conditions,
     ...createDesiredReads(reader, timeline),
+    ...createColumnReads(reader, timeline),
     ...createItemReads(reader, timeline),
     ...createPlanReads(reader),
     async answerTo(kind, key) {

@@ -1,16 +1,29 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
-import type { RevisionBody, ServiceLink, ServiceStatus, ServiceWrite } from "../../services/desired-state.ts";
+import type {
+  DeviceWrites,
+  RevisionBody,
+  ServiceLink,
+  ServiceStatus,
+  ServiceWrite,
+} from "../../services/desired-state.ts";
 import { itemsEqualButTypes } from "../../model/item.ts";
+import { baselineRows, overlaid } from "../baseline/baseline.ts";
+import type { NodeVersion } from "../baseline/column.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import type { RecordEnvelope, RevisionEntry } from "../journal/record.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import { type Overflow, storedText } from "../database/stored-text.ts";
 import type { Change, EdgeEnd, EdgeName, EdgeRow, NodeRow, SpanEdge, UpdateRow } from "./change.ts";
-import { type ItemForm, type ServiceForm, WHOLE_DEVICE, itemId, versionId } from "./forms.ts";
+import {
+  type DeletedForm,
+  type ItemForm,
+  type ServiceForm,
+  WHOLE_DEVICE,
+  type WholeDeviceForm,
+  itemId,
+  versionId,
+} from "./forms.ts";
 import type { Prior } from "./prior.ts";
-
-/** So many items are turned into rows before something else may run: some 50 ms. */
-const ITEMS_A_TURN = 5000;
+import { versionRow } from "./version-row.ts";
 
 export interface RevisionInput {
   readonly record: RecordEnvelope;
@@ -52,6 +65,7 @@ export async function applyRevision(input: RevisionInput): Promise<readonly Chan
   const changes: readonly Change[] = [
     { kind: "create", node: "Revision", rows: [revision] },
     { kind: "update", node: "DeviceRevision", rows: entry.devices.map((id) => ({ id, revision: entry.revision })) },
+    ...items.baselines,
     { kind: "create", node: "Item", rows: items.created },
     { kind: "update", node: "Item", rows: items.renewed },
     { kind: "update", node: "Version", rows: items.ended },
@@ -78,6 +92,7 @@ export async function applyRevision(input: RevisionInput): Promise<readonly Chan
 /* ---- items ---- */
 
 interface ItemRows {
+  readonly baselines: Change[];
   readonly created: NodeRow<"Item">[];
   /** Items that stood and get another version. */
   readonly renewed: UpdateRow<"Item">[];
@@ -90,6 +105,7 @@ interface ItemRows {
 
 async function itemRows({ entry, body, prior, overflow }: RevisionInput): Promise<ItemRows> {
   const rows: ItemRows = {
+    baselines: [],
     created: [],
     renewed: [],
     ended: [],
@@ -99,58 +115,51 @@ async function itemRows({ entry, body, prior, overflow }: RevisionInput): Promis
   };
   const { revision } = entry;
 
-  function add(
-    { device, id, path }: { readonly device: string; readonly id: string; readonly path: string },
-    state: "present" | "deleted" | "device",
-    form: object,
-  ): void {
-    const earlier = prior.items.get(id)?.current;
+  function add(device: string, path: string, form: ItemForm | DeletedForm | WholeDeviceForm): void {
+    const id = itemId(device, path);
+    const previous = prior.items.get(id) ?? 0;
     if (rows.known.has(id)) {
       rows.renewed.push({ id, current: revision });
     } else {
       rows.known.add(id);
       rows.created.push({ id, device, path: storedText(path, overflow), current: revision });
     }
-    const version = versionId(id, revision);
-    rows.versions.push({
-      id: version,
-      state,
-      form: storedText(canonicalJson(form), overflow),
-      valid_from: revision,
-      valid_to: OPEN_END,
-      previous: earlier?.revision ?? 0,
-    });
-    rows.ofDevice.push({ from: device, to: version });
-    if (earlier !== undefined) rows.ended.push({ id: versionId(id, earlier.revision), valid_to: revision });
+    const version = versionRow({ item: id, path, form, from: revision, previous }, overflow);
+    rows.versions.push(version);
+    rows.ofDevice.push({ from: device, to: version.id });
+    if (previous > 0) rows.ended.push({ id: versionId(id, previous), valid_to: revision });
   }
 
-  let done = 0;
   for (const writes of body.devices) {
-    const { device } = writes;
-    if (writes.moduleSet !== undefined) {
-      const id = itemId(device, WHOLE_DEVICE);
-      add({ device, id, path: WHOLE_DEVICE }, "device", { moduleSet: writes.moduleSet });
-    }
-    for (const put of writes.put) {
-      done += 1;
-      if (done % ITEMS_A_TURN === 0) await nextTurn();
-      const { path } = put.item;
-      const id = itemId(device, path);
-      const earlier = prior.items.get(id)?.current?.form;
-      const form: ItemForm = {
-        item: put.item,
-        setBy: put.setBy,
-        since: earlier !== undefined && saysTheSame(earlier, put) ? earlier.since : revision,
-        retained: put.retained,
-      };
-      add({ device, id, path }, "present", form);
-    }
-    for (const path of writes.remove) {
-      const id = itemId(device, path);
-      if (prior.items.get(id)?.current?.state === "present") add({ device, id, path }, "deleted", { path });
+    const { device, moduleSet } = writes;
+    if (moduleSet !== undefined) add(device, WHOLE_DEVICE, { moduleSet });
+    const earlier = prior.nodes.get(device);
+    if (earlier === undefined) throw new Error(`the nodes of device ${device} were not read`);
+    const versions = writtenVersions(writes, earlier.versions, revision);
+    if (earlier.isLarge) {
+      const all = overlaid([...earlier.versions.values()], versions);
+      rows.baselines.push(...(await baselineRows({ device, revision }, all)));
+    } else {
+      for (const { path, form } of versions) add(device, path, form ?? { path });
     }
   }
   return rows;
+}
+
+function writtenVersions(
+  { put, remove }: DeviceWrites,
+  earlier: ReadonlyMap<string, NodeVersion>,
+  revision: number,
+): readonly NodeVersion[] {
+  const versions = put.map((each): NodeVersion => {
+    const { item, setBy, retained } = each;
+    const before = earlier.get(item.path)?.form;
+    const since = before !== undefined && saysTheSame(before, each) ? before.since : revision;
+    return { path: item.path, from: revision, form: { item, setBy, since, retained } };
+  });
+  for (const path of remove)
+    if (earlier.get(path)?.form !== undefined) versions.push({ path, from: revision, form: undefined });
+  return versions;
 }
 
 /** A change of `retained`, or of the type in a new module set, does not make the value a newer one. */

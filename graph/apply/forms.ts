@@ -31,6 +31,21 @@ export function itemId(device: string, path: string): string {
   return hash("sha256", `${device.length}:${device}${path}`, "base64url").slice(0, 24);
 }
 
+const PREDICATE = /\[(?:[^\]'"]|'[^']*'|"[^"]*")*\]/g;
+
+/** The path without keys. */
+export function schemaPathOf(path: string): string {
+  return path.replace(PREDICATE, "");
+}
+
+/** 31 bits of FNV-1a. Different schema paths may collide. */
+export function schemaHash(schemaPath: string): number {
+  let value = 0x811c9dc5;
+  for (let index = 0; index < schemaPath.length; index += 1)
+    value = Math.imul(value ^ schemaPath.charCodeAt(index), 0x01000193);
+  return value >>> 1;
+}
+
 export function versionId(item: string, revision: number): string {
   return `${item}@${revision}`;
 }

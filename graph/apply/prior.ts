@@ -1,22 +1,28 @@
 import type { RevisionBody } from "../../services/desired-state.ts";
+import type { NodeVersion } from "../baseline/column.ts";
+import { type NodeStore, newestOfDevice, newestOfPaths } from "../baseline/node-store.ts";
+import { threshold } from "../baseline/threshold.ts";
 import type { JournalRecord } from "../journal/record.ts";
 import { WHOLE_DEVICE, conditionId, itemId } from "./forms.ts";
-import type { ItemForm, ServiceForm } from "./forms.ts";
+import type { ServiceForm } from "./forms.ts";
 
 /** The part of the graph that one record's write set depends on, by id or name. */
 export interface PriorKeys {
   readonly devices: readonly string[];
+  /** Items that have a row however large the write is: of module sets, links and evidence. */
   readonly items: readonly string[];
+  /** The paths that are put or removed. */
+  readonly writes: readonly { readonly device: string; readonly paths: readonly string[] }[];
   readonly services: readonly string[];
   readonly definitions: readonly string[];
   readonly conditions: readonly string[];
 }
 
-export interface PriorItem {
-  /** Its newest version, by the revision with which that began. Undefined: only links or evidence name the item. */
-  readonly current:
-    | { readonly revision: number; readonly state: string; readonly form: ItemForm | undefined }
-    | undefined;
+export interface PriorNodes {
+  /** The write becomes a baseline. `versions` then has all nodes of the device, not only the written ones. */
+  readonly isLarge: boolean;
+  /** The newest version, by path. */
+  readonly versions: ReadonlyMap<string, NodeVersion>;
 }
 export interface PriorService {
   readonly current: { readonly version: string; readonly form: ServiceForm } | undefined;
@@ -25,7 +31,10 @@ export interface PriorService {
 /** What stands there; what is absent from a map does not exist. */
 export interface Prior {
   readonly devices: ReadonlySet<string>;
-  readonly items: ReadonlyMap<string, PriorItem>;
+  /** By id: the revision in which its newest `Version` row began; 0 if it has none. */
+  readonly items: ReadonlyMap<string, number>;
+  /** By device. */
+  readonly nodes: ReadonlyMap<string, PriorNodes>;
   readonly services: ReadonlyMap<string, PriorService>;
   /** By name: id of the current row. */
   readonly definitions: ReadonlyMap<string, string>;
@@ -35,7 +44,25 @@ export interface Prior {
 /** Reads the part named by `keys`, from the graph or from the image of a rebuild. */
 export type ReadPrior = (keys: PriorKeys) => Promise<Prior>;
 
-const NOTHING: PriorKeys = { devices: [], items: [], services: [], definitions: [], conditions: [] };
+export async function readPriorNodes(store: NodeStore, keys: PriorKeys): Promise<Pick<Prior, "items" | "nodes">> {
+  const writes = keys.writes.map((write) => ({
+    ...write,
+    isLarge: threshold.needsBaseline(write.paths.length, store.baselines.at(write.device)?.nodes ?? 0),
+  }));
+  const written = writes.flatMap(({ device, paths, isLarge }) =>
+    isLarge ? [] : paths.map((path) => itemId(device, path)),
+  );
+  const rows = await store.newestRows([...new Set([...keys.items, ...written])]);
+  const nodes = new Map<string, PriorNodes>();
+  for (const write of writes) {
+    const { device, isLarge } = write;
+    const versions = isLarge ? await newestOfDevice(store, device) : await newestOfPaths(store, write, rows);
+    nodes.set(device, { isLarge, versions: new Map(versions.map((version) => [version.path, version])) });
+  }
+  return { nodes, items: new Map([...rows].map(([id, row]) => [id, Number(row?.["valid_from"] ?? 0)])) };
+}
+
+const NOTHING: PriorKeys = { devices: [], items: [], writes: [], services: [], definitions: [], conditions: [] };
 
 /** What must be known before the record can be turned into rows. `body` is given for revisions. */
 export function priorKeysOf(record: JournalRecord, body: RevisionBody | undefined): PriorKeys {
@@ -62,8 +89,6 @@ function keysOfBody(body: RevisionBody): PriorKeys {
   const services = new Set<string>();
   for (const writes of body.devices) {
     if (writes.moduleSet !== undefined) items.add(itemId(writes.device, WHOLE_DEVICE));
-    for (const put of writes.put) items.add(itemId(writes.device, put.item.path));
-    for (const path of writes.remove) items.add(itemId(writes.device, path));
     for (const link of [...writes.putLinks, ...writes.removeLinks]) {
       items.add(itemId(writes.device, link.path));
       services.add(link.service);
@@ -75,6 +100,10 @@ function keysOfBody(body: RevisionBody): PriorKeys {
   return {
     devices: body.devices.map((writes) => writes.device),
     items: [...items],
+    writes: body.devices.map(({ device, put, remove }) => ({
+      device,
+      paths: [...put.map(({ item }) => item.path), ...remove],
+    })),
     services: [...services],
     definitions: [
       ...new Set([...body.definitions.map((definition) => definition.name), ...(body.removedDefinitions ?? [])]),

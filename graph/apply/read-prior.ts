@@ -1,10 +1,12 @@
 import { type Run, batches } from "../database/ladybug.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
-import { DEFINITIONS_AT, ITEMS, KNOWN_SERVICES, SERVICE_AT, VERSIONS } from "../statements/reads.ts";
+import { DEFINITIONS_AT, KNOWN_SERVICES, SERVICE_AT } from "../statements/reads.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import { loadText } from "../database/stored-text.ts";
-import { type ItemForm, type ServiceForm, itemOfVersion, versionId } from "./forms.ts";
-import type { Prior, PriorItem, PriorKeys, PriorService } from "./prior.ts";
+import type { ServiceForm } from "./forms.ts";
+import { type Prior, type PriorKeys, type PriorService, readPriorNodes } from "./prior.ts";
+import { graphNodes } from "../baseline/graph-nodes.ts";
+import { createRowReader } from "../reads/row-reader.ts";
 import type { Catalog } from "../catalog/catalog.ts";
 
 /** Reads from the graph what a record's write set depends on; cost follows the number of keys. */
@@ -17,35 +19,10 @@ export async function readPriorFromGraph(
   return {
     devices: new Set(keys.devices.filter((id) => catalog.devices.withId(id) !== undefined)),
     conditions: new Set(keys.conditions.filter((id) => catalog.condition(id) !== undefined)),
-    items: await readItems(run, documents, keys.items),
+    ...(await readPriorNodes(graphNodes(createRowReader(run, documents), catalog.baselines), keys)),
     services: await readServices(run, documents, keys.services),
     definitions: await readDefinitions(run, keys.definitions),
   };
-}
-
-async function readItems(
-  run: Run,
-  documents: DocumentStore,
-  ids: readonly string[],
-): Promise<ReadonlyMap<string, PriorItem>> {
-  const items = new Map<string, PriorItem>();
-  for (const batch of batches(ids)) {
-    const versions: string[] = [];
-    for (const row of await run(ITEMS, { ids: batch })) {
-      const id = String(row["item"]);
-      items.set(id, { current: undefined });
-      if (row["current"] !== 0) versions.push(versionId(id, Number(row["current"])));
-    }
-    // An empty list does not bind.
-    if (versions.length === 0) continue;
-    for (const row of await run(VERSIONS, { ids: versions })) {
-      const state = String(row["state"]);
-      const form =
-        state === "present" ? (JSON.parse(await loadText(String(row["form"]), documents)) as ItemForm) : undefined;
-      items.set(itemOfVersion(String(row["id"])), { current: { revision: Number(row["since"]), state, form } });
-    }
-  }
-  return items;
 }
 
 async function readServices(

@@ -3,17 +3,16 @@ import type { ServiceLink } from "../../services/desired-state.ts";
 import { edgeOf } from "../apply/apply-revision.ts";
 import type { Change } from "../apply/change.ts";
 import { itemId } from "../apply/forms.ts";
+import type { Baseline } from "../baseline/baseline.ts";
 import type { ResultRow } from "../database/ladybug.ts";
 import type { DeviceCache } from "../reads/device-cache.ts";
 import type { RowReader } from "../reads/row-reader.ts";
 import type { DeviceIndex } from "./device-index.ts";
 import { type VersionForm, deviceState } from "./device-state.ts";
-import type { ItemPool } from "./item-pool.ts";
 
 interface Cached {
   readonly devices: DeviceIndex;
   readonly desired: DeviceCache;
-  readonly items: ItemPool;
 }
 
 interface DeviceChanges {
@@ -22,13 +21,11 @@ interface DeviceChanges {
   readonly links: ResultRow[];
 }
 
-/** A larger change would hold up other writers; such a device is read when it is next needed. */
-const MAX_VERSIONS = 5_000;
-
-/** Needs `devices` as it was before the revision. */
+/** Needs `devices` as it was before the revision. A device with a new baseline is read when it is next needed. */
 export async function advanceDevices(
-  { devices, desired, items }: Cached,
+  { devices, desired }: Cached,
   changes: readonly Change[],
+  baselines: readonly Baseline[],
   { parseAll }: RowReader,
 ): Promise<void> {
   const closed = new Set(
@@ -38,12 +35,13 @@ export async function advanceDevices(
   );
   const isOpen = ({ relation, service, device, path }: ServiceLink): boolean =>
     !closed.has(`${edgeOf(relation)} ${service} ${itemId(device, path)}`);
+  const replaced = new Set(baselines.map(({ device }) => device));
   for (const [device, rows] of changesByDevice(changes)) {
     const written = devices.revisions.get(device);
     const before = written === undefined ? undefined : desired.take({ device, revision: written });
-    if ((written !== undefined && before === undefined) || rows.versions.length > MAX_VERSIONS) continue;
+    if ((written !== undefined && before === undefined) || replaced.has(device)) continue;
     const links = [...(before?.links.filter(isOpen) ?? []), ...(await parseAll<ServiceLink>(rows.links))];
-    const state = deviceState({ before, links, versions: await parseAll<VersionForm>(rows.versions) }, items);
+    const state = deviceState({ before, links, versions: await parseAll<VersionForm>(rows.versions) });
     if (state !== undefined) desired.set({ device, revision: rows.revision }, state);
   }
 }

@@ -1,18 +1,19 @@
 /**
- * The small tables of one database file, in memory: devices, conditions and the newest revision. Work on a fleet reads
+ * The small tables of one database file, in memory: devices, conditions, baselines and the newest revision. Work on a fleet reads
  * them dozens of times per device. Every committed write set passes through here, so the catalog equals the database.
  */
 import { LRUCache } from "lru-cache";
 import type { Change, NodeName } from "../apply/change.ts";
 import { conditionId, subjectKey } from "../apply/forms.ts";
+import { BaselineIndex } from "../baseline/baseline-index.ts";
+import type { Baseline } from "../baseline/baseline.ts";
 import type { DeviceRecord } from "../journal/device-record.ts";
 import type { ConditionEntry, Subject } from "../journal/record.ts";
 import { type DeviceCache, createDeviceCache } from "../reads/device-cache.ts";
 import type { Recorded, RowReader } from "../reads/row-reader.ts";
-import { CONDITIONS, CURRENT_REVISION, DEVICES } from "../statements/reads.ts";
+import { BASELINES, CONDITIONS, CURRENT_REVISION, DEVICES } from "../statements/reads.ts";
 import { advanceDevices } from "./advance-devices.ts";
 import { DeviceIndex } from "./device-index.ts";
-import { ItemPool } from "./item-pool.ts";
 
 export type StoredCondition = ConditionEntry & Recorded;
 
@@ -21,7 +22,7 @@ const MAX_ANSWERS = 64;
 export class Catalog {
   readonly devices = new DeviceIndex();
   readonly desired: DeviceCache = createDeviceCache();
-  readonly items = new ItemPool();
+  readonly baselines = new BaselineIndex();
   readonly #reader: RowReader;
   readonly #conditions = new Map<string, StoredCondition>();
   readonly #conditionIdsBySubject = new Map<string, Set<string>>();
@@ -31,13 +32,14 @@ export class Catalog {
 
   /** Must not overlap with a write. */
   static async load(reader: RowReader): Promise<Catalog> {
-    const [devices, conditions, [newest]] = await Promise.all([
+    const [devices, conditions, [newest], baselines] = await Promise.all([
       reader.rows(DEVICES),
       reader.forms<StoredCondition>(CONDITIONS),
       reader.rows(CURRENT_REVISION),
+      reader.forms<Baseline>(BASELINES),
     ]);
     const catalog = new Catalog(reader);
-    catalog.#put(await reader.parseAll(devices), conditions);
+    catalog.#put(await reader.parseAll(devices), conditions, baselines);
     for (const row of devices) catalog.devices.setRevision(String(row["id"]), Number(row["revision"]));
     catalog.#revision = catalog.#servicesRevision = Number(newest?.["revision"] ?? 0);
     return catalog;
@@ -81,13 +83,14 @@ export class Catalog {
   /** Runs `write`, which commits the changes to the database, and then publishes all of them in one step. */
   async commit(changes: readonly Change[], write: () => Promise<void>): Promise<void> {
     const nodes = changes.filter((change) => "node" in change);
-    const rowsOf = (table: "Device" | "Condition"): Parameters<RowReader["parseAll"]>[0] =>
+    const rowsOf = (table: "Device" | "Condition" | "Baseline"): Parameters<RowReader["parseAll"]>[0] =>
       nodes.flatMap((change) => (change.node === table ? [...change.rows] : []));
     const devices = await this.#reader.parseAll<DeviceRecord>(rowsOf("Device"));
     const conditions = await this.#reader.parseAll<StoredCondition>(rowsOf("Condition"));
-    await advanceDevices(this, changes, this.#reader);
+    const baselines = await this.#reader.parseAll<Baseline>(rowsOf("Baseline"));
+    await advanceDevices(this, changes, baselines, this.#reader);
     await write();
-    this.#put(devices, conditions);
+    this.#put(devices, conditions, baselines);
     for (const change of nodes) {
       this.#answers.delete(change.node);
       if (change.node === "Revision") this.#revision = Number(change.rows.at(-1)?.id);
@@ -98,7 +101,8 @@ export class Catalog {
       this.#servicesRevision = this.#revision;
   }
 
-  #put(devices: readonly DeviceRecord[], conditions: readonly StoredCondition[]): void {
+  #put(devices: readonly DeviceRecord[], conditions: readonly StoredCondition[], baselines: readonly Baseline[]): void {
+    for (const baseline of baselines) this.baselines.add(baseline);
     for (const device of devices) this.devices.put(device);
     for (const condition of conditions) {
       const id = conditionId(condition.subject, condition.type);

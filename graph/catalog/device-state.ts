@@ -3,32 +3,32 @@ import { compareText } from "../../model/compare-text.ts";
 import type { ServiceLink } from "../../services/desired-state.ts";
 import type { DeletedForm, ItemForm, WholeDeviceForm } from "../apply/forms.ts";
 import type { DeviceState } from "../reads/device-cache.ts";
-import type { ItemPool } from "./item-pool.ts";
 
 export type VersionForm = ItemForm | DeletedForm | WholeDeviceForm;
 
 export interface DeviceRows {
   /** The state that the versions change; undefined if they are all of the device's. */
   readonly before?: DeviceState | undefined;
+  /** Of two with one path, the later counts. */
   readonly versions: readonly VersionForm[];
   /** All links of the result. */
   readonly links: readonly ServiceLink[];
 }
 
 /** Undefined for a device that was never imported. */
-export function deviceState({ before, versions, links }: DeviceRows, pool: ItemPool): DeviceState | undefined {
+export function deviceState({ before, versions, links }: DeviceRows): DeviceState | undefined {
   const items = new Map(before?.items);
-  let { moduleSet, sharedItems = 0 }: Partial<DeviceState> = before ?? {};
+  let moduleSet = before?.moduleSet;
   let isSorted = true;
+  let last = before === undefined ? "" : undefined;
   for (const form of versions) {
     if ("moduleSet" in form) moduleSet = form.moduleSet;
     else if ("item" in form) {
-      const shared = pool.share(form);
-      if (!items.has(shared.item.path)) {
-        isSorted = false;
-        if (shared !== form) sharedItems += 1;
-      }
-      items.set(shared.item.path, shared);
+      const { size } = items;
+      const { path } = form.item;
+      if (items.set(path, form).size === size) continue;
+      isSorted &&= last !== undefined && last < path;
+      last = path;
     } else items.delete(form.path);
   }
   if (moduleSet === undefined) return undefined;
@@ -36,7 +36,6 @@ export function deviceState({ before, versions, links }: DeviceRows, pool: ItemP
     moduleSet,
     items: isSorted ? items : new Map([...items].sort((a, b) => compareText(a[0], b[0]))),
     links: [...links].sort(byServiceAndPath),
-    sharedItems: Math.min(sharedItems, items.size),
   };
 }
 

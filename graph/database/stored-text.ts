@@ -2,7 +2,7 @@ import { type Digest, digestOf } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 
 /** LadybugDB cannot replay a log record over 4 KB after a crash, so longer strings are stored as documents. */
-const MAX_INLINE_BYTES = 2048;
+export const MAX_INLINE_BYTES = 2048;
 
 /** The separators of a batch (`statements/batch-statement.ts`). */
 const BATCH_ENDS = ["\u001e", "\u001f"];

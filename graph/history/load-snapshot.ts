@@ -2,9 +2,21 @@
  * The rows of a snapshot: what an image, and so a rebuilt graph, starts from when the records before it are gone. What
  * the documents say becomes rows of today's model here, whatever model was in use when they were written.
  */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Change, EdgeRow, NodeRow } from "../apply/change.ts";
-import { WHOLE_DEVICE, conditionId, itemId, subjectKey, versionId } from "../apply/forms.ts";
+import {
+  type DeletedForm,
+  type ItemForm,
+  WHOLE_DEVICE,
+  type WholeDeviceForm,
+  conditionId,
+  itemId,
+  subjectKey,
+  versionId,
+} from "../apply/forms.ts";
+import { versionRow } from "../apply/version-row.ts";
+import { baselineRows } from "../baseline/baseline.ts";
+import type { NodeVersion } from "../baseline/column.ts";
+import { threshold } from "../baseline/threshold.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import { readFormat } from "../documents/typed-documents.ts";
@@ -21,9 +33,6 @@ import type {
   SnapshotRevisions,
   SnapshotServices,
 } from "./snapshot-documents.ts";
-
-/** So many items are turned into rows before something else may run: some 20 ms. */
-const ITEMS_A_TURN = 2000;
 
 export interface LoadedSnapshot {
   readonly manifest: SnapshotManifest;
@@ -108,22 +117,23 @@ async function deviceChanges(document: SnapshotDevice, overflow: Overflow): Prom
     if (!items.has(id)) items.set(id, { id, device: device.id, path: storedText(path, overflow), current });
     return id;
   }
-  function version(path: string, state: "present" | "deleted" | "device", form: object, from: number): void {
-    const id = item(path, from);
-    const row = versionId(id, from);
-    versions.push({ id: row, state, form: text(form), valid_from: from, valid_to: OPEN_END, previous: 0 });
-    ofDevice.push({ from: device.id, to: row });
+  function version(path: string, form: ItemForm | DeletedForm | WholeDeviceForm, from: number): void {
+    const row = versionRow({ item: item(path, from), path, form, from, previous: 0 }, overflow);
+    versions.push(row);
+    ofDevice.push({ from: device.id, to: row.id });
   }
 
   if (document.moduleSet !== undefined) {
     const { from, ...form } = document.moduleSet;
-    version(WHOLE_DEVICE, "device", form, from);
+    version(WHOLE_DEVICE, form, from);
   }
-  for (const [index, { from, ...form }] of document.items.entries()) {
-    if (index % ITEMS_A_TURN === ITEMS_A_TURN - 1) await nextTurn();
-    version(form.item.path, "present", form, from);
-  }
-  for (const { from, ...form } of document.deleted) version(form.path, "deleted", form, from);
+  const nodes: readonly NodeVersion[] = [
+    ...document.items.map(({ from, ...form }) => ({ path: form.item.path, from, form })),
+    ...document.deleted.map(({ from, path }) => ({ path, from, form: undefined })),
+  ];
+  const isLarge = threshold.needsBaseline(nodes.length, 0);
+  const baseline = isLarge ? await baselineRows({ device: device.id, revision: written }, nodes) : [];
+  if (!isLarge) for (const { path, from, form } of nodes) version(path, form ?? { path }, from);
 
   const links = document.links.map(({ from, ...link }) => ({
     relation: link.relation,
@@ -154,6 +164,7 @@ async function deviceChanges(document: SnapshotDevice, overflow: Overflow): Prom
       node: "Device",
       rows: [{ id: device.id, name: device.name, state: device.state, form: text(device), revision: written }],
     },
+    ...baseline,
     { kind: "create", node: "Item", rows: [...items.values()] },
     { kind: "create", node: "Version", rows: versions },
     { kind: "connect", edge: "deviceVersion", rows: ofDevice },

@@ -155,7 +155,7 @@ async function plan(context: PruneContext, drop: readonly SegmentSpan[]): Promis
   return { kind: "drop", drop, revisions, snapshot, lastTime: last.time, unneeded };
 }
 
-/** A function of its own, so that the image it makes is let go before the next one: each is as big as the graph. */
+/** A function of its own, so that the image it makes is let go before the next one: each is as big as the graph file. */
 async function snapshotAt(
   source: ImageSource,
   { last, ...more }: Pick<SnapshotInput, "keysSince" | "store"> & { readonly last: ChainPosition },

@@ -53,7 +53,8 @@ export async function openRetention(documents: DocumentStore, sealedDocuments: S
     if (stored.has(name)) waiting.push(name);
   }
   function scan(text: string): void {
-    for (const [name] of text.matchAll(HEX)) need(name);
+    // A match keeps its whole document in memory; a copy does not.
+    for (const [name] of text.matchAll(HEX)) if (!mentioned.has(name)) need(Buffer.from(name).toString());
   }
 
   const textOf = async (digest: Digest) => Buffer.from(await documents.get(digest)).toString("latin1");

@@ -3,18 +3,11 @@
  * What ended before is not in it: closed spans, tombstones that nothing names, plans that are over. The same image gives
  * the same documents, so that a snapshot can be recomputed from itself.
  */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import type { PlanState } from "../../contract/plan-state.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { Evidence, Inconsistency, ServiceLink } from "../../services/desired-state.ts";
-import {
-  type DefinitionForm,
-  type DeletedForm,
-  type ItemForm,
-  type ServiceForm,
-  type WholeDeviceForm,
-  itemOfVersion,
-} from "../apply/forms.ts";
+import { type DefinitionForm, type ServiceForm, WHOLE_DEVICE, type WholeDeviceForm, itemId } from "../apply/forms.ts";
+import { newestOfDevice } from "../baseline/node-store.ts";
 import type { EdgeName, NodeName } from "../apply/change.ts";
 import { type Digest, canonicalJsonInTurns } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
@@ -36,9 +29,6 @@ import type {
   SnapshotRevisions,
   SnapshotServices,
 } from "./snapshot-documents.ts";
-
-/** So many rows of a device are read before something else may run: some 20 ms. */
-const ROWS_A_TURN = 2000;
 
 export interface SnapshotInput {
   readonly image: GraphImage;
@@ -69,7 +59,7 @@ export async function takeSnapshot(input: SnapshotInput): Promise<Snapshot> {
       document.format === "tenure-snapshot-revisions/1" ? "history" : "needed",
     );
   const revisions = new Map(reader.nodes("Revision").map((row) => [Number(row["id"]), row]));
-  const revision = Math.max(0, ...revisions.keys());
+  const revision = [...revisions.keys()].reduce((a, b) => Math.max(a, b), 0);
   /** Revisions that something in the snapshot names. */
   const named = new Set([revision]);
 
@@ -102,6 +92,7 @@ export async function takeSnapshot(input: SnapshotInput): Promise<Snapshot> {
 /* ---- rows ---- */
 
 interface RowReader {
+  readonly image: GraphImage;
   nodes(node: NodeName): readonly ParameterRow[];
   /** Edges that stand. */
   edges(edge: EdgeName): readonly ParameterRow[];
@@ -110,6 +101,7 @@ interface RowReader {
 
 function readerOf({ image, documents }: SnapshotInput): RowReader {
   return {
+    image,
     nodes: (node) => image.nodes(node),
     edges: (edge) => image.edges(edge).filter((row) => (row["valid_to"] ?? OPEN_END) === OPEN_END),
     form: async <T>(row: ParameterRow, column: "form" | "latest" = "form") =>
@@ -134,14 +126,13 @@ function sorted(rows: readonly ParameterRow[]): readonly ParameterRow[] {
 /* ---- devices ---- */
 
 interface DeviceRows {
-  readonly versions: ParameterRow[];
   readonly links: ParameterRow[];
   readonly evidence: ParameterRow[];
 }
 
 async function* deviceDocuments(reader: RowReader, named: Set<number>): AsyncGenerator<SnapshotDevice> {
   const devices = new Map<string, DeviceRows>();
-  for (const row of reader.nodes("Device")) devices.set(String(row["id"]), { versions: [], links: [], evidence: [] });
+  for (const row of reader.nodes("Device")) devices.set(String(row["id"]), { links: [], evidence: [] });
   const rowsOf = (id: unknown): DeviceRows => {
     const rows = devices.get(String(id));
     if (rows === undefined) throw new Error(`device ${String(id)} is missing`);
@@ -152,12 +143,6 @@ async function* deviceDocuments(reader: RowReader, named: Set<number>): AsyncGen
   for (const link of [...reader.edges("owns"), ...reader.edges("dependsOn")]) {
     linked.add(String(link["to"]));
     rowsOf(link["device"]).links.push(link);
-  }
-  const deviceOf = new Map(reader.nodes("Item").map((row) => [row["id"], row["device"]]));
-  for (const version of reader.nodes("Version").filter(stands)) {
-    const item = itemOfVersion(String(version["id"]));
-    if (version["state"] === "deleted" && !linked.has(item)) continue;
-    rowsOf(deviceOf.get(item)).versions.push(version);
   }
   const evidence = new Map(reader.nodes("Evidence").map((row) => [row["id"], row]));
   for (const { from, to } of reader.edges("evidenceOf")) {
@@ -174,24 +159,10 @@ async function deviceDocument(
   rows: DeviceRows,
   named: Set<number>,
 ): Promise<SnapshotDevice> {
-  let moduleSet: SnapshotDevice["moduleSet"];
-  const items: SnapshotDevice["items"][number][] = [];
-  const deleted: SnapshotDevice["deleted"][number][] = [];
-  for (const [index, row] of rows.versions.entries()) {
-    if (index % ROWS_A_TURN === ROWS_A_TURN - 1) await nextTurn();
-    const from = Number(row["valid_from"]);
-    named.add(from);
-    if (row["state"] === "device") {
-      moduleSet = { ...(await reader.form<WholeDeviceForm>(row)), from };
-    } else if (row["state"] === "deleted") {
-      deleted.push({ ...(await reader.form<DeletedForm>(row)), from });
-    } else {
-      const form = await reader.form<ItemForm>(row);
-      named.add(form.since);
-      if (form.setBy.kind === "rollback") named.add(form.setBy.revision);
-      items.push({ ...form, from });
-    }
-  }
+  const id = String(device["id"]);
+  const whole = reader.image.newestVersion(itemId(id, WHOLE_DEVICE));
+  const moduleSet = whole && { ...(await reader.form<WholeDeviceForm>(whole)), from: Number(whole["valid_from"]) };
+  if (moduleSet !== undefined) named.add(moduleSet.from);
   const links: SnapshotDevice["links"][number][] = [];
   for (const row of rows.links) {
     const { device: _device, ...link } = await reader.form<ServiceLink>(row);
@@ -199,6 +170,20 @@ async function deviceDocument(
     named.add(from);
     if (link.existedBefore !== undefined) named.add(link.existedBefore.since);
     links.push({ ...link, from });
+  }
+  const linked = new Set(links.map(({ path }) => path));
+  const items: SnapshotDevice["items"][number][] = [];
+  const deleted: SnapshotDevice["deleted"][number][] = [];
+  for (const { path, from, form } of await newestOfDevice(reader.image.nodeStore, id)) {
+    if (form === undefined && !linked.has(path)) continue;
+    named.add(from);
+    if (form === undefined) {
+      deleted.push({ path, from });
+      continue;
+    }
+    named.add(form.since);
+    if (form.setBy.kind === "rollback") named.add(form.setBy.revision);
+    items.push({ ...form, from });
   }
   const evidence: SnapshotDevice["evidence"][number][] = [];
   for (const row of rows.evidence) {

@@ -5,6 +5,10 @@ import type {
   ServiceLink,
   ServiceState,
 } from "../../services/desired-state.ts";
+import { compareText } from "../../model/compare-text.ts";
+import { readBaseline } from "../baseline/baseline.ts";
+import { graphParts } from "../baseline/graph-nodes.ts";
+import type { Catalog } from "../catalog/catalog.ts";
 import { type DefinitionForm, type ServiceForm, conditionId } from "../apply/forms.ts";
 import { type VersionForm, byServiceAndPath, deviceState } from "../catalog/device-state.ts";
 import type { DeviceAddress } from "../catalog/device-at.ts";
@@ -37,37 +41,50 @@ export interface DesiredReads {
   service(name: string, at?: AtRevision): Promise<ServiceState | undefined>;
   /** What an instance owns and depends on, on all devices. */
   linksOf(service: string, at?: AtRevision): Promise<readonly ServiceLink[]>;
+  /** The `links` of `desiredDevice`, without reading its nodes. */
+  linksInto(device: string, at?: AtRevision): Promise<readonly ServiceLink[]>;
   definitions(at?: AtRevision): Promise<readonly DefinitionState[]>;
   /** Every document that was stored under the name and is not pruned, oldest first. */
   definitionHistory(name: string): Promise<readonly DefinitionState[]>;
 }
 
 export function createDesiredReads(
-  { rows, catalog, parse, forms, firstForm }: Reader,
+  { rows, catalog, inOneGraph, parse, parseAll, forms, firstForm }: Reader,
   { lookAt }: Timeline,
 ): DesiredReads {
   const devices = async (): Promise<readonly DeviceRecord[]> => (await catalog()).devices.list("present");
 
-  async function deviceAt(id: string, revision: number): Promise<DesiredDevice | undefined> {
-    const { devices: index, desired } = await catalog();
+  const deviceAt = (id: string, revision: number): Promise<DesiredDevice | undefined> =>
+    inOneGraph((known) => deviceIn(known, id, revision));
+
+  async function deviceIn(known: Catalog, id: string, revision: number): Promise<DesiredDevice | undefined> {
+    const { devices: index, desired } = known;
     const record = index.withId(id);
     if (record === undefined) throw new StoreError("unknown-device", `there is no device ${id}`, { device: id });
     // A device is the same from the revision that wrote it last until it is written again.
     const written = index.revisions.get(id);
     if (written === undefined) return undefined;
-    const state = await desired.get({ device: id, revision: Math.min(written, revision) }, stateAt);
+    const state = await desired.get({ device: id, revision: Math.min(written, revision) }, (key) =>
+      stateAt(known, key),
+    );
     return (
       state && { device: id, name: record.name, moduleSet: state.moduleSet, items: state.items, links: state.links }
     );
   }
 
-  async function stateAt({ device, revision }: DeviceAtRevision): Promise<DeviceState | undefined> {
-    const links = [
-      ...(await forms<ServiceLink>(statements.OWNS_INTO_DEVICE, { device, revision })),
-      ...(await forms<ServiceLink>(statements.DEPENDS_INTO_DEVICE, { device, revision })),
-    ];
-    const versions = await forms<VersionForm>(statements.VERSIONS_AT, { device, revision });
-    return deviceState({ versions, links }, (await catalog()).items);
+  async function linksInto({ device, revision }: DeviceAtRevision): Promise<readonly ServiceLink[]> {
+    const owns = await forms<ServiceLink>(statements.OWNS_INTO_DEVICE, { device, revision });
+    const depends = await forms<ServiceLink>(statements.DEPENDS_INTO_DEVICE, { device, revision });
+    return [...owns, ...depends].sort(byServiceAndPath);
+  }
+
+  async function stateAt({ baselines }: Catalog, key: DeviceAtRevision): Promise<DeviceState | undefined> {
+    const baseline = baselines.at(key.device, key.revision);
+    const later = await rows(statements.VERSIONS_AT, { ...key, after: baseline?.revision ?? 0 });
+    const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows));
+    const sorted = base.sort((a, b) => compareText(a.path, b.path)).map(({ form }) => form);
+    const versions = [...sorted.filter((form) => form !== undefined), ...(await parseAll<VersionForm>(later))];
+    return deviceState({ versions, links: await linksInto(key) });
   }
 
   /** Most revisions change no service, so their answers are shared. An instance lists all its targets. */
@@ -142,6 +159,7 @@ export function createDesiredReads(
         const depends = await forms<ServiceLink>(statements.DEPENDS_OF_SERVICE, parameters);
         return [...owns, ...depends].sort(byServiceAndPath);
       }),
+    linksInto: (device, at) => lookAt(at, (revision) => linksInto({ device, revision })),
     definitions: (at) => lookAt(at, definitionsAt),
     definitionHistory: (name) =>
       lookAt(undefined, () => forms<DefinitionForm>(statements.DEFINITION_HISTORY, { name })),

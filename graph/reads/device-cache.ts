@@ -1,4 +1,5 @@
 import { LRUCache } from "lru-cache";
+import type { Item } from "../../model/item.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
 
 export interface DeviceAtRevision {
@@ -6,10 +7,7 @@ export interface DeviceAtRevision {
   readonly revision: number;
 }
 /** The desired configuration of a device; its name is not part of any revision. */
-export interface DeviceState extends Omit<DesiredDevice, "device" | "name"> {
-  /** How many items share their memory with those of other devices. */
-  readonly sharedItems?: number;
-}
+export type DeviceState = Omit<DesiredDevice, "device" | "name">;
 
 export interface DeviceCache {
   /** Undefined is not kept: a device without an import costs nothing to read. */
@@ -22,19 +20,33 @@ export interface DeviceCache {
   take(key: DeviceAtRevision): DeviceState | undefined;
 }
 
-/** About 500 bytes each. */
-const MAX_ITEMS = 500_000;
-const SAVED_BY_SHARING = 3 / 4;
+const MAX_BYTES = 512 * 1024 * 1024;
+const NODE_BYTES = 200;
+const LINK_BYTES = 500;
+
+/** An estimate of a node's memory, as if it shared no text with other nodes. */
+export function nodeBytes(item: Item | undefined): number {
+  if (item === undefined) return NODE_BYTES;
+  const own = NODE_BYTES + item.path.length;
+  if (item.kind === "anydata") return own + item.content.length;
+  if (item.kind === "order") return item.order.reduce((sum, key) => sum + key.length, own);
+  return "value" in item && item.value.kind === "plain" ? own + item.value.text.length : own;
+}
+
+function stateBytes({ items, links }: DeviceState): number {
+  let bytes = NODE_BYTES + links.length * LINK_BYTES;
+  for (const { item } of items.values()) bytes += nodeBytes(item);
+  return bytes;
+}
 
 /**
  * A device at a revision never changes. One submission reads its devices several times, and what is derived from a
  * device (sorted paths, links by path, its goal) is cached on the same objects. A device above the limit is kept alone.
  */
-export function createDeviceCache(maxItems = MAX_ITEMS): DeviceCache {
+export function createDeviceCache(maxBytes = MAX_BYTES): DeviceCache {
   const states = new LRUCache<string, DeviceState>({
-    maxSize: maxItems,
-    sizeCalculation: ({ items, links, sharedItems = 0 }) =>
-      Math.min(maxItems, 1 + items.size + links.length - Math.floor(sharedItems * SAVED_BY_SHARING)),
+    maxSize: maxBytes,
+    sizeCalculation: (state) => Math.min(maxBytes, stateBytes(state)),
   });
   const textOf = ({ revision, device }: DeviceAtRevision): string => `${revision} ${device}`;
   return {

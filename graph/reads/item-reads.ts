@@ -1,16 +1,13 @@
 import { compareText } from "../../model/compare-text.ts";
 import type { Item } from "../../model/item.ts";
 import type { DesiredItem, Evidence, ServiceLink } from "../../services/desired-state.ts";
-import {
-  type DeletedForm,
-  type ItemForm,
-  WHOLE_DEVICE,
-  type WholeDeviceForm,
-  itemId,
-  versionId,
-} from "../apply/forms.ts";
+import { type ItemForm, WHOLE_DEVICE, type WholeDeviceForm, itemId, versionId } from "../apply/forms.ts";
+import { readBaseline } from "../baseline/baseline.ts";
+import type { NodeVersion } from "../baseline/column.ts";
+import { graphParts } from "../baseline/graph-nodes.ts";
+import { nodeVersions } from "../baseline/node-store.ts";
+import type { Catalog } from "../catalog/catalog.ts";
 import type { ResultRow } from "../database/ladybug.ts";
-import { OPEN_END } from "../schema/migrations.ts";
 import * as statements from "../statements/reads.ts";
 import type { Reader } from "./reader.ts";
 import { type AtRevision, type Timeline, refusePruned, unknownRevision } from "./revision-reads.ts";
@@ -52,14 +49,11 @@ export interface ItemReads {
   evidence(device: string, path?: string): Promise<readonly (Evidence & { readonly revision: number })[]>;
 }
 
-export function createItemReads({ rows, parse, forms }: Reader, { reads, lookAt }: Timeline): ItemReads {
-  async function version(row: ResultRow): Promise<ItemVersion> {
-    const until = Number(row["until"]);
-    const span = { from: Number(row["since"]), until: until === OPEN_END ? undefined : until };
-    return row["state"] === "deleted"
-      ? { kind: "deleted", ...span }
-      : { kind: "present", ...span, ...(await parse<ItemForm>(row["form"])) };
-  }
+export function createItemReads(
+  { rows, parse, parseAll, forms, inOneGraph }: Reader,
+  { reads, lookAt }: Timeline,
+): ItemReads {
+  const readParts = graphParts(rows);
 
   async function* versionsOf(item: string): AsyncGenerator<ResultRow> {
     const [known] = await rows(statements.ITEM, { id: item });
@@ -74,10 +68,40 @@ export function createItemReads({ rows, parse, forms }: Reader, { reads, lookAt 
     }
   }
 
+  /** Newest first, from rows and baselines. Every baseline repeats the newest version of the node. */
+  async function* nodeHistory(
+    { baselines }: Catalog,
+    { device, path }: { readonly device: string; readonly path: string },
+    until: number,
+  ): AsyncGenerator<NodeVersion> {
+    const chain = versionsOf(itemId(device, path));
+    let row = await chain.next();
+    for (let revision = until; revision > 0; ) {
+      while (row.done !== true && Number(row.value["valid_from"]) > revision) row = await chain.next();
+      const baseline = baselines.at(device, revision);
+      const [version] =
+        row.done !== true && Number(row.value["valid_from"]) > (baseline?.revision ?? 0)
+          ? await nodeVersions([row.value], parseAll)
+          : baseline === undefined
+            ? []
+            : await baselines.find(baseline, [path], readParts);
+      if (version === undefined) return;
+      yield version;
+      revision = Math.min(revision, version.from) - 1;
+    }
+  }
+
+  async function writtenBy({ baselines }: Catalog, device: string, revision: number): Promise<readonly NodeVersion[]> {
+    const baseline = baselines.at(device, revision);
+    return baseline?.revision === revision
+      ? (await readBaseline(baseline, readParts)).filter(({ from }) => from === revision)
+      : nodeVersions(await rows(statements.VERSIONS_OF_REVISION, { device, revision }), parseAll);
+  }
+
   /** Of a device imported later nothing was dropped. */
   async function wasImportedBy(device: string, revision: number): Promise<"imported" | "not-yet"> {
     for await (const row of versionsOf(itemId(device, WHOLE_DEVICE)))
-      if (Number(row["since"]) <= revision) return "imported";
+      if (Number(row["valid_from"]) <= revision) return "imported";
     return "not-yet";
   }
 
@@ -89,22 +113,21 @@ export function createItemReads({ rows, parse, forms }: Reader, { reads, lookAt 
       const view = await reads.revision(number);
       if (view === undefined) throw unknownRevision(number, await reads.currentRevision());
       const changes: ItemChange[] = [];
-      for (const id of view.devices) {
-        for (const row of await rows(statements.VERSIONS_OF_REVISION, { device: id, revision: number })) {
-          if (row["state"] === "device") continue;
-          const form = await parse<ItemForm | DeletedForm>(row["form"]);
-          changes.push(
-            "item" in form
-              ? { device: id, path: form.item.path, item: form.item }
-              : { device: id, path: form.path, item: undefined },
-          );
-        }
-      }
+      for (const device of view.devices)
+        for (const { path, form } of await inOneGraph((catalog) => writtenBy(catalog, device, number)))
+          changes.push({ device, path, item: form?.item });
       return changes.sort((a, b) => compareText(a.device, b.device) || compareText(a.path, b.path));
     },
     async history(id, path) {
-      const versions: ItemVersion[] = [];
-      for await (const row of versionsOf(itemId(id, path))) versions.push(await version(row));
+      const versions = await inOneGraph(async (catalog) => {
+        const found: ItemVersion[] = [];
+        let until: number | undefined;
+        for await (const { from, form } of nodeHistory(catalog, { device: id, path }, catalog.revision)) {
+          found.push(form === undefined ? { kind: "deleted", from, until } : { kind: "present", from, until, ...form });
+          until = from;
+        }
+        return found;
+      });
       const pruned = await reads.prunedAt();
       if (pruned !== undefined && (await wasImportedBy(id, pruned.revision)) === "imported")
         versions.push({ kind: "pruned", until: pruned.revision });
@@ -113,21 +136,16 @@ export function createItemReads({ rows, parse, forms }: Reader, { reads, lookAt 
     async moduleSets(id) {
       const found: { readonly from: number; readonly moduleSet: string }[] = [];
       for await (const row of versionsOf(itemId(id, WHOLE_DEVICE)))
-        found.push({ from: Number(row["since"]), ...(await parse<WholeDeviceForm>(row["form"])) });
+        found.push({ from: Number(row["valid_from"]), ...(await parse<WholeDeviceForm>(row["form"])) });
       return found;
     },
     blame: (id, path, at) =>
       lookAt(at, async (revision) => {
         const item = itemId(id, path);
-        let found: DesiredItem | undefined;
-        for await (const row of versionsOf(item)) {
-          if (Number(row["since"]) > revision) continue;
-          if (row["state"] === "present") found = await parse<ItemForm>(row["form"]);
-          break;
-        }
+        const found = await inOneGraph((catalog) => nodeHistory(catalog, { device: id, path }, revision).next());
         const parameters = { item, revision };
         return {
-          item: found,
+          item: found.done === true ? undefined : found.value.form,
           owners: await forms<ServiceLink>(statements.OWNERS_OF_ITEM, parameters),
           dependants: await forms<ServiceLink>(statements.DEPENDANTS_OF_ITEM, parameters),
         };

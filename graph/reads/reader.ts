@@ -13,9 +13,21 @@ export interface GraphSource {
 
 export interface Reader extends RowReader {
   readonly catalog: () => Promise<Catalog>;
+  /**
+   * For a read that combines the catalog with rows. After a prune the graph has other baselines, so the read is repeated
+   * if the graph was replaced meanwhile.
+   */
+  readonly inOneGraph: <T>(read: (catalog: Catalog) => Promise<T>) => Promise<T>;
 }
 
 export function createReader({ read, catalog }: GraphSource, documents: DocumentStore): Reader {
   const rows = createRowReader(read, documents);
-  return { ...rows, catalog: catalog ?? (() => Catalog.load(rows)) };
+  const current = catalog ?? (() => Catalog.load(rows));
+  async function inOneGraph<T>(work: (catalog: Catalog) => Promise<T>): Promise<T> {
+    const used = await current();
+    const answer = work(used);
+    await answer.catch(() => undefined);
+    return catalog === undefined || (await catalog()) === used ? answer : inOneGraph(work);
+  }
+  return { ...rows, catalog: current, inOneGraph };
 }

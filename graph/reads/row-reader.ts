@@ -27,20 +27,7 @@ export function createRowReader(rows: Run, documents: DocumentStore): RowReader 
   async function forms<T>(statement: string, parameters?: Parameters): Promise<readonly T[]> {
     return parseAll<T>(await rows(statement, parameters));
   }
-  // One text of many forms is parsed in half the time, and a device may have 100,000 of them.
-  async function parseAll<T>(found: readonly ResultRow[]): Promise<readonly T[]> {
-    const parsed: T[] = [];
-    for (const batch of batches(found)) {
-      if (parsed.length > 0) await nextTurn();
-      const texts: string[] = [];
-      for (const row of batch) {
-        const text = String(row["form"]);
-        texts.push(text.startsWith("#") ? await loadText(text, documents) : text);
-      }
-      for (const value of JSON.parse(`[${texts.join(",")}]`) as readonly T[]) parsed.push(value);
-    }
-    return parsed;
-  }
+  const parseAll: RowReader["parseAll"] = (found) => parseForms(found, documents);
   return {
     rows,
     parse,
@@ -48,4 +35,19 @@ export function createRowReader(rows: Run, documents: DocumentStore): RowReader 
     parseAll,
     firstForm: async <T>(statement: string, parameters: Parameters) => (await forms<T>(statement, parameters))[0],
   };
+}
+
+/** The `form` of each row. One text of many forms is parsed in half the time. */
+export async function parseForms<T>(found: readonly ResultRow[], documents: DocumentStore): Promise<readonly T[]> {
+  const parsed: T[] = [];
+  for (const batch of batches(found)) {
+    if (parsed.length > 0) await nextTurn();
+    const texts: string[] = [];
+    for (const row of batch) {
+      const text = String(row["form"]);
+      texts.push(text.startsWith("#") ? await loadText(text, documents) : text);
+    }
+    for (const value of JSON.parse(`[${texts.join(",")}]`) as readonly T[]) parsed.push(value);
+  }
+  return parsed;
 }

@@ -78,6 +78,16 @@ export const MIGRATIONS: readonly Migration[] = [
       "ALTER TABLE Version ADD previous INT64 DEFAULT 0",
     ],
   },
+  {
+    number: 4,
+    statements: [
+      // All data nodes of a device after a large write (`baseline/baseline.ts`). It supersedes older `Version` rows.
+      "CREATE NODE TABLE Baseline(id STRING PRIMARY KEY, form STRING)",
+      "CREATE NODE TABLE BaselinePart(id STRING PRIMARY KEY, text STRING)",
+      // A hash of the path without keys, to find the later versions of a column.
+      "ALTER TABLE Version ADD schema_hash INT64 DEFAULT 0",
+    ],
+  },
 ];
 
 /** The model that this version works on. */

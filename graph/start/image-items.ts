@@ -1,10 +1,11 @@
+import { appendTo } from "../../model/grouped.ts";
 import type { EdgeRow, NodeRow, UpdateRow } from "../apply/change.ts";
 import { itemOfVersion } from "../apply/forms.ts";
 
 type Open<Row> = { -readonly [Column in keyof Row]: Row[Column] };
 
 /**
- * Items and their versions in memory: the tables with a row for each data node, so a million of each must fit. Only
+ * Items and their versions in memory: the tables that grow with every change, so a million of each must fit. Only
  * the newest version of an item ever changes, and is found by its item; edges from devices follow from the rows.
  */
 export interface ImageItems {
@@ -14,6 +15,8 @@ export interface ImageItems {
   has(item: string): boolean;
   /** Undefined for an item that only links or evidence name. */
   newest(item: string): NodeRow<"Version"> | undefined;
+  /** The newest version of each item of a device. */
+  newestOf(device: string): readonly NodeRow<"Version">[];
   addItems(rows: readonly NodeRow<"Item">[]): void;
   addVersions(rows: readonly NodeRow<"Version">[]): void;
   renewItems(rows: readonly UpdateRow<"Item">[]): void;
@@ -28,6 +31,7 @@ interface Entry {
 /** Throws where rows meet what cannot be: an item or version that stands already, or does not. */
 export function createImageItems(): ImageItems {
   const entries = new Map<string, Entry>();
+  const byDevice = new Map<string, Entry[]>();
   const items: NodeRow<"Item">[] = [];
   const versions: NodeRow<"Version">[] = [];
 
@@ -45,20 +49,23 @@ export function createImageItems(): ImageItems {
     },
     has: (item) => entries.has(item),
     newest: (item) => entries.get(item)?.newest,
+    newestOf: (device) => byDevice.get(device)?.flatMap(({ newest }) => newest ?? []) ?? [],
     addItems(rows) {
       for (const { id, device, path, current } of rows) {
         const key = String(id);
         if (entries.has(key)) throw new Error(`item ${key} already exists`);
         const item = { id, device, path, current };
-        entries.set(key, { item, newest: undefined });
+        const entry = { item, newest: undefined };
+        entries.set(key, entry);
+        appendTo(byDevice, String(device), entry);
         items.push(item);
       }
     },
     addVersions(rows) {
-      for (const { id, state, form, valid_from, valid_to, previous } of rows) {
+      for (const { id, state, form, valid_from, valid_to, previous, schema_hash } of rows) {
         const entry = entryOf(itemOfVersion(String(id)));
         if (entry.newest?.id === id) throw new Error(`version ${String(id)} already exists`);
-        const version = { id, state, form, valid_from, valid_to, previous };
+        const version = { id, state, form, valid_from, valid_to, previous, schema_hash };
         entry.newest = version;
         versions.push(version);
       }

@@ -9,8 +9,12 @@ import {
   UPDATE_COLUMNS,
   type UpdatableNode,
 } from "../apply/change.ts";
-import type { ItemForm, ServiceForm } from "../apply/forms.ts";
-import type { PriorItem, PriorService, ReadPrior } from "../apply/prior.ts";
+import type { ServiceForm } from "../apply/forms.ts";
+import { type PriorService, type ReadPrior, readPriorNodes } from "../apply/prior.ts";
+import { BaselineIndex } from "../baseline/baseline-index.ts";
+import type { Baseline } from "../baseline/baseline.ts";
+import type { NodeStore } from "../baseline/node-store.ts";
+import { parseForms } from "../reads/row-reader.ts";
 import type { ParameterRow, PropertyValue } from "../database/ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
 import { inColumnOrder } from "../statements/batch-statement.ts";
@@ -23,6 +27,9 @@ type Row = Record<string, PropertyValue>;
 export interface GraphImage {
   apply(changes: readonly Change[]): void;
   readonly readPrior: ReadPrior;
+  readonly nodeStore: NodeStore;
+  /** The newest `Version` row of an item. */
+  newestVersion(item: string): ParameterRow | undefined;
   /** Rows of a table in column order, for COPY. */
   nodes(node: NodeName): readonly ParameterRow[];
   edges(edge: EdgeName): readonly ParameterRow[];
@@ -70,6 +77,17 @@ export function createImage(documents: DocumentStore, base: ImageBase = FROM_FIR
     pruned_time: base.prunedTime,
   });
 
+  const nodeStore: NodeStore = {
+    baselines: new BaselineIndex(),
+    parseAll: (rows) => parseForms(rows, documents),
+    readParts: (ids) =>
+      Promise.resolve(new Map(ids.map((id) => [id, String(table("BaselinePart").get(id)?.["text"])]))),
+    newestRows: (ids) =>
+      Promise.resolve(new Map(ids.filter((id) => items.has(id)).map((id) => [id, items.newest(id)]))),
+    rowsAfter: (device, after) =>
+      Promise.resolve(items.newestOf(device).filter((row) => Number(row.valid_from) > after)),
+  };
+
   function create(node: NodeName, rows: readonly object[]): void {
     const known = table(node);
     for (const given of rows) {
@@ -77,6 +95,7 @@ export function createImage(documents: DocumentStore, base: ImageBase = FROM_FIR
       const { id } = row;
       if (id === undefined || known.has(id)) throw new Error(`${node} ${String(id)} already exists`);
       known.set(id, row);
+      if (node === "Baseline") nodeStore.baselines.add(JSON.parse(String(row["form"])) as Baseline);
       if (node === "ServiceVersion") serviceOpen.set(String(row["service"]), String(id));
       if (node === "Definition") definitionOpen.set(String(row["name"]), String(id));
     }
@@ -136,23 +155,6 @@ export function createImage(documents: DocumentStore, base: ImageBase = FROM_FIR
       }
     },
     async readPrior(keys) {
-      const priorItems = new Map<string, PriorItem>();
-      for (const id of keys.items) {
-        if (!items.has(id)) continue;
-        const version = items.newest(id);
-        if (version === undefined) {
-          priorItems.set(id, { current: undefined });
-          continue;
-        }
-        const { state, form, valid_from: revision } = version;
-        priorItems.set(id, {
-          current: {
-            revision: Number(revision),
-            state: String(state),
-            form: state === "present" ? await parse<ItemForm>(form) : undefined,
-          },
-        });
-      }
       const services = new Map<string, PriorService>();
       for (const name of keys.services) {
         if (!table("Service").has(name)) continue;
@@ -173,11 +175,13 @@ export function createImage(documents: DocumentStore, base: ImageBase = FROM_FIR
       return {
         devices: new Set(keys.devices.filter((id) => table("Device").has(id))),
         conditions: new Set(keys.conditions.filter((id) => table("Condition").has(id))),
-        items: priorItems,
+        ...(await readPriorNodes(nodeStore, keys)),
         services,
         definitions,
       };
     },
+    nodeStore,
+    newestVersion: (item) => items.newest(item),
     nodes(node) {
       if (node === "Item") return items.items;
       return node === "Version" ? items.versions : [...table(node).values()];

@@ -13,12 +13,12 @@ import { bodyOf, writeSetOfBody } from "./replay.ts";
 import type { SpillFile } from "./spill-file.ts";
 import { grouped } from "../../model/grouped.ts";
 
-export const DEVICE_NODES: readonly NodeName[] = ["Item", "Version"];
+export const DEVICE_NODES: readonly NodeName[] = ["Item", "Version", "Baseline", "BaselinePart"];
 export const DEVICE_EDGES: readonly EdgeName[] = ["deviceVersion", "owns", "dependsOn"];
 const DEVICE_TABLES: ReadonlySet<string> = new Set([...DEVICE_NODES, ...DEVICE_EDGES]);
 
-/** An image takes further devices until it has this many versions, so that small devices still load in bulk. */
-const IMAGE_VERSIONS = 50_000;
+/** An image takes further devices until it has this many rows, so that small devices still load in bulk. */
+const IMAGE_ROWS = 20_000;
 
 type RevisionRecord = Extract<JournalRecord, { readonly kind: "revision" }>;
 
@@ -106,7 +106,8 @@ async function* deviceImages(histories: Iterable<DeviceHistory>, documents: Docu
   let image = createImage(documents);
   for (const history of histories) {
     for (const read of history) image.apply(await changesOf(await read(), image, documents));
-    if (image.nodes("Version").length < IMAGE_VERSIONS) continue;
+    if (image.nodes("Item").length + image.nodes("Version").length + image.nodes("BaselinePart").length < IMAGE_ROWS)
+      continue;
     yield image;
     image = createImage(documents);
   }

@@ -87,8 +87,16 @@ export const NODE_ROWS: Readonly<Record<NodeName, NodeRowStatements>> = {
     keys: "MATCH (n:Item) RETURN n.id AS id",
   },
   Version: {
-    rows: "UNWIND $ids AS id MATCH (n:Version {id: id}) RETURN n.id AS id, n.state AS state, n.form AS form, n.valid_from AS valid_from, n.valid_to AS valid_to, n.previous AS previous",
+    rows: "UNWIND $ids AS id MATCH (n:Version {id: id}) RETURN n.id AS id, n.state AS state, n.form AS form, n.valid_from AS valid_from, n.valid_to AS valid_to, n.previous AS previous, n.schema_hash AS schema_hash",
     keys: "MATCH (n:Version) RETURN n.id AS id",
+  },
+  Baseline: {
+    rows: "UNWIND $ids AS id MATCH (n:Baseline {id: id}) RETURN n.id AS id, n.form AS form",
+    keys: "MATCH (n:Baseline) RETURN n.id AS id",
+  },
+  BaselinePart: {
+    rows: "UNWIND $ids AS id MATCH (n:BaselinePart {id: id}) RETURN n.id AS id, n.text AS text",
+    keys: "MATCH (n:BaselinePart) RETURN n.id AS id",
   },
   Revision: {
     rows: "UNWIND $ids AS id MATCH (n:Revision {id: id}) RETURN n.id AS id, n.record AS record, n.time AS time, n.form AS form",

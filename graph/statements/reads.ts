@@ -21,21 +21,28 @@ export const KEY = "MATCH (n:Key {id: $id}) RETURN n.record AS record, n.answer 
 export const DEVICES =
   "MATCH (n:Device) RETURN n.id AS id, n.form AS form, n.revision AS revision ORDER BY n.name, n.id";
 
+/* ---- baselines: a few for each device, scanned once for the catalog ---- */
+export const BASELINES = "MATCH (n:Baseline) RETURN n.form AS form";
+export const BASELINE_PARTS = "UNWIND $ids AS id MATCH (n:BaselinePart {id: id}) RETURN n.id AS id, n.text AS text";
+
 /* ---- items ---- */
-/** A device at a revision: over HAS_VERSION it costs the device's own versions; walking PREVIOUS would take seconds. */
+/** A device at a revision: its module set, and the changes after its baseline. It costs the device's own versions. */
 export const VERSIONS_AT =
-  "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from <= $revision AND v.valid_to > $revision AND v.state <> 'deleted' HINT (d JOIN h) JOIN v RETURN v.state AS state, v.form AS form";
+  "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from <= $revision AND v.valid_to > $revision AND (v.valid_from > $after OR v.state = 'device') HINT (d JOIN h) JOIN v RETURN v.form AS form, v.valid_from AS valid_from";
+/** Some schema paths of all devices. One scan of integers costs less than a statement for each device. */
+export const VERSIONS_OF_COLUMNS =
+  "MATCH (v:Version)<-[h:HAS_VERSION]-(d:Device) WHERE v.schema_hash IN $hashes AND v.valid_from <= $revision AND v.valid_to > $revision HINT (v JOIN h) JOIN d RETURN d.id AS device, v.form AS form, v.valid_from AS valid_from";
 /** What a write set meets: which items stand, and what they are now (0: only links or evidence name them). */
 export const ITEMS = "UNWIND $ids AS id MATCH (i:Item {id: id}) RETURN i.id AS item, i.current AS current";
 export const VERSIONS =
-  "UNWIND $ids AS id MATCH (v:Version {id: id}) RETURN v.id AS id, v.state AS state, v.form AS form, v.valid_from AS since";
+  "UNWIND $ids AS id MATCH (v:Version {id: id}) RETURN v.id AS id, v.form AS form, v.valid_from AS valid_from";
 /** History and blame walk from version to version: an item knows its current one, a version the one before, by number. */
 export const ITEM = "MATCH (i:Item {id: $id}) RETURN i.current AS current";
 export const VERSION =
-  "MATCH (v:Version {id: $id}) RETURN v.state AS state, v.form AS form, v.valid_from AS since, v.valid_to AS until, v.previous AS previous";
+  "MATCH (v:Version {id: $id}) RETURN v.form AS form, v.valid_from AS valid_from, v.previous AS previous";
 /** What a revision changed on a device: versions that start with it. */
 export const VERSIONS_OF_REVISION =
-  "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from = $revision HINT (d JOIN h) JOIN v RETURN v.state AS state, v.form AS form";
+  "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from = $revision HINT (d JOIN h) JOIN v RETURN v.form AS form, v.valid_from AS valid_from";
 
 /* ---- service links ---- */
 /** Links into a device at a revision, from the services that ever targeted it (TARGETS is short; items are many). */

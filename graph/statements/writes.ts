@@ -25,8 +25,10 @@ export const CREATE_NODES: Readonly<Record<NodeName, BatchStatement>> = {
     "UNWIND string_split($rows, '\u001e') AS r CREATE (:Item {id: split_part(r, '\u001f', 1), device: split_part(r, '\u001f', 2), path: split_part(r, '\u001f', 3), current: cast(split_part(r, '\u001f', 4), 'INT64')})",
   ),
   Version: lines(
-    "UNWIND string_split($rows, '\u001e') AS r CREATE (:Version {id: split_part(r, '\u001f', 1), state: split_part(r, '\u001f', 2), form: split_part(r, '\u001f', 3), valid_from: cast(split_part(r, '\u001f', 4), 'INT64'), valid_to: cast(split_part(r, '\u001f', 5), 'INT64'), previous: cast(split_part(r, '\u001f', 6), 'INT64')})",
+    "UNWIND string_split($rows, '\u001e') AS r CREATE (:Version {id: split_part(r, '\u001f', 1), state: split_part(r, '\u001f', 2), form: split_part(r, '\u001f', 3), valid_from: cast(split_part(r, '\u001f', 4), 'INT64'), valid_to: cast(split_part(r, '\u001f', 5), 'INT64'), previous: cast(split_part(r, '\u001f', 6), 'INT64'), schema_hash: cast(split_part(r, '\u001f', 7), 'INT64')})",
   ),
+  Baseline: structs("UNWIND $rows AS r CREATE (:Baseline {id: r.id, form: r.form})"),
+  BaselinePart: structs("UNWIND $rows AS r CREATE (:BaselinePart {id: r.id, text: r.text})"),
   Revision: structs("UNWIND $rows AS r CREATE (:Revision {id: r.id, record: r.record, time: r.time, form: r.form})"),
   Evidence: structs(
     "UNWIND $rows AS r CREATE (:Evidence {id: r.id, device: r.device, revision: r.revision, form: r.form})",
@@ -122,8 +124,10 @@ export const COPY_NODES: Readonly<Record<NodeName, BatchStatement>> = {
     "COPY Item FROM (UNWIND string_split($rows, '\u001e') AS r RETURN split_part(r, '\u001f', 1), split_part(r, '\u001f', 2), split_part(r, '\u001f', 3), cast(split_part(r, '\u001f', 4), 'INT64'))",
   ),
   Version: lines(
-    "COPY Version FROM (UNWIND string_split($rows, '\u001e') AS r RETURN split_part(r, '\u001f', 1), split_part(r, '\u001f', 2), split_part(r, '\u001f', 3), cast(split_part(r, '\u001f', 4), 'INT64'), cast(split_part(r, '\u001f', 5), 'INT64'), cast(split_part(r, '\u001f', 6), 'INT64'))",
+    "COPY Version FROM (UNWIND string_split($rows, '\u001e') AS r RETURN split_part(r, '\u001f', 1), split_part(r, '\u001f', 2), split_part(r, '\u001f', 3), cast(split_part(r, '\u001f', 4), 'INT64'), cast(split_part(r, '\u001f', 5), 'INT64'), cast(split_part(r, '\u001f', 6), 'INT64'), cast(split_part(r, '\u001f', 7), 'INT64'))",
   ),
+  Baseline: structs("COPY Baseline FROM (UNWIND $rows AS r RETURN r.id, r.form)"),
+  BaselinePart: structs("COPY BaselinePart FROM (UNWIND $rows AS r RETURN r.id, r.text)"),
   Revision: structs("COPY Revision FROM (UNWIND $rows AS r RETURN r.id, r.record, r.time, r.form)"),
   Evidence: structs("COPY Evidence FROM (UNWIND $rows AS r RETURN r.id, r.device, r.revision, r.form)"),
   Service: structs("COPY Service FROM (UNWIND $rows AS r RETURN r.id)"),

@@ -38,7 +38,8 @@ const LONG = "x".repeat(5000);
 async function fill(store: GraphStore): Promise<void> {
   for (const id of ["d1", "d2"]) await store.putDevice({ device: deviceRecord(id), actor: "t", key: `add ${id}` });
   await store.commitRevision(commit(importBody("d1", { eth0: "1500", eth1: "1500", eth2: LONG }), "r1"));
-  await store.commitRevision(commit(importBody("d2", { eth0: "1500" }), "r2"));
+  const many = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`eth${String(index)}`, "1500"]));
+  await store.commitRevision(commit(importBody("d2", many), "r2"));
   const instance = (name: string, value: string) => ({
     kind: "put" as const,
     name,
@@ -318,6 +319,7 @@ describe("the graph is what the journal makes of it", () => {
 
   test.each([
     ["Version", "MATCH (n:Version {id: $id}) SET n.form = '{}'", versionId(eth0, 1)],
+    ["BaselinePart", "MATCH (n:BaselinePart {id: $id}) SET n.text = 'other'", "d2@2/0"],
     ["Item", "MATCH (n:Item {id: $id}) SET n.path = '/other'", eth0],
     ["Device", "MATCH (n:Device {id: $id}) SET n.revision = 1", "d1"],
     ["Device", "MATCH (n:Device {id: $id}) SET n.name = 'other'", "d2"],

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { isStoreError } from "../../../graph/store-error.ts";
+import { baselinesFrom } from "../../support/baselines.ts";
 import { GraphHistory, type Outcome, timeless } from "../../support/graph-histories.ts";
 import { at } from "../../support/ownership-network.ts";
 import { type HistoryStep, historySteps } from "../../support/random-histories.ts";
@@ -132,6 +133,7 @@ test("whatever was shown can be shown again, or says that it was pruned", {
 }, async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 8, maxLength: 20 }), async (steps) => {
+      baselinesFrom([1, 3, Infinity][steps.length % 3] ?? 1);
       const history = await GraphHistory.open(mkdtempSync(join(tmpdir(), "tenure-history-")), DEVICES);
       try {
         // Each ends with a way back to its beginning, which pruning may have taken.

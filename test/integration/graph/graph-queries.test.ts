@@ -2,7 +2,7 @@
  * The plan of every statement, as the database explains it: what it starts from, what it scans. Each is looked at in an
  * empty graph and in a filled one, since a statement keeps the plan that it got when it was first run.
  */
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,6 +14,7 @@ import {
   UPDATE_COLUMNS,
   type UpdatableNode,
 } from "../../../graph/apply/change.ts";
+import { threshold } from "../../../graph/baseline/threshold.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { type Ladybug, type Parameters, openLadybug } from "../../../graph/database/ladybug.ts";
@@ -41,7 +42,10 @@ const READS: Readonly<Record<keyof typeof reads, Access>> = {
   META: "key",
   KEY: "key",
   DEVICES: scan("Device"),
+  BASELINES: scan("Baseline"),
+  BASELINE_PARTS: "key",
   VERSIONS_AT: "walk",
+  VERSIONS_OF_COLUMNS: scan("Version"),
   ITEMS: "key",
   VERSIONS: "key",
   ITEM: "key",
@@ -58,6 +62,7 @@ const READS: Readonly<Record<keyof typeof reads, Access>> = {
   SERVICE_REVISION: "walk",
   KNOWN_SERVICES: "key",
   DEFINITIONS_AT: scan("Definition"),
+  DEFINITION_HISTORY: scan("Definition"),
   CURRENT_REVISION: scan("Revision"),
   REVISION: "key",
   REVISIONS: scan("Revision"),
@@ -84,6 +89,8 @@ const VALUES: Parameters = {
   subject: "device/d1",
   states: ["waiting"],
   revision: 1,
+  after: 0,
+  hashes: [1, 2],
   from: 0,
   to: 10,
   limit: 10,
@@ -113,6 +120,7 @@ const NUMBERS: ReadonlySet<string> = new Set([
   "pruned",
   "current",
   "previous",
+  "schema_hash",
   "revision",
   "valid_from",
   "valid_to",
@@ -183,6 +191,8 @@ beforeAll(async () => {
   for (const migration of MIGRATIONS) for (const statement of migration.statements) await empty.direct(statement);
   graphs.set("empty", empty);
 
+  // Rows for every node, as after many small changes.
+  const rule = vi.spyOn(threshold, "needsBaseline").mockReturnValue(false);
   const dataFolder = join(folder, "filled");
   const store = await openStore({ dataFolder });
   for (const id of ["d1", "d2"]) await store.putDevice({ device: deviceRecord(id), actor: "t", key: `add ${id}` });
@@ -212,6 +222,7 @@ beforeAll(async () => {
     ),
   );
   await store.close();
+  rule.mockRestore();
   graphs.set("filled", await openLadybug(join(store.paths.graph, "graph.lbug"), realFiles));
 });
 afterAll(async () => {

@@ -108,7 +108,7 @@ describe("devices that were read", () => {
   });
 
   test("are kept by device and revision, the least lately asked for going first", async () => {
-    const cache = createDeviceCache(25);
+    const cache = createDeviceCache(5000);
     const read: string[] = [];
     const ask = (device: string, revision: number) =>
       cache.get({ device, revision }, (key) => {
@@ -148,6 +148,7 @@ describe("items in the image of a rebuild", () => {
     valid_from: revision,
     valid_to: 99,
     previous,
+    schema_hash: 1,
   });
 
   test("the newest version is found by its item, and ends when the next one comes", () => {
