@@ -22,6 +22,7 @@ export const WorkflowName = {
   saveDevice: "saveDevice",
   readDevices: "readDevices",
   rollOut: "rollOut",
+  runUpkeep: "runUpkeep",
 } as const;
 
 /** Workflow ids are made of business ids, so that the same submission cannot run twice. */
@@ -40,6 +41,7 @@ export const workflowId = {
   saveDevice: (deviceId: string, cause: string) => `save/${deviceId}/${cause}`,
   recoverTransaction: (transaction: string) => `recover/${transaction}`,
   readDevices: (kind: string, id: string) => `read/${kind}/${id}`,
+  runUpkeep: (task: string) => `schedule/${task}`,
   rollOut: (attempt: string) => `rollout/${attempt}`,
 } as const;
 

@@ -19,7 +19,7 @@ import { unscoped } from "../contract/temporal/temporal-scope.ts";
 import { answering } from "./uncancellable.ts";
 
 /** These may start unsigned, from a schedule for example. They take no configuration, address or credentials as input. */
-const OPEN_WORKFLOWS: ReadonlySet<string> = new Set(["checkDrift", "watchDrift", "recoverTransaction"]);
+const OPEN_WORKFLOWS: ReadonlySet<string> = new Set(["checkDrift", "watchDrift", "recoverTransaction", "runUpkeep"]);
 
 /** The SDK's failure for an activity that the worker does not have. */
 const UNKNOWN_ACTIVITY = "NotFoundError";

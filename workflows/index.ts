@@ -11,3 +11,4 @@ export { saveDevice } from "./transaction/save-device.ts";
 export { readDevices } from "./read/read-devices.ts";
 export { rollOut } from "./rollout/roll-out.ts";
 export { watchDrift } from "./devices/watch-drift.ts";
+export { runUpkeep } from "./upkeep.ts";

@@ -1,10 +1,12 @@
 import type { FastifyInstance } from "fastify";
 import type { Logger } from "pino";
 import { Histogram, Registry } from "prom-client";
+import type { UpkeepView } from "../../contract/api/system/views.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import type { Monitor } from "../../server/system/monitor.ts";
 import { serverHealth, serverStatus } from "../../server/system/status.ts";
 import { addStoreMetrics } from "../../server/system/store-metrics.ts";
+import { addUpkeepMetrics } from "../../server/upkeep/upkeep-metrics.ts";
 import { testWebhook } from "../../server/webhooks/test-webhook.ts";
 import type { WebhookQueue } from "../../server/webhooks/webhook-queue.ts";
 import { route } from "../http/route.ts";
@@ -14,16 +16,21 @@ export interface SystemOptions {
   readonly logger: Logger;
   readonly monitor?: Monitor;
   readonly webhooks?: readonly WebhookQueue[];
+  readonly upkeep?: () => readonly UpkeepView[];
 }
 
 export function addSystemRoutes(app: FastifyInstance, context: RequestContext, options: SystemOptions): void {
-  const { logger, webhooks = [] } = options;
+  const { logger, webhooks = [], upkeep = () => [] } = options;
   const monitor: Monitor = options.monitor ?? { metrics: new Registry(), checks: new Map() };
   addStoreMetrics(monitor.metrics, context.store);
+  addUpkeepMetrics(monitor.metrics, upkeep);
   addRequestMetrics(monitor.metrics, app);
   addMonitoringRoutes(app, monitor, logger);
   route(app, "GET /v1/health", () => serverHealth(context));
-  route(app, "GET /v1/status", ({ query }) => serverStatus(context, query.selector));
+  route(app, "GET /v1/status", async ({ query }) => ({
+    ...(await serverStatus(context, query.selector)),
+    upkeep: upkeep(),
+  }));
   route(app, "GET /v1/webhooks", () => Promise.all(webhooks.map((queue) => queue.view())));
   route(app, "POST /v1/webhooks/:name/test", ({ params }) => testWebhook(webhooks, params.name, context.closing));
 }

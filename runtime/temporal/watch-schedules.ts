@@ -1,77 +1,29 @@
 /** The Temporal Schedules of drift watches. */
-import { type Client, ScheduleAlreadyRunning, ScheduleNotFoundError, ServiceError } from "@temporalio/client";
 import type { DriftWatch, ScheduleState } from "../../contract/api/devices/watches.ts";
-import { TaskQueue } from "../../contract/temporal/task-queue.ts";
-import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { WorkflowName, workflowId } from "../../contract/workflows.ts";
-import { TemporalUnavailableError } from "./temporal-port.ts";
+import { Schedules } from "./schedules.ts";
 import type { TemporalSettings } from "./settings.ts";
-import { withClient } from "./with-client.ts";
 
 export class WatchSchedules {
-  readonly #settings: TemporalSettings;
-  readonly #scope: string;
+  readonly #schedules: Schedules;
 
   constructor(settings: TemporalSettings, scope: string) {
-    this.#settings = settings;
-    this.#scope = scope;
+    this.#schedules = new Schedules(settings, scope);
   }
 
-  /** A new schedule runs at once. `restart` also resumes and runs an existing one. */
   put({ name, everyMs, jitterMs }: DriftWatch, existing: "restart" | "update"): Promise<void> {
-    const spec = { intervals: [{ every: everyMs }], jitter: jitterMs };
-    // After an outage of Temporal, only the latest missed round is made up for.
-    const policies = { overlap: "SKIP", catchupWindow: everyMs } as const;
-    return this.#call(name, async ({ schedule }, id) => {
-      const action = {
-        type: "startWorkflow" as const,
-        workflowType: WorkflowName.watchDrift,
-        workflowId: id,
-        taskQueue: scoped(this.#scope, TaskQueue.workflows),
-        args: [{ watch: name }],
-      };
-      try {
-        await schedule.create({ scheduleId: id, spec, action, policies, state: { triggerImmediately: true } });
-      } catch (error) {
-        if (!(error instanceof ScheduleAlreadyRunning)) throw error;
-        const handle = schedule.getHandle(id);
-        await handle.update(({ state }) => ({ spec, action, policies, state: existing === "restart" ? {} : state }));
-        if (existing === "restart") await handle.trigger("BUFFER_ONE");
-      }
-    });
+    const id = workflowId.watchDrift(name);
+    return this.#schedules.put(
+      { id, workflow: WorkflowName.watchDrift, input: { watch: name }, everyMs, jitterMs },
+      existing,
+    );
   }
 
   remove(name: string): Promise<void> {
-    return this.#call(name, ({ schedule }, id) => schedule.getHandle(id).delete().catch(ignoreMissing));
+    return this.#schedules.remove(workflowId.watchDrift(name));
   }
 
   describe(name: string): Promise<ScheduleState> {
-    return this.#call(name, async ({ schedule }, id) => {
-      const found = await schedule.getHandle(id).describe().catch(ignoreMissing);
-      if (found === undefined) return { state: "missing" };
-      const { recentActions, runningActions, nextActionTimes } = found.info;
-      const lastRun = recentActions.at(-1)?.takenAt.toISOString();
-      if (found.state.paused) return { state: "paused", lastRun };
-      return {
-        state: runningActions.length > 0 ? "checking" : "active",
-        lastRun,
-        nextRun: nextActionTimes[0]?.toISOString(),
-      };
-    });
+    return this.#schedules.describe(workflowId.watchDrift(name));
   }
-
-  async #call<T>(name: string, work: (client: Client, id: string) => Promise<T>): Promise<T> {
-    try {
-      return await withClient(this.#settings, (client) =>
-        work(client, scoped(this.#scope, workflowId.watchDrift(name))),
-      );
-    } catch (error) {
-      throw error instanceof ServiceError ? new TemporalUnavailableError(this.#settings.address, error) : error;
-    }
-  }
-}
-
-function ignoreMissing(error: unknown): undefined {
-  if (error instanceof ScheduleNotFoundError) return undefined;
-  throw error;
 }

@@ -85,6 +85,7 @@ export class WorkflowEnvironment {
         activities: withBatches({
           ...admitAll,
           ...watchOfOneDevice,
+          runUpkeepTask: () => Promise.resolve("skipped: it ran recently"),
           ...world.graphActivities(),
           ...world.lockActivities(),
         }),

@@ -216,6 +216,7 @@ const others: Case = async (environment) => {
   });
   await run(WorkflowName.checkDrift, "drift/s3", { submission: "s3", devices: ["edge-r1", "edge-r2"], actor: "ada" });
   await run(WorkflowName.watchDrift, "watch/default", { watch: "edge-r1" });
+  await run(WorkflowName.runUpkeep, "schedule/prune", { task: "prune" });
   await run(WorkflowName.readState, "state/s6", { submission: "s6", devices: ["edge-r1"], query: {} });
   const change = {
     submission: { kind: "put", document: "edge-r1" },
@@ -241,6 +242,7 @@ const others: Case = async (environment) => {
     "add-devices": "inventory/s7",
     "read-state": "state/s6",
     "watch-drift": "watch/default",
+    "run-upkeep": "schedule/prune",
     "check-drift": "drift/s3",
     "change-service-record": "change/s4",
     "change-service-plan": "change/s5",

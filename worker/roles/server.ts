@@ -28,6 +28,8 @@ import { watchWaitingResources } from "../../server/changes/resources/resource-r
 import { chooseScope } from "../temporal/choose-scope.ts";
 import { listenSettings } from "./listen-settings.ts";
 import type { RoleContext } from "./role-context.ts";
+import { startUpkeep, upkeepActivities } from "./upkeep.ts";
+import type { UpkeepService } from "../../server/upkeep/upkeep-service.ts";
 import { workerToken } from "./server-link.ts";
 import { withBatches } from "../../activities/run-batch.ts";
 import { inProcessClient } from "../../server/workers/worker-service.ts";
@@ -74,6 +76,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     referenceOf: (record) => control.referenceOf(record),
   });
   closers.push(await watches.start());
+  const upkeep = await startUpkeep(context, graph.store, scope);
   const served = await serveApi({
     store: graph.store,
     temporal,
@@ -89,6 +92,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     auth: config.auth,
     webhooks: webhooks.queues,
     watches,
+    upkeep: () => upkeep.views(),
     control,
     workerToken: workerToken(),
   });
@@ -100,7 +104,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
     api: served.address,
     scope,
     inProcess: inProcessClient(graph.store),
-    createWorker: () => controlWorker(context, { graph, temporal, scope, watches }),
+    createWorker: () => controlWorker(context, { graph, temporal, scope, watches, upkeep }),
   };
 }
 
@@ -135,12 +139,14 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
 
 interface Control {
   readonly watches: WatchService;
+  readonly upkeep: UpkeepService;
   readonly graph: Required<ServerOptions>;
   readonly temporal: TemporalPort;
   readonly scope: string;
 }
 
-function controlWorker({ base, config }: RoleContext, { graph, temporal, scope, watches }: Control): Promise<Worker> {
+function controlWorker(context: RoleContext, { graph, temporal, scope, watches, upkeep }: Control): Promise<Worker> {
+  const { base, config } = context;
   return Worker.create({
     ...base,
     taskQueue: scoped(scope, TaskQueue.control),
@@ -148,6 +154,7 @@ function controlWorker({ base, config }: RoleContext, { graph, temporal, scope, 
       ...createGraphActivities(graph),
       ...admissionSteps(graph.store, graph.access),
       ...watches.activities,
+      ...upkeepActivities(context, upkeep),
       ...createLockActivities({
         store: graph.store,
         isClosed: async (id) => (await temporal.state(id))?.kind !== "running",

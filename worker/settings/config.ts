@@ -12,6 +12,7 @@ import { type ApprovalPolicy, onePersonPolicy } from "../../plan/approval/approv
 import { dataPaths } from "../../runtime/paths.ts";
 import type { TransactionTiming } from "../../contract/workflows/transaction.ts";
 import { DEFAULT_MAX_DEVICES } from "../../contract/workflows.ts";
+import { upkeepSchema } from "../../server/upkeep/settings.ts";
 import { webhooksSchema } from "../../server/webhooks/settings.ts";
 import { authSchema } from "../../runtime/api/auth-settings.ts";
 import { durationSetting } from "../../runtime/setting-schemas.ts";
@@ -52,6 +53,7 @@ const fileSchema = z.strictObject({
     .prefault({}),
   auth: authSchema,
   webhooks: webhooksSchema,
+  upkeep: upkeepSchema,
   approval: z
     .strictObject({
       /** Whether who made a plan may approve it. Default: only while there are no users. */

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { LockLine, StatusView } from "../../../contract/api/system/views.ts";
+import type { LockLine, StatusView, UpkeepView } from "../../../contract/api/system/views.ts";
 import { ExitCode } from "../exit-code.ts";
 import { planTable } from "../plans/plan-text.ts";
 import { table } from "../output/table.ts";
@@ -45,6 +45,8 @@ function statusText(status: StatusView): string {
     parts.push(`waiting services: ${waitingServices.join(", ")} (for details: tenure service show NAME)\n`);
   for (const { device, type, message } of status.attention ?? [])
     parts.push(`${device}: ${type}: ${visibleText(message)}\n`);
+  const { upkeep = [] } = status;
+  if (upkeep.length > 0) parts.push(upkeep.map(upkeepLine).join(""));
   const names = new Map(status.devices.map(({ id, name }) => [`device/${id}`, `device/${name}`]));
   const locks = [
     ...status.holders.map((each) => lockRow("holds", each, names)),
@@ -52,6 +54,12 @@ function statusText(status: StatusView): string {
   ];
   if (locks.length > 0) parts.push(table(["who", "", "keys", "since"], locks, ""));
   return parts.join("\n");
+}
+
+function upkeepLine({ task, everySeconds, ageSeconds, lastSuccess, error }: UpkeepView): string {
+  const last = lastSuccess === undefined ? "has not succeeded yet" : `last succeeded ${timeText(lastSuccess)}`;
+  const overdue = ageSeconds > 2 * everySeconds ? ", overdue" : "";
+  return `scheduled ${task}: ${last}${overdue}${error === undefined ? "" : `; the last run failed: ${visibleText(error)}`}\n`;
 }
 
 function lockRow(state: string, { request, since }: LockLine, names: ReadonlyMap<string, string>): readonly string[] {

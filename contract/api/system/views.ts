@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { LockRequest } from "../../activities/transaction.ts";
+import { UPKEEP_TASKS } from "../../workflows/upkeep.ts";
 import { strings } from "../common.ts";
 import { deviceView } from "../devices/views.ts";
 import { planSummary } from "../plans/views.ts";
@@ -35,6 +36,17 @@ const lockLine = z
   .meta({ id: "Lock" });
 export type LockLine = Output<typeof lockLine>;
 
+const upkeepView = z
+  .object({
+    task: z.enum(UPKEEP_TASKS),
+    everySeconds: z.int(),
+    ageSeconds: z.int().describe("Since the last success, or since the task was switched on."),
+    lastSuccess: z.string().optional(),
+    error: z.string().optional().describe("Why the last run failed."),
+  })
+  .meta({ id: "Upkeep" });
+export type UpkeepView = Output<typeof upkeepView>;
+
 export const statusView = z
   .object({
     health: healthView,
@@ -48,6 +60,7 @@ export const statusView = z
       .array(z.object({ device: z.string(), type: z.string(), message: z.string() }))
       .optional()
       .describe("Devices that are quarantined or whose configuration is not saved."),
+    upkeep: z.array(upkeepView).optional().describe("The scheduled tasks that are switched on."),
     holders: z.array(lockLine),
     waiters: z.array(lockLine),
   })

@@ -1,0 +1,11 @@
+export const UPKEEP_TASKS = ["backup", "prune"] as const;
+export type UpkeepTask = (typeof UPKEEP_TASKS)[number];
+
+export interface UpkeepInput {
+  readonly task: UpkeepTask;
+}
+
+export interface UpkeepActivities {
+  /** Runs the task as the server's settings say, unless it is off or has just run. Returns a line for people. */
+  runUpkeepTask(input: UpkeepInput): Promise<string>;
+}

@@ -1,0 +1,94 @@
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { verifyBackup } from "../../../graph/backup/verify-backup.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
+import { upkeepSchema } from "../../../server/upkeep/settings.ts";
+import { UpkeepService } from "../../../server/upkeep/upkeep-service.ts";
+import { dayStart, fillAged, openAged, testClock } from "../../support/graph-aged-store.ts";
+import { testFolder } from "../../support/graph-bodies.ts";
+
+async function lab(settings: object, { filled = false } = {}) {
+  const clock = testClock();
+  const store = await openAged(testFolder(), clock);
+  onTestFinished(() => store.close());
+  if (filled) await fillAged(store, clock);
+  const time = { day: 60 };
+  clock.to(time.day);
+  const open = async () => {
+    const options = { store, settings: upkeepSchema.parse(settings), clock: () => dayStart(time.day) };
+    const service = await UpkeepService.open(options);
+    onTestFinished(() => service.close());
+    return service;
+  };
+  return { store, time, open, service: await open() };
+}
+
+test("backups rotate, and nothing else in their directory is deleted", async () => {
+  const directory = testFolder();
+  for (const name of ["by-hand", "tenure-20000101T000000Z", "tenure-20000102T000000Z.partial"])
+    mkdirSync(join(directory, name));
+  const { service, time } = await lab({ backup: { every: "1d", directory, keep: 2 } });
+  const written: string[] = [];
+  for (; time.day < 64; time.day += 1) written.push(/tenure-\d+T\d+Z/u.exec(await service.run("backup"))?.[0] ?? "");
+  expect(readdirSync(directory).sort()).toEqual(["by-hand", "tenure-20000101T000000Z", ...written.slice(2)]);
+  await expect(verifyBackup(join(directory, written[3] ?? ""), realFiles)).resolves.toHaveProperty("manifest");
+});
+
+test("a server that lost its data does not expire the backups that have it", async () => {
+  const directory = testFolder();
+  const settings = { backup: { every: "1d", directory, keep: 1 } };
+  await (await lab(settings, { filled: true })).service.run("backup");
+  const [full] = readdirSync(directory);
+  const empty = await lab(settings);
+  for (empty.time.day = 61; empty.time.day < 63; empty.time.day += 1) await empty.service.run("backup");
+  expect(readdirSync(directory).sort()).toEqual([full, expect.stringMatching(/^tenure-/u)]);
+});
+
+test("a repeated or unconfigured run does nothing", async () => {
+  const { service } = await lab({ backup: { every: "1d", directory: testFolder() } });
+  await service.run("backup");
+  expect([await service.run("backup"), await service.run("prune")]).toEqual([
+    "skipped: it ran recently",
+    "skipped: it is not configured",
+  ]);
+});
+
+test("a failure and the age survive a restart, and a success clears them", async () => {
+  const directory = join(testFolder(), "backups");
+  writeFileSync(directory, "");
+  const { service, time, open } = await lab({ backup: { every: "1d", directory } });
+  time.day += 3;
+  await expect(service.run("backup")).rejects.toThrow("ENOTDIR");
+  await service.close();
+  const restarted = await open();
+  expect(restarted.views()).toEqual([
+    {
+      task: "backup",
+      everySeconds: 86_400,
+      ageSeconds: 3 * 86_400,
+      error: expect.stringContaining(directory) as string,
+    },
+  ]);
+  rmSync(directory);
+  await restarted.run("backup");
+  expect(restarted.views()).toEqual([
+    { task: "backup", everySeconds: 86_400, ageSeconds: 0, lastSuccess: dayStart(63).toISOString() },
+  ]);
+});
+
+test("a prune drops only what is older than keepDays", async () => {
+  const { service, store, time } = await lab({ prune: { every: "1d", keepDays: 400 } }, { filled: true });
+  await service.run("prune");
+  expect(await store.prunedAt()).toBeUndefined();
+  time.day = 500;
+  await service.run("prune");
+  expect(await store.prunedAt()).toMatchObject({ revision: await store.currentRevision() });
+});
+
+test.each([
+  [{ backup: { every: "1d", directory: "backups" } }, "absolute path"],
+  [{ prune: { every: "1d", offset: "1d", keepDays: 30 } }, "shorter than every"],
+])("%j is refused", (settings, message) => {
+  expect(upkeepSchema.safeParse(settings).error?.message).toContain(message);
+});
