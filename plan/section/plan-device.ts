@@ -22,7 +22,7 @@ import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../va
 import { sectionEffects } from "./effects.ts";
 import { managementOf } from "./management-access.ts";
 import type { PlanningInput } from "./planning-input.ts";
-import { readFindings, unmanagedDeletes, unmanagedWrites } from "./scope-checks.ts";
+import { readFindings, unmanagedDeletes, unmanagedExclusions, unmanagedWrites } from "./scope-checks.ts";
 import { unsentWrites } from "./unsent-writes.ts";
 import { type Planning, wantedOperations } from "./wanted-operations.ts";
 
@@ -71,6 +71,7 @@ export function planDevice(input: PlanningInput): DevicePlan {
     violations: validation.violations,
     scopeErrors: [
       ...unmanagedWrites(input, planning.scope),
+      ...unmanagedExclusions(input, planning.scope),
       ...unsentWrites(input, { operations, findings }),
       ...unmanagedDeletes(endangered, input.allowDeleteUnmanaged, expected.schema),
     ],

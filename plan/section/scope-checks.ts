@@ -1,16 +1,19 @@
 /** Refusals and findings of a plan that concern the managed scope. */
 import { itemsOf } from "../../codec/items.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
+import { foreignEntries } from "../../model/exclusive-list.ts";
 import { itemsEqual } from "../../model/item.ts";
 import { isAtOrBelow, formatInstancePath, parentPathText } from "../../model/path.ts";
 import type { UnmanagedNode } from "../../model/unmanaged.ts";
 import type { DesiredScope } from "../device/scope/desired-scope.ts";
-import { excludedModules } from "../device/scope/managed-scope.ts";
+import { excludedModules, exclusionsOf } from "../device/scope/managed-scope.ts";
 import { shellWord } from "../device/scope/scope-text.ts";
 import type { Finding } from "../finding.ts";
 import type { PlanningInput } from "./planning-input.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import type { Schema } from "../../model/schema.ts";
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
+import { schemaAlong } from "../schema-along.ts";
 
 export type ScopeDiagnosticCode = "unmanaged" | "unmanaged-write" | "unmanaged-delete" | "filter-rejected";
 
@@ -36,6 +39,37 @@ export function unmanagedWrites(
         ? "change the service or the device's profile"
         : "correct the node on the device and import it again",
   }));
+}
+
+/** Errors for exclusive lists in which the plan cannot see, and so cannot delete, the other entries. */
+export function unmanagedExclusions(
+  { change, observed, profile }: PlanningInput,
+  { unread }: DesiredScope,
+): readonly Diagnostic<ScopeDiagnosticCode>[] {
+  const { schema } = observed.tree;
+  const exclusionOf = exclusionsOf(profile);
+  return (change.only ?? []).flatMap((only) => {
+    const list = only.path;
+    const refusal = (message: string, remedy: string): Diagnostic<ScopeDiagnosticCode> => ({
+      code: "unmanaged-delete",
+      severity: "error",
+      message: `the list ${list} cannot be exclusive: ${message}`,
+      places: [],
+      remedy: `${remedy}, or remove exclusive`,
+    });
+    const parsed = parseInstancePath(schema, list);
+    const along = parsed.kind === "ok" ? schemaAlong(schema, parsed.value.path) : [];
+    const [excluded] = along.flatMap((node) => exclusionOf(node) ?? []);
+    if (excluded !== undefined)
+      return [refusal(`it is unmanaged (${excluded.message})`, "change the device's profile")];
+    const covering = unread.covering(list);
+    const entries = unread
+      .below(list)
+      .filter(({ path }) => foreignEntries([{ kind: "entry", path, keyTypes: [] }], only).length > 0);
+    return (covering === undefined ? entries : [covering]).map(({ path, message }) =>
+      refusal(`${path} is unmanaged (${message})`, "correct or delete the node on the device"),
+    );
+  });
 }
 
 /** Errors for the endangered nodes that the user did not name. */

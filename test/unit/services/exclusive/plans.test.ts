@@ -1,5 +1,6 @@
 /** Exclusive lists through the store and the planner. */
 import { expect, onTestFinished, test } from "vitest";
+import type { UnmanagedReason } from "../../../../model/unmanaged.ts";
 import { jsonTree } from "../../../support/json-tree.ts";
 import { DEVICE, PlanningLab, type ReadDevice } from "../../../support/planning-lab.ts";
 
@@ -38,6 +39,28 @@ test("an unchanged service is put again once a drift check has seen a foreign en
   lab.show(withUsers("noc", "rogue"));
   await lab.recordDrift();
   expect(await operations(lab)).toEqual(["delete /accounts:user[name='rogue'] delete"]);
+});
+
+test("an entry that cannot be read refuses the plan, unless it is deactivated", async () => {
+  const lab = await open("noc");
+  const show = (path: string, reason: UnmanagedReason): void => {
+    lab.showScope({ unmanaged: [{ path, reason, message: "unreadable" }] });
+  };
+  for (const path of ["/accounts:user[name='rogue']", "/accounts:user[name='?']", "/accounts:user"]) {
+    show(path, "invalid-value");
+    await expect(operations(lab), path).rejects.toThrow(/cannot be exclusive/u);
+  }
+  show("/accounts:user[name='rogue']", "deactivated");
+  expect(await operations(lab)).toEqual([]);
+  show("/accounts:user[name='noc']/extra", "unknown-node");
+  expect(await operations(lab)).toEqual([]);
+});
+
+test("a list that the profile excludes cannot be emptied", async () => {
+  const lab = await open();
+  lab.changeProfile({ unmanagedModules: ["accounts"] });
+  const plan = lab.plan({ kind: "put", yaml: yaml.replace("[noc]", "[]") });
+  await expect(plan).rejects.toThrow(/cannot be exclusive/u);
 });
 
 test("the claim survives a rebuild of the graph", async () => {
