@@ -44,8 +44,8 @@ export interface ObservationControl {
     readonly actor: string;
     readonly mode: "record" | "preview";
     readonly empty: "refuse" | "allow";
-    /** `keep`: only the modules are taken from the device. */
-    readonly desired?: "keep" | undefined;
+    /** `keep`: only the modules are taken from the device. `overwrite`: a replaced device is imported too. */
+    readonly desired?: "keep" | "overwrite" | undefined;
   }): Promise<ImportOutcome>;
   /** Computes the revision body that takes over what the sections of an accepting plan say. */
   compileAccept(request: { readonly plan: string; readonly devices: List<AcceptedSection> }): Promise<CompiledProposal>;

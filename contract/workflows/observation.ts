@@ -15,8 +15,8 @@ export interface ImportDevicesInput {
   readonly actor: string;
   readonly mode: "record" | "preview";
   readonly empty: "refuse" | "allow";
-  /** `keep`: only the modules are taken from the device. */
-  readonly desired?: "keep" | undefined;
+  /** `keep`: only the modules are taken from the device. `overwrite`: a replaced device is imported too. */
+  readonly desired?: "keep" | "overwrite" | undefined;
 }
 /** One line of an import: what the new revision says of this device. */
 export type ImportOutcome = ImportResult & ScopeSummary;

@@ -168,8 +168,9 @@ function factLines(facts: readonly Fact[]): readonly string[] {
 function nextSteps({ name, needsImport, conditions }: DeviceDetail): readonly string[] {
   if (!conditions.some(({ type, status }) => type === "Replaced" && status === "true"))
     return needsImport === true ? [`next: tenure import ${name}`] : [];
+  const importFailed = conditions.some(({ type, status }) => type === "Imported" && status === "false");
   return [
-    ...(needsImport === true ? [`next: tenure import ${name} --keep-desired`] : []),
+    ...(needsImport === true || importFailed ? [`next: tenure import ${name} --keep-desired`] : []),
     `next: tenure drift ${name}; if it is new hardware: tenure plan create --device ${name} --direction enforce`,
   ];
 }

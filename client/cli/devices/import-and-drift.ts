@@ -28,6 +28,7 @@ interface ImportOptions extends SelectionOptions {
   readonly preview?: true;
   readonly allowEmpty?: true;
   readonly keepDesired?: true;
+  readonly overwriteDesired?: true;
 }
 
 export function addObserve(program: Command, cli: CliRun): void {
@@ -42,7 +43,8 @@ export function addObserve(program: Command, cli: CliRun): void {
       option(
         "--keep-desired",
         "take only the device's new YANG modules, and convert the desired configuration to them",
-      ).conflicts("allowEmpty"),
+      ).conflicts(["allowEmpty", "overwriteDesired"]),
+      option("--overwrite-desired", "import a device even if its host key, certificate or address changed"),
       noWait(),
     ],
     run: async ({ session, args, options }) => {
@@ -51,6 +53,7 @@ export function addObserve(program: Command, cli: CliRun): void {
         mode: options.preview === true ? "preview" : "record",
         empty: options.allowEmpty === true ? "allow" : "refuse",
         ...(options.keepDesired === true ? { desired: "keep" } : {}),
+        ...(options.overwriteDesired === true ? { desired: "overwrite" } : {}),
       };
       const { run } = await session.api.call("POST /v1/imports", { body });
       if (!options.wait) return started(session, run);

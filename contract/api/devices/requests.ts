@@ -172,9 +172,11 @@ export const importRequest = z.strictObject({
   mode: z.enum(["record", "preview"]),
   empty: z.enum(["refuse", "allow"]).describe("Whether to accept an empty configuration."),
   desired: z
-    .literal("keep")
+    .enum(["keep", "overwrite"])
     .optional()
-    .describe("Convert the desired configuration to the device's modules instead of replacing it."),
+    .describe(
+      "keep: convert the desired configuration to the device's modules instead of replacing it. overwrite: replace it even if the device may be new hardware.",
+    ),
 });
 export type ImportRequest = Output<typeof importRequest>;
 

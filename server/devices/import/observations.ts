@@ -40,7 +40,8 @@ export function observationSteps(
       const key = `import/${submission}/${device}`;
       const keeps = desired === "keep";
       const observed = keeps ? await withDesiredItems(context, running) : running;
-      const refusal = keeps || mode === "preview" ? undefined : await overwriteRefusal(context, key, observed);
+      const isGuarded = desired === undefined && mode === "record";
+      const refusal = isGuarded ? await overwriteRefusal(context, key, observed) : undefined;
       if (refusal !== undefined) return { kind: "failed", device, code: "DeviceReplaced", message: refusal, ...scope };
       if (observed.items.length === 0 && empty === "refuse" && !keeps) {
         return {
@@ -202,7 +203,7 @@ async function overwriteRefusal(
   const { totals } = importReport(before, await context.schemaOf(observed.moduleSet), body);
   return totals.changed + totals.removed === 0
     ? undefined
-    : replacedRefusal(await context.device(observed.device), before);
+    : replacedRefusal((await context.device(observed.device)).name);
 }
 
 interface ImportChange {

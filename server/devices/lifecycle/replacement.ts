@@ -44,9 +44,8 @@ export async function isReplaced(store: GraphStore, id: string): Promise<boolean
   return (await store.condition({ kind: "device", id }, REPLACED))?.status === "true";
 }
 
-export function replacedRefusal({ name, moduleSet }: DeviceRecord, desired: DesiredDevice): string {
-  const first = moduleSet === desired.moduleSet ? "" : `tenure import ${name} --keep-desired; then: `;
-  return `${name} may be new hardware, and an import would overwrite its desired configuration. Run: ${first}tenure plan create --device ${name} --direction enforce (or accept)`;
+export function replacedRefusal(name: string): string {
+  return `${name} may be new hardware, and an import would overwrite its desired configuration. If it is, run: tenure import ${name} --keep-desired; then: tenure plan create --device ${name} --direction enforce. If its configuration is the right one, run: tenure import ${name} --overwrite-desired`;
 }
 
 /** The desired nodes in the form of another schema, without those that it does not allow. */

@@ -96,9 +96,11 @@ describe.concurrent("the guides", () => {
     await old.setNetwork("unreachable");
     const spare = await site.start(name, { modules, initialConfigXml: system("<hostname>factory</hostname>") });
     const values = { r1: name, ADDRESS: addressOf(spare), HOST_KEY: spare.fingerprint };
-    await tenure(0, "device", "set", name, "--address", values.ADDRESS, "--host-key", values.HOST_KEY);
+    await tenure(1, "import", name);
+    const set = await tenure(0, "device", "set", name, "--address", values.ADDRESS, "--host-key", values.HOST_KEY);
+    expect(set).toContain(`tenure import ${name} --keep-desired`);
     expect(await tenure(0, "device", "list", `${name}*`)).not.toContain("in sync");
-    expect(await tenure(1, "import", name, "--allow-empty")).toContain("DeviceReplaced");
+    expect(await tenure(1, "import", name, "--allow-empty")).toMatch(/--keep-desired.*DeviceReplaced/su);
     await tenure(0, "import", name, "--keep-desired");
     expect(await tenure(0, "device", "list", `${name}*`)).not.toContain("in sync");
 
@@ -107,6 +109,24 @@ describe.concurrent("the guides", () => {
     expect(spare.configXml("running")).toContain("<dns-server>b</dns-server><dns-server>a</dns-server>");
     expect((await site.service(name)).status).toMatchObject({ kind: "consistent" });
     spare.edit(system("<hostname>renamed</hostname>"));
+    expect(await tenure(0, "import", name)).toContain("1 changed");
+  });
+
+  test.each([
+    ["rekeyed", exampleModules(), "import"],
+    ["rekeyed-newer", NEXT_RELEASE, "import"],
+    ["rekeyed-accepted", exampleModules(), "accept"],
+  ])("%s: the changes of a device with a new host key can be taken over", async (name, modules, how) => {
+    const [before] = await site.imported([name], CONFIGURED);
+    const initialConfigXml = before.configXml("running").replace(">old<", ">new<");
+    await before.stop();
+    const after = await site.start(name, { modules, initialConfigXml });
+    await tenure(0, "device", "set", name, "--address", addressOf(after), "--host-key", after.fingerprint);
+    expect(await tenure(1, "import", name)).toContain(`tenure import ${name} --overwrite-desired`);
+    if (how === "import") await tenure(0, "import", name, "--overwrite-desired");
+    else await site.apply(await planOf("plan", "create", "--device", name, "--direction", "accept"));
+    expect(await tenure(0, "show", name, "/system/hostname")).toContain("new");
+    after.edit(system("<hostname>later</hostname>"));
     expect(await tenure(0, "import", name)).toContain("1 changed");
   });
 
