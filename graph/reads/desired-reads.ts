@@ -42,6 +42,9 @@ export interface DesiredReads {
   definitionHistory(name: string): Promise<readonly DefinitionState[]>;
 }
 
+/** Beyond this many instances, one query for all costs less than one for each. */
+const MAX_SINGLE_READS = 100;
+
 export function createDesiredReads(
   { rows, catalog, parse, forms, firstForm }: Reader,
   { lookAt }: Timeline,
@@ -104,6 +107,15 @@ export function createDesiredReads(
     return form && withPaused(name, form);
   }
 
+  async function namedServices(
+    names: readonly string[],
+    revision: number,
+  ): Promise<readonly (ServiceState | undefined)[]> {
+    if (names.length <= MAX_SINGLE_READS) return Promise.all(names.map((name) => serviceAt(name, revision)));
+    const all = new Map((await servicesAt(revision)).map((service) => [service.name, service]));
+    return names.map((name) => all.get(name));
+  }
+
   const definitionsAt = (revision: number): Promise<readonly DefinitionState[]> =>
     cachedAt("Definition", "all", revision, () => forms<DefinitionForm>(statements.DEFINITIONS_AT, { revision }));
 
@@ -119,10 +131,7 @@ export function createDesiredReads(
     desiredState: (part, at) =>
       lookAt(at, async (revision) => {
         const ids = part.devices === "all" ? (await devices()).map((record) => record.id) : part.devices;
-        const states =
-          part.services === "all"
-            ? await servicesAt(revision)
-            : await Promise.all(part.services.map((name) => serviceAt(name, revision)));
+        const states = await (part.services === "all" ? servicesAt(revision) : namedServices(part.services, revision));
         // One at a time: a fleet's reads would queue in front of every other reader.
         const found: (DesiredDevice | undefined)[] = [];
         for (const id of ids) found.push(await deviceAt(id, revision));
