@@ -28,6 +28,8 @@ export interface InstanceInputs {
   readonly description?: string;
   /** The paths, as in `spellings`, of the integers that are stored as text. */
   readonly integers?: readonly string[];
+  /** By path, as in `spellings`: the keys of each parameter map whose written order is not the stored one. */
+  readonly keyOrders?: Readonly<Record<string, readonly string[]>>;
   /** The labels and variables that its expressions read. Absent if they read none. */
   readonly metadata?: readonly DeviceInputs[];
 }

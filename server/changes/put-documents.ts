@@ -58,7 +58,7 @@ async function readDocuments(
   for (const service of await store.services()) {
     if (!names.has(service.name) || (wanted !== undefined && wanted.name !== service.definition.name)) continue;
     const writing = { inventory: present.inventory, ...versionOf(service, wanted, present) };
-    stored.push({ name: `service ${service.name}`, text: await storedInstanceText(store.documents, service, writing) });
+    stored.push({ name: `service ${service.name}`, text: await storedInstanceText(history, service, writing) });
   }
   const { definitions, instances } = orRefuse(readSubmission(stored));
   return { definitions, instances: instances.map((each) => ({ ...each, storedDefinition: wanted?.document })) };

@@ -14,6 +14,7 @@ import { type PresentInputs, outdatedReasons, presentInputs } from "../../servic
 import { isWrittenAs } from "../../services/inputs/record-inputs.ts";
 import type { Proposal } from "../../services/ownership/propose.ts";
 import type { Repairs } from "../../services/ownership/put-effect.ts";
+import { POOL_PREFIX } from "../../services/pools/extent.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
 import type { DesiredNow } from "../devices/current-desired.ts";
 
@@ -49,11 +50,13 @@ export interface PutScope {
   readonly doubts: readonly Doubt[];
 }
 
-type History = Pick<GraphStore, "newestRevision" | "moduleSets">;
+type History = Pick<GraphStore, "currentRevision" | "newestRevision" | "moduleSets">;
 
 /** An instance that shares a device with a changed one is compiled too, so that a conflict between them is found. */
 export async function putScope(store: DesiredNow, history: History, request: ScopeRequest): Promise<PutScope> {
   const { prepared, records, repairs, alsoOn } = request;
+  const current = await history.currentRevision();
+  const inherited = getOrCreate(firstRevisions, history, () => current);
   const ids = new Map(records.map(({ name, id }) => [name, id]));
   const targets = new Map(
     prepared.map(({ instance }) => [instance.name, instance.targets.flatMap(({ name }) => ids.get(name) ?? [])]),
@@ -62,7 +65,7 @@ export async function putScope(store: DesiredNow, history: History, request: Sco
     return { compiled: prepared, devices: new Set([...targets.values()].flat()), targets, doubts: [] };
   const services = new Map((await store.services()).map((service) => [service.name, service]));
   const isSame = documentComparison(request, services);
-  const doubtOf = doubtFinder(store, history);
+  const doubtOf = doubtFinder(store, history, inherited);
   const devices = new Set([...alsoOn, ...request.pruned.flatMap(({ name }) => services.get(name)?.targets ?? [])]);
   const chosen = new Set<string>();
   const doubts: Doubt[] = [];
@@ -101,6 +104,9 @@ export function settleDoubts(history: History, { doubts }: PutScope, { body, dev
     if (key !== undefined && !put.has(service) && !planned.has(device)) settledIn(history).set(key, true);
 }
 
+/** The revision at the first put of this process. Earlier instances may come from another release or other profiles. */
+const firstRevisions = new WeakMap<History, number>();
+
 const MAX_SETTLED = 100_000;
 const settled = new WeakMap<History, LRUCache<string, true>>();
 
@@ -126,9 +132,9 @@ function documentComparison(
     hasSameInputs(stored, present);
 }
 
-/** Its own definition is compared by the caller, because the document may pin an older version. */
+/** Its own definition is compared by the caller, because the document may pin an older version. A pool changes no held value. */
 function hasSameInputs(service: ServiceState, present: PresentInputs): boolean {
-  const used = service.details?.documents ?? [];
+  const used = (service.details?.documents ?? []).filter(({ name }) => !name.startsWith(POOL_PREFIX));
   return (
     used.every(({ name, document }) => present.definitions.get(name)?.document === document) &&
     outdatedReasons(service, present).every(({ kind }) => kind === "definition")
@@ -138,6 +144,7 @@ function hasSameInputs(service: ServiceState, present: PresentInputs): boolean {
 function doubtFinder(
   store: DesiredNow,
   history: History,
+  inherited: number,
 ): (service: ServiceState, device: DeviceId) => Promise<Doubt | undefined> {
   const read = async (id: DeviceId) => {
     const desired = await store.desiredDevice(id);
@@ -156,11 +163,11 @@ function doubtFinder(
     const links = device.links.get(name) ?? [];
     // The value behind a secretRef may have changed.
     if (links.some(({ value }) => value?.kind === "sealed")) return { service: name, device: id };
-    if (device.written <= revision) return undefined;
     const doubt = { service: name, device: id, key: JSON.stringify([name, revision, id, device.written]) };
     if (settledIn(history).get(doubt.key) === true) return undefined;
-    // Resources read the device's other configuration.
-    if (details?.resources !== undefined) return doubt;
+    // Resources read the device's other configuration, which may also have changed while their plan was open.
+    if (revision <= inherited || details?.resources !== undefined) return doubt;
+    if (device.written <= revision) return undefined;
     const isNewer = (path: string): boolean => (device.items?.get(path)?.since ?? 0) > revision;
     if (links.some(({ path }) => isNewer(path) || isNewer(listPathText(path)))) return doubt;
     const since = modulesSince.get(id) ?? Math.max(...(await history.moduleSets(id)).map(({ from }) => from));

@@ -18,6 +18,16 @@ export function largeIntegerPaths(data: PositionedValue, path: Path = []): strin
   return typeof data.value === "bigint" && !Number.isSafeInteger(Number(data.value)) ? [JSON.stringify(path)] : [];
 }
 
+/** Stored JSON sorts keys, but an expression goes through a map in the written order. The parameters' own names are left out. */
+export function keyOrderEntries(data: PositionedValue, path: Path = []): readonly (readonly [string, string[]])[] {
+  if (data.kind === "sequence") return data.items.flatMap((item, index) => keyOrderEntries(item, [...path, index]));
+  if (data.kind !== "map") return [];
+  const keys = data.entries.map(({ key }) => key);
+  const isSorted = path.length === 0 || keys.every((key, at) => (keys[at - 1] ?? key) <= key);
+  const below = data.entries.flatMap(({ key, value }) => keyOrderEntries(value, [...path, key]));
+  return isSorted ? below : [[JSON.stringify(path), keys], ...below];
+}
+
 export function withSpellings(data: PositionedValue, spellings: Spellings, path: Path = []): PositionedValue {
   const below = (value: PositionedValue, step: string | number): PositionedValue =>
     withSpellings(value, spellings, [...path, step]);

@@ -6,7 +6,7 @@ import type { UsedDocument } from "../instance-details.ts";
 import { CONFIG_PREFIX } from "../resources/resource-documents.ts";
 import { valueText } from "./input-log.ts";
 import { Inventory, type InventoryDevice } from "./inventory.ts";
-import type { OutdatedReason } from "./outdated-reason.ts";
+import { type OutdatedReason, someNames } from "./outdated-reason.ts";
 
 export interface PresentInputs {
   readonly inventory: Inventory;
@@ -147,8 +147,6 @@ function familyReasons({ details }: Service, { inventory }: PresentInputs): Outd
   );
 }
 
-const SHOWN_DEVICES = 5;
-
 function onDevices(
   reason: Pick<OutdatedReason, "kind" | "name" | "remedy">,
   text: string,
@@ -156,6 +154,5 @@ function onDevices(
 ): OutdatedReason[] {
   if (names.length === 0) return [];
   const devices = [...names].sort();
-  const more = devices.length > SHOWN_DEVICES ? ` and ${String(devices.length - SHOWN_DEVICES)} more` : "";
-  return [{ ...reason, devices, message: `${text} ${devices.slice(0, SHOWN_DEVICES).join(", ")}${more}` }];
+  return [{ ...reason, devices, message: `${text} ${someNames(devices)}` }];
 }

@@ -4,7 +4,7 @@ import type { PositionedValue } from "../../codec/yaml/positioned-value.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { DefinitionWrite } from "../desired-state.ts";
 import type { InstanceDocument } from "../documents/document-types.ts";
-import { largeIntegerPaths, spellingEntries } from "../documents/parameter-spellings.ts";
+import { keyOrderEntries, largeIntegerPaths, spellingEntries } from "../documents/parameter-spellings.ts";
 import type { InstanceDetails, InstanceInputs, UsedDocument } from "../instance-details.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { CONFIG_PREFIX } from "../resources/resource-documents.ts";
@@ -61,6 +61,7 @@ function inputsOf(instance: InstanceDocument, log: InputLog): InstanceInputs {
   const metadata = log.metadataOf(name);
   const data = writtenData(instance);
   const integers = data === undefined ? [] : largeIntegerPaths(data).sort();
+  const keyOrders = ownDefinition === undefined && data !== undefined ? keyOrderEntries(data) : [];
   return {
     targets: targets.map((each) => each.name).sort(),
     ...(ownDefinition === undefined &&
@@ -68,6 +69,7 @@ function inputsOf(instance: InstanceDocument, log: InputLog): InstanceInputs {
       instance.pinned !== false && { pinned: true }),
     ...(description !== undefined && { description }),
     ...(integers.length > 0 && { integers }),
+    ...(keyOrders.length > 0 && { keyOrders: Object.fromEntries(keyOrders) }),
     ...(metadata.length > 0 && { metadata }),
   };
 }

@@ -78,15 +78,18 @@ export function presentTargets(
   return present.length === 0 ? written : [...new Set(present)];
 }
 
-/** Puts back the spellings and large integers that JSON lost. */
+/** Puts back the spellings, large integers and key orders that JSON lost. */
 function restored(json: unknown, { details }: Service, hasLargeIntegers: boolean): unknown {
   const spellings: Spellings = details?.spellings ?? {};
   const integers = new Set(details?.inputs?.integers);
   const visit = (value: unknown, path: readonly (string | number)[]): unknown => {
     if (Array.isArray(value)) return value.map((item, index) => visit(item, [...path, index]));
-    if (isCollection(value))
-      return Object.fromEntries(entriesOf(value).map(([key, each]) => [key, visit(each, [...path, key])]));
     const key = JSON.stringify(path);
+    if (isCollection(value)) {
+      const ranks = new Map(details?.inputs?.keyOrders?.[key]?.map((name, rank) => [name, rank]));
+      const members = entriesOf(value).sort(([a], [b]) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0));
+      return Object.fromEntries(members.map(([name, each]) => [name, visit(each, [...path, name])]));
+    }
     const spelling = spellings[key];
     if (spelling !== undefined) return new Verbatim(spelling);
     const isInteger = typeof value === "string" && (integers.has(key) || (hasLargeIntegers && isLargeInteger(value)));

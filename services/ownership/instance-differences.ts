@@ -3,6 +3,7 @@ import type { ServiceState } from "../desired-state.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { InstanceDetails } from "../instance-details.ts";
+import { POOL_PREFIX } from "../pools/extent.ts";
 
 /** What an instance is: all that a put says of it. Targets are a set. */
 export type InstanceContent = Pick<ServiceState, "definition" | "parameters" | "targets" | "details">;
@@ -32,11 +33,21 @@ export function instancesEqual(stored: InstanceContent, next: InstanceContent): 
   return detailsText({ ...stored.details, ...ignored }) === detailsText({ ...next.details, ...ignored });
 }
 
-/** The file and line of a failed precondition say only where the document was. */
-function detailsText({ resources, ...others }: Pick<InstanceDetails, "resources">): string | undefined {
+type Compared = { readonly [Field in keyof InstanceDetails]: InstanceDetails[Field] | undefined };
+
+/**
+ * Without what changes nothing by itself: the file and line of a failed precondition, the order of keys, and the text
+ * of a pool.
+ */
+function detailsText({ resources, inputs, documents, ...others }: Compared): string | undefined {
   const placeless = resources?.map((each) => ({
     ...each,
     preconditions: each.preconditions?.map(({ message, field }) => ({ message, field })),
   }));
-  return serialize({ ...others, resources: placeless });
+  return serialize({
+    ...others,
+    resources: placeless,
+    inputs: inputs && { ...inputs, keyOrders: undefined },
+    documents: documents?.filter(({ name }) => !name.startsWith(POOL_PREFIX)),
+  });
 }

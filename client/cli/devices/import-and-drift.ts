@@ -18,7 +18,7 @@ import { nestedDiff } from "../../../plan/review/nested-diff.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
 import { type TextLine, diffText, paragraphs } from "../../../plan/review/review-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
-import { someNames } from "../services/outdated-text.ts";
+import { someNames } from "../../../services/inputs/outdated-reason.ts";
 
 interface SelectionOptions {
   readonly all?: true;

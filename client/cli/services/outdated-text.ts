@@ -1,10 +1,9 @@
 /** The outdated services in `service list` and `status`. */
 import type { ServiceView } from "../../../contract/api/services/views.ts";
 import { grouped } from "../../../model/grouped.ts";
-import { type OutdatedReason, remedyCommand } from "../../../services/inputs/outdated-reason.ts";
+import { type OutdatedReason, remedyCommand, someNames } from "../../../services/inputs/outdated-reason.ts";
 import { linesText } from "../output/terminal-text.ts";
 
-const SHOWN_NAMES = 5;
 const SHOWN_REASONS = 20;
 
 /** Services with the same reason share a line. Empty if none is outdated. */
@@ -21,11 +20,6 @@ export function outdatedText(services: readonly Pick<ServiceView, "name" | "outd
     ...(more > 0 ? [`  and ${String(more)} more reasons (for details: tenure service show NAME)`] : []),
     ...nextCommands(all.map(({ reason }) => reason)).map((command) => `next: ${command}`),
   ])}`;
-}
-
-export function someNames(names: readonly string[]): string {
-  const more = names.length - SHOWN_NAMES;
-  return `${names.slice(0, SHOWN_NAMES).join(", ")}${more > 0 ? ` and ${String(more)} more` : ""}`;
 }
 
 function nextCommands(reasons: readonly OutdatedReason[]): readonly string[] {

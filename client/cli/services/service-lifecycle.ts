@@ -12,14 +12,18 @@ import { EXPORT_MARKER } from "./service-files.ts";
 import { writeNewFiles } from "./write-new-files.ts";
 
 export function addServiceLifecycle(service: Command, cli: CliRun): void {
-  addCommand<ChangeFlags & { readonly all?: true }>(service, cli, {
+  addCommand<ChangeFlags & { readonly all?: true; readonly allTargets?: true }>(service, cli, {
     usage: "refresh [names...]",
     summary: "Compile stored services again with the present devices, labels, variables and definitions, as one plan.",
     examples: ["tenure service refresh ntp", "tenure service refresh --all --preview"],
-    options: [option("--all", "all outdated services"), ...changeFlags()],
+    options: [
+      option("--all", "all outdated services"),
+      option("--all-targets", "also read and correct the devices on which nothing changes"),
+      ...changeFlags(),
+    ],
     run: async ({ session, args, options }) => {
       if ((options.all === true) === args.length > 0) throw usageError("give either service names or --all");
-      const body = { ...(await changeOptions(options)), services: givenNames(args) };
+      const body = { ...(await changeOptions(options)), services: givenNames(args), allTargets: options.allTargets };
       const started = await session.api.call("POST /v1/service-refreshes", { body });
       reportWarnings(session, started.warnings ?? []);
       return followChange(session, started, options);

@@ -3,13 +3,15 @@ import { revisionQuery } from "../history/requests.ts";
 import { changeOptionsShape } from "../changes/requests.ts";
 import type { Output } from "../schema.ts";
 
+const allTargets = z.boolean().optional().describe("Also read and correct the devices on which nothing changes.");
+
 export const putServicesRequest = z
   .strictObject({
     files: z.array(z.strictObject({ name: z.string().min(1), text: z.string(), directory: z.string().optional() })),
     directories: z.array(z.string().min(1)).optional().describe("The directories that were submitted whole."),
     prune: z.boolean().optional().describe("Remove the instances of these directories that no file defines."),
     adopt: z.boolean().optional().describe("Only take ownership: refuse the request if any device would change."),
-    allTargets: z.boolean().optional().describe("Also read and correct the devices on which nothing changes."),
+    allTargets,
     ...changeOptionsShape,
   })
   .refine(({ files, prune }) => files.length > 0 || prune === true, { path: ["files"], error: "at least one file" });
@@ -25,6 +27,7 @@ const serviceNames = z.array(z.string().min(1)).min(1).optional();
 
 export const refreshServicesRequest = z.strictObject({
   services: serviceNames.describe("The default is all outdated services."),
+  allTargets,
   ...changeOptionsShape,
 });
 export type RefreshServicesRequest = Output<typeof refreshServicesRequest>;

@@ -26,7 +26,7 @@ export async function exportServices(store: GraphStore, names: readonly string[]
     const writing = { inventory: present.inventory, ...exportedVersion(service, present) };
     files.push({
       path: `services/${service.name}.yaml`,
-      text: await storedInstanceText(store.documents, service, writing),
+      text: await storedInstanceText(store, service, writing),
     });
   }
   const used = services.flatMap((service) => usedDocuments(service, present));

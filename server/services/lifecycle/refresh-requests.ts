@@ -5,7 +5,7 @@ import type { SubmissionDocument } from "../../../contract/documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
-import { type OutdatedReason, remedyCommand } from "../../../services/inputs/outdated-reason.ts";
+import { type OutdatedReason, remedyCommand, someNames } from "../../../services/inputs/outdated-reason.ts";
 import { isResource } from "../../../services/inputs/stored-text.ts";
 import { type ChangeContext, type ChangeRequest, startChange } from "../../changes/start-change.ts";
 import { badRequest, notFound } from "../../request-error.ts";
@@ -15,24 +15,29 @@ import { outdatedServices, writtenTargets } from "./outdated-services.ts";
 
 export async function refreshServices(
   context: ChangeContext,
-  { services: names, ...change }: RefreshServicesRequest,
+  { services: names, allTargets, ...change }: RefreshServicesRequest,
   actor: string,
 ): Promise<StartedSubmission> {
   const { store } = context;
   const services = await findServices(store, names);
   const outdated = await outdatedServices(store, services);
   const refresh: string[] = [];
+  const unknown: string[] = [];
   const warnings: Diagnostic[] = [];
   for (const service of services) {
     const { name, paused } = service;
     const reasons = outdated.get(name) ?? [];
     warnings.push(...reasons.filter(({ remedy }) => remedy !== "refresh").map((each) => staysOutdated(name, each)));
-    if (names === undefined && !reasons.some(({ remedy }) => remedy === "refresh")) continue;
+    if (names === undefined && !reasons.some(({ remedy }) => remedy === "refresh")) {
+      if (service.details?.inputs === undefined) unknown.push(name);
+      continue;
+    }
     if (names === undefined && paused) warnings.push(leftPaused(name));
     else refresh.push(name);
     if ((await writtenTargets(store, service)) === undefined) warnings.push(selectorUnknown(name));
   }
-  return start(context, { refresh }, { change, actor }, warnings);
+  if (unknown.length > 0) warnings.push(inputsUnknown(unknown));
+  return start(context, { refresh, allTargets }, { change, actor }, warnings);
 }
 
 export async function upgradeServices(
@@ -71,7 +76,7 @@ export async function upgradeServices(
 
 async function start(
   context: ChangeContext,
-  fields: Pick<SubmissionDocument, "refresh" | "upgrade">,
+  fields: Pick<SubmissionDocument, "refresh" | "upgrade" | "allTargets">,
   request: ChangeRequest,
   warnings: readonly Diagnostic[],
 ): Promise<StartedSubmission> {
@@ -92,6 +97,11 @@ function leftPaused(name: string): Diagnostic {
 function selectorUnknown(name: string): Diagnostic {
   const message = `service ${name} was put by an older release that kept no selector, so its devices stay the same`;
   return warning("service-inputs-unknown", message, "if it has a selector, put its file again");
+}
+
+function inputsUnknown(names: readonly string[]): Diagnostic {
+  const message = `left out, because an older release recorded no inputs: ${someNames(names)}. They may be outdated`;
+  return warning("service-inputs-unknown", message, "put their files again, or refresh them by name");
 }
 
 function warning(code: string, message: string, remedy: string): Diagnostic {

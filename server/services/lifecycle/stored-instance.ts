@@ -3,6 +3,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { checkParameters } from "../../../services/documents/parameters.ts";
+import { withFoundSpellings } from "../../../services/inputs/found-spellings.ts";
 import { type InstanceWriting, instanceYaml, isResource, resourceYaml } from "../../../services/inputs/stored-text.ts";
 import { storedDefinition } from "../definitions.ts";
 
@@ -13,14 +14,17 @@ export async function storedJson(documents: Documents, digest: string): Promise<
 }
 
 export async function storedInstanceText(
-  documents: Documents,
-  service: ServiceState,
+  store: Pick<GraphStore, "documents" | "linksOf">,
+  stored: ServiceState,
   writing: InstanceWriting,
 ): Promise<string> {
+  const { documents } = store;
+  const isOlder = stored.details?.inputs === undefined;
+  const service = isOlder ? withFoundSpellings(stored, await store.linksOf(stored.name)) : stored;
   const { name, document } = service.definition;
   if (isResource(service)) return resourceYaml(service, await storedJson(documents, document), writing.inventory);
   const text = instanceYaml(service, writing);
-  if (service.details?.inputs !== undefined) return text;
+  if (!isOlder) return text;
   // An older release stored large integers as text without saying so. The parameter schema tells which is meant.
   const withIntegers = instanceYaml(service, { ...writing, hasLargeIntegers: true });
   if (withIntegers === text) return text;

@@ -1,9 +1,11 @@
 /** `service refresh`, `upgrade` and `export` through the API; the submissions that they start are compiled here. */
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { Registry } from "prom-client";
 import { beforeEach, describe, expect, test } from "vitest";
 import { readServiceFiles } from "../../../client/cli/services/service-files.ts";
 import type { SubmissionDocument } from "../../../contract/documents.ts";
+import { addStoreMetrics } from "../../../server/system/store-metrics.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
 import { body, commit, testFolder } from "../../support/graph-bodies.ts";
 import { ServiceLab } from "../../support/service-lab.ts";
@@ -102,6 +104,36 @@ describe("refresh", () => {
     await lab.record(document);
     expect(await lab.value("r1", HOSTNAME)).toBe("y-0x8100");
     expect((await api.store.service("s"))?.details?.origin).toBe("/net");
+  });
+
+  test("keeps the key order of a map parameter; another order is a change only by its result", async () => {
+    const files = (value: string, map: string): string =>
+      definition("1", value) + instance("s", "r1", `parameters: { m: { ${map} } }`);
+    const keys = "${params.m.map(k, k).join('-')}";
+    await lab.record(files(keys, "b: 1, a: 2"));
+    expect((await lab.compile({ refresh: ["s"] })).empty).toBe(true);
+    await lab.record(files("${params.m.a}", "b: 1, a: 2"));
+    expect((await lab.compile(files("${params.m.a}", "a: 2, b: 1"))).empty).toBe(true);
+  });
+
+  test("an instance of an older release keeps its spellings, and --all says that it is left out", async () => {
+    const parameters = "parameters: { type: 0x8100, phone: +1555, n: 7 }";
+    await lab.record(definition("1", "${params.type} ${params.phone} ${params.n}") + instance("s", "r1", parameters));
+    await forgetInputs("s");
+    expect((await submitted("refresh", "--all")).err).toContain("recorded no inputs: s. They may be outdated");
+    const { document } = await submitted("refresh", "s", "--all-targets");
+    expect(document.allTargets).toBe(true);
+    await lab.record(document);
+    expect(await lab.value("r1", HOSTNAME)).toBe("0x8100 +1555 7");
+  });
+
+  test("the metric counts outdated services", async () => {
+    const metrics = new Registry();
+    addStoreMetrics(metrics, api.store);
+    await lab.record(definition("1", "h") + instance("s", "role=leaf"));
+    expect(await metrics.metrics()).toContain("\ntenure_services_outdated 0\n");
+    await lab.set("r2", { labels: { role: "leaf" } });
+    expect(await metrics.metrics()).toContain("\ntenure_services_outdated 1\n");
   });
 
   test("--all leaves out paused and pinned services, and says so", async () => {
@@ -225,6 +257,12 @@ rules:
     await expectNoChange(file);
     expect((await api.cli("service", "export", "--out", out)).err).toContain("No file was written");
     expect((await exported("a")).files).toEqual(["definitions/port.yaml", "pools/mtus.yaml", "services/a.yaml"]);
+  });
+
+  test("also after a pool has grown", async () => {
+    await lab.record(PORTS + port("a", "{ name: a, speed: 1 }"));
+    await lab.record(PORTS.replace("1100", "1200"));
+    await expectNoChange((await exported()).out);
   });
 
   test("also for instances of an older release", async () => {

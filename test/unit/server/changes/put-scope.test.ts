@@ -62,3 +62,14 @@ test("a change of the device's other configuration leaves a service unchanged", 
   await lab.import();
   expect((await lab.plan({ kind: "put", yaml })).header.unchanged).toEqual({ services: 1, devices: 1, unread: 1 });
 });
+
+test("another order of a map parameter is compiled", async () => {
+  const yaml = (m: object): string =>
+    service("host", "/box:sys/host", "${params.m.map(k, k).join('')}").replace(
+      '"targets"',
+      `"parameters":${JSON.stringify({ m })},"targets"`,
+    );
+  await adopted("<host>ba</host>", yaml({ b: 1, a: 1 }));
+  const { section } = await lab.plan({ kind: "put", yaml: yaml({ a: 1, b: 1 }) });
+  expect(section.operations).toMatchObject([{ op: "replace", path: "/box:sys/host" }]);
+});
