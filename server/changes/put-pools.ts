@@ -35,7 +35,8 @@ export async function allocatorFor(
   const written = changed.filter(({ name, document }) => stored.get(name)?.document !== document);
   // Reading every device is spared where nothing can allocate.
   const allocates = retries || [...new Set(used)].some(mayAllocate);
-  const usage = await readUsage(context, store, allocates ? [...pools.values()] : written);
+  const { revision } = await store.desiredState({ devices: [], services: [] });
+  const usage = await readUsage(context, revision, allocates ? [...pools.values()] : written);
   const errors = [
     ...overlapErrors(
       pools,

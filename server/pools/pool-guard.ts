@@ -10,7 +10,7 @@ import { poolBasisOf, poolDefinitions } from "../../services/pools/pool-basis.ts
 import { heldTwiceErrors, missingPoolErrors, overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
 import { usesOfTaken } from "../../services/pools/taken-in-use.ts";
 import { type CompileContext, type CompiledSubmission, refusal } from "../changes/compile-context.ts";
-import { readUses, storedPools, usageAt } from "./stored-pools.ts";
+import { readUses, storedPools } from "./stored-pools.ts";
 import type { GraphStore } from "../../graph/store.ts";
 
 /** Throws Refused if a value would be held twice or outside its pool, or if pools would overlap. */
@@ -88,7 +88,7 @@ async function unusedValues(
       ? []
       : [{ pool, version, paths: inUse.map(({ path }) => path), values }];
   });
-  const { uses } = await readUses(usageAt(store, revision), watched);
+  const { uses } = await readUses(store, revision, watched);
   return watched.flatMap((each) => {
     const used = usesOfTaken(each, uses.get(each.pool) ?? []);
     const values = each.values.filter((value) => !used.has(value));
@@ -100,7 +100,7 @@ async function unusedValues(
 export async function valuesNowInUse(store: GraphStore, basis: PoolBasis | undefined): Promise<readonly string[]> {
   const unused = basis?.unused ?? [];
   if (unused.length === 0) return [];
-  const { uses } = await readUses(usageAt(store, await store.currentRevision()), unused);
+  const { uses } = await readUses(store, await store.currentRevision(), unused);
   return unused.flatMap((each) =>
     [...usesOfTaken(each, uses.get(each.pool) ?? [])].map(
       ([{ value }, { device, path }]) => `${value} of pool ${each.pool} is now in use on ${device} at ${path}`,

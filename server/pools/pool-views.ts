@@ -10,7 +10,7 @@ import { deviceNames } from "../devices/device-views.ts";
 import { revisionOf } from "../history/revision-query.ts";
 import { notFound } from "../request-error.ts";
 import { type ReservedValue, reservedValues } from "./reserved-values.ts";
-import { readUses, storedPools, usageAt, watchedOf } from "./stored-pools.ts";
+import { readUses, storedPools, watchedOf } from "./stored-pools.ts";
 
 export async function listPools(store: GraphStore, query: RevisionQuery): Promise<readonly PoolView[]> {
   return (await readPools(store, query, () => true)).map(({ view }) => view);
@@ -52,7 +52,7 @@ async function readPools(
   const left = revision === (await store.currentRevision()) ? await reservedValues(store) : [];
   const reserved = new Map(left.filter((each) => !held.has(valueId(each))).map((each) => [valueId(each), each]));
   const [heldIn, reservedIn] = [grouped(holdings, ({ pool }) => pool), grouped(reserved.values(), ({ pool }) => pool)];
-  const { uses } = await readUses(usageAt(store, revision), watchedOf(pools));
+  const { uses } = await readUses(store, revision, watchedOf(pools));
   return pools.map(({ name, version, extent, space, inUse }) => {
     const found = occupancy(extent, heldIn.get(name) ?? [], reservedIn.get(name) ?? [], uses.get(name) ?? []);
     const view = {

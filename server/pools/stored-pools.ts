@@ -1,14 +1,13 @@
 /** Reads pools, and the values that devices have at their `inUse` paths. */
 import type { GraphStore } from "../../graph/store.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
-import { appendTo } from "../../model/grouped.ts";
-import type { DefinitionWrite } from "../../services/desired-state.ts";
+import { appendTo, getOrCreate } from "../../model/grouped.ts";
+import type { DefinitionWrite, DeviceId } from "../../services/desired-state.ts";
 import type { KnownPool } from "../../services/pools/allocator.ts";
 import { POOL_PREFIX, extentOfVersion } from "../../services/pools/extent.ts";
-import { type Use, usesOn } from "../../services/pools/in-use.ts";
+import { type Use, usesIn, usesOn } from "../../services/pools/in-use.ts";
 import { inUseErrors } from "../../services/pools/in-use-paths.ts";
 import type { UnusedValues } from "../../services/pools/pool-types.ts";
-import { overlaps } from "../../services/pools/span.ts";
 import type { CompileContext } from "../changes/compile-context.ts";
 import type { DesiredNow } from "../devices/current-desired.ts";
 import { storedDefinition } from "../services/definitions.ts";
@@ -27,12 +26,6 @@ export async function storedPools(
   return pools;
 }
 
-type Devices = Pick<DesiredNow, "devices" | "desiredDevice">;
-
-export function usageAt(store: GraphStore, revision: number): Devices {
-  return { devices: () => store.devices(), desiredDevice: (id) => store.desiredDevice(id, { revision }) };
-}
-
 type Watched = Pick<UnusedValues, "pool" | "version" | "paths">;
 
 export function watchedOf(pools: readonly KnownPool[]): readonly Watched[] {
@@ -47,17 +40,42 @@ interface FleetUses {
   readonly moduleSets: ReadonlySet<string>;
 }
 
-/** Reads every imported device, one at a time, unless no pool is given. */
-export async function readUses(store: Devices, watched: readonly Watched[]): Promise<FleetUses> {
+interface DeviceUses {
+  /** The revision that wrote the device last. */
+  readonly written: number;
+  readonly moduleSet: string;
+  /** By the extent and paths of a pool. */
+  readonly uses: Map<string, readonly Use[]>;
+}
+
+/** A fleet does not fit into the store's cache of devices, but the few values that pools watch on it do. */
+const knownUses = new WeakMap<GraphStore, Map<DeviceId, DeviceUses>>();
+
+/** Covers every imported device, unless no pool is given. Reads those that changed since the last call, one at a time. */
+export async function readUses(store: GraphStore, revision: number, watched: readonly Watched[]): Promise<FleetUses> {
   const uses = new Map<string, Use[]>();
   const moduleSets = new Set<string>();
-  const reading = watched.map((each) => ({ ...each, extent: extentOfVersion(each.version) }));
-  for (const { id } of watched.length === 0 ? [] : await store.devices()) {
-    const device = await store.desiredDevice(id);
-    if (device === undefined) continue;
-    moduleSets.add(device.moduleSet);
-    for (const { pool, paths, extent } of reading)
-      for (const use of usesOn(device, paths)) if (extent && overlaps(use.span, extent)) appendTo(uses, pool, use);
+  if (watched.length === 0) return { uses, moduleSets };
+  const known = getOrCreate(knownUses, store, () => new Map());
+  const newest = await store.newestRevisions();
+  const reading = watched.map((each) => ({ ...each, key: JSON.stringify([each.version, each.paths]) }));
+  for (const { id, name } of await store.devices()) {
+    const written = Math.min(newest.get(id) ?? 0, revision);
+    let found = known.get(id);
+    if (found?.written !== written) found = undefined;
+    if (found === undefined || reading.some(({ key }) => found?.uses.has(key) !== true)) {
+      const device = await store.desiredDevice(id, { revision });
+      if (device === undefined) continue;
+      found ??= { written, moduleSet: device.moduleSet, uses: new Map() };
+      for (const { key, version, paths } of reading) {
+        const extent = extentOfVersion(version);
+        found.uses.set(key, extent === undefined ? [] : usesIn(extent, usesOn(device, paths)));
+      }
+      known.set(id, found);
+    }
+    moduleSets.add(found.moduleSet);
+    for (const { pool, key } of reading)
+      for (const use of found.uses.get(key) ?? []) appendTo(uses, pool, { ...use, device: name });
   }
   return { uses, moduleSets };
 }
@@ -70,11 +88,11 @@ export interface PoolUsage {
 
 /** By pool. */
 export async function readUsage(
-  { schemaOf }: Pick<CompileContext, "schemaOf">,
-  store: Devices,
+  { schemaOf, store }: Pick<CompileContext, "schemaOf" | "store">,
+  revision: number,
   pools: readonly KnownPool[],
 ): Promise<ReadonlyMap<string, PoolUsage>> {
-  const { uses, moduleSets } = await readUses(store, watchedOf(pools));
+  const { uses, moduleSets } = await readUses(store, revision, watchedOf(pools));
   const schemas = await Promise.all([...moduleSets].map(schemaOf));
   return new Map(
     pools.map((pool) => [pool.name, { uses: uses.get(pool.name) ?? [], errors: inUseErrors(pool, schemas) }]),

@@ -4,12 +4,17 @@ import { type Diagnostic, type SourcePosition, sourceError } from "../../model/d
 import { type Item, isConfigured } from "../../model/item.ts";
 import { type SpelledSegment, scanPath } from "../../model/paths/spelled-path.ts";
 import type { DesiredDevice } from "../desired-state.ts";
-import { type Span, spansIn } from "./span.ts";
+import { formatAddress, formatPrefix, networkOf, parseAddress, parsePrefix } from "../addresses/address.ts";
+import type { Extent } from "./extent.ts";
+import { type Span, overlaps, spanOf, spansIn } from "./span.ts";
+import { subnetOf } from "./subnet-of.ts";
 
 export type UsingDevice = Pick<DesiredDevice, "name" | "items" | "links">;
 
 export interface Use {
   readonly span: Span;
+  /** Set if `span` is the subnet of this host address. */
+  readonly host?: Span | undefined;
   readonly device: string;
   readonly path: string;
   /** The service that owns the node, if exactly one does. */
@@ -46,6 +51,16 @@ export function usesOn({ name, items, links }: UsingDevice, paths: readonly stri
     .map((use) => ({ ...use, device: name, owner: getOrCreate(owners, links, () => soleOwners(links)).get(use.path) }));
 }
 
+/** Those that concern the pool. A pool of single addresses inside a subnet numbers its hosts, so there only the address counts. */
+export function usesIn(extent: Extent, uses: readonly Use[]): readonly Use[] {
+  return uses.flatMap((use) => {
+    const { first, last } = use.span;
+    const numbersHosts = extent.step === 1n && first <= extent.first && extent.last <= last;
+    const span = (numbersHosts ? use.host : undefined) ?? use.span;
+    return overlaps(span, extent) ? [{ ...use, span }] : [];
+  });
+}
+
 function soleOwners(links: DesiredDevice["links"]): ReadonlyMap<string, string | undefined> {
   const byPath = new Map<string, string | undefined>();
   for (const { path, service, relation, absent } of links)
@@ -61,14 +76,31 @@ function matches(
   const names = pattern.map(({ name }) => name).reverse();
   return [...items.values()].flatMap(({ item }) => {
     const text = isConfigured(item) && names.every((name) => item.path.includes(name)) ? valueIn(item, pattern) : "";
-    return spansIn(text ?? "").map((span) => ({ span, path: item.path }));
+    return text === undefined || text === "" ? [] : spansOf(text, item, items);
   });
+}
+
+function spansOf(text: string, item: Item, items: DesiredDevice["items"]): readonly Omit<Use, "device" | "owner">[] {
+  const { path } = item;
+  const keys = "value" in item ? undefined : keysOf(segmentsOf(item).at(-1));
+  const isAddress = parseAddress(text.replace(/%.*/u, "")) !== undefined;
+  const subnet = isAddress ? subnetOf(text, { path, keys }, items) : parsePrefix(text);
+  if (subnet === undefined) return spansIn(text).map((span) => ({ span, path }));
+  const address = spanOf(formatAddress(subnet));
+  // A default route uses no address.
+  const span = subnet.length === 0 ? address : spanOf(formatPrefix(subnet));
+  const host = networkOf(subnet).value === subnet.value ? undefined : address;
+  return span === undefined ? [] : [{ span, host, path }];
+}
+
+function segmentsOf({ path }: Item): readonly SpelledSegment[] {
+  const scanned = scanPath(path, "doubling");
+  return scanned.kind === "ok" ? scanned.value.segments : [];
 }
 
 /** The value of a leaf, leaf-list entry or list key that the pattern selects. */
 function valueIn(item: Item, pattern: readonly SpelledSegment[]): string | undefined {
-  const scanned = scanPath(item.path, "doubling");
-  const segments = scanned.kind === "ok" ? scanned.value.segments : [];
+  const segments = segmentsOf(item);
   let module: string | undefined;
   const fits = segments.every((segment, index) => {
     module = segment.qualifier ?? module;

@@ -4,7 +4,7 @@ import type { Schema } from "../../model/schema.ts";
 import type { DesiredState, DeviceId } from "../desired-state.ts";
 import type { DefinitionDocument } from "../documents/document-types.ts";
 import { Allocator } from "./allocator.ts";
-import { usesOn } from "./in-use.ts";
+import { usesIn, usesOn } from "./in-use.ts";
 import { inUseErrors } from "./in-use-paths.ts";
 import { overlapErrors } from "./pool-rules.ts";
 
@@ -32,15 +32,10 @@ export function offlineAllocator(
   const allocator = new Allocator({
     pools,
     services: [],
-    usesOf: ({ inUse }) =>
-      ok(
-        [...devices.values()].flatMap((device) =>
-          usesOn(
-            device,
-            inUse.map(({ path }) => path),
-          ),
-        ),
-      ),
+    usesOf: ({ extent, inUse }) => {
+      const paths = inUse.map(({ path }) => path);
+      return ok([...devices.values()].flatMap((device) => usesIn(extent, usesOn(device, paths))));
+    },
   });
   return ok(allocator, warnings);
 }

@@ -6,12 +6,13 @@ import { itemsOf } from "../../../../codec/items.ts";
 import { readServiceDocuments } from "../../../../services/documents/documents.ts";
 import type { PutInstance } from "../../../../services/ownership/propose.ts";
 import { Allocator, type KnownPool } from "../../../../services/pools/allocator.ts";
-import { rangeExtent } from "../../../../services/pools/extent.ts";
+import { extentOfVersion, rangeExtent } from "../../../../services/pools/extent.ts";
 import { FreeValues } from "../../../../services/pools/free-values.ts";
-import { type Use, usesOn } from "../../../../services/pools/in-use.ts";
+import { type Use, usesIn, usesOn } from "../../../../services/pools/in-use.ts";
 import { occupancy } from "../../../../services/pools/occupancy.ts";
 import { overlapErrors } from "../../../../services/pools/pool-rules.ts";
 import { spansIn } from "../../../../services/pools/span.ts";
+import type { Item } from "../../../../model/item.ts";
 import { ok } from "../../../../model/diagnostic.ts";
 import { BEFORE, labTree } from "../../../support/api-lab.ts";
 import { valueOf } from "../../../support/results.ts";
@@ -100,6 +101,41 @@ test.each([
     ]),
   );
   expect(usesOn({ name: "r1", items, links: [] }, [path])).toHaveLength(count);
+});
+
+const ENTRY = "/m:a[ip='10.0.0.1']";
+
+test.each<[string, Record<string, string | undefined>, string, string | undefined]>([
+  ["/a/ip", { [ENTRY]: undefined }, "/31", "10.0.0.2/31"],
+  ["/a/ip", { [ENTRY]: undefined, [`${ENTRY}/prefix-length`]: "24" }, "/31", "10.0.1.0/31"],
+  ["/a", { [ENTRY]: undefined, [`${ENTRY}/config/prefix-length`]: "30" }, "/31", "10.0.0.4/31"],
+  ["/a/config/ip", { [`${ENTRY}/config/ip`]: "10.0.0.1", [`${ENTRY}/config/prefix-length`]: "8" }, "/31", undefined],
+  ["/p/address", { "/m:p/address": "10.0.0.1", "/m:p/mask": "255.255.255.128" }, "/31", "10.0.0.128/31"],
+  ["/p/address", { "/m:p/address": "10.0.0.1", "/m:p/mask": "0.0.0.255" }, "/31", "10.0.0.2/31"],
+  ["/r/to", { "/m:r[to='10.0.0.0'][mask='255.255.255.0']": undefined }, "/31", "10.0.1.0/31"],
+  [
+    "/r/to",
+    { "/m:r[to='0.0.0.0'][mask='0.0.0.0']": undefined, "/m:r[to='0.0.0.0/0']": undefined },
+    "/31",
+    "10.0.0.0/31",
+  ],
+  ["/a/ip", { [ENTRY]: undefined, [`${ENTRY}/prefix-length`]: "24" }, "/32", "10.0.1.0/32"],
+  ["/a/ip", { [ENTRY]: undefined, [`${ENTRY}/prefix-length`]: "16" }, "/32", "10.0.0.0/32"],
+  ["/r/to", { "/m:r[to='10.0.0.0/16']": undefined }, "/32", undefined],
+])("an address counts with its subnet: %s in %j, by %s", (pattern, nodes, length, next) => {
+  const items = new Map(
+    Object.entries(nodes).map(([path, text]) => {
+      const item: Item =
+        text === undefined
+          ? { kind: "entry", path, keyTypes: [] }
+          : { kind: "leaf", path, origin: "set", value: { kind: "plain", type: "string", text } };
+      return [path, { item, setBy: { kind: "import" }, since: 1, retained: false }] as const;
+    }),
+  );
+  const extent = extentOfVersion(`10.0.0.0/16 by ${length}`)!;
+  expect(occupancy(extent, [], [], usesIn(extent, usesOn({ name: "r1", items, links: [] }, [pattern]))).next).toBe(
+    next,
+  );
 });
 
 test("the lowest free value and the counts are those of a search through every value", () => {
