@@ -15,6 +15,8 @@ export interface InstanceDetails {
   readonly inputs?: InstanceInputs;
   /** The stored documents that it was compiled from besides its definition: nested definitions, vendor documents and pools. Sorted by name. */
   readonly documents?: readonly UsedDocument[];
+  /** It has no data node on any device. Older releases did not record this. */
+  readonly empty?: true;
   /** Sorted by pool and key. */
   readonly allocations?: readonly Allocation[];
 }

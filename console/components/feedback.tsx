@@ -7,7 +7,7 @@ import { Text } from "./text.tsx";
 const TONES = {
   good: ["applied", "in-sync", "consistent"],
   busy: ["waiting", "held", "planning", "applying"],
-  warn: ["drift", "stale", "partial", "paused", "rolled-back", "compensated", "inconsistent", "outdated"],
+  warn: ["drift", "stale", "partial", "paused", "rolled-back", "compensated", "inconsistent", "outdated", "empty"],
   bad: ["aborted", "failed", "rejected", "unknown", "not-applied", "compensation-refused"],
 };
 

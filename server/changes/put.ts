@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import type { ProposalFinding, SubmissionDocument } from "../../contract/documents.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
-import { emptyInstanceWarning } from "../../services/compile/empty-instance.ts";
+import { emptyInstanceWarning, withEmptyMark } from "../../services/compile/empty-instance.ts";
 import { compileInstances } from "../../services/compile/compile-targets.ts";
 import type { DesiredState, DeviceId, ServiceState } from "../../services/desired-state.ts";
 import type { Repairs } from "../../services/ownership/put-effect.ts";
@@ -13,7 +13,7 @@ import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import { linksElsewhere } from "./links-elsewhere.ts";
 import { literalWarnings } from "../services/service-secrets.ts";
-import { prunedInstances, withOrigins } from "../../services/documents/origins.ts";
+import { prunedInstances, skippedInstanceErrors, withOrigins } from "../../services/documents/origins.ts";
 import { providerConfigs } from "./resources/provider-configs.ts";
 import { includableServices } from "./resources/retry-options.ts";
 import { retryWaiting, waitingWarnings } from "./resources/retry-waiting.ts";
@@ -65,6 +65,8 @@ export async function compilePut(
   if (errors.length > 0) throw refusal(unique(errors));
   refuseNotImported(devices);
   const pruned = prunedInstances(submission, instances, await store.services());
+  const skipped = skippedInstanceErrors(submission, pruned, await store.services());
+  if (skipped.length > 0) throw refusal(skipped);
   const writes = await definitionWrites(store, definitions);
   const present = { written, definitions: [...(await store.definitions()), ...writes] };
   const submitted = new Set(instances.map(({ name }) => name));
@@ -98,7 +100,7 @@ export async function compilePut(
   };
   const log = new InputLog();
   const compiled = orRefuse(await compileInstances(scope.compiled, { ...options, inputLog: log, alongside: pruned }));
-  const puts = withOrigins(submission, withInputs(compiled, { ...present, log }), state.services);
+  const puts = withOrigins(submission, withInputs(compiled.map(withEmptyMark), { ...present, log }), state.services);
   const retried = await retryWaiting({
     ...options,
     store,

@@ -14,7 +14,7 @@ import { findService, serviceView } from "./service-views.ts";
 /** Syntax errors are reported at once, before anything is stored. */
 export async function putServices(
   context: ChangeContext,
-  { files, directories, prune, adopt, allTargets, ...change }: PutServicesRequest,
+  { files, directories, prune, skipped, adopt, allTargets, ...change }: PutServicesRequest,
   actor: string,
 ): Promise<StartedSubmission> {
   const read = readFiles(files);
@@ -22,7 +22,14 @@ export async function putServices(
     const message = "the submission is invalid; nothing was written";
     throw new RequestError(400, { code: "Refused", message, diagnostics: read.diagnostics });
   }
-  const submission: SubmissionDocument = { format: "tenure-submission/1", files, directories, prune, allTargets };
+  const submission: SubmissionDocument = {
+    format: "tenure-submission/1",
+    files,
+    directories,
+    prune,
+    skipped,
+    allTargets,
+  };
   const document = await context.store.documents.put(canonicalJson(submission));
   const started = await startChange(
     context,

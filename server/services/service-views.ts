@@ -116,6 +116,7 @@ export function serviceView(
     targets: service.targets.map((id) => names.get(id) ?? id).sort(),
     status: statusView(service.status, names),
     ...resourceViews(service, names),
+    ...(service.details?.empty && { empty: true }),
     revision: service.revision,
     paused: !isCurrent ? undefined : service.paused ? "paused" : "active",
   };

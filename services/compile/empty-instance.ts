@@ -12,3 +12,10 @@ export function emptyInstanceWarning(
     message: `service ${change.name} has no data node on any device; check its when and for`,
   };
 }
+
+/** Needs a change that covers all targets of its instance. */
+export function withEmptyMark(change: PutInstance): PutInstance {
+  return emptyInstanceWarning(change) === undefined
+    ? change
+    : { ...change, details: { ...change.details, empty: true } };
+}

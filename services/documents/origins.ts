@@ -1,4 +1,5 @@
 /** Tracks the directory that each instance was put from, so that `--prune` finds those that are gone. */
+import type { Diagnostic } from "../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../model/path.ts";
 import type { ServiceState } from "../desired-state.ts";
 import type { PutInstance, RemoveInstance } from "../ownership/propose.ts";
@@ -8,6 +9,8 @@ export interface SubmittedFiles {
   /** The directories that were submitted whole. */
   readonly directories?: readonly string[] | undefined;
   readonly prune?: boolean | undefined;
+  /** Subdirectories whose files were left out because they hold tests. */
+  readonly skipped?: readonly string[] | undefined;
 }
 
 /** A hidden subdirectory is not read with its parent, so its instances are not gone. */
@@ -28,6 +31,26 @@ export function prunedInstances(
   return services
     .filter(({ name, details }) => !names.has(name) && isSubmitted(submission, details?.origin))
     .map(({ name }) => ({ kind: "remove", name }));
+}
+
+/** An error for each pruned instance whose file may still exist, in a directory that was left out. */
+export function skippedInstanceErrors(
+  { skipped = [] }: SubmittedFiles,
+  pruned: readonly RemoveInstance[],
+  services: readonly ServiceState[],
+): readonly Diagnostic[] {
+  const names = new Set(pruned.map(({ name }) => name));
+  return services.flatMap(({ name, details: { origin } = {} }) =>
+    origin === undefined || !names.has(name) || !skipped.includes(origin)
+      ? []
+      : {
+          code: "prune-skipped",
+          severity: "error",
+          message: `--prune would remove service ${name}, which was put from ${origin}; that directory now belongs to tests and was not read`,
+          places: [],
+          remedy: `move its file out of the tests, or run tenure service remove ${name}`,
+        },
+  );
 }
 
 /** An instance gets an origin when its directory is put. After that the origin follows its file. */

@@ -28,7 +28,7 @@ export function instancesEqual(stored: InstanceContent, next: InstanceContent): 
   const addsSelector = !KINDS.has(next.definition.name) && next.details?.inputs?.targets.some(isSelector) === true;
   const ignored =
     stored.details?.inputs === undefined && !addsSelector
-      ? { inputs: undefined, documents: undefined, spellings: undefined }
+      ? { inputs: undefined, documents: undefined, spellings: undefined, empty: undefined }
       : {};
   return detailsText({ ...stored.details, ...ignored }) === detailsText({ ...next.details, ...ignored });
 }

@@ -1,6 +1,6 @@
 /** Reads the files and directories that `service put` and `service compile` are given. */
 import { realpath, stat } from "node:fs/promises";
-import { basename, dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import type { SubmittedFiles } from "../../../services/documents/origins.ts";
 import { usageError } from "../../cli-error.ts";
 import { listFiles } from "../../list-files.ts";
@@ -41,20 +41,29 @@ export async function readServiceFiles(
           kind?.isFile() === true && !(await isExported(dirname(path))) ? await realpath(dirname(path)) : undefined,
       });
   }
-  const files = await withoutTests(found, paths);
+  const { files, skipped } = await withoutTests(found, paths);
   if (directories.length === 0 && (prune ?? origin) !== undefined)
     throw usageError("--prune and --origin need a directory");
   if (files.length === 0 && prune !== true)
     throw usageError(`no .yaml, .yml or .json documents in ${paths.join(", ")}`);
-  return directories.length === 0 ? { files } : { files, directories, prune };
+  return directories.length === 0
+    ? { files }
+    : { files, directories, prune, ...(prune && skipped.length > 0 && { skipped }) };
 }
 
 /** Loads the parsers only if a file may be a service test. */
-async function withoutTests(files: SubmittedFile[], roots: readonly string[]): Promise<SubmittedFile[]> {
+async function withoutTests(
+  files: SubmittedFile[],
+  roots: readonly string[],
+): Promise<{ readonly files: SubmittedFile[]; readonly skipped: string[] }> {
   const candidates = files.filter(({ text }) => /\bkind["']?\s*:\s*["']?test\b/u.test(text));
-  if (candidates.length === 0) return files;
-  const isPartOfTests = (await import("../offline/service-tests/find-tests.ts")).partOfTests(candidates, roots);
-  return files.filter(({ name }) => !isPartOfTests(name));
+  if (candidates.length === 0) return { files, skipped: [] };
+  const tests = (await import("../offline/service-tests/find-tests.ts")).partsOfTests(candidates, roots);
+  const below = files.filter(({ name }) => tests.directories.some((each) => resolve(name).startsWith(each + sep)));
+  return {
+    files: files.filter((file) => !tests.includes(file)),
+    skipped: [...new Set(below.flatMap(({ directory }) => directory ?? []))],
+  };
 }
 
 /** An export keeps its instances in `services`, beside the marker. */

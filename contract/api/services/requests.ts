@@ -10,6 +10,10 @@ export const putServicesRequest = z
     files: z.array(z.strictObject({ name: z.string().min(1), text: z.string(), directory: z.string().optional() })),
     directories: z.array(z.string().min(1)).optional().describe("The directories that were submitted whole."),
     prune: z.boolean().optional().describe("Remove the instances of these directories that no file defines."),
+    skipped: z
+      .array(z.string().min(1))
+      .optional()
+      .describe("Subdirectories whose files were left out. A prune is refused if it would remove an instance of one."),
     adopt: z.boolean().optional().describe("Only take ownership: refuse the request if any device would change."),
     allTargets,
     ...changeOptionsShape,

@@ -93,6 +93,7 @@ export const serviceView = z
       .array(z.object({ ...resourceConditionShape, device: z.string() }))
       .optional()
       .describe("The failed preconditions of the service's resources."),
+    empty: z.boolean().optional().describe("True if its last put gave it no data node on any device."),
     outdated: z.array(outdatedReason).optional().describe("Absent if it is not outdated, and for an earlier revision."),
     revision: z.int(),
     paused: z.enum(["paused", "active"]).optional().describe("Absent for an earlier revision."),

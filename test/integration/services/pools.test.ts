@@ -1,9 +1,11 @@
 /** Pools on a real store: allocation, refusals, stale plans and rollback. */
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { CompiledProposal } from "../../../contract/activities/plan.ts";
 import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { valuesNowInUse } from "../../../server/pools/pool-guard.ts";
 import { getPool } from "../../../server/pools/pool-views.ts";
+import { listServices } from "../../../server/services/service-views.ts";
+import { serviceStates } from "../../../services/service-states.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import { importDevice } from "../../support/api-lab.ts";
 import { body, commit, planRecord } from "../../support/graph-bodies.ts";
@@ -99,6 +101,44 @@ describe("allocation", () => {
     ]);
   });
 
+  test("reads again only the devices that changed, and sees their values and names", async () => {
+    await importPorts("x", "11");
+    await importPorts("y");
+    await put(pool(10, 19, { inUse: [NUMBER_PATH] }), portDefinition(), customer("a"));
+    const before = await lab.store.currentRevision();
+    await importPorts("z", "12");
+    await lab.set("x", { name: "renamed" });
+    const reads = vi.spyOn(lab.store, "desiredDevice");
+    await put(customer("b"));
+    expect(new Set(reads.mock.calls.map(([id]) => id))).toEqual(new Set(["d-r1", "d-z"]));
+    expect(await held()).toEqual({ a: "10", b: "13" });
+    expect(await getPool(lab.store, "ids", { revision: before })).toMatchObject({ next: "12" });
+    await remove("a");
+    expect(await getPool(lab.store, "ids", {})).toMatchObject({
+      next: "10",
+      skippedValues: [{ device: "renamed" }, { device: "z" }],
+    });
+  });
+
+  test("a health check shares the keys of its instance, and holds a value of its own", async () => {
+    const checks = [
+      {
+        check: "path",
+        path: `/ports/port[name='\${allocate("ids")}']/mtu`,
+        condition: 'value == ${allocate("ids", "probe")}',
+      },
+    ];
+    const all = [pool(10, 19), { ...portDefinition(), checks }, customer("a"), customer("b")];
+    await put(...all);
+    expect(await held()).toEqual({ a: "10 11", b: "12 13" });
+    expect((await lab.store.service("b"))?.details?.checks).toMatchObject([
+      {
+        checks: [{ path: expect.stringContaining("12") as string, condition: expect.stringContaining("13") as string }],
+      },
+    ]);
+    expect((await plan(...all)).empty).toBe(true);
+  });
+
   test("a value that only the service itself has configured is free for it", async () => {
     await put(pool(10, 19, { inUse: [NUMBER_PATH] }), portDefinition("10"), customer("z"));
     await put(portDefinition(), customer("a"), customer("z"));
@@ -119,6 +159,20 @@ describe("one error with its location", () => {
     ["container", [pool(10, 19, { inUse: ["/ports"] }), portDefinition()], /names no value \[pool-path\]$/u],
   ])("%s", async (_, given, message) => {
     expect(await errors(plan(...given, ...many))).toEqual([expect.stringMatching(message)]);
+  });
+
+  const nesting = (name: string, ...inner: string[]): object => ({
+    ...{ kind: "definition", name, version: "1" },
+    definitions: inner.map((definition) => ({ definition })),
+  });
+
+  test.each<[string, object[], RegExp]>([
+    ["exhausted", [pool(10, 11), { ...portDefinition(), name: "in" }], /^s.yaml:\d+:.*\[pool-exhausted\]$/u],
+    ["overlap", [pool(10, 19), other, { ...portDefinition(), name: "in" }], /^s.yaml:3:.*\[pool-overlap\]$/u],
+    ["unknown definition", [], /^s.yaml:\d+:.*\[unknown-definition\]$/u],
+  ])("%s below nested definitions", async (_, given, message) => {
+    const all = [...given, nesting("mid", "in"), nesting("port", "mid", "in"), ...many];
+    expect(await errors(plan(...all))).toEqual([expect.stringMatching(message)]);
   });
 
   test("a pool cannot shrink below its held values or be removed", async () => {
@@ -222,6 +276,44 @@ test("a rollback restores values, but not one that another service keeps", async
   ]);
   await lab.commit(await lab.submit({ kind: "rollback", to, devices: "all" }));
   expect(await held()).toEqual({ a: "10" });
+});
+
+test("a revert frees what its plan took, and restores what it freed unless another service holds it", async () => {
+  const contents = await lab.store.documents.put('{"sections":[{"device":"d-r1"},{"device":"d-r2"}],"unreachable":[]}');
+  const apply = async (id: string, proposal: CompiledProposal): Promise<void> => {
+    await lab.store.putPlan({ plan: planRecord(id, { body: proposal.body, contents }), state: "applying" });
+    await lab.commit(proposal, `plan/${id}/revision`);
+    const ended = { actor: "ada", comment: undefined, reason: undefined, revision: await lab.store.currentRevision() };
+    await lab.store.recordPlanState({ plan: id, state: "applied", ...ended });
+  };
+  await put(pool(10, 19), portDefinition(), customer("a"));
+  await apply("p-1", await lab.submit({ kind: "remove", service: "a" }));
+  await apply("p-2", await plan(customer("b", ["r2"])));
+  expect(await errors(lab.submit({ kind: "revert", plan: "p-1" }))).toEqual([
+    expect.stringContaining("service a cannot get 10 of pool ids back: service b holds it now"),
+  ]);
+  for (const id of ["p-2", "p-1"]) await lab.commit(await lab.submit({ kind: "revert", plan: id }));
+  expect(await held()).toEqual({ a: "10" });
+});
+
+test("a prune is refused if it would remove a service of a directory that was left out", async () => {
+  const files = [{ name: "a.yaml", text: documents(portDefinition("1"), customer("a")), directory: "net/tests" }];
+  await lab.record({ files, directories: ["net"] });
+  expect(await errors(lab.compile({ directories: ["net"], prune: true, skipped: ["net/tests"] }))).toEqual([
+    expect.stringMatching(/service a, which was put from net\/tests.*\[prune-skipped\]$/u),
+  ]);
+  await lab.record({ directories: ["net"], prune: true, skipped: ["net/lab/tests"] });
+  expect(await held()).toEqual({});
+});
+
+test("a service without data nodes is listed as empty until it has some", async () => {
+  const states = async (): Promise<string[]> => (await listServices(lab.store, {})).flatMap(serviceStates);
+  const all = [portDefinition("1", { when: "params.on" }), customer("a", ["r1"], { on: false })];
+  await put(...all);
+  expect(await states()).toEqual(["empty"]);
+  expect((await plan(...all)).empty).toBe(true);
+  await put(customer("a", ["r1"], { on: true }));
+  expect(await states()).toEqual(["consistent"]);
 });
 
 test("tenure check finds a value that is held twice", async () => {

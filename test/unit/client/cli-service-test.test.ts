@@ -160,6 +160,16 @@ test("a put of a directory leaves out its tests and their data, but no service f
   ]);
 });
 
+test("a service file is put although a test names it, and a prune says which directories it left out", async () => {
+  lab.write("net/lab/tests/real.yaml", DEFINITION);
+  lab.write("net/broken.test.yaml", "kind: test\ncases: [\n---\n{kind: service, name: s}\n");
+  lab.write("net/policy.yaml", "kind: validation-policy\n");
+  cases("name: a, devices: {r1: {base: ../mtu.yaml}, r2: {profile: ../policy.yaml}}");
+  const { files, skipped } = await readServiceFiles(["net"], { prune: true, origin: "git" });
+  expect(files.map(({ name }) => name)).toEqual(["net/broken.test.yaml", "net/lab/tests/real.yaml", "net/mtu.yaml"]);
+  expect(skipped).toEqual(["git/tests"]);
+});
+
 test("the published schema accepts a test file and refuses an unknown field", () => {
   const schema = JSON.parse(readFileSync(join(root, "docs/schemas/service-test.schema.json"), "utf8")) as object;
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(schema);

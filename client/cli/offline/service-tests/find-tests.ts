@@ -20,7 +20,7 @@ export function isMeantAsTest({ name, text }: TextFile): boolean {
 /** Strict, because `--prune` removes the services of a file that is skipped. */
 function isOnlyTest({ name, text }: TextFile): boolean {
   const read = readYaml(name, text);
-  if (read.kind === "error") return TEST_NAME.test(name) && !/^kind:(?!\s*["']?test\b)/mu.test(text);
+  if (read.kind === "error") return TEST_NAME.test(name) && !/^kind:(?!\s*["']?test\b)|\n---/mu.test(text);
   return read.value.length > 0 && read.value.every((each) => kindOf(each) === "test");
 }
 
@@ -29,15 +29,37 @@ function kindOf(document: PositionedValue): unknown {
   return kind?.kind === "scalar" ? kind.value : undefined;
 }
 
-/**
- * A predicate for the files that belong to the tests among `candidates`: the tests, their bases, profiles and policies,
- * and everything in a directory `tests` that contains one and is below one of `roots`.
- */
-export function partOfTests(candidates: readonly TextFile[], roots: readonly string[]): (path: string) => boolean {
+export interface TestParts {
+  /** The tests, their bases, profiles and policies, and everything in `directories`. */
+  readonly includes: (file: TextFile) => boolean;
+  /** The directories `tests` that contain a test and are below one of the roots. Absolute. */
+  readonly directories: readonly string[];
+}
+
+/** What belongs to the tests among `candidates`. */
+export function partsOfTests(candidates: readonly TextFile[], roots: readonly string[]): TestParts {
   const tests = candidates.filter(isOnlyTest);
-  const files = new Set(tests.flatMap((test) => [test.name, ...dataFiles(test)]).map((path) => resolve(path)));
-  const directories = tests.flatMap(({ name }) => roots.flatMap((root) => testsDirectory(root, name) ?? []));
-  return (path) => files.has(resolve(path)) || directories.some((each) => resolve(path).startsWith(each + sep));
+  const own = new Set(tests.map(({ name }) => resolve(name)));
+  const named = new Set(tests.flatMap(dataFiles).map((path) => resolve(path)));
+  const directories = [
+    ...new Set(tests.flatMap(({ name }) => roots.flatMap((root) => testsDirectory(root, name) ?? []))),
+  ];
+  const includes = (file: TextFile): boolean => {
+    const path = resolve(file.name);
+    return (
+      own.has(path) || directories.some((each) => path.startsWith(each + sep)) || (named.has(path) && isData(file))
+    );
+  };
+  return { includes, directories };
+}
+
+const DATA_KINDS: ReadonlySet<unknown> = new Set([undefined, "device-profile", "validation-policy"]);
+
+/** A test may name a service file by mistake. */
+function isData({ name, text }: TextFile): boolean {
+  if (!/\bkind\b/u.test(text)) return true;
+  const read = readYaml(name, text);
+  return read.kind === "ok" && read.value.every((each) => DATA_KINDS.has(kindOf(each)));
 }
 
 function dataFiles(test: TextFile): readonly string[] {
