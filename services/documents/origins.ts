@@ -33,12 +33,14 @@ export function prunedInstances(
     .map(({ name }) => ({ kind: "remove", name }));
 }
 
+export type PruneDiagnosticCode = "prune-skipped";
+
 /** An error for each pruned instance whose file may still exist, in a directory that was left out. */
 export function skippedInstanceErrors(
   { skipped = [] }: SubmittedFiles,
   pruned: readonly RemoveInstance[],
   services: readonly ServiceState[],
-): readonly Diagnostic[] {
+): readonly Diagnostic<PruneDiagnosticCode>[] {
   const names = new Set(pruned.map(({ name }) => name));
   return services.flatMap(({ name, details: { origin } = {} }) =>
     origin === undefined || !names.has(name) || !skipped.includes(origin)
