@@ -192,7 +192,9 @@ async function withDesiredItems(context: ServerContext, running: TypedObservatio
   return { device, observation, moduleSet, items: desiredItemsFor(desired, await context.schemaOf(moduleSet)) };
 }
 
-/** An import from a replaced device may add nodes, but not change or delete any. */
+/** Below this share of changed or deleted nodes, a device with a new identity is taken to be the same one. */
+const OVERWRITTEN_SHARE = 1 / 4;
+
 async function overwriteRefusal(
   context: ServerContext,
   key: string,
@@ -201,7 +203,7 @@ async function overwriteRefusal(
   if (!(await isReplaced(context.store, observed.device))) return undefined;
   const { before, body } = await changeOfImport(context, key, observed);
   const { totals } = importReport(before, await context.schemaOf(observed.moduleSet), body);
-  return totals.changed + totals.removed === 0
+  return totals.changed + totals.removed <= before.items.size * OVERWRITTEN_SHARE
     ? undefined
     : replacedRefusal((await context.device(observed.device)).name);
 }

@@ -118,7 +118,7 @@ describe.concurrent("the guides", () => {
     ["rekeyed-accepted", exampleModules(), "accept"],
   ])("%s: the changes of a device with a new host key can be taken over", async (name, modules, how) => {
     const [before] = await site.imported([name], CONFIGURED);
-    const initialConfigXml = before.configXml("running").replace(">old<", ">new<");
+    const initialConfigXml = system("<hostname>new</hostname>");
     await before.stop();
     const after = await site.start(name, { modules, initialConfigXml });
     await tenure(0, "device", "set", name, "--address", addressOf(after), "--host-key", after.fingerprint);
@@ -128,6 +128,15 @@ describe.concurrent("the guides", () => {
     expect(await tenure(0, "show", name, "/system/hostname")).toContain("new");
     after.edit(system("<hostname>later</hostname>"));
     expect(await tenure(0, "import", name)).toContain("1 changed");
+  });
+
+  test("a small change is imported after a key rotation without a flag", async () => {
+    const [before] = await site.imported(["rotated"], CONFIGURED);
+    const initialConfigXml = before.configXml("running").replace(">old<", ">new<");
+    await before.stop();
+    const after = await site.start("rotated", { initialConfigXml });
+    await tenure(0, "device", "set", "rotated", "--address", addressOf(after), "--host-key", after.fingerprint);
+    expect(await tenure(0, "import", "rotated")).toContain("1 changed");
   });
 
   test("an upgrade renames a leaf that a service owns", async () => {
