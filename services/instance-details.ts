@@ -15,6 +15,8 @@ export interface InstanceDetails {
   readonly inputs?: InstanceInputs;
   /** The stored documents that it was compiled from besides its definition: nested definitions, vendor documents and pools. Sorted by name. */
   readonly documents?: readonly UsedDocument[];
+  /** It has no data node on any device. Older releases did not record this. */
+  readonly empty?: true;
   /** Sorted by pool and key. */
   readonly allocations?: readonly Allocation[];
 }
@@ -28,6 +30,8 @@ export interface InstanceInputs {
   readonly description?: string;
   /** The paths, as in `spellings`, of the integers that are stored as text. */
   readonly integers?: readonly string[];
+  /** By path, as in `spellings`: the keys of each parameter map whose written order is not the stored one. */
+  readonly keyOrders?: Readonly<Record<string, readonly string[]>>;
   /** The labels and variables that its expressions read. Absent if they read none. */
   readonly metadata?: readonly DeviceInputs[];
 }

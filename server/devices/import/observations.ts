@@ -40,7 +40,8 @@ export function observationSteps(
       const key = `import/${submission}/${device}`;
       const keeps = desired === "keep";
       const observed = keeps ? await withDesiredItems(context, running) : running;
-      const refusal = keeps || mode === "preview" ? undefined : await overwriteRefusal(context, key, observed);
+      const isGuarded = desired === undefined && mode === "record";
+      const refusal = isGuarded ? await overwriteRefusal(context, key, observed) : undefined;
       if (refusal !== undefined) return { kind: "failed", device, code: "DeviceReplaced", message: refusal, ...scope };
       if (observed.items.length === 0 && empty === "refuse" && !keeps) {
         return {
@@ -191,7 +192,9 @@ async function withDesiredItems(context: ServerContext, running: TypedObservatio
   return { device, observation, moduleSet, items: desiredItemsFor(desired, await context.schemaOf(moduleSet)) };
 }
 
-/** An import from a replaced device may add nodes, but not change or delete any. */
+/** Below this share of changed or deleted nodes, a device with a new identity is taken to be the same one. */
+const OVERWRITTEN_SHARE = 1 / 4;
+
 async function overwriteRefusal(
   context: ServerContext,
   key: string,
@@ -200,9 +203,9 @@ async function overwriteRefusal(
   if (!(await isReplaced(context.store, observed.device))) return undefined;
   const { before, body } = await changeOfImport(context, key, observed);
   const { totals } = importReport(before, await context.schemaOf(observed.moduleSet), body);
-  return totals.changed + totals.removed === 0
+  return totals.changed + totals.removed <= before.items.size * OVERWRITTEN_SHARE
     ? undefined
-    : replacedRefusal(await context.device(observed.device), before);
+    : replacedRefusal((await context.device(observed.device)).name);
 }
 
 interface ImportChange {
