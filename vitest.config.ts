@@ -26,6 +26,19 @@ const SHORT_CRASH_TESTS = ["graph-kill", "graph-system-calls", "up-restarts-work
   (name) => `test/crash/${name}.test.ts`,
 );
 
+/** These run a second time, with the store in PostgreSQL. */
+const ON_POSTGRES = [
+  "test/integration/graph/{graph-store,graph-idempotency,transaction-fence}.test.ts",
+  "test/crash/graph-kill.test.ts",
+];
+
+/** With TENURE_POSTGRES_TESTS=all. The other store tests damage, trace or fill the files of a data directory. */
+const ALL_ON_POSTGRES = [
+  "test/integration/graph/graph-{store-conditions,store-pruned,idempotency-activities,histories,prune,prune-documents}.test.ts",
+  "test/integration/graph/import-graph.test.ts",
+  "test/crash/graph-{prune-crash,import-under-readers}.test.ts",
+];
+
 const MALLOC_TUNING = [
   "hugetlb=1",
   `trim_threshold=${2 ** 30}`,
@@ -78,6 +91,12 @@ export default defineConfig({
       project("peers", ["peers"], shared),
       project("crash", [], { ...withWorkflows, include: SHORT_CRASH_TESTS }),
       project("crash-campaign", ["crash"], { ...withWorkflows, exclude: SHORT_CRASH_TESTS }),
+      project("postgres", [], {
+        isolate: false,
+        include: [...ON_POSTGRES, ...(process.env["TENURE_POSTGRES_TESTS"] === "all" ? ALL_ON_POSTGRES : [])],
+        globalSetup: ["./test/support/postgres/global-setup.ts"],
+        setupFiles: ["./test/support/postgres/file-setup.ts"],
+      }),
       project("site", ["site"]),
       project("broken", ["broken"]),
     ],

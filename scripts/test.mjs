@@ -16,7 +16,7 @@ const FIRST_TIER = { projects: ["unit", "safety", "stories"], needs: ["temporal"
 
 /** What `npm run test:all` adds to it. */
 const SECOND_TIER = {
-  projects: ["integration", "workflows", "compat", "vendors", "faults", "crash", "peers"],
+  projects: ["integration", "workflows", "compat", "vendors", "faults", "crash", "postgres", "peers"],
   needs: ["temporal", "tests", "yang"],
 };
 
@@ -38,6 +38,7 @@ const kinds = {
   compat: { projects: ["compat"], needs: ["temporal"] },
   vendors: { projects: ["vendors"], needs: ["temporal"] },
   faults: { projects: ["faults"], needs: ["temporal"], env: { TENURE_FAULTS: "all" } },
+  postgres: { projects: ["postgres"], needs: [], env: { TENURE_POSTGRES_TESTS: "all" } },
   crash: { projects: ["crash", "crash-campaign"], needs: ["temporal"], env: { TENURE_CRASH_POINTS: "all" } },
 };
 

@@ -1,6 +1,6 @@
 import { writeSync } from "node:fs";
 import { StoreError, type StoreErrorDetails, isStoreError } from "../graph/store-error.ts";
-import { type GraphStore, openStore } from "../graph/store.ts";
+import { type GraphStore, type StoreOptions, openStore } from "../graph/store.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { SecretError } from "../runtime/secrets/secret-keys.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
@@ -27,11 +27,14 @@ export async function runMaintenance(work: (store: GraphStore) => Promise<Mainte
   await runReported(() => withStore(work));
 }
 
-/** Locks the data directory while `work` runs. Repairs are reported on standard error. */
-export async function withStore<T>(work: (store: GraphStore) => Promise<T>): Promise<T> {
+/** Locks the data directory, and leads its database, while `work` runs. Repairs are reported on standard error. */
+export async function withStore<T>(
+  work: (store: GraphStore) => Promise<T>,
+  storage?: Pick<StoreOptions, "postgres">,
+): Promise<T> {
   const store = await openStore({
     dataFolder: defaultDataFolder(),
-    postgres: await readPostgresSettings(defaultDataFolder()),
+    ...(storage ?? { postgres: await readPostgresSettings(defaultDataFolder()) }),
     report: (event) => {
       if (!isJson) process.stderr.write(`${eventText(event)}\n`);
     },
@@ -72,7 +75,8 @@ export async function runReported(work: () => Promise<MaintenanceReport>): Promi
 }
 
 const REMEDIES: Readonly<Record<string, string>> = {
-  "already-open": "first stop the Tenure server that uses this data directory",
+  "already-open": "first stop the Tenure server that uses this data directory, and any standby",
+  "database-unavailable": "start PostgreSQL, or correct TENURE_POSTGRES_URL or postgres.url in config.yaml",
   "not-empty": "use another directory; TENURE_HOME selects the data directory",
   "backup-broken": "give a directory written by `tenure backup`, or use another backup",
 };

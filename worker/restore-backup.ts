@@ -4,34 +4,46 @@ import { realFiles } from "../graph/disk/files.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { plansToEnd } from "../server/system/restored-plans.ts";
 import { programArguments, runReported, withStore } from "./maintenance.ts";
+import { readPostgresSettings } from "./settings/postgres-settings.ts";
 import { writeIdentity } from "./temporal/directory-identity.ts";
 
 const [from] = programArguments();
 if (from === undefined) throw new Error("usage: restore-backup DIR");
 await runReported(async () => {
   const dataFolder = defaultDataFolder();
-  const manifest = await restoreBackup({ from, dataFolder, files: realFiles, clock: () => new Date() });
+  // Read first: a restored config.yaml may name the database of the original.
+  const postgres = await readPostgresSettings(dataFolder);
+  const manifest = await restoreBackup({ from, dataFolder, postgres, files: realFiles, clock: () => new Date() });
   const { records, secretKeys } = manifest;
-  return withStore(async (store) => {
-    await writeIdentity(store, "unused");
-    const { findings } = await store.verify();
-    const revision = await store.currentRevision();
-    const lines = [`${dataFolder} holds records ${records.first} to ${records.last}, up to revision ${revision}`];
-    if (manifest.settings !== undefined)
-      lines.push(`settings are restored, except files that existed; check the addresses in ${store.paths.configFile}`);
-    if (secretKeys.length > 0) {
-      lines.push(`its secrets need the key ${secretKeys.join(", ")}: put it into ${store.paths.secretKeys}`);
-    }
-    lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
-    if (findings.length === 0) lines.push(`next: TENURE_HOME=${dataFolder} tenure up`);
-    const openPlans = (await plansToEnd(store)).map(({ plan, state, command }) => {
-      lines.push(`then, since plan ${plan} was ${state}: tenure plan ${command} ${plan}`);
-      return { plan, state };
-    });
-    return {
-      value: { dataFolder, records, revision, secretKeys, findings, openPlans },
-      text: lines.join("\n"),
-      verdict: findings.length === 0 ? "sound" : "unsound",
-    };
-  });
+  return withStore(
+    async (store) => {
+      await writeIdentity(store, "unused");
+      const { findings } = await store.verify();
+      const revision = await store.currentRevision();
+      const lines = [
+        `${postgres === undefined ? dataFolder : "the PostgreSQL database"} holds records ${records.first} to ${records.last}, up to revision ${revision}`,
+      ];
+      if (manifest.settings !== undefined)
+        lines.push(
+          `settings are restored, except files that existed; check the addresses in ${store.paths.configFile}`,
+        );
+      if (postgres === undefined && (await readPostgresSettings(dataFolder)) !== undefined)
+        lines.push(`the data is now in this directory: remove postgres.url from ${store.paths.configFile}`);
+      if (secretKeys.length > 0) {
+        lines.push(`its secrets need the key ${secretKeys.join(", ")}: put it into ${store.paths.secretKeys}`);
+      }
+      lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
+      if (findings.length === 0) lines.push(`next: TENURE_HOME=${dataFolder} tenure up`);
+      const openPlans = (await plansToEnd(store)).map(({ plan, state, command }) => {
+        lines.push(`then, since plan ${plan} was ${state}: tenure plan ${command} ${plan}`);
+        return { plan, state };
+      });
+      return {
+        value: { dataFolder, records, revision, secretKeys, findings, openPlans },
+        text: lines.join("\n"),
+        verdict: findings.length === 0 ? "sound" : "unsound",
+      };
+    },
+    { postgres },
+  );
 });

@@ -132,7 +132,12 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./history/maintenance.ts")).addBackup,
     },
     {
-      words: { worker: "Run one worker", journal: "Verify the journal", graph: "Rebuild the graph" },
+      words: {
+        worker: "Run one worker",
+        journal: "Verify the journal",
+        graph: "Rebuild the graph",
+        store: "Move the data into PostgreSQL",
+      },
       load: async () => (await import("./system/programs.ts")).addPrograms,
     },
     {

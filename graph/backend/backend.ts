@@ -40,8 +40,8 @@ export interface Claim {
   /** The storage held no journal when this claim began. */
   readonly isNew: boolean;
   /**
-   * Resolves to the reason when another server has taken over, a write has an unknown result, or the lease could not
-   * be renewed in time. Every later write fails. Close the store then. Stays pending after `release`.
+   * Resolves to the reason when another server has taken over, a read failed, a write has an unknown result, or the
+   * lease could not be renewed in time. Every later write fails. Close the store then. Stays pending after `release`.
    */
   readonly lost: Promise<StoreError>;
   /** Differs in a copy of the storage. Needs: the journal was opened. */

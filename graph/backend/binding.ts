@@ -46,7 +46,7 @@ export async function hasLocalJournal(paths: DataPaths, files: FileOperations): 
   return !(await isJournalBlocked(paths, files)) && (await files.list(paths.journal)).length > 0;
 }
 
-function isJournalBlocked(paths: DataPaths, files: FileOperations): Promise<boolean> {
+export function isJournalBlocked(paths: DataPaths, files: FileOperations): Promise<boolean> {
   return files.list(paths.journal).then(
     () => false,
     (error: unknown) => {

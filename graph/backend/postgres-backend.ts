@@ -4,7 +4,15 @@ import type { DirectoryLock } from "../disk/directory-lock.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { StoreError } from "../store-error.ts";
 import type { Backend, PostgresSettings } from "./backend.ts";
-import { type Binding, bindingFile, blockJournal, hasLocalJournal, readBinding, writeBinding } from "./binding.ts";
+import {
+  type Binding,
+  bindingFile,
+  blockJournal,
+  hasLocalJournal,
+  isJournalBlocked,
+  readBinding,
+  writeBinding,
+} from "./binding.ts";
 import { type Database, connectDatabase } from "./postgres/database.ts";
 import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
 import { type DatabaseIdentity, prepareTables } from "./postgres/tables.ts";
@@ -101,7 +109,8 @@ async function bind(database: Database, { identity }: DatabaseIdentity, { paths,
   }
   const binding = { ...known, identity, description };
   if (known === undefined) {
-    await files.remove(paths.graph);
+    // The graph of another database.
+    if (await isJournalBlocked(paths, files)) await files.remove(paths.graph);
     await writeBinding(paths, files, binding);
   }
   await blockJournal(paths, files);

@@ -3,8 +3,9 @@ import { relative, sep } from "node:path";
 import type { FileOperations } from "../disk/files.ts";
 import type { StoredFiles } from "./postgres/stored-files.ts";
 
-/** Entries of the data directory. A suffix after a dot, as in `journal.incoming`, belongs to its entry. */
-const STORED = /^(journal|documents|secrets|locks|access|drift-watches\.json|temporal-identity\.json)(\.|\/|$)/u;
+/** Entries of the data directory. */
+const STORED =
+  /^(journal(\.incoming)?|documents|secrets|locks|access(\.before-restore-[^/]+)?|(drift-watches|temporal-identity)\.json)(\/|$)/u;
 
 /** In the database while `tenure store move` is unfinished. */
 export const MOVE_MARK = "move";

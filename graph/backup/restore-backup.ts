@@ -1,12 +1,14 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { type DataPaths, dataPaths } from "../../runtime/paths.ts";
+import type { PostgresSettings } from "../backend/backend.ts";
+import { isJournalBlocked } from "../backend/binding.ts";
+import { claimBackend } from "../backend/open-backend.ts";
 import { digestOf } from "../canonical-json.ts";
 import { plainForm } from "../documents/compression.ts";
 import { openDocumentStore } from "../documents/document-store.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { listSegments } from "../journal/segment.ts";
-import { acquireDirectoryLock } from "../disk/directory-lock.ts";
 import { StoreError } from "../store-error.ts";
 import { type BackupManifest, backupBroken, backupPaths, fileWriter } from "./backup-files.ts";
 import { type ProvenBackup, verifyBackup } from "./verify-backup.ts";
@@ -17,6 +19,8 @@ export interface RestoreOptions {
   /** Folder of the backup. */
   readonly from: string;
   readonly dataFolder: string;
+  /** Restores into this database. */
+  readonly postgres?: PostgresSettings | undefined;
   readonly files: FileOperations;
   readonly clock: () => Date;
 }
@@ -27,19 +31,18 @@ export interface RestoreOptions {
  * leaves a folder without one, and can be done again. The graph is built when the folder is opened. Errors:
  * `backup-broken`, `not-empty`, `already-open`.
  */
-export async function restoreBackup({ from, dataFolder, files, clock }: RestoreOptions): Promise<BackupManifest> {
-  const backup = await verifyBackup(from, files);
-  const paths = dataPaths(dataFolder);
+export async function restoreBackup(options: RestoreOptions): Promise<BackupManifest> {
+  const backup = await verifyBackup(options.from, options.files);
+  const paths = dataPaths(options.dataFolder);
   // Before the lock too: nothing is made in a folder that is in use.
-  await refuseUsed(paths, files);
-  await files.makeFolder(paths.folder);
-  const owner = await acquireDirectoryLock({ lockFile: paths.ownerLock, infoFile: paths.ownerInfo, files, clock });
+  if (!(await isJournalBlocked(paths, options.files))) await refuseUsed(paths, options.files);
+  const claim = await claimBackend(options);
   try {
-    await refuseUsed(paths, files);
-    await copyInto(paths, backup, files);
+    await refuseUsed(paths, claim.files);
+    await copyInto(paths, backup, claim.files);
     return backup.manifest;
   } finally {
-    await owner.release();
+    await claim.release();
   }
 }
 
@@ -50,6 +53,8 @@ async function refuseUsed(paths: DataPaths, files: FileOperations): Promise<void
   // A graph without its journal may be all that is left of something.
   const graph = (await files.size(join(paths.graph, "graph.lbug"))) !== undefined;
   if (!journal && !(graph && segments.length === 0)) return;
+  if (journal && files.inDatabase?.(paths.journal) !== undefined)
+    throw new StoreError("wrong-storage", "the PostgreSQL database already holds data. Restore into an empty database");
   throw new StoreError("not-empty", `${paths.folder} already contains a ${journal ? "journal" : "graph"}`, {
     folder: paths.folder,
   });

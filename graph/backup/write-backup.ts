@@ -49,6 +49,10 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
   const { journal, documents, sealedDocuments, files, clock } = context;
   const root = resolve(folder);
   const paths = backupPaths(root);
+  if (files.inDatabase?.(root) !== undefined)
+    throw new StoreError("not-empty", `${root} is reserved for Tenure's own data; use another directory`, {
+      folder: root,
+    });
   if ((await files.list(root)).length > 0) {
     throw new StoreError("not-empty", `${root} is not empty; a backup needs an empty directory`, { folder: root });
   }

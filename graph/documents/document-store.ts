@@ -76,6 +76,11 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
   /** Returns the folders that still have to be synced. */
   async function write(digest: Digest, bytes: Uint8Array): Promise<readonly string[]> {
     const path = pathOf(digest);
+    const stored = files.inDatabase?.(path);
+    if (stored !== undefined) {
+      await stored.replace(await storedForm(bytes));
+      return [];
+    }
     const parent = dirname(path);
     if ((await files.size(path)) !== undefined && (await isSound(digest))) {
       await retained.freshen(path);
@@ -120,6 +125,14 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
       return (await files.size(pathOf(digest))) !== undefined;
     },
     async *list() {
+      const stored = files.inDatabase?.(folder);
+      if (stored !== undefined) {
+        for await (const entry of stored.entries()) {
+          const name = entry.name.replace("/", "");
+          if (DIGEST.test(name)) yield { ...entry, name };
+        }
+        return;
+      }
       for (const start of await files.list(folder)) {
         if (!START.test(start)) continue;
         for (const rest of await files.list(join(folder, start))) {

@@ -25,6 +25,7 @@ export interface SealedDocuments {
 }
 
 const SAFE = /^[0-9a-zA-Z_-]{1,128}$/;
+const NAME = /^[\w-]{1,128}\/[\w-]{1,128}$/;
 
 /** The fingerprint of a name from `list`. */
 export function fingerprintOfName(name: string): Fingerprint {
@@ -78,6 +79,11 @@ export function openSealedDocuments(folder: string, files: FileOperations): Seal
       }
     },
     async *list() {
+      const stored = files.inDatabase?.(folder);
+      if (stored !== undefined) {
+        for await (const entry of stored.entries()) if (NAME.test(entry.name)) yield entry;
+        return;
+      }
       for (const keyId of await files.list(folder)) {
         // A file `tmp-..` that an abrupt end has left is no folder and holds none.
         if (!SAFE.test(keyId) || keyId.startsWith("tmp-")) continue;

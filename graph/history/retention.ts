@@ -8,6 +8,7 @@ import { EDGE_COLUMNS, type EdgeName, NODE_COLUMNS, type NodeName } from "../app
 import type { Digest } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { StoredFile } from "../documents/retained-files.ts";
+import { isBackendError } from "../store-error.ts";
 import type { SealedDocuments } from "../documents/sealed-documents.ts";
 import type { ParameterRow } from "../database/ladybug.ts";
 import type { GraphImage } from "../start/image.ts";
@@ -77,7 +78,10 @@ export async function openRetention(documents: DocumentStore, sealedDocuments: S
       await scanWaiting();
       for (const { name, modified } of stored.values()) {
         if (modified < than || mentioned.has(name)) continue;
-        const text = await textOf(name).catch(() => "");
+        const text = await textOf(name).catch((error: unknown) => {
+          if (isBackendError(error)) throw error;
+          return "";
+        });
         if (text.includes(SNAPSHOT)) continue;
         scan(text);
         await scanWaiting();

@@ -1,5 +1,5 @@
 /** Where unchanged services are put again: where they are inconsistent, or the last read of a device lacks their nodes. */
-import { isStoreError } from "../../graph/store-error.ts";
+import { isBackendError, isStoreError } from "../../graph/store-error.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { formatInstancePath, isWithin, listPathText, subtreeRoots } from "../../model/path.ts";
 import type { Operation } from "../../plan/operation.ts";
@@ -41,7 +41,7 @@ async function differences(context: ServerContext, observation: string): Promise
     return (await compareStoredRead(context, observation, await context.store.currentRevision()))?.operations;
   } catch (error) {
     // The read may have been pruned, or be missing from a restored backup.
-    if (isStoreError(error)) return undefined;
+    if (isStoreError(error) && !isBackendError(error)) return undefined;
     throw error;
   }
 }

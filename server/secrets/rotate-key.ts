@@ -17,6 +17,7 @@ import { type SecretBox, encryptingKeyId, openSecretBox } from "../../runtime/se
 import { recordSeen, seenRevision } from "../devices/record-condition.ts";
 import { rekeyBody } from "./rekey-revision.ts";
 import { Rekeyer } from "./rekeyer.ts";
+import { refuseMissingKeys, requireCurrentKey, setRequiredKeys } from "./required-keys.ts";
 
 export interface RotationReport {
   readonly keyId: string;
@@ -39,8 +40,10 @@ export async function rotateKey(store: GraphStore, actor: string): Promise<Rotat
       `append a new key to ${KEYS_VARIABLE} first. Create one with: openssl rand -base64 32`,
     );
   await refuseWhileBusy(store);
+  await refuseMissingKeys(store.paths, store.claim.files);
   await verifyCiphertexts(store, await openSecretBox(folder));
   if (keys.length === 1) await makeNextKey(folder);
+  await requireCurrentKey(store.paths, store.claim.files);
   const box = await openSecretBox(folder);
   const oldKeyIds = keys.map(keyIdOf).filter((id) => id !== box.keyId);
   const rekeyer = new Rekeyer(box, store.sealedDocuments);
@@ -50,6 +53,7 @@ export async function rotateKey(store: GraphStore, actor: string): Promise<Rotat
   }
   const revision = await commitRekey(store, rekeyer, { actor, from: oldKeyIds, to: box.keyId });
   const ciphertexts = await reencryptAll(store, box);
+  await setRequiredKeys(store.paths, store.claim.files, [box.keyId]);
   const retired = source === KEYS_VARIABLE ? [] : await retireOldKeys(folder);
   const open = (await store.plans()).filter(
     ({ state, plan }) => ["waiting", "held"].includes(state) && plan.direction !== "export",

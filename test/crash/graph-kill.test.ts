@@ -7,9 +7,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { testFolder } from "../support/graph-bodies.ts";
 import { describeRounds, runKillRounds } from "../support/graph-kill-rounds.ts";
-import { PHASES } from "../support/graph-phases.ts";
+import { PHASES as ALL_PHASES } from "../support/graph-phases.ts";
+import { onPostgres } from "../support/postgres/either-store.ts";
 import { testSeed } from "../support/seed.ts";
 
+/** PostgreSQL writes a document in one step. */
+const PHASES = ALL_PHASES.filter((phase) => !onPostgres || !/^document: (?!write)/u.test(phase));
 const ALL = process.env["TENURE_CRASH_POINTS"] === "all";
 const SEED = testSeed("TENURE_CRASH_SEED");
 /** `npm run test:all` aims at a few phases, chosen by the seed, and a few random moments. */

@@ -1,5 +1,5 @@
 /** A prune that dies at any step: the next start finds all that was there, or finishes what was decided. */
-import { cpSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { GraphStore } from "../../graph/store.ts";
 import { testFolder } from "../support/graph-bodies.ts";
@@ -14,6 +14,7 @@ import {
   testClock,
 } from "../support/graph-aged-store.ts";
 import { dyingFiles } from "../support/graph-dying-files.ts";
+import { copyStore } from "../support/postgres/either-store.ts";
 
 const DAY = 200;
 const clockOfDay = () => {
@@ -35,8 +36,7 @@ test("killed before any of its steps, nothing is lost, nothing is half gone, and
   ageDocuments(source, 0);
   const copy = () => {
     const folder = testFolder();
-    // The times come along: the documents stay as old as they are.
-    cpSync(source, folder, { recursive: true, preserveTimestamps: true });
+    copyStore(source, folder);
     return folder;
   };
 

@@ -4,7 +4,7 @@ import { onTestFinished } from "vitest";
 import { type ServeOptions, serveApi } from "../../api/serve-api.ts";
 import { ACTOR_HEADER } from "../../contract/api/protocol.ts";
 import type { RetriedStep } from "../../contract/api/common.ts";
-import { type GraphStore, openStore } from "../../graph/store.ts";
+import { type GraphStore, openStore } from "./postgres/either-store.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { createLogger } from "../../runtime/logging.ts";
 import type {

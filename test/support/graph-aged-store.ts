@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { FileOperations } from "../../graph/disk/files.ts";
 import type { GraphEvent } from "../../graph/start/graph-database.ts";
-import { type GraphStore, openStore } from "../../graph/store.ts";
+import { type GraphStore, ageStored, onPostgres, openStore, sqlOn } from "./postgres/either-store.ts";
 import type { Evidence } from "../../services/desired-state.ts";
 import {
   MODULE_SET,
@@ -261,6 +261,7 @@ export async function tellsOfPlan(store: GraphStore, plan: string): Promise<stri
 
 /** Segments of the journal in a data folder, oldest first. */
 export function segmentsOf(folder: string): readonly string[] {
+  if (onPostgres) return namesBelow(folder, "journal");
   return readdirSync(join(folder, "journal"))
     .filter((name) => name.endsWith(".jsonl"))
     .sort();
@@ -268,12 +269,20 @@ export function segmentsOf(folder: string): readonly string[] {
 
 /** Digests of the stored documents. */
 export function documentsOf(folder: string): readonly string[] {
-  return filesOf(folder).map((path) => path.split("/").slice(-2).join(""));
+  return (onPostgres ? namesBelow(folder, "documents") : filesOf(folder)).map((path) =>
+    path.split("/").slice(-2).join(""),
+  );
 }
 
 /** Makes every stored document as old as the day says. */
 export function ageDocuments(folder: string, day: number): void {
-  for (const path of filesOf(folder)) utimesSync(path, dayStart(day), dayStart(day));
+  if (onPostgres) ageStored(folder, "documents/", dayStart(day));
+  else for (const path of filesOf(folder)) utimesSync(path, dayStart(day), dayStart(day));
+}
+
+function namesBelow(folder: string, entry: string): readonly string[] {
+  const paths = sqlOn(folder, `SELECT DISTINCT path FROM tenure_chunks WHERE path LIKE '${entry}/%' ORDER BY path`);
+  return paths.map((path) => path.slice(entry.length + 1));
 }
 
 function filesOf(folder: string): readonly string[] {

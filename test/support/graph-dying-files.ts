@@ -1,4 +1,5 @@
-import { type FileOperations, type OpenFile, realFiles } from "../../graph/disk/files.ts";
+import type { FileOperations, OpenFile } from "../../graph/disk/files.ts";
+import { aroundReplace, storeFiles } from "./postgres/either-store.ts";
 
 /** The disk of a process that dies at some step: from there on nothing is done any more. */
 export interface DyingFiles extends FileOperations {
@@ -26,13 +27,14 @@ export function dyingFiles(steps = Number.MAX_SAFE_INTEGER): DyingFiles {
     close: () => file.close(),
   });
   return {
-    ...realFiles,
+    ...storeFiles,
+    inDatabase: aroundReplace((path, write) => step("replace", path, write)),
     done,
-    openForWriting: (path) => step("open", path, async () => openFile(path, await realFiles.openForWriting(path))),
-    makeFolder: (folder) => step("make-folder", folder, () => realFiles.makeFolder(folder)),
-    rename: (from, to) => step("rename", to, () => realFiles.rename(from, to)),
-    remove: (path) => step("remove", path, () => realFiles.remove(path)),
-    touch: (path) => step("touch", path, () => realFiles.touch(path)),
-    syncFolder: (folder) => step("sync-folder", folder, () => realFiles.syncFolder(folder)),
+    openForWriting: (path) => step("open", path, async () => openFile(path, await storeFiles.openForWriting(path))),
+    makeFolder: (folder) => step("make-folder", folder, () => storeFiles.makeFolder(folder)),
+    rename: (from, to) => step("rename", to, () => storeFiles.rename(from, to)),
+    remove: (path) => step("remove", path, () => storeFiles.remove(path)),
+    touch: (path) => step("touch", path, () => storeFiles.touch(path)),
+    syncFolder: (folder) => step("sync-folder", folder, () => storeFiles.syncFolder(folder)),
   };
 }

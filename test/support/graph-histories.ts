@@ -13,7 +13,7 @@ import { stateFor } from "../../server/changes/narrow-state.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { renderGoal } from "../../goal/device-goal.ts";
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
-import { type GraphStore, openStore } from "../../graph/store.ts";
+import { type GraphStore, openStore } from "./postgres/either-store.ts";
 import { parseCanonicalPath, parseValue } from "../../model/values/canonical-value.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { checkBasis } from "../../services/ownership/basis.ts";

@@ -7,7 +7,7 @@ import { cpSync, existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { GraphEvent } from "../../graph/start/graph-database.ts";
-import { type GraphStore, openStore } from "../../graph/store.ts";
+import { type GraphStore, openStore } from "./postgres/either-store.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { wholeState } from "./graph-bodies.ts";
 import { type GraphChild, startGraphChild } from "./graph-child.ts";

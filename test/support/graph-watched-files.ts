@@ -1,5 +1,6 @@
 /** The real files, with somebody looking on: told of each step before it is taken and after it succeeded. */
-import { type FileOperations, type OpenFile, realFiles } from "../../graph/disk/files.ts";
+import type { FileOperations, OpenFile } from "../../graph/disk/files.ts";
+import { aroundReplace, storeFiles } from "./postgres/either-store.ts";
 
 export interface WatchedStep {
   readonly what:
@@ -47,13 +48,15 @@ export function watchedFiles(watcher: FileWatcher): FileOperations {
   }
 
   return {
-    ...realFiles,
-    openForWriting: (path) => around("open", path, async () => watchedFile(path, await realFiles.openForWriting(path))),
-    read: (path) => around("read", path, () => realFiles.read(path)),
-    list: (folder) => around("list", folder, () => realFiles.list(folder)),
-    makeFolder: (folder) => around("make-folder", folder, () => realFiles.makeFolder(folder)),
-    rename: (from, to) => around("rename", to, () => realFiles.rename(from, to)),
-    remove: (path) => around("remove", path, () => realFiles.remove(path)),
-    syncFolder: (folder) => around("sync-folder", folder, () => realFiles.syncFolder(folder)),
+    ...storeFiles,
+    inDatabase: aroundReplace((path, write) => around("write", path, write)),
+    openForWriting: (path) =>
+      around("open", path, async () => watchedFile(path, await storeFiles.openForWriting(path))),
+    read: (path) => around("read", path, () => storeFiles.read(path)),
+    list: (folder) => around("list", folder, () => storeFiles.list(folder)),
+    makeFolder: (folder) => around("make-folder", folder, () => storeFiles.makeFolder(folder)),
+    rename: (from, to) => around("rename", to, () => storeFiles.rename(from, to)),
+    remove: (path) => around("remove", path, () => storeFiles.remove(path)),
+    syncFolder: (folder) => around("sync-folder", folder, () => storeFiles.syncFolder(folder)),
   };
 }

@@ -2,10 +2,10 @@
  * Opens a store and writes random ops, rebuilds and reopens it, until it is killed: by whoever started it, or by itself
  * at the place that its task names. It says what it does before it does it.
  */
-import { rmSync, utimesSync, writeSync } from "node:fs";
+import { rmSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { type GraphStore, openStore } from "../../graph/store.ts";
+import { type GraphStore, ageFile, openStore } from "./postgres/either-store.ts";
 import { type Op, type OpContent, perform } from "./graph-ops.ts";
 import { type Phase, type PhaseListener, watchPhases } from "./graph-phases.ts";
 import {
@@ -160,7 +160,7 @@ async function take(step: Step, key: string): Promise<void> {
 async function putForgotten(name: string): Promise<void> {
   const digest = await store.documents.put(`forgotten ${name}`);
   const longAgo = new Date(Date.parse(task.time) - FORGOTTEN_MS);
-  utimesSync(join(store.paths.documents, digest.slice(0, 2), digest.slice(2)), longAgo, longAgo);
+  ageFile(task.folder, join("documents", digest.slice(0, 2), digest.slice(2)), longAgo);
 }
 
 const key = (step: number | string) => `${task.name}.${String(step)}`;

@@ -12,7 +12,7 @@ import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { PlanOptions, Submission } from "../../contract/workflows.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import { recordBehaviour } from "../../server/devices/behaviour/stored-behaviour.ts";
-import { type GraphStore, openStore } from "../../graph/store.ts";
+import { type GraphStore, openStore } from "./postgres/either-store.ts";
 import { outlineModule } from "../../model/module-outline.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { ReadTree } from "../../codec/data-scope.ts";

@@ -9,7 +9,7 @@ import type { SubmissionDocument } from "../../contract/documents.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import { type GraphStore, openStore } from "../../graph/store.ts";
+import { type GraphStore, openStore } from "./postgres/either-store.ts";
 import { checkBasis } from "../../services/ownership/basis.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { importDevice } from "./api-lab.ts";

@@ -17,6 +17,7 @@ import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts"
 import { connectTemporal } from "../../runtime/temporal/temporal-client.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
+import { requireCurrentKey } from "../../server/secrets/required-keys.ts";
 import { openServerStore } from "../../server/system/open-server-store.ts";
 import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../settings/config.ts";
 import { postgresSettings } from "../settings/postgres-settings.ts";
@@ -125,6 +126,7 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
     await store.graph.requireWithin(1_000);
     await store.currentRevision();
   });
+  await requireCurrentKey(store.paths, store.claim.files);
   if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)
     logger.warn("several secrets keys are in use; to finish the rotation, stop Tenure and run: tenure secrets rotate");
   const openSecrets = (): Promise<SecretBox> => openSecretBox(dataPaths(dataFolder).secretKeys);

@@ -58,6 +58,14 @@ export function addPrograms(program: Command, cli: CliRun): void {
     examples: ["tenure graph rebuild"],
     run: ({ session, options }) => runOnJournal(session, "rebuild-graph", jsonFlag(options)),
   });
+
+  const store = program.command("store").description("Move the data into PostgreSQL");
+  addCommand<{ readonly json?: true }>(store, cli, {
+    usage: "move",
+    summary: "Move the data directory into an empty PostgreSQL database, and verify it. The server must be stopped.",
+    examples: ["TENURE_POSTGRES_URL=postgres://tenure@db.example.net/tenure tenure store move"],
+    run: ({ session, options }) => runOnJournal(session, "move-store", jsonFlag(options)),
+  });
 }
 
 /** Passes the command's flag on to its program. */

@@ -1,7 +1,7 @@
 /** Files as rows of `tenure_chunks`. A write is durable when it returns, and folders exist only as prefixes. */
 import type { QueryResultRow } from "pg";
 import type { DatabasePath, FileOperations, ListedEntry, OpenFile } from "../../disk/files.ts";
-import { StoreError } from "../../store-error.ts";
+import { StoreError, isStoreError } from "../../store-error.ts";
 import type { Database, Lane } from "./database.ts";
 import type { Leadership, Write } from "./leadership.ts";
 
@@ -86,7 +86,10 @@ export function storedFiles(database: Database, leadership?: Leadership): Stored
     name: string,
     ...values: readonly unknown[]
   ): Promise<readonly Row[]> {
-    return database.query<Row>(laneOf(name, "bulk"), text, [name, ...values]);
+    return database.query<Row>(laneOf(name, "bulk"), text, [name, ...values]).catch((error: unknown) => {
+      // The graph may have missed a record, and a prune a reference. The next leader starts from what is stored.
+      throw leadership !== undefined && isStoreError(error) ? leadership.end(error) : error;
+    });
   }
 
   async function stat(name: string): Promise<Omit<ListedEntry, "name"> | undefined> {

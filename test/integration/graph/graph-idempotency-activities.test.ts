@@ -10,7 +10,7 @@ import type { CompiledProposal, StoredPlan } from "../../../contract/activities/
 import type { ObservationDocument } from "../../../contract/documents.ts";
 import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
-import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { journalRecords } from "../../support/journal-records.ts";

@@ -3,7 +3,7 @@
  * worst moment - is one record and one answer; what is asked at once is recorded in the order of asking.
  */
 import { expect, onTestFinished, test } from "vitest";
-import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
 import { commit, deviceRecord, importBody, testFolder } from "../../support/graph-bodies.ts";
 import { startGraphChild } from "../../support/graph-child.ts";
 import { DELIVERIES, type DeliveryName } from "../../support/graph-deliveries.ts";

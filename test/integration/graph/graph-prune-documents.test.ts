@@ -1,5 +1,4 @@
 /** Which documents a prune keeps: what the journal, its snapshot or an open plan names, and what is young. */
-import { rmSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
@@ -15,6 +14,7 @@ import {
   tellsFrom,
   testClock,
 } from "../../support/graph-aged-store.ts";
+import { ageFile, damageFile } from "../../support/postgres/either-store.ts";
 
 async function agedStore(): Promise<{
   readonly folder: string;
@@ -29,7 +29,7 @@ async function agedStore(): Promise<{
   return { folder, clock, store };
 }
 
-const pathOf = (folder: string, digest: string) => join(folder, "documents", digest.slice(0, 2), digest.slice(2));
+const nameOf = (digest: string) => join("documents", digest.slice(0, 2), digest.slice(2));
 const bodyOf = async (store: GraphStore, revision: number) => (await store.revision(revision))?.body ?? "";
 
 const prune = (store: GraphStore, day: number) =>
@@ -78,7 +78,7 @@ describe("a prune", () => {
   test("keeps for 45 days what was put lately, for the first time or again", async () => {
     const { folder, clock, store } = await agedStore();
     const [old, again, young] = await store.documents.putAll(["old", "again", "young"]);
-    for (const digest of [old, again]) utimesSync(pathOf(folder, digest!), dayStart(0), dayStart(0));
+    for (const digest of [old, again]) ageFile(folder, nameOf(digest!), dayStart(0));
     await store.documents.put("again");
     // The files are of the day on which the test runs, so the store's clock must be near that.
     clock.to((Date.now() - dayStart(0).getTime()) / 86_400_000 + 44);
@@ -132,8 +132,7 @@ describe("a prune", () => {
       ),
     );
     ageDocuments(folder, 0);
-    for (const text of ["named", "unnamed"])
-      utimesSync(join(folder, "secrets", "key-1", digestOf(text)), dayStart(0), dayStart(0));
+    for (const text of ["named", "unnamed"]) ageFile(folder, join("secrets", "key-1", digestOf(text)), dayStart(0));
     clock.to(200);
     await prune(store, 4);
     expect(Buffer.from(await store.sealedDocuments.get(sealed("named"))).toString()).toBe("named");
@@ -145,9 +144,9 @@ describe("a prune", () => {
     const told = await tellsFrom(store, 4);
     const digest = await bodyOf(store, 1);
     clock.to(200);
-    writeFileSync(pathOf(folder, digest), "{}");
+    damageFile(folder, nameOf(digest), "{}");
     await expect(prune(store, 2)).rejects.toMatchObject({ code: "document-damaged", details: { digest } });
-    rmSync(pathOf(folder, digest));
+    damageFile(folder, nameOf(digest));
     await expect(prune(store, 2)).rejects.toMatchObject({ code: "document-missing", details: { digest } });
     expect(await store.prunedAt()).toBeUndefined();
     expect(await tellsFrom(store, 4)).toBe(told);
@@ -161,9 +160,9 @@ test("a verify finds a snapshot that was changed or lost a document, and names i
   const manifest = (await store.verify()).snapshot?.manifest ?? "";
   const { services } = JSON.parse(await store.documents.getText(manifest)) as { readonly services: string };
   const text = await store.documents.getText(services);
-  writeFileSync(pathOf(folder, services), text.replace("wan", "win"));
+  damageFile(folder, nameOf(services), text.replace("wan", "win"));
   expect((await store.verify()).findings).toContainEqual({ code: "document-damaged", place: services });
-  rmSync(pathOf(folder, services));
+  damageFile(folder, nameOf(services));
   expect((await store.verify()).findings).toContainEqual({ code: "document-missing", place: services });
   await store.documents.put(text);
   expect(await store.verify()).toMatchObject({ findings: [] });

@@ -20,6 +20,7 @@ import {
   testClock,
 } from "../../support/graph-aged-store.ts";
 import { systemError } from "../../support/graph-faulty-files.ts";
+import { storeFiles } from "../../support/postgres/either-store.ts";
 
 interface Aged {
   readonly folder: string;
@@ -202,8 +203,8 @@ describe("a prune", () => {
     await aged.store.close();
     let isArmed = false;
     const makeFolder = (path: string) =>
-      isArmed && path.endsWith("rebuild") ? Promise.reject(systemError("ENOSPC")) : realFiles.makeFolder(path);
-    aged.store = await openAged(aged.folder, aged.clock, { files: { ...realFiles, makeFolder } });
+      isArmed && path.endsWith("rebuild") ? Promise.reject(systemError("ENOSPC")) : storeFiles.makeFolder(path);
+    aged.store = await openAged(aged.folder, aged.clock, { files: { ...storeFiles, makeFolder } });
     isArmed = true;
     await expect(prune(aged, 2)).rejects.toMatchObject({ code: "stopped" });
     // The graph of before tells all that is kept, and takes what comes.
@@ -219,8 +220,8 @@ describe("a prune", () => {
     const aged = await agedStore();
     await aged.store.close();
     const size = (path: string) =>
-      path.endsWith("graph.lbug") ? Promise.resolve(Number.MAX_SAFE_INTEGER) : realFiles.size(path);
-    aged.store = await openAged(aged.folder, aged.clock, { files: { ...realFiles, size } });
+      path.endsWith("graph.lbug") ? Promise.resolve(Number.MAX_SAFE_INTEGER) : storeFiles.size(path);
+    aged.store = await openAged(aged.folder, aged.clock, { files: { ...storeFiles, size } });
     const [segments, documents] = [segmentsOf(aged.folder), documentsOf(aged.folder)];
     await expect(prune(aged, 2)).rejects.toMatchObject({ code: "no-space" });
     expect([segmentsOf(aged.folder), documentsOf(aged.folder)]).toEqual([segments, documents]);

@@ -1,7 +1,7 @@
 /** A condition speaks of the revision on which it was found; it is never read as current for another one. */
 import { expect, onTestFinished, test } from "vitest";
 import type { ConditionEntry, Subject } from "../../../graph/journal/record.ts";
-import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
 import {
   MODULE_SET,
   body,

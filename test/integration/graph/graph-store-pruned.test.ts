@@ -1,6 +1,6 @@
 /** What can still be told once old history was pruned, and how the rest is refused. */
 import { describe, expect, onTestFinished, test } from "vitest";
-import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
 import {
   MODULE_SET,
   body,

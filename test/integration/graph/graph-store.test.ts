@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { digestOf } from "../../../graph/canonical-json.ts";
-import { type GraphStore, type StoreOptions, openStore } from "../../../graph/store.ts";
+import { type GraphStore, type StoreOptions, openStore } from "../../support/postgres/either-store.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import {
   MODULE_SET,

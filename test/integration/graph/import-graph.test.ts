@@ -7,7 +7,7 @@ import type { ObservationDocument } from "../../../contract/documents.ts";
 import type { ImportOutcome } from "../../../contract/workflows/observation.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
-import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import type { ImportReport } from "../../../services/ownership/import-report.ts";
 import {

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { ServerContext } from "../../../server/server-context.ts";
 import { adoptLegacyTransaction, beginTransaction } from "../../../server/transactions/open-transaction.ts";
 import { type DeviceProgress, WRITE_KINDS, type WriteKind } from "../../../contract/transaction-record.ts";
-import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
 import { askFence } from "../../../server/transactions/fence.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, planRecord, testFolder } from "../../support/graph-bodies.ts";

@@ -2,12 +2,18 @@ import { randomBytes } from "node:crypto";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { inspect } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import type { Backend, Claim } from "../../../graph/backend/backend.ts";
 import { openBackend } from "../../../graph/backend/open-backend.ts";
-import { openAppendLog } from "../../../graph/disk/append-log.ts";
-import { replaceFile } from "../../../graph/disk/files.ts";
+import { connectDatabase } from "../../../graph/backend/postgres/database.ts";
+import { tryLead } from "../../../graph/backend/postgres/leadership.ts";
+import { storedFiles } from "../../../graph/backend/postgres/stored-files.ts";
+import { prepareTables } from "../../../graph/backend/postgres/tables.ts";
+import { type AppendLog, openAppendLog } from "../../../graph/disk/append-log.ts";
+import { type OpenFile, replaceFile } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
+import { startProxy } from "../../support/postgres/proxy.ts";
 import { type TestPostgres, lacksPostgres, sql, startPostgres } from "../../support/postgres/server.ts";
 
 async function newFolder(): Promise<string> {
@@ -27,6 +33,10 @@ async function lead(backend: Backend): Promise<Claim> {
   const claim = await backend.tryLead();
   if (claim === undefined) throw new Error("another server leads");
   return claim;
+}
+
+function logOf(folder: string, { files }: Claim): Promise<AppendLog> {
+  return openAppendLog({ path: join(folder, "journal/log"), size: 0, files });
 }
 
 const text = (bytes: Uint8Array | undefined): string => new TextDecoder().decode(bytes);
@@ -108,5 +118,142 @@ describe.skipIf(lacksPostgres)("back ends", () => {
     const other = await openStore({ dataFolder: second, postgres: settings });
     expect(await other.documents.getText(digest)).toBe("content");
     await other.close();
+  });
+
+  it("elects one of the servers that start together on a new database", async () => {
+    const url = await postgres.createDatabase();
+    const servers = await Promise.all([server(url), server(url), server(url)]);
+    const claims = await Promise.all(servers.map(({ backend }) => backend.tryLead()));
+    expect(claims.filter((claim) => claim !== undefined)).toHaveLength(1);
+  });
+
+  it("fences every kind of write", async () => {
+    const url = await postgres.createDatabase();
+    const { folder, backend } = await server(url);
+    const path = join(folder, "access/file");
+    const stored = "SELECT * FROM tenure_chunks ORDER BY path, position";
+    const writes: readonly ((files: Claim["files"], file: OpenFile) => Promise<unknown>)[] = [
+      (_files, file) => file.write(Buffer.from("more"), 4),
+      (_files, file) => file.truncate(1),
+      (files) => files.openForWriting(`${path}2`),
+      (files) => replaceFile(files, path, "", Buffer.from("other")),
+      (files) => files.touch(path),
+      (files) => files.rename(path, `${path}2`),
+      (files) => files.remove(path),
+    ];
+    for (const write of writes) {
+      const { files } = await lead(backend);
+      await files.remove(path);
+      const file = await files.openForWriting(path);
+      for (const position of [0, 2]) await file.write(Buffer.from("ab"), position);
+      const before = await sql(url, stored);
+      await sql(url, "UPDATE tenure_leader SET epoch = epoch + 1, expires = now()");
+      await expect(write(files, file)).rejects.toMatchObject({ code: "not-leader" });
+      expect(await sql(url, stored)).toEqual(before);
+    }
+  });
+
+  it("ends the leadership when a write has no answer, and the next one finds the write", async () => {
+    const proxy = await startProxy(await postgres.createDatabase());
+    onTestFinished(() => proxy.close());
+    const { folder, backend } = await server(proxy.url);
+    const claim = await lead(backend);
+    const log = await logOf(folder, claim);
+    proxy.loseAnswerTo("unanswered");
+    await expect(log.append(Buffer.from("unanswered\n"))).rejects.toThrow("may have been stored");
+    expect(await claim.lost).toMatchObject({ code: "database-unavailable" });
+    await expect(log.append(Buffer.from("next\n"))).rejects.toMatchObject({ code: "database-unavailable" });
+    // Its own lease is still running, and it need not wait for that.
+    expect(text(await (await lead(backend)).files.read(join(folder, "journal/log")))).toBe("unanswered\n");
+  });
+
+  it("takes over from a leader that was cut off between a write and its commit", async () => {
+    const url = await postgres.createDatabase();
+    const proxy = await startProxy(url);
+    onTestFinished(() => proxy.close());
+    const [a, b] = await Promise.all([server(proxy.url), server(url)]);
+    const log = await logOf(a.folder, await lead(a.backend));
+    const withheld = proxy.withholdCommitOf("uncommitted");
+    const failure = log.append(Buffer.from("uncommitted\n")).catch((error: unknown) => error);
+    await withheld;
+    await expect.poll(() => sql(url, "SELECT FROM pg_stat_activity WHERE backend_xid IS NOT NULL")).toHaveLength(1);
+    await expireLease(url);
+    expect(await b.backend.tryLead()).toBeUndefined();
+    expect(await (await lead(b.backend)).files.size(join(b.folder, "journal/log"))).toBe(0);
+    expect(await failure).toMatchObject({ code: "database-unavailable" });
+  });
+
+  it("stops writing to a database that has lost acknowledged writes", async () => {
+    const url = await postgres.createDatabase();
+    const { folder, backend } = await server(url);
+    const claim = await lead(backend);
+    const log = await logOf(folder, claim);
+    for (const line of ["one\n", "two\n"]) await log.append(Buffer.from(line));
+    await sql(url, "DELETE FROM tenure_chunks WHERE position > 0");
+    await expect(log.append(Buffer.from("three\n"))).rejects.toMatchObject({ code: "stopped" });
+    expect((await claim.lost).message).toContain("does not end where this server left it");
+  });
+
+  it("commits synchronously whatever the database's default is", async () => {
+    const url = await postgres.createDatabase();
+    await sql(url, `ALTER DATABASE ${new URL(url).pathname.slice(1)} SET synchronous_commit = off`);
+    const database = await connectDatabase(url);
+    onTestFinished(() => database.close());
+    expect(await database.query("logs", "SHOW synchronous_commit")).toEqual([{ synchronous_commit: "on" }]);
+  });
+
+  it("writes the lock log while every connection for documents is busy", async () => {
+    const database = await connectDatabase(await postgres.createDatabase());
+    const slow = Promise.allSettled(Array.from({ length: 8 }, () => database.query("bulk", "SELECT pg_sleep(100)")));
+    const leadership = await tryLead(database, await prepareTables(database));
+    const files = storedFiles(database, leadership);
+    await files.inDatabase("locks/log").replace(Buffer.from("granted"));
+    expect(text(await files.read("locks/log"))).toBe("granted");
+    await leadership?.release();
+    await database.close();
+    expect(new Set((await slow).map(({ status }) => status))).toEqual(new Set(["rejected"]));
+  });
+
+  it("lists more files than fit on a page", async () => {
+    const url = await postgres.createDatabase();
+    const { folder, backend } = await server(url);
+    await sql(
+      url,
+      "INSERT INTO tenure_chunks SELECT 'documents/a/' || n, 0, 'abc' FROM generate_series(1, 10001) AS n",
+    );
+    const names = new Set<string>();
+    for await (const { name, bytes } of backend.files.inDatabase?.(join(folder, "documents"))?.entries() ?? [])
+      if (bytes === 3) names.add(name);
+    expect(names.size).toBe(10_001);
+  });
+
+  it("refuses a newer schema, another database and a malformed URL, and never shows the password", async () => {
+    const dataFolder = await newFolder();
+    const open = (url: string): Promise<Backend> => openBackend({ dataFolder, postgres: { url } });
+    const url = await postgres.createDatabase();
+    await (await open(url)).close();
+    await expect(open(await postgres.createDatabase())).rejects.toThrow("does not hold the data of");
+    await sql(url, "UPDATE tenure_leader SET schema_version = 99");
+    await expect(open(url)).rejects.toMatchObject({ code: "journal-newer" });
+    const host = `127.0.0.1:${String(postgres.port)}`;
+    for (const wrong of [`postgres://u:hunter2@${host}/none`, `postgres://u:1/hunter2@${host}/x`, "password=hunter2"]) {
+      const error: unknown = await open(wrong).catch((thrown: unknown) => thrown);
+      expect(error).toMatchObject({ name: "StoreError" });
+      expect(inspect(error)).not.toContain("hunter2");
+    }
+  });
+
+  it("refuses writes while the database is down, and gives up when the lease runs out", async () => {
+    const [a, b] = [await server(await postgres.createDatabase()), await server(await postgres.createDatabase(), 1000)];
+    const [patient, brief] = [await lead(a.backend), await lead(b.backend)];
+    const log = await logOf(a.folder, patient);
+    await log.append(Buffer.from("before\n"));
+    await postgres.stop("immediate");
+    expect((await brief.lost).message).toContain("the lease ran out");
+    await expect(log.append(Buffer.from("refused\n"))).rejects.toMatchObject({ code: "database-unavailable" });
+    await expect(patient.confirm()).rejects.toMatchObject({ code: "database-unavailable" });
+    await postgres.start();
+    await log.append(Buffer.from("after\n"));
+    expect(text(await patient.files.read(join(a.folder, "journal/log")))).toBe("before\nafter\n");
   });
 });

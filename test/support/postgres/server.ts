@@ -5,16 +5,15 @@ import { existsSync, readdirSync } from "node:fs";
 import { chown, mkdtemp, rm } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 import pg from "pg";
-import { peerPath } from "../peer-folder.ts";
 
 const DEBIAN = "/usr/lib/postgresql";
 const programs = [
   ...(existsSync(DEBIAN) ? readdirSync(DEBIAN).map((version) => join(DEBIAN, version, "bin")) : []),
-  peerPath("postgres", "bin"),
+  ...(process.env["PATH"] ?? "").split(delimiter),
 ].find((folder) => existsSync(join(folder, "initdb")));
 
 /** For `describe.skipIf`. In CI a missing PostgreSQL fails the tests instead. */
@@ -33,7 +32,7 @@ export interface TestPostgres {
 }
 
 export async function startPostgres(): Promise<TestPostgres> {
-  if (programs === undefined) throw new Error("PostgreSQL is not installed; run scripts/install-peers postgres");
+  if (programs === undefined) throw new Error("PostgreSQL is not installed; run scripts/install-peers debian");
   const folder = await mkdtemp(join(tmpdir(), "tenure-postgres-"));
   // PostgreSQL refuses to run as root.
   const user = process.getuid?.() === 0 ? { uid: idOfNobody("-u"), gid: idOfNobody("-g") } : undefined;
@@ -113,6 +112,14 @@ export async function sql<Row extends pg.QueryResultRow>(
   } finally {
     await client.end();
   }
+}
+
+/** The same for helpers that cannot wait. Returns the lines of the result. */
+export function sqlNow(url: string, text: string): readonly string[] {
+  const output = execFileSync(join(programs ?? "", "psql"), ["-XAtq", "-v", "ON_ERROR_STOP=1", "-c", text, url], {
+    encoding: "utf8",
+  });
+  return output.split("\n").filter((line) => line !== "");
 }
 
 function idOfNobody(option: "-u" | "-g"): number {
