@@ -8,12 +8,12 @@ import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { packageRoot } from "../../../runtime/package-root.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { requireCurrentKey } from "../../../server/secrets/required-keys.ts";
 import { rotateKey } from "../../../server/secrets/rotate-key.ts";
 import { readConfig } from "../../../worker/settings/config.ts";
 import { readIdentity, writeIdentity } from "../../../worker/temporal/directory-identity.ts";
-import { builtProgram } from "../../support/built-program.ts";
 import { fillAged, openAged, tellsFrom, tellsOfPlan, testClock } from "../../support/graph-aged-store.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { dyingFiles } from "../../support/graph-dying-files.ts";
@@ -47,7 +47,7 @@ async function contentOf(store: GraphStore): Promise<unknown> {
 function tenure(home: string, url: string, ...args: readonly string[]): Promise<{ out: string; err: string }> {
   const env = { ...process.env, TENURE_HOME: home, TENURE_POSTGRES_URL: url };
   return new Promise((resolve) => {
-    execFile(process.execPath, [builtProgram("client/cli/main.ts"), ...args], { env }, (_error, out, err) => {
+    execFile(process.execPath, [join(packageRoot, "bin", "tenure"), ...args], { env }, (_error, out, err) => {
       resolve({ out, err });
     });
   });
