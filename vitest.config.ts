@@ -27,14 +27,11 @@ const SHORT_CRASH_TESTS = ["graph-kill", "graph-system-calls", "up-restarts-work
 );
 
 /** These run a second time, with the store in PostgreSQL. */
-const ON_POSTGRES = [
-  "test/integration/graph/{graph-store,graph-idempotency,transaction-fence}.test.ts",
-  "test/crash/graph-kill.test.ts",
-];
+const ON_POSTGRES = ["test/integration/graph/{graph-store,transaction-fence}.test.ts", "test/crash/graph-kill.test.ts"];
 
 /** With TENURE_POSTGRES_TESTS=all. The other store tests damage, trace or fill the files of a data directory. */
 const ALL_ON_POSTGRES = [
-  "test/integration/graph/graph-{store-conditions,store-pruned,idempotency-activities,histories,prune,prune-documents}.test.ts",
+  "test/integration/graph/graph-{store-conditions,store-pruned,idempotency,idempotency-activities,histories,prune,prune-documents}.test.ts",
   "test/integration/graph/import-graph.test.ts",
   "test/crash/graph-{prune-crash,import-under-readers}.test.ts",
 ];

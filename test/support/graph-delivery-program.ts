@@ -3,9 +3,9 @@
  * nothing of it yet.
  */
 import { writeSync } from "node:fs";
-import { openStore } from "../../graph/store.ts";
 import { DELIVERIES, isDeliveryName } from "./graph-deliveries.ts";
 import { watchedFiles } from "./graph-watched-files.ts";
+import { openStore } from "./postgres/either-store.ts";
 
 const [, , folder, name] = process.argv;
 if (folder === undefined || !isDeliveryName(name)) throw new Error("usage: graph-delivery-program FOLDER WRITE");
