@@ -12,7 +12,7 @@ export type Digest = string;
  * 2^53, lone surrogates.
  */
 export function canonicalJson(value: object): string {
-  const text = textOf(value);
+  const text = nativeText(value) ?? textOf(value);
   // Where it goes wrong is looked for only when it does.
   if (text === undefined) refuseUnfaithful(value, "");
   if (text === undefined) throw new StoreError("not-canonical", "the value cannot be encoded as JSON");
@@ -66,6 +66,51 @@ async function partInTurns(part: unknown, depth: number): Promise<string> {
 /** The digest of bytes, or of a text's UTF-8 bytes. */
 export function digestOf(content: string | Uint8Array): Digest {
   return hash("sha256", content, "hex");
+}
+
+/** The text from `JSON.stringify`, which is several times faster than `textOf`. Undefined where it might differ. */
+function nativeText(value: object): string | undefined {
+  const ordered = inKeyOrder(value);
+  if (ordered === undefined) return undefined;
+  const text = JSON.stringify(ordered);
+  // A lone surrogate is written as an escape.
+  return text.includes("\\ud") ? undefined : text;
+}
+
+/** A copy with sorted members. Undefined for an unfaithful value, and for names that an object does not keep in order. */
+function inKeyOrder(value: unknown): unknown {
+  if (typeof value === "string" || typeof value === "boolean" || Number.isSafeInteger(value)) return value;
+  if (typeof value !== "object" || value === null) return undefined;
+  if (Array.isArray(value)) {
+    const elements = value.map(inKeyOrder);
+    return elements.includes(undefined) ? undefined : elements;
+  }
+  const copy: Record<string, unknown> = {};
+  for (const name of sortedNames(value)) {
+    const member = (value as Readonly<Record<string, unknown>>)[name];
+    if (member === undefined) continue;
+    const ordered = inKeyOrder(member);
+    const first = name.charCodeAt(0);
+    if (ordered === undefined || (first >= DIGIT_0 && first <= DIGIT_9) || name === "__proto__") return undefined;
+    copy[name] = ordered;
+  }
+  return copy;
+}
+
+const [DIGIT_0, DIGIT_9] = [0x30, 0x39];
+const FEW_NAMES = 8;
+
+/** `sort` allocates its working memory at every call, which dominates for the few members of most objects. */
+function sortedNames(object: object): readonly string[] {
+  const names = Object.keys(object);
+  if (names.length > FEW_NAMES) return names.sort();
+  for (let next = 1; next < names.length; next += 1) {
+    const name = names[next] ?? "";
+    let place = next;
+    for (; place > 0 && (names[place - 1] ?? "") > name; place -= 1) names[place] = names[place - 1] ?? "";
+    names[place] = name;
+  }
+  return names;
 }
 
 const LONE_SURROGATE = /\p{Surrogate}/u;
