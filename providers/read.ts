@@ -1,7 +1,9 @@
 /** The capability to read configuration. */
+import { createHash } from "node:crypto";
 import { withoutStateEntries } from "../model/key-targets.ts";
 import { formatInstancePath, isInSubtree } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
+import type { Children } from "../model/tree.ts";
 import type { ReadTree } from "../codec/data-scope.ts";
 import { dataFromJson, dataFromJsonText } from "../codec/json/data-from-json.ts";
 import type { JsonValue } from "../codec/json/json-value.ts";
@@ -18,15 +20,55 @@ export interface ConfigRead extends ScopedRead {
   readonly entityTag?: string;
   /** The device named identities with their module in the keys of its paths (gNMI). */
   readonly qualifiesKeys?: true;
+  readonly reply?: ReplyDigest;
   readonly datastore: string;
   readonly defaultsMode: "explicit" | "trim" | "report-all" | "report-all-tagged";
   /** The server's own basic mode (RFC 6243), which decides what absence means. */
   readonly basicMode: "explicit" | "trim" | "report-all";
 }
 
+/** Two replies with one digest give the same read, under one schema and profile. */
+export interface ReplyDigest {
+  /** A plain hash over secrets too, so it must never be stored or shown. */
+  readonly digest: string;
+  /** The nodes of that read. A copy of the read with another tree is not described by the digest. */
+  readonly roots: Children;
+}
+
+/** A complete reply that has not been parsed. */
+export interface RawRead {
+  /** Undefined if it is not known. */
+  readonly digest: string | undefined;
+  readonly parse: () => ConfigRead;
+}
+
+/** For `ReplyDigest`. The parts are the data of a reply and everything else that its reading depends on. */
+export function digestOfParts(parts: readonly (string | Uint8Array)[]): string {
+  const hash = createHash("sha256");
+  for (const part of parts) hash.update(`${String(Buffer.byteLength(part))}:`).update(part);
+  return hash.digest("hex");
+}
+
+export function withReplyDigest(read: ConfigRead, digest: string | undefined): ConfigRead {
+  return digest === undefined ? read : { ...read, reply: { digest, roots: read.tree.roots } };
+}
+
+/** `ReadConfig` for a protocol that receives a whole reply before it parses it. */
+export function readsOf(read: (schema: Schema, known?: string) => Promise<RawRead>): Required<ReadConfig> {
+  return {
+    readConfig: async (schema) => (await read(schema)).parse(),
+    readChangedConfig: async (schema, known) => {
+      const raw = await read(schema, known);
+      return raw.digest === known ? undefined : raw.parse();
+    },
+  };
+}
+
 export interface ReadConfig {
   /** The running configuration in the managed scope. An incomplete read throws; it never returns less. */
   readonly readConfig: (schema: Schema) => Promise<ConfigRead>;
+  /** The same requests to the device. Undefined, without parsing, if the reply has the `ReplyDigest` of an earlier read. */
+  readonly readChangedConfig?: (schema: Schema, known: string) => Promise<ConfigRead | undefined>;
 }
 
 export function canReadConfig(connection: DeviceConnection): connection is DeviceConnection & ReadConfig {

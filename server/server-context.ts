@@ -19,6 +19,7 @@ import { profileOf } from "./devices/behaviour/profile-of.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import { RefusedError } from "./refused-error.ts";
 import type { AccessControl } from "./identity/access-control.ts";
+import { CurrentGoals } from "./devices/current-goals.ts";
 import { GoalCache } from "./devices/goal-cache.ts";
 
 export interface ServerOptions {
@@ -43,6 +44,7 @@ export class ServerContext implements CompileContext {
   readonly validationPolicy: ValidationPolicy | undefined;
   readonly openSecrets: ServerOptions["openSecrets"];
   readonly logDefect: (error: Error) => void;
+  readonly currentGoals: CurrentGoals;
   readonly #approvalPolicy: ApprovalPolicy;
   readonly #registry: ProviderRegistry;
   readonly #profiles: GivenProfiles;
@@ -61,6 +63,7 @@ export class ServerContext implements CompileContext {
     this.openSecrets = openSecrets;
     this.#registry = registry;
     this.#profiles = profiles;
+    this.currentGoals = new CurrentGoals(store);
     this.#goals = new GoalCache(store.documents);
     this.#schemas = new SchemaCache((digest) => store.documents.getText(digest));
   }

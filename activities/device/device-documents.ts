@@ -23,27 +23,25 @@ import { SchemaCache, cacheContent, canonicalText, must } from "../../graph/docu
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { type SectionBase, loadSectionBase } from "../../server/transactions/section-base.ts";
+import { type LastRead, LastReads, type StoredRead } from "./last-reads.ts";
 
 /** A read of a device as it was kept. */
-export interface KeptObservation {
-  /** Digest of the ObservationDocument. */
-  readonly observation: string;
-  /** Digest of its content. */
-  readonly content: string;
+export interface KeptObservation extends StoredRead {
   /** Sealed. */
   readonly tree: DataTree;
   /** Writes trees that share most of their nodes with `tree` cheaply. */
   readonly writer: ContentWriter;
   readonly read: ConfigRead;
-  readonly scope: ScopeSummary;
 }
 
 export class DeviceDocuments {
+  readonly lastReads: LastReads;
   readonly #owner: ServerClient;
   readonly #secrets: SecretBox;
   readonly #schemas: SchemaCache;
 
   constructor(owner: ServerClient, secrets: SecretBox) {
+    this.lastReads = new LastReads(secrets);
     this.#owner = owner;
     this.#secrets = secrets;
     this.#schemas = new SchemaCache((digest) => owner.getDocument(digest));
@@ -71,6 +69,29 @@ export class DeviceDocuments {
     return this.keep(device, known, await connection.readConfig(await this.schemaOf(device)), preview);
   }
 
+  /** As `observe`, but returns `last` if the device gives that reply again and its documents are still stored. */
+  async observeChange(
+    device: DeviceReference,
+    connection: DeviceConnection,
+    known: DeviceKnowledge,
+    last: LastRead | undefined,
+  ): Promise<KeptObservation | LastRead> {
+    const readChanged = canReadConfig(connection) ? connection.readChangedConfig : undefined;
+    if (last === undefined || readChanged === undefined) return this.observe(device, connection, known);
+    refuseOtherModules(device, connection);
+    const read = await readChanged(await this.schemaOf(device), last.reply);
+    if (read !== undefined) return this.keep(device, known, read);
+    return (await this.#putAgain(last)) ? last : this.observe(device, connection, known);
+  }
+
+  /** Keeps the documents from being pruned. False if one cannot be read. */
+  async #putAgain({ observation, content, scope }: StoredRead): Promise<boolean> {
+    const digests = [content, ...(scope.scopeReport === undefined ? [] : [scope.scopeReport]), observation];
+    const texts = await Promise.all(digests.map((digest) => this.get(digest))).catch(() => undefined);
+    if (texts !== undefined) await this.#owner.putDocuments(texts);
+    return texts !== undefined;
+  }
+
   /** Leaves out what is the device's own business, seals secrets, and stores content and observation. */
   async keep(
     device: DeviceReference,
@@ -96,7 +117,9 @@ export class DeviceDocuments {
       content,
       ...(scope.scopeReport === undefined ? {} : { scopeReport: scope.scopeReport }),
     };
-    return { observation: await this.put(canonicalText(document)), content, tree, writer, read, scope };
+    const stored = { observation: await this.put(canonicalText(document)), content, scope };
+    if (!preview) this.lastReads.remember(device, knowledge, read, stored);
+    return { ...stored, tree, writer, read };
   }
 
   async #keepScope(report: ScopeReport): Promise<ScopeSummary> {

@@ -1,14 +1,13 @@
 /** Observation and planning: everything that only reads from a device. */
 import type { DeviceActivities } from "../../contract/activities.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
-import type { PlanOptions } from "../../contract/workflows.ts";
-import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { isSavingEnabled } from "../../plan/device/profile/write-rules.ts";
 import type { DeviceConnection } from "../../providers/capability.ts";
 import { writeTraits } from "../../providers/write.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
+import type { DeviceKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
 import type { DeviceDocuments } from "./device-documents.ts";
 import { withDevice } from "./device-session.ts";
 import { readDeviceState } from "./health/read-device-state.ts";
@@ -26,50 +25,64 @@ export type DeviceReadActivities = Pick<
   "observeDevice" | "planDevice" | "checkDriftOf" | "readDeviceState"
 >;
 
+interface ReadSession {
+  readonly connection: DeviceConnection;
+  readonly knowledge: DeviceKnowledge;
+  readonly user: string;
+}
+
+const DRIFT_CHECK = {
+  purpose: "drift-check",
+  direction: "enforce",
+  options: { policy: "per-device", includeDrift: "leave", unrelated: "refuse" },
+  paths: [],
+} as const;
+
 export function createDeviceReadActivities({ registry, documents }: DeviceReadOptions): DeviceReadActivities {
-  async function section(
-    wish: Pick<SectionRequest, "purpose" | "target" | "direction" | "options" | "paths" | "decisionMs">,
-  ): Promise<{ readonly planned: PlannedSection; readonly scope: ScopeSummary }> {
-    const { device } = wish.target;
+  async function withSession<T>(device: DeviceReference, work: (session: ReadSession) => Promise<T>): Promise<T> {
     const knowledge = await documents.knowledgeOf(device);
-    return withDevice({ registry, device, profile: knowledge.profile, documents }, async (connection, { user }) => {
-      const observed = await documents.observe(device, connection, knowledge);
-      const access = { address: connection.address, localAddress: connection.localAddress, user };
-      const write = writeOf(device, connection, knowledge.profile);
-      return {
-        planned: await makeSection({ ...wish, knowledge, access, observed, write, documents }),
-        scope: observed.scope,
-      };
-    });
+    return withDevice({ registry, device, profile: knowledge.profile, documents }, (connection, { user }) =>
+      work({ connection, knowledge, user }),
+    );
+  }
+
+  function section(
+    { connection, knowledge, user }: ReadSession,
+    wish: Pick<SectionRequest, "purpose" | "target" | "direction" | "options" | "paths" | "decisionMs" | "observed">,
+  ): Promise<PlannedSection> {
+    const access = { address: connection.address, localAddress: connection.localAddress, user };
+    const write = writeOf(wish.target.device, connection, knowledge.profile);
+    return makeSection({ ...wish, knowledge, access, write, documents });
   }
 
   return {
-    observeDevice: async ({ device, preview }) => {
-      const known = await documents.knowledgeOf(device);
-      return withDevice({ registry, device, profile: known.profile, documents }, async (connection) => {
-        const { observation, content } = await documents.observe(device, connection, known, preview);
+    observeDevice: ({ device, preview }) =>
+      withSession(device, async ({ connection, knowledge }) => {
+        const { observation, content } = await documents.observe(device, connection, knowledge, preview);
         return { observation, content };
-      });
-    },
+      }),
 
-    planDevice: async (wish) => (await section({ ...wish, purpose: "plan" })).planned,
+    planDevice: (wish) =>
+      withSession(wish.target.device, async (session) => {
+        const observed = await documents.observe(wish.target.device, session.connection, session.knowledge);
+        return section(session, { ...wish, purpose: "plan", observed });
+      }),
 
     readDeviceState: (request) => readDeviceState({ registry, documents }, request),
 
-    checkDriftOf: async ({ target }) => {
-      const options: PlanOptions = { policy: "per-device", includeDrift: "leave", unrelated: "refuse" };
-      const { planned: found, scope } = await section({
-        purpose: "drift-check",
-        target,
-        direction: "enforce",
-        options,
-        paths: [],
-      });
-      const { device, revision } = { device: target.device.id, revision: target.revision };
-      return found.operations === 0 && found.undecided === undefined
-        ? { kind: "in-sync", device, revision, observation: found.observation, ...scope }
-        : { kind: "drift", device, revision, ...found, ...scope };
-    },
+    checkDriftOf: ({ target }) =>
+      withSession(target.device, async (session) => {
+        const subject = { device: target.device.id, revision: target.revision };
+        const last = documents.lastReads.inSync(target);
+        const observed = await documents.observeChange(target.device, session.connection, session.knowledge, last);
+        if (!("tree" in observed))
+          return { kind: "in-sync", ...subject, observation: observed.observation, ...observed.scope };
+        const found = await section(session, { ...DRIFT_CHECK, target, observed });
+        if (found.operations > 0 || found.undecided !== undefined)
+          return { kind: "drift", ...subject, ...found, ...observed.scope };
+        documents.lastReads.markInSync(target, found.observation);
+        return { kind: "in-sync", ...subject, observation: found.observation, ...observed.scope };
+      }),
   };
 }
 

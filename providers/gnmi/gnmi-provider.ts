@@ -3,7 +3,7 @@ import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
 import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { ConnectRequest, DeviceConnection, ListModules, Provider } from "../capability.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
-import type { ReadConfig } from "../read.ts";
+import { type ReadConfig, readsOf } from "../read.ts";
 import type { ReadState } from "../read-state.ts";
 import type { ProviderRegistry } from "../registry.ts";
 import type { WatchConfig } from "../subscribe.ts";
@@ -51,7 +51,7 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
     localAddress: channel.localAddress,
     announcement: announcementOf(capabilities ?? {}),
     listModules: () => listModules(session),
-    readConfig: (schema) => read(session, schema),
+    ...readsOf((schema) => read(session, schema)),
     readState: (schema, path) => readState(session, schema, path),
     watchConfig: (schema) => watchConfig(session, schema),
     // The options stay those of the connection: a Set must address the target and origin that were read.

@@ -4,14 +4,14 @@ import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
 import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { Notification } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
-import type { ConfigRead } from "../read.ts";
+import type { RawRead } from "../read.ts";
 import { isOverloaded } from "../transport/classify-error.ts";
 import { grpcStatusOf } from "../transport/grpc-error.ts";
 import { ConfigCollector } from "./decode/config-collector.ts";
 import { type GnmiSession, lacksGet, readEncoding, selectionPath } from "./gnmi-session.ts";
 import { readBySubscription } from "./subscriptions.ts";
 
-export function readByGet(session: GnmiSession, schema: Schema): Promise<ConfigRead> {
+export function readByGet(session: GnmiSession, schema: Schema): Promise<RawRead> {
   return new GetReader(session, schema).read().catch((error: unknown) => {
     if (lacksGet(session, error)) return readBySubscription(session, schema);
     throw error;
@@ -34,11 +34,11 @@ class GetReader {
     this.#deadline = performance.now() + replyTimeouts(session.profile).readMs;
   }
 
-  async read(): Promise<ConfigRead> {
+  async read(): Promise<RawRead> {
     const { client, options, profile } = this.#session;
     if (options.read === "root") await this.#readRoot();
     if (!this.#collector.hasValues) await this.#readEach(managedRoots(this.#schema, profile));
-    if (this.#collector.hasValues || this.#statedEmpty) return this.#collector.result();
+    if (this.#collector.hasValues || this.#statedEmpty) return this.#collector.raw();
     throw new ProviderError({
       code: ProviderErrorCode.ProtocolError,
       message: `gNMI Get on ${client.address} returned no data for any top-level node`,

@@ -43,7 +43,8 @@ function deletesAndAdds({ delete: deletes = [], replace = [], update = [] }: Set
 async function verifyPrerequisites(session: GnmiSession, { base, operations }: Change): Promise<void> {
   const { client, options, profile } = session;
   const paths = new Set(operations.filter(({ path }) => isBelowAny(options.setFirst, path)).map(operationPath));
-  const { tree } = await (options.read === "subscribe" ? readBySubscription : readByGet)(session, base.tree.schema);
+  const read = options.read === "subscribe" ? readBySubscription : readByGet;
+  const { tree } = (await read(session, base.tree.schema)).parse();
   const missing = compare(applyOperations(base.tree, operations), tree, {
     defaultsMode: base.basicMode,
   }).operations.find(

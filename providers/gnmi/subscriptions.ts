@@ -4,18 +4,18 @@ import type { Schema } from "../../model/schema.ts";
 import { exclusionsOf, managedRoots } from "../../plan/device/scope/managed-scope.ts";
 import type { Notification, Path } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
-import type { ConfigRead } from "../read.ts";
+import type { RawRead } from "../read.ts";
 import type { ConfigEvent } from "../subscribe.ts";
 import { fromWirePath } from "./client/wire-path.ts";
 import { ConfigCollector } from "./decode/config-collector.ts";
 import { NodeNames } from "../../codec/gnmi/node-names.ts";
 import { type GnmiSession, readEncoding, selectionPath } from "./gnmi-session.ts";
 
-export async function readBySubscription(session: GnmiSession, schema: Schema): Promise<ConfigRead> {
+export async function readBySubscription(session: GnmiSession, schema: Schema): Promise<RawRead> {
   const { client, profile } = session;
   const collector = new ConfigCollector(schema, profile, client.address);
   for await (const update of subscribeOnce(session, managedPaths(session, schema))) collector.add(update);
-  if (collector.hasValues) return collector.result();
+  if (collector.hasValues) return collector.raw();
   // A subscription to a path that the server does not know is valid and yields nothing.
   throw new ProviderError({
     code: ProviderErrorCode.ProtocolError,

@@ -9,7 +9,7 @@ import { netconfDiscovery } from "./discovery.ts";
 import { netconfWriter } from "./netconf-writer.ts";
 import { openSession } from "./open-session.ts";
 import { netconfProfiles } from "./profiles.ts";
-import { readDatastore } from "./read-datastore.ts";
+import { readChangedRunning, readDatastore } from "./read-datastore.ts";
 import { readState } from "./read-state.ts";
 import type { WatchConfig } from "../subscribe.ts";
 import { watchConfig } from "./watch-config.ts";
@@ -49,5 +49,6 @@ async function connectNetconf(request: ConnectRequest): Promise<NetconfConnectio
     readState: (schema, path) => readState(session, request.profile, schema, path),
     watchConfig: () => watchConfig(session, notifications),
     readConfig: (schema) => readDatastore(session, request.profile, "running", schema),
+    readChangedConfig: (schema, known) => readChangedRunning(session, request.profile, schema, known),
   };
 }

@@ -9,7 +9,7 @@ import type { DataTree } from "../../model/tree.ts";
 import type { Operation } from "../../plan/operation.ts";
 import { withImplicitAppends } from "../../plan/render/implicit-appends.ts";
 import type { Schema } from "../../model/schema.ts";
-import { type ConfigRead, configRead } from "../read.ts";
+import { type ConfigRead, type RawRead, configRead, digestOfParts, withReplyDigest } from "../read.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import {
   deviceReadOptions,
@@ -32,6 +32,28 @@ export async function readDatastore(
   source: Datastore,
   schema: Schema,
 ): Promise<ConfigRead> {
+  return (await readReply(session, profile, source, schema, undefined)).parse();
+}
+
+/** `readDatastore` of running, as `readChangedConfig` describes it. */
+export async function readChangedRunning(
+  session: NetconfSession,
+  profile: DeviceProfile,
+  schema: Schema,
+  known: string,
+): Promise<ConfigRead | undefined> {
+  const reply = await readReply(session, profile, "running", schema, known);
+  return reply.digest === known ? undefined : reply.parse();
+}
+
+/** A reply is parsed while it is received, unless it has the digest `skipped`: that one cannot be parsed later. */
+async function readReply(
+  session: NetconfSession,
+  profile: DeviceProfile,
+  source: Datastore,
+  schema: Schema,
+  skipped: string | undefined,
+): Promise<RawRead> {
   const { capabilities } = session;
   const mode = supportsWithDefaults(capabilities, "explicit")
     ? "explicit"
@@ -40,37 +62,40 @@ export async function readDatastore(
       : undefined;
   const basicMode = basicModeOf(capabilities.withDefaults?.basicMode);
   const defaultsMode = mode ?? basicMode;
-  const read = async (filter: Pick<ReadOptions, "filter">): Promise<ConfigRead> => {
+  const facts = { datastore: source, defaultsMode, basicMode } as const;
+  const read = async (filter: Pick<ReadOptions, "filter">, added: readonly ReadWarning[]): Promise<RawRead> => {
     const dataReader = new XmlDataReader(schema, deviceReadOptions(profile, defaultsMode));
-    const reply: { key?: ReplyKey; known?: ParsedReply | undefined } = {};
+    const reply: { key?: ReplyKey; digest?: string; known?: ParsedReply | undefined } = {};
     const isKnownReply = (digest: string, bytes: number): boolean => {
       reply.key = { digest, bytes, schema, profile, defaultsMode };
+      reply.digest = digestOfParts([digest, JSON.stringify([facts, added])]);
+      if (reply.digest === skipped) return true;
       reply.known = recallReply(session.target, reply.key);
       return reply.known !== undefined;
     };
     await getConfig(session, { source, dataReader, isKnownReply, ...filter, ...(mode && { withDefaults: mode }) });
+    const { digest } = reply;
+    if (digest !== undefined && digest === skipped) return { digest, parse: notParsed };
     const { result, dialectUse } = reply.known ?? { dialectUse: dataReader.dialectUse, result: dataReader.result() };
     if (reply.key !== undefined) rememberReply(session.target, { ...reply.key, result, dialectUse });
     dialects.set(session, dialectUse);
-    return configRead(result, {
-      target: session.target,
-      profile,
-      datastore: source,
-      defaultsMode,
-      basicMode,
-    });
+    const parsed = configRead(result, { target: session.target, profile, ...facts });
+    const warnings = [...(parsed.warnings ?? []), ...added];
+    return { digest, parse: () => withReplyDigest({ ...parsed, warnings }, digest) };
   };
   const filter = subtreeFilter(schema, profile);
-  if (filter === undefined) return read({});
+  if (filter === undefined) return read({}, []);
   try {
-    const family = await read({ filter });
-    return { ...family, warnings: [...(family.warnings ?? []), ...unreadModules(schema, profile)] };
+    return await read({ filter }, unreadModules(schema, profile));
   } catch (error) {
     // One top-level node that the device does not implement can make it reject the whole filter.
     if (!(error instanceof ProviderError) || error.reports.length === 0) throw error;
-    const whole = await read({});
-    return { ...whole, warnings: [...(whole.warnings ?? []), FILTER_REJECTED] };
+    return read({}, [FILTER_REJECTED]);
   }
+}
+
+function notParsed(): never {
+  throw new RangeError("a skipped reply has no configuration");
 }
 
 const FILTER_REJECTED: ReadWarning = {

@@ -3,14 +3,14 @@ import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
 import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { ConnectRequest, DeviceConnection, FetchModule, ListModules, Provider } from "../capability.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
-import type { ReadConfig } from "../read.ts";
+import { type ReadConfig, readsOf } from "../read.ts";
 import type { ReadState } from "../read-state.ts";
 import type { ProviderRegistry } from "../registry.ts";
 import { HttpChannel } from "../transport/http-channel.ts";
 import type { WriteConfig } from "../write.ts";
 import { RestconfClient } from "./client/restconf-client.ts";
 import { restconfDiscovery } from "./module-discovery.ts";
-import { readConfig } from "./read/read-config.ts";
+import { readReplies } from "./read/read-config.ts";
 import { readState } from "./read/read-state.ts";
 import { restconfOptionsOf, restconfOptionsSchema } from "./restconf-options.ts";
 import { openSession } from "./restconf-session.ts";
@@ -51,7 +51,7 @@ async function connect({ endpoint, profile, ...request }: ConnectRequest): Promi
     localAddress: channel.localAddress,
     announcement: [...capabilities, ...(contentId === undefined ? [] : [`content-id=${contentId}`])].sort(),
     ...restconfDiscovery(session),
-    readConfig: (schema) => readConfig(session, schema),
+    ...readsOf((schema, known) => readReplies(session, schema, known)),
     readState: (schema, path) => readState(session, schema, path),
     writer: (given) => restconfWriter({ ...session, profile: given }),
     close: () => channel.close(),

@@ -2,11 +2,14 @@
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { ProposalDocument } from "../../contract/documents.ts";
+import { editGoal } from "../../goal/edit-goal.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isStoreError } from "../../graph/store-error.ts";
-import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
+import type { DesiredDevice, DeviceWrites, RevisionBody } from "../../services/desired-state.ts";
+import type { CurrentGoal } from "../devices/current-goals.ts";
+import { keptDocument } from "../devices/goal-cache.ts";
 import { seenRevision } from "../devices/record-condition.ts";
 import { ownersOf } from "../plans/planning/missing-owners.ts";
 import { servicesOfDriftPlan, targetChecks } from "../plans/planning/target-checks.ts";
@@ -20,42 +23,102 @@ export async function planTarget(
 ): Promise<PlanTarget> {
   const { store, validationPolicy: policy } = context;
   const record = await context.device(device);
-  const desired = await context.imported(record);
-  refuseOtherModules(record, desired);
-  const goalBefore = await context.desiredGoal(desired);
+  const known = proposal === undefined && options === undefined ? await rememberedGoal(context, device) : undefined;
+  const { current, desired } = known === undefined ? await loadGoal(context, record) : { current: known };
+  refuseOtherModules(record, current.moduleSet);
+  const goalBefore = current.goal;
   const revision = await store.currentRevision();
   const base = {
     ...{ device: await context.referenceOf(record), goalBefore, revision, proposal },
     ...(policy === undefined ? {} : { validationPolicy: await store.documents.put(policyDocument(policy)) }),
   };
-  if (proposal === undefined) {
-    const earlier = await earlierGoal(context, desired, revision);
-    const owners = ownersOf(desired);
+  if (proposal === undefined || desired === undefined) {
+    const earlier = await earlierGoal(context, { device, moduleSet: current.moduleSet }, revision);
+    const owners = desired === undefined ? current.owners?.document : await storeOwners(context, desired, current);
     return {
       ...(options &&
+        desired &&
         (await targetChecks(context, record, await servicesOfDriftPlan(context, desired, options), options))),
       ...{ ...base, goalAfter: goalBefore, wish: undefined },
       ...(earlier === undefined || earlier.goal === goalBefore ? {} : { earlier }),
-      ...(owners === undefined ? {} : { owners: await store.documents.put(canonicalText(owners)) }),
+      ...(owners === undefined ? {} : { owners }),
     };
   }
   const document = await sharedDocument<ProposalDocument>(context.read, proposal);
   const body = await sharedDocument<RevisionBody>(context.read, document.body);
-  const items = new Map([...desired.items].map(([path, each]) => [path, each.item]));
-  applyWrites(items, entriesFor(body.devices, [device])[0]);
+  const [writes] = entriesFor(body.devices, [device]);
+  const goalAfter = await proposedGoal(context, desired, goalBefore, writes);
+  if (writes !== undefined && (writes.moduleSet ?? desired.moduleSet) === desired.moduleSet)
+    context.currentGoals.propose(device, current.written, { body: document.body, goal: goalAfter });
   const services = body.services.filter((each) => each.kind === "put");
   return {
     ...base,
     ...(await targetChecks(context, record, { services, ifWritten: [] }, options)),
-    goalAfter: await context.goalOf(desired.moduleSet, items.values()),
+    goalAfter,
     wish: entriesFor(document.wishes, [device])[0]?.wish,
   };
+}
+
+/** All that a drift check needs of the desired configuration, if it is known and its documents are still stored. */
+async function rememberedGoal(
+  { currentGoals, store }: ServerContext,
+  device: string,
+): Promise<CurrentGoal | undefined> {
+  const known = await currentGoals.get(device);
+  if (known?.owners === undefined) return undefined;
+  for (const digest of [known.goal, known.owners.document])
+    if ((await keptDocument(store.documents, digest)) !== digest) return undefined;
+  return known;
+}
+
+async function loadGoal(
+  context: ServerContext,
+  record: DeviceRecord,
+): Promise<{ readonly current: CurrentGoal; readonly desired?: DesiredDevice }> {
+  const { store, currentGoals } = context;
+  const subject = { kind: "device", id: record.id } as const;
+  const written = await store.newestRevision(subject);
+  const until = await store.currentRevision();
+  const known = await currentGoals.get(record.id);
+  const desired = await context.imported(record);
+  if ((await store.newestRevision(subject)) !== written) return loadGoal(context, record);
+  refuseOtherModules(record, desired.moduleSet);
+  const goal = (await keptDocument(store.documents, known?.goal)) ?? (await context.desiredGoal(desired));
+  const current = { written, moduleSet: desired.moduleSet, goal };
+  currentGoals.set(record.id, current, until);
+  return { current, desired };
+}
+
+async function storeOwners(
+  { store, currentGoals }: ServerContext,
+  desired: DesiredDevice,
+  current: CurrentGoal,
+): Promise<string | undefined> {
+  const owners = ownersOf(desired);
+  const document = owners && (await store.documents.put(canonicalText(owners)));
+  currentGoals.set(desired.device, { ...current, owners: { document } }, current.written);
+  return document;
+}
+
+async function proposedGoal(
+  context: ServerContext,
+  { moduleSet, items: before }: DesiredDevice,
+  goalBefore: string,
+  writes: DeviceWrites | undefined,
+): Promise<string> {
+  if (writes === undefined) return goalBefore;
+  const edit = { before, remove: writes.remove, put: writes.put.map(({ item }) => item) };
+  const edited = editGoal(await context.schemaOf(moduleSet), { ...edit, text: await context.read(goalBefore) });
+  if (edited !== undefined) return context.store.documents.put(edited);
+  const items = new Map([...before].map(([path, each]) => [path, each.item]));
+  applyWrites(items, writes);
+  return context.goalOf(moduleSet, items.values());
 }
 
 /** The goal when the device was last read. Undefined if it is pruned, had other modules, or nothing was recorded since. */
 async function earlierGoal(
   context: ServerContext,
-  { device, moduleSet }: DesiredDevice,
+  { device, moduleSet }: Pick<DesiredDevice, "device" | "moduleSet">,
   current: number,
 ): Promise<PlanTarget["earlier"]> {
   const since = await seenRevision(context.store, device);
@@ -70,8 +133,8 @@ async function earlierGoal(
 }
 
 /** Configurations of different module sets cannot be compared. */
-function refuseOtherModules({ name, moduleSet }: DeviceRecord, desired: DesiredDevice): void {
-  if (moduleSet === desired.moduleSet) return;
+function refuseOtherModules({ name, moduleSet }: DeviceRecord, desired: string): void {
+  if (moduleSet === desired) return;
   throw new RefusedError(
     `the YANG modules of ${name} changed since its last import. Review with: tenure import ${name} --preview; then run: tenure import ${name} (with --keep-desired if it lost its configuration)`,
     [],

@@ -24,7 +24,7 @@ export class GoalCache {
   async store(moduleSet: string, schema: Schema, items: readonly Item[]): Promise<string> {
     const key = digestOf(JSON.stringify([moduleSet, items]));
     const goal =
-      (await this.#kept(this.#goals.get(key))) ??
+      (await keptDocument(this.#documents, this.#goals.get(key))) ??
       (await this.#documents.put(renderGoal(must("desired state", treeFromItems(schema, items)))));
     this.#goals.set(key, goal);
     return goal;
@@ -33,14 +33,16 @@ export class GoalCache {
   /** The graph store returns the same items until a revision changes the device. */
   async storeDesired({ moduleSet, items }: DesiredDevice, schema: Schema): Promise<string> {
     const list = (): readonly Item[] => Array.from(items.values(), ({ item }) => item);
-    const goal = (await this.#kept(this.#ofDevices.get(items))) ?? (await this.store(moduleSet, schema, list()));
+    const goal =
+      (await keptDocument(this.#documents, this.#ofDevices.get(items))) ??
+      (await this.store(moduleSet, schema, list()));
     this.#ofDevices.set(items, goal);
     return goal;
   }
+}
 
-  /** Puts a known goal again, which keeps it from being pruned. Undefined if it is lost. */
-  async #kept(known: string | undefined): Promise<string | undefined> {
-    const stored = known === undefined ? undefined : await this.#documents.get(known).catch(() => undefined);
-    return stored && this.#documents.put(stored);
-  }
+/** Puts a known document again, which keeps it from being pruned. Undefined if it is lost. */
+export async function keptDocument(documents: DocumentStore, known: string | undefined): Promise<string | undefined> {
+  const stored = known === undefined ? undefined : await documents.get(known).catch(() => undefined);
+  return stored && documents.put(stored);
 }

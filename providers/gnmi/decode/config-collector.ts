@@ -8,7 +8,15 @@ import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { managedRoots } from "../../../plan/device/scope/managed-scope.ts";
 import type { Notification, TypedValue } from "../../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
-import { type ConfigRead, UNKNOWN_EXPLICITNESS, configFromJson, withoutState } from "../../read.ts";
+import {
+  type ConfigRead,
+  type RawRead,
+  UNKNOWN_EXPLICITNESS,
+  configFromJson,
+  digestOfParts,
+  withReplyDigest,
+  withoutState,
+} from "../../read.ts";
 import { stateFromJson } from "../../read-state.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import { MAX_REPLY_BYTES, configTooLarge } from "../../transport/limits.ts";
@@ -83,9 +91,16 @@ export class ConfigCollector {
     }
   }
 
-  result(): ConfigRead {
+  /** Only whole texts have a digest. It leaves out the timestamps of the notifications. */
+  raw(): RawRead {
+    const texts = this.#texts && [...this.#texts].flatMap(([id, { bytes }]) => [id, bytes]);
+    const digest = texts && digestOfParts([[...this.#keySpellings].join(), ...texts]);
+    return { digest, parse: () => this.result(digest) };
+  }
+
+  result(digest?: string): ConfigRead {
     const direct = this.#texts && this.#readTexts(this.#texts);
-    if (direct !== undefined) return direct;
+    if (direct !== undefined) return withReplyDigest(direct, digest);
     this.#mergeTexts();
     const read = this.#read(this.#document.json());
     return { ...read, warnings: [...(read.warnings ?? []), ...this.#document.warnings()] };

@@ -1,11 +1,13 @@
 /** Reads the configuration: the datastore resource, or each top-level node if that is refused. */
 import { decodeLossy } from "../../../codec/decode-text.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
+import type { ReadWarning } from "../../../model/unmanaged.ts";
 import { managedRoots, unreadModules } from "../../../plan/device/scope/managed-scope.ts";
 import { replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
-import { type ConfigRead, UNKNOWN_EXPLICITNESS } from "../../read.ts";
+import { type ConfigRead, type RawRead, UNKNOWN_EXPLICITNESS, digestOfParts, withReplyDigest } from "../../read.ts";
 import { MAX_REPLY_BYTES, configTooLarge } from "../../transport/limits.ts";
+import { bodyKind } from "../client/reply-document.ts";
 import { type Reply, entityTagOf, isMissing, isRefusal, isSuccess } from "../client/restconf-client.ts";
 import { type RestconfSession, capabilityOf, send } from "../restconf-session.ts";
 import { type Part, decodeConfig } from "./decode-config.ts";
@@ -13,8 +15,18 @@ import { type Part, decodeConfig } from "./decode-config.ts";
 type Defaults = Pick<ConfigRead, "defaultsMode" | "basicMode">;
 
 export async function readConfig(session: RestconfSession, schema: Schema): Promise<ConfigRead> {
+  return (await readReplies(session, schema)).parse();
+}
+
+/** Parses at once unless the digest is `known`, since a refusal may only show in the body. */
+export async function readReplies(session: RestconfSession, schema: Schema, known?: string): Promise<RawRead> {
   const advertised = /basic-mode=([\w-]+)/u.exec(capabilityOf(session, "defaults") ?? "")?.[1];
-  const read = (defaults: Defaults): Promise<ConfigRead> => new ConfigReader(session, schema, defaults).read();
+  const read = async (defaults: Defaults): Promise<RawRead> => {
+    const raw = await new ConfigReader(session, schema, defaults).read();
+    if (raw.digest === known) return raw;
+    const parsed = raw.parse();
+    return { digest: raw.digest, parse: () => parsed };
+  };
   if (advertised === "explicit" || advertised === "trim")
     return read({ basicMode: advertised, defaultsMode: advertised });
   if (advertised === undefined || capabilityOf(session, "with-defaults") === undefined)
@@ -48,11 +60,11 @@ class ConfigReader {
     this.#deadline = performance.now() + replyTimeouts(session.profile).readMs;
   }
 
-  async read(): Promise<ConfigRead> {
+  async read(): Promise<RawRead> {
     const { client, options, profile } = this.#session;
     const root = options.read === "root" ? await this.#get("") : undefined;
     if (root !== undefined && root.status !== 413 && client.optional(root) && !isBlank(root))
-      return this.#decode([{ reply: root }], entityTagOf(root));
+      return this.#decode([{ reply: root }], entityTagOf(root), []);
     // The tag is read first, so that a change between two parts fails the write that is based on them.
     const entityTag = options.ifMatch ? await readDatastoreTag(this.#session) : undefined;
     const replies: Part[] = [];
@@ -60,8 +72,7 @@ class ConfigReader {
     // IOS-XE answers 204 for a container without data.
     const parts = replies.filter(({ reply }) => reply.status === 200);
     if (parts.length === 0 && !statesEmpty(root, replies)) throw this.#noData(root);
-    const read = this.#decode(parts, entityTag);
-    return { ...read, warnings: [...(read.warnings ?? []), ...unreadModules(this.#schema, profile)] };
+    return this.#decode(parts, entityTag, unreadModules(this.#schema, profile));
   }
 
   async #getPart(node: DataSchemaNode): Promise<Reply> {
@@ -83,13 +94,21 @@ class ConfigReader {
     throw configTooLarge(this.#session.client.target);
   }
 
-  #decode(parts: readonly Part[], entityTag: string | undefined): ConfigRead {
+  #decode(parts: readonly Part[], entityTag: string | undefined, added: readonly ReadWarning[]): RawRead {
     const { client, profile } = this.#session;
     const context = { target: client.target, profile, datastore: "running", ...this.#defaults };
-    return decodeConfig({ client, schema: this.#schema }, parts, {
-      ...context,
-      ...(entityTag === undefined ? {} : { entityTag }),
-    });
+    const digest = digestOfParts([
+      JSON.stringify([this.#defaults, added]),
+      ...parts.flatMap(({ node, reply }) => [JSON.stringify([node?.id, bodyKind(reply)]), reply.body]),
+    ]);
+    const parse = (): ConfigRead => {
+      const read = decodeConfig({ client, schema: this.#schema }, parts, {
+        ...context,
+        ...(entityTag === undefined ? {} : { entityTag }),
+      });
+      return withReplyDigest({ ...read, warnings: [...(read.warnings ?? []), ...added] }, digest);
+    };
+    return { digest, parse };
   }
 
   #noData(root: Reply | undefined): ProviderError {
