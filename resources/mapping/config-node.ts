@@ -37,11 +37,13 @@ export class ConfigNode {
 
   /** A descendant. `keys` belong to the last step; the empty path is this node. */
   at(path: string, ...keys: readonly Scalar[]): ConfigNode {
-    const steps = path === "" ? [] : path.split("/");
+    const steps = stepsOf(path);
     let at = this.#at;
-    for (const [index, step] of steps.entries()) {
+    let left = steps.length;
+    for (const step of steps) {
       if ("reason" in at) break;
-      at = childLocation(this.#mapping.schema, at, step, index === steps.length - 1 ? keys : []);
+      left -= 1;
+      at = childLocation(this.#mapping.schema, at, step, left === 0 ? keys : NO_KEYS);
       // One bad step is one error, however many fields are written below it.
       if ("reason" in at) at = { ...at, field: this.#field };
     }
@@ -315,6 +317,20 @@ export class ConfigNode {
     if ("reason" in result) this.#mapping.errors.push(result);
     else this.#mapping.items.push(result);
   }
+}
+
+const NO_KEYS: readonly Scalar[] = [];
+const MAX_SPLIT_PATHS = 5000;
+const splitPaths = new Map<string, readonly string[]>();
+
+/** Families use few paths, each for every list entry. */
+function stepsOf(path: string): readonly string[] {
+  let steps = splitPaths.get(path);
+  if (steps === undefined) {
+    steps = path === "" ? [] : path.split("/");
+    if (splitPaths.size < MAX_SPLIT_PATHS) splitPaths.set(path, steps);
+  }
+  return steps;
 }
 
 function sameMeaning(meaning: (text: string) => unknown, present: string, given: Scalar): boolean {

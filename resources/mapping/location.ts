@@ -1,4 +1,5 @@
 /** Steps through a device's schema by local names, and types keys and values on the way. */
+import { getOrCreate } from "../../model/grouped.ts";
 import { type InstancePath, type KeyValue, type PathSegment, formatSegment, parentPathText } from "../../model/path.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
 import type { PlainValue } from "../../model/value.ts";
@@ -30,9 +31,8 @@ export function childLocation(
   step: string,
   keys: readonly Scalar[],
 ): Location | Problem {
-  const names = step.split("|");
-  const node = names.map((name) => childNamed(schema, parent.schema, name)).find((each) => each?.config === true);
-  if (node === undefined) return unsupported(`${parent.text}/${names.join(" or ")}`);
+  const { node, words } = resolveStep(schema, parent.schema, step);
+  if (node === undefined) return unsupported(`${parent.text}/${words}`);
   const segment = segmentOf(schema, node, keys);
   if ("reason" in segment) return segment;
   return {
@@ -40,6 +40,25 @@ export function childLocation(
     text: `${parent.text}/${formatSegment(segment, parent.schema?.module)}`,
     schema: node,
   };
+}
+
+interface Step {
+  readonly node: DataSchemaNode | undefined;
+  /** Its names, for an error. */
+  readonly words: string;
+}
+
+/** Reading a device's resources takes the same steps below every list entry. */
+const STEPS = new WeakMap<object, Map<string, Step>>();
+
+function resolveStep(schema: Schema, parent: DataSchemaNode | undefined, step: string): Step {
+  const known = STEPS.get(parent ?? schema)?.get(step);
+  if (known !== undefined) return known;
+  const names = step.split("|");
+  const node = names.map((name) => childNamed(schema, parent, name)).find((each) => each?.config === true);
+  const resolved = { node, words: names.join(" or ") };
+  getOrCreate(STEPS, parent ?? schema, () => new Map()).set(step, resolved);
+  return resolved;
 }
 
 function segmentOf(schema: Schema, node: DataSchemaNode, keys: readonly Scalar[]): PathSegment | Problem {
