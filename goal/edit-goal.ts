@@ -73,7 +73,9 @@ function subtreeOf(schema: Schema, text: string, stays: (entry: string) => boole
 /** The items of the subtree after the edit, and those that it needs above itself. */
 function itemsOf(subtree: Subtree, before: GoalEdit["before"], changed: ReadonlyMap<string, Item | undefined>): Item[] {
   const { text, path, list } = subtree;
-  const isInside = (each: string): boolean => each.startsWith(text) && /^$|[/[]/u.test(each.charAt(text.length));
+  // V8 compares a slice several times faster than it runs `startsWith`.
+  const isInside = (each: string): boolean =>
+    each.substring(0, text.length) === text && /^$|[/[]/u.test(each.charAt(text.length));
   const items: Item[] = [];
   for (const { item } of before.values()) if (isInside(item.path) && !changed.has(item.path)) items.push(item);
   for (const item of changed.values()) if (item !== undefined && isInside(item.path)) items.push(item);

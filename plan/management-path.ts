@@ -69,6 +69,8 @@ function interfacesWith(tree: DataTree, address: string): readonly InstancePath[
   const wanted = hostPart(address);
   const isWanted = (value: Value): boolean => {
     const text = pathText(value);
+    // Only an IPv6 address has several spellings.
+    if (wanted.includes(":") ? !text.includes(":") : !text.startsWith(wanted)) return false;
     return text.length <= MAX_ADDRESS && hostPart(text) === wanted;
   };
   const found: InstancePath[] = [];

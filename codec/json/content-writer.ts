@@ -2,7 +2,6 @@
  * Writes a configuration as a content document, and returns the tree that reading that text would give, so that nobody
  * has to parse it. The text is that of `dataToJson` in our own dialect, with origins and in canonical order and layout.
  */
-import { compareText } from "../../model/compare-text.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
 import { type Children, type DataNode, type DataTree, type ParentNode, isUserOrdered } from "../../model/tree.ts";
 import type { PlainValue, Value } from "../../model/value.ts";
@@ -23,20 +22,20 @@ interface Written {
   readonly node: DataNode;
 }
 
-interface Child {
-  readonly key: string;
-  readonly node: DataNode;
-}
+type Child = readonly [key: string, node: DataNode];
 
+/** A member of a JSON object. */
 interface Member {
   readonly name: string;
   readonly text: string;
-  readonly children: readonly Child[];
+  /** A key leaf and an annotation have neither a child nor entries. */
+  readonly child: Child | undefined;
+  readonly entries: readonly Child[] | undefined;
 }
 
 /** Entries of shorter lists are written again each time. */
 const LONG_LIST = 16;
-const NONE: readonly Child[] = [];
+const UNKNOWN_ORIGIN = canonical(originToJson("unknown"));
 
 /** Trees that share list entries with one that this writer has written or returned cost only their differences. */
 export class ContentWriter {
@@ -59,47 +58,53 @@ export class ContentWriter {
       for (const [index, key] of parent.schema.keys.entries()) {
         const value = parent.keys[index];
         if (value === undefined) throw new RangeError(`entry of ${parent.schema.schemaPath} lacks key ${key.name}`);
-        members.push({ name: key.name, text: this.#value(value, key), children: NONE });
+        insert(members, { name: key.name, text: this.#value(value, key), child: undefined, entries: undefined });
       }
     }
-    members.sort((a, b) => compareText(a.name, b.name));
     const children = new Map<string, DataNode>();
-    const parts: string[] = [];
-    for (const member of members) {
+    let text = "";
+    for (const { name, text: value, child, entries } of members) {
       // YANG identifiers need no escapes.
-      parts.push(`"${member.name}":${member.text}`);
-      for (const { key, node } of member.children) children.set(key, node);
+      text += `${text === "" ? '"' : ',"'}${name}":${value}`;
+      if (child !== undefined) children.set(child[0], child[1]);
+      if (entries !== undefined) for (const [key, node] of entries) children.set(key, node);
     }
-    return { text: `{${parts.join(",")}}`, children };
+    return { text: `{${text}}`, children };
   }
 
+  /** Sorted by name. */
   #members(source: Children, parentModule: string | undefined): Member[] {
     const members: Member[] = [];
-    let lists: Map<DataSchemaNode, [string, DataNode][]> | undefined;
-    for (const each of source) {
-      const [key, node] = each;
+    let lists: Map<DataSchemaNode, Child[]> | undefined;
+    for (const child of source) {
+      const node = child[1];
+      const name = nameOf(node.schema, parentModule);
       if (node.kind === "entry" || node.kind === "leaf-list-entry") {
         lists ??= new Map();
-        if (lists.get(node.schema)?.push(each) === undefined) lists.set(node.schema, [each]);
-      } else if (node.kind !== "leaf" || node.origin !== "default") {
-        const written = this.#node(node);
-        if (node.kind === "container" && !node.schema.presence && written.text === "{}") continue;
-        const name = nameOf(node.schema, parentModule);
-        members.push({ name, text: written.text, children: [{ key, node: written.node }] });
-        if (node.kind === "leaf" && node.origin !== "set")
-          members.push({ name: `@${name}`, text: canonical(originToJson(node.origin)), children: NONE });
+        if (lists.get(node.schema)?.push(child) === undefined) lists.set(node.schema, [child]);
+      } else if (node.kind !== "leaf") {
+        const { text, node: written } = this.#node(node);
+        if (node.kind === "anydata" || node.schema.presence || text !== "{}")
+          insert(members, { name, text, child: [child[0], written], entries: undefined });
+      } else if (node.origin !== "default") {
+        insert(members, { name, text: this.#value(node.value, node.schema), child, entries: undefined });
+        if (node.origin === "unknown")
+          insert(members, { name: `@${name}`, text: UNKNOWN_ORIGIN, child: undefined, entries: undefined });
       }
     }
-    for (const [schema, entries] of lists ?? []) {
-      const texts: string[] = [];
-      const children = inCanonicalOrder(schema, entries).map(([key, node]): Child => {
-        const written = entries.length < LONG_LIST ? this.#node(node) : this.#remembered(node);
-        texts.push(written.text);
-        return { key, node: written.node };
-      });
-      members.push({ name: nameOf(schema, parentModule), text: `[${texts.join(",")}]`, children });
-    }
+    if (lists !== undefined)
+      for (const [schema, entries] of lists) insert(members, this.#list(nameOf(schema, parentModule), schema, entries));
     return members;
+  }
+
+  #list(name: string, schema: DataSchemaNode, source: readonly Child[]): Member {
+    const texts: string[] = [];
+    const entries = inCanonicalOrder(schema, source).map(([key, node]): Child => {
+      const written = source.length < LONG_LIST ? this.#node(node) : this.#remembered(node);
+      texts.push(written.text);
+      return [key, written.node];
+    });
+    return { name, text: `[${texts.join(",")}]`, child: undefined, entries };
   }
 
   #remembered(node: DataNode): Written {
@@ -145,6 +150,17 @@ export class ContentWriter {
   }
 }
 
+/** Objects have few members, for which this is faster than sorting. */
+function insert(members: Member[], member: Member): void {
+  let at = members.length;
+  for (; at > 0; at -= 1) {
+    const before = members[at - 1];
+    if (before === undefined || before.name < member.name) break;
+    members[at] = before;
+  }
+  members[at] = member;
+}
+
 function nameOf(schema: DataSchemaNode, parentModule: string | undefined): string {
   return schema.module === parentModule ? schema.name : schema.id;
 }
@@ -153,10 +169,7 @@ function canonical(json: JsonValue): string {
   return formatJson(json, { layout: "canonical" });
 }
 
-function inCanonicalOrder(
-  schema: DataSchemaNode,
-  entries: readonly [string, DataNode][],
-): readonly [string, DataNode][] {
+function inCanonicalOrder(schema: DataSchemaNode, entries: readonly Child[]): readonly Child[] {
   if (entries.length === 1 || isUserOrdered(schema)) return entries;
   const valuesOf = (node: DataNode): readonly Value[] =>
     node.kind === "entry" ? node.keys : node.kind === "leaf-list-entry" ? [node.value] : [];

@@ -49,13 +49,20 @@ export function acceptsLiteral(rules: readonly SecretRule[], node: DataSchemaNod
 
 function firstMatch(rules: readonly SecretRule[], node: DataSchemaNode): SecretReturn | undefined {
   if (node.kind !== "leaf" && node.kind !== "leaf-list") return undefined;
-  const known = getOrCreate(verdicts, rules, () => new WeakMap());
-  if (!known.has(node)) known.set(node, rules.find((rule) => applies(rule, node))?.returned);
-  return known.get(node);
+  if (latest?.rules !== rules) latest = { rules, known: getOrCreate(verdicts, rules, () => new WeakMap()) };
+  let verdict = latest.known.get(node);
+  if (verdict === undefined) {
+    verdict = rules.find((rule) => applies(rule, node))?.returned ?? "none";
+    latest.known.set(node, verdict);
+  }
+  return verdict === "none" ? undefined : verdict;
 }
 
+type Verdicts = WeakMap<DataSchemaNode, SecretReturn | "none">;
+
 /** A configuration has many instances of few schema nodes, and a vendor profile has dozens of rules. */
-const verdicts = new WeakMap<readonly SecretRule[], WeakMap<DataSchemaNode, SecretReturn | undefined>>();
+const verdicts = new WeakMap<readonly SecretRule[], Verdicts>();
+let latest: { readonly rules: readonly SecretRule[]; readonly known: Verdicts } | undefined;
 
 function applies(rule: SecretRule, node: LeafSchema | LeafListSchema): boolean {
   if ("path" in rule) return rule.path === node.schemaPath;

@@ -19,6 +19,7 @@ import { canonicalText, readFormat, readObservation, treeOfContent } from "../..
 import { desiredNow } from "../current-desired.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { type TakenConfiguration, configurationToImport, learnFromRevision, redacted } from "./imported-changes.ts";
+import { noteImportedGoal } from "./imported-goal.ts";
 import { IMPORTED, recordCondition, recordMatch, seenRevision } from "../record-condition.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
@@ -57,6 +58,9 @@ export function observationSteps(
           ? await changeOfImport(context, key, observed)
           : await recordedChange(context, observed, { key, actor, cause: { kind: "import", submission, observation } });
       const unchanged = changesNothing(body);
+      const { content, items, moduleSet } = observed;
+      if (recorded !== undefined && content !== undefined)
+        noteImportedGoal(context.currentGoals, { before, body, revision: recorded, moduleSet, content, items });
       const revision = recorded ?? (await context.store.currentRevision());
       if (mode === "record" && keeps) {
         if (!unchanged) await recordUncompared(context.store, device, "not compared since its modules changed");
@@ -275,6 +279,8 @@ type TypedObservation = ObservedDevice &
     readonly moduleSet: string;
     /** The running configuration, for an import. */
     readonly shown?: DataTree;
+    /** Digest of the running configuration, if `items` are exactly its nodes. */
+    readonly content?: string;
   };
 
 async function observedDevice(
@@ -295,6 +301,7 @@ async function observedDevice(
     device,
     items: itemsOf(tree),
     shown,
+    ...(tree === shown && { content: document.content }),
     observation,
     moduleSet: document.moduleSet,
     ...(seen === undefined ? {} : { seen }),

@@ -132,10 +132,10 @@ test.each(["netconf", "gnmi", "restconf"] as const)(
   },
 );
 
-test("the first check after an import plans nothing, and pruned documents are stored again", async () => {
+test("the first check after an import loads and plans nothing, and pruned documents are stored again", async () => {
   const { store, drift } = await openLab("netconf");
   const first = await drift();
-  expect(first).toMatchObject({ outcome: { kind: "in-sync" }, planned: false });
+  expect(first).toMatchObject(UNCHANGED);
   const { observation } = first.outcome as { readonly observation: string };
   expect(await store.documents.removeIfOlder(observation, Date.now() + 60_000)).toBe("removed");
   expect(await drift()).toMatchObject({ outcome: first.outcome, planned: true });
