@@ -1,5 +1,4 @@
 /** The activity `runBatch`. A slow call does not hold up the others: their results are signalled to the workflow. */
-import { setMaxListeners } from "node:events";
 import { Context } from "@temporalio/activity";
 import {
   BATCH_RESULTS_SIGNAL,
@@ -27,7 +26,6 @@ export function withBatches<Activities extends object>(activities: Activities): 
       const activity = byName.get(name);
       if (activity === undefined)
         throw toApplicationFailure(new RefusedError(`this worker has no activity ${name}`, []));
-      setMaxListeners(0, Context.current().cancellationSignal);
       return withHeartbeat(() => collect(calls.map((call) => runCall(activity, call))));
     },
   };

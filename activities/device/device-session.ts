@@ -68,7 +68,9 @@ interface Attempt {
 }
 
 function withAttempt<T>(work: (attempt: Attempt) => Promise<T>): Promise<T> {
-  const { cancellationSignal: signal, info } = Context.current();
+  const { cancellationSignal, info } = Context.current();
+  // An attempt may open a session to each device of a batch. Each listens to a signal of its own.
+  const signal = AbortSignal.any([cancellationSignal]);
   const deadline = performance.now() + info.startToCloseTimeoutMs - RESERVE_MS;
   return withHeartbeat(() => work({ signal, deadline }));
 }

@@ -17,6 +17,7 @@ import type { Handled } from "../../faults/request-gate.ts";
 import { reportXml } from "../../report.ts";
 import { type RpcError, protocolError } from "../../rpc-error.ts";
 import type { RequestRole } from "../../rpc-log.ts";
+import { type WrittenData, configText } from "./config-text.ts";
 import { configFromDialect, configInDialect } from "./dialect.ts";
 import { type SessionId, baseNamespace, monitoringNamespace } from "./netconf-names.ts";
 import type { ConfigSource, ProtocolRequest } from "./protocol-request.ts";
@@ -31,7 +32,7 @@ export function executeRequest(
   session: SessionId,
   request: ProtocolRequest,
   faults: readonly Fault[],
-): Handled<XmlElement> {
+): Handled<XmlElement | WrittenData> {
   if (request.kind === "get" || request.kind === "get-config" || request.kind === "get-schema") {
     return read(device, request, faults);
   }
@@ -64,7 +65,7 @@ export function roleOf(device: Device, request: ProtocolRequest): RequestRole | 
   }
 }
 
-function read(device: Device, request: ReadRequest, faults: readonly Fault[]): Handled<XmlElement> {
+function read(device: Device, request: ReadRequest, faults: readonly Fault[]): Handled<XmlElement | WrittenData> {
   if (request.kind === "get-schema") {
     const found = findModuleText(device.library, request.identifier, request.version);
     if (found.kind === "error") return { errors: [found.error] };
@@ -73,10 +74,18 @@ function read(device: Device, request: ReadRequest, faults: readonly Fault[]): H
   }
   const tree =
     request.kind === "get" ? device.withState(device.read("running", faults)) : device.read(request.source, faults);
+  const text = isPlainRead(device, request) ? configText(tree) : "";
+  if (text !== "") return { errors: [], value: { kind: "written", text } };
   const config = configOf(device, tree, request.report);
   const content = request.kind === "get" ? [...config, ...stateOf(device)] : config;
   const children = request.filter === undefined ? content : filterSubtree(device.schema, content, request.filter);
   return { errors: [], value: xmlElement({ namespace: baseNamespace, name: "data", children }) };
+}
+
+/** The reply shows the whole tree as it is stored. */
+function isPlainRead({ offer: { dialect }, recording }: Device, request: ReadRequest): boolean {
+  if (request.kind !== "get-config" || request.filter !== undefined || request.report !== "explicit") return false;
+  return (recording ?? dialect.configNamespace ?? dialect.commitTimeAttribute) === undefined;
 }
 
 function configOf({ offer, recording, changedAt }: Device, tree: DataTree, mode: ReportMode): readonly XmlElement[] {

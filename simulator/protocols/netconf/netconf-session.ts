@@ -13,6 +13,7 @@ import {
 } from "../../../codec/xml/xml-element.ts";
 import type { Device } from "../../device.ts";
 import type { Handled, RequestGate } from "../../faults/request-gate.ts";
+import { type WrittenData, openElement, withContent } from "./config-text.ts";
 import { commitResults, withBasePrefix } from "./dialect.ts";
 import { EventStream } from "./event-stream.ts";
 import { executeRequest, roleOf } from "./execute-request.ts";
@@ -165,27 +166,30 @@ export class NetconfServerSession {
     if (operation.name === "close-session" && served.errors.length === 0) this.#end("end");
   }
 
-  #reply(rpc: XmlElement, warnings: readonly string[], { errors, value }: Handled<XmlElement>): void {
+  #reply(rpc: XmlElement, warnings: readonly string[], { errors, value }: Handled<XmlElement | WrittenData>): void {
     const { schema, offer } = this.#options.device;
     const all = [
       ...warnings.map((text) => applicationError("operation-failed", text, { severity: "warning" })),
       ...errors,
     ];
-    const content = errors.length > 0 ? [] : [value ?? xmlElement({ namespace: baseNamespace, name: "ok" })];
+    const element = value?.kind === "written" ? openElement(baseNamespace, "data") : value;
+    const content = errors.length > 0 ? [] : [element ?? xmlElement({ namespace: baseNamespace, name: "ok" })];
     const messages = all.map((error) => rpcErrorToXml(schema, error));
     const operation = childElements(rpc)[0]?.name ?? "";
     const encloses = offer.dialect.commitResults === true && ["commit", "validate"].includes(operation);
     const before = encloses ? [commitResults(operation, messages, errors.length > 0 ? "failed" : "ok")] : messages;
-    this.#send(replyElement(rpc.attributes, [...before, ...content]));
+    const data = errors.length === 0 && value?.kind === "written" ? value : undefined;
+    this.#send(replyElement(rpc.attributes, [...before, ...content]), data);
   }
 
-  #send(element: XmlElement): void {
+  /** `data` goes into the last child of the element. */
+  #send(element: XmlElement, data?: WrittenData): void {
     const { prefix, prolog = "", lineFeedAfterMarker = false } = this.#options.device.offer.dialect;
     const text = formatXml(prefix === undefined ? element : withBasePrefix(element, prefix));
     if (text.kind === "failed") throw new TypeError(`a message cannot be written: ${text.error.message}`);
     const { maxChunkBytes, wire } = this.#options;
     const framed = encodeMessage(
-      prolog + text.value,
+      prolog + (data === undefined ? text.value : withContent(text.value, 2, data.text)),
       this.#framing,
       maxChunkBytes === undefined ? {} : { maxChunkBytes },
     );

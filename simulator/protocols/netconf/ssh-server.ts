@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { createHash, createPrivateKey, sign } from "node:crypto";
 import ssh2, { type AuthContext, type Connection, type ParsedKey, type ServerChannel } from "ssh2";
 import type { FrontEnd } from "../front-end.ts";
 import type { Credentials, Logins } from "../logins.ts";
@@ -41,7 +41,7 @@ export class SshServer implements FrontEnd {
     for (const { name, publicKey } of options.logins.users) {
       if (publicKey !== undefined) this.#userKeys.set(name, readKey(publicKey, `key of ${name}`));
     }
-    const ssh = new ssh2.Server({ hostKeys: [options.hostKey] }, (connection, { port }) =>
+    const ssh = new ssh2.Server({ hostKeys: [{ key: signingKey(this.#key) }] }, (connection, { port }) =>
       this.#serve(connection, port),
     );
     this.#listener = new LoopbackListener(options.port, (socket) => ssh.injectSocket(socket));
@@ -138,6 +138,13 @@ export class SshServer implements FrontEnd {
       });
     }
   }
+}
+
+/** The library decodes the key again for each signature, which is most of the cost of a login. */
+function signingKey(key: ParsedKey): ParsedKey {
+  if (key.type !== "ecdsa-sha2-nistp256" || !key.isPrivateKey()) return key;
+  const decoded = createPrivateKey(key.getPrivatePEM());
+  return Object.assign(key, { sign: (data: Buffer): Buffer => sign("sha256", data, decoded) });
 }
 
 function readKey(text: string, what: string): ParsedKey {
