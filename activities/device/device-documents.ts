@@ -95,16 +95,49 @@ export class DeviceDocuments {
   /** Leaves out what is the device's own business, seals secrets, and stores content and observation. */
   async keep(
     device: DeviceReference,
-    { profile, knowledge }: DeviceKnowledge,
+    known: DeviceKnowledge,
     read: ConfigRead,
     preview = false,
   ): Promise<KeptObservation> {
+    const { tree, scope } = await this.#keepParts(device, known.profile, read, preview);
+    const writer = new ContentWriter(tree.schema);
+    const content = await this.put(cacheContent(tree, writer).text);
+    const observation = await this.#keepObservation(device, known, { read, content, scope });
+    if (!preview) this.lastReads.remember(device, known.knowledge, read, { observation, content, scope });
+    return { observation, content, tree, writer, read, scope };
+  }
+
+  /** `keep` for a read that is known to have this stored content. Returns the digest of the observation. */
+  async keepStored(
+    device: DeviceReference,
+    known: DeviceKnowledge,
+    read: ConfigRead,
+    content: string,
+  ): Promise<string> {
+    const { scope } = await this.#keepParts(device, known.profile, read, false);
+    const observation = await this.#keepObservation(device, known, { read, content, scope });
+    this.lastReads.remember(device, known.knowledge, read, { observation, content, scope });
+    return observation;
+  }
+
+  async #keepParts(
+    device: DeviceReference,
+    profile: DeviceProfile,
+    read: ConfigRead,
+    preview: boolean,
+  ): Promise<Pick<KeptObservation, "tree" | "scope">> {
     const own = withoutReserved(read.tree, profile.quirks);
     const report = scopeReport({ ...read, tree: own }, profile);
     const scope = await this.#keepScope(report);
     const tree = await this.seal(device, preview ? withSecrets(profile, report.possibleSecrets) : profile, own);
-    const writer = new ContentWriter(tree.schema);
-    const content = await this.put(cacheContent(tree, writer).text);
+    return { tree, scope };
+  }
+
+  #keepObservation(
+    device: DeviceReference,
+    { profile, knowledge }: DeviceKnowledge,
+    { read, content, scope }: Pick<KeptObservation, "read" | "content" | "scope">,
+  ): Promise<string> {
     const document: ObservationDocument = {
       format: "tenure-observation/1",
       device: device.id,
@@ -117,9 +150,7 @@ export class DeviceDocuments {
       content,
       ...(scope.scopeReport === undefined ? {} : { scopeReport: scope.scopeReport }),
     };
-    const stored = { observation: await this.put(canonicalText(document)), content, scope };
-    if (!preview) this.lastReads.remember(device, knowledge, read, stored);
-    return { ...stored, tree, writer, read };
+    return this.put(canonicalText(document));
   }
 
   async #keepScope(report: ScopeReport): Promise<ScopeSummary> {

@@ -44,6 +44,7 @@ export interface Verification {
 }
 
 function towardsExpected({ expected, device, operations: written }: PlannedChange, live: Live): readonly Operation[] {
+  if (expected.roots === live.tree.roots) return [];
   return compareSeen(expected, live.tree, { defaultsMode: live.basicMode, device, written }).operations;
 }
 

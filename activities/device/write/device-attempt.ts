@@ -24,6 +24,7 @@ import { readObservation, treeOfContent } from "../../../graph/documents/typed-d
 import type { DeviceDocuments } from "../device-documents.ts";
 import { type Revealer, revealer } from "../reveal-secrets.ts";
 import type { SectionBase } from "../../../server/transactions/section-base.ts";
+import { liveTree, storedContent } from "./live-tree.ts";
 
 export interface WriteServices {
   readonly registry: ProviderRegistry;
@@ -168,7 +169,7 @@ export class DeviceAttempt {
       read,
       unmanaged: read.unmanaged?.map(({ path }) => path) ?? [],
       basicMode: read.basicMode,
-      tree: this.services.documents.fingerprint(this.device, this.base.profile, read.tree),
+      tree: liveTree(this, read.tree),
     };
   }
 
@@ -179,8 +180,11 @@ export class DeviceAttempt {
   }
 
   /** Stores a read; returns the digest of its observation. */
-  async keep({ read }: Snapshot): Promise<string> {
-    return (await this.services.documents.keep(this.device, this.base, read)).observation;
+  async keep({ read, tree }: Snapshot): Promise<string> {
+    const { documents } = this.services;
+    const content = storedContent(this.approved, tree);
+    if (content !== undefined) return documents.keepStored(this.device, this.base, read, content);
+    return (await documents.keep(this.device, this.base, read)).observation;
   }
 
   /** The tree of a stored observation. */

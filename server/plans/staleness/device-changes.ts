@@ -40,7 +40,7 @@ export function staleReasons({ base, device, tree, basicMode, unrelated }: LiveD
       operations: base.operations,
     },
     live: {
-      observationDigest: digestOf(contentText(tree)),
+      observationDigest: tree === base.planned ? base.plannedContent : digestOf(contentText(tree)),
       moduleSet: device.moduleSet ?? "",
       completeness: "complete",
       tree,
