@@ -169,7 +169,7 @@ export class DeviceAttempt {
       read,
       unmanaged: read.unmanaged?.map(({ path }) => path) ?? [],
       basicMode: read.basicMode,
-      tree: liveTree(this, read.tree),
+      tree: liveTree(this.services.documents, this.device, this.base, read.tree),
     };
   }
 

@@ -1,8 +1,9 @@
 /** A transaction reads the same two configurations many times. Recognising them saves comparing and storing them again. */
+import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { Children, DataTree } from "../../../model/tree.ts";
 import { isSameTree } from "../../../plan/apply/same-tree.ts";
 import type { SectionBase } from "../../../server/transactions/section-base.ts";
-import type { DeviceAttempt } from "./device-attempt.ts";
+import type { DeviceDocuments } from "../device-documents.ts";
 
 interface Fingerprinted {
   /** What the tree depends on besides the read: the secrets key, the device and its profile. */
@@ -14,7 +15,12 @@ interface Fingerprinted {
 const fingerprinted = new WeakMap<Children, Fingerprinted>();
 
 /** A read with its secrets as fingerprints. If it equals the state before or after the change, it is that very tree. */
-export function liveTree({ services: { documents }, device, base }: DeviceAttempt, read: DataTree): DataTree {
+export function liveTree(
+  documents: DeviceDocuments,
+  device: DeviceReference,
+  base: SectionBase,
+  read: DataTree,
+): DataTree {
   const inputs = [documents, device.id, base.profile, read.schema];
   const known = fingerprinted.get(read.roots);
   const isKnown = known?.inputs.every((each, index) => each === inputs[index]) === true;
