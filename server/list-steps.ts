@@ -1,12 +1,11 @@
 import type { ListActivities } from "../contract/activities/fleet.ts";
 import { chunksOf, headOf } from "../contract/list.ts";
 import { groupPlanned } from "../contract/planned-devices.ts";
-import { type ListStore, appendToList, loadList, storeList } from "../graph/documents/stored-list.ts";
+import { type ListStore, appendToList, loadList, loadPage, storeList } from "../graph/documents/stored-list.ts";
 
 export function listSteps(store: ListStore): ListActivities {
   return {
-    readPage: async ({ list, from, count }) =>
-      chunksOf((await loadList(store, list)).slice(from, from + count))[0] ?? [],
+    readPage: async ({ list, ...page }) => chunksOf(await loadPage(store, list, page))[0] ?? [],
 
     appendPage: ({ list, items }) => appendToList(store, list, items),
 

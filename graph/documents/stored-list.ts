@@ -1,5 +1,6 @@
 import { type List, type ListDocument, MAX_INLINE, chunksOf, headOf, isStored } from "../../contract/list.ts";
-import { canonicalText, readFormat } from "./typed-documents.ts";
+import { sharedDocument } from "./shared-documents.ts";
+import { canonicalText, readFormat, requireFormat } from "./typed-documents.ts";
 
 export interface ListStore {
   readonly documents: { put(text: string): Promise<string>; getText(digest: string): Promise<string> };
@@ -37,6 +38,25 @@ export async function loadList<Item>({ documents }: ListStore, list: List<Item>)
   for (let digest: string | undefined = list.document; digest !== undefined; ) {
     const part: ListDocument<Item> = await readFormat((each) => documents.getText(each), digest, FORMAT);
     parts.unshift(part.items);
+    digest = part.previous;
+  }
+  return parts.flat();
+}
+
+/** The items from index `from` on. The pages of one list share its parsed documents, and older parts are not read. */
+export async function loadPage<Item>(
+  { documents }: ListStore,
+  list: List<Item>,
+  { from, count }: { readonly from: number; readonly count: number },
+): Promise<readonly Item[]> {
+  if (!isStored(list)) return list.slice(from, from + count);
+  const parts: (readonly Item[])[] = [];
+  let end = list.length;
+  for (let digest: string | undefined = list.document; digest !== undefined && end > from; ) {
+    const part: ListDocument<Item> = await sharedDocument((each) => documents.getText(each), digest);
+    requireFormat(part, digest, FORMAT);
+    end -= part.items.length;
+    parts.unshift(part.items.slice(Math.max(0, from - end), Math.max(0, from + count - end)));
     digest = part.previous;
   }
   return parts.flat();

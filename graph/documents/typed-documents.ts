@@ -93,8 +93,12 @@ export async function readFormat<T extends { readonly format: string }>(
   format: T["format"],
 ): Promise<T> {
   const value = JSON.parse(await read(digest)) as T;
-  if (value.format !== format) throw new DocumentError(digest, `is ${value.format}, expected ${format}`);
+  requireFormat(value, digest, format);
   return value;
+}
+
+export function requireFormat(value: { readonly format: string }, digest: string, format: string): void {
+  if (value.format !== format) throw new DocumentError(digest, `is ${value.format}, expected ${format}`);
 }
 
 export function must<T>(what: string, result: Result<T>): T {
