@@ -17,6 +17,7 @@ const OWN_PROCESS = [
   "test/integration/api/api-temporal-client.test.ts",
   "test/integration/deployment/namespace.test.ts",
   "test/integration/pipeline/example-provider.test.ts",
+  "test/integration/runtime/backup-heartbeats.test.ts",
   "test/integration/runtime/temporal-server.test.ts",
   "test/replay/*.test.ts",
 ];

@@ -4,6 +4,7 @@ import { againstPeer, elapsedFigure, runPeer } from "./fleet/against-peer.ts";
 import type { FleetShape } from "./fleet/devices.ts";
 import { memoryFigures, scaleFigures } from "./fleet/growth.ts";
 import { type FleetLab, withFleet } from "./fleet/lab.ts";
+import { largePlanFigures } from "./fleet/large-plan.ts";
 import { rebuildFigures } from "./fleet/rebuild.ts";
 import { inTurn } from "./measure.ts";
 
@@ -19,6 +20,7 @@ export const fleetBench: Bench = {
     small: smallFigures,
     latency: latencyFigures,
     "large-device": largeDeviceFigures,
+    "large-plan": largePlanFigures,
     rebuild: rebuildFigures,
     scale: (options) => scaleFigures(shapeOf(options, 1000)),
     memory: (options) => withFleet(shapeOf(options, 100, 500), memoryFigures),

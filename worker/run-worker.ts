@@ -13,6 +13,7 @@ import { readConfig } from "./settings/config.ts";
 import { dataConverterPaths } from "./temporal/data-converter.ts";
 import { activityMetrics } from "./monitoring/activity-metrics.ts";
 import { createMonitor, serveMonitor } from "./monitoring/monitor.ts";
+import { startBackupHeartbeats } from "./process/backup-heartbeats.ts";
 import { createRegistry } from "./providers.ts";
 import { deviceWorkers } from "./roles/devices.ts";
 import type { Closer, RoleContext } from "./roles/role-context.ts";
@@ -100,11 +101,13 @@ async function openContext(options: RunWorkerOptions, closers: Closer[]): Promis
   monitor.checks.set("temporal", () =>
     withClient(temporal, (client) => client.workflowService.describeNamespace({ namespace }), READINESS_TIMEOUT_MS),
   );
+  const heartbeats = role === "workflows" ? undefined : startBackupHeartbeats(temporal, logger);
+  if (heartbeats !== undefined) closers.push(heartbeats.close);
   const base: RoleContext["base"] = {
     connection,
     namespace,
     dataConverter: dataConverterPaths,
-    interceptors: { activity: [activityMetrics(monitor.metrics)] },
+    interceptors: { activity: [activityMetrics(monitor.metrics), ...(heartbeats ? [heartbeats.interceptor] : [])] },
     // By default the SDK holds heartbeats back for 80% of their time-out, which leaves a busy worker no margin.
     maxHeartbeatThrottleInterval: "1s",
   };

@@ -23,7 +23,7 @@ export interface FleetDevice {
 
 export const LOGIN = { username: "bench", password: randomUUID() } as const;
 
-const LEAFS_PER_INTERFACE = 10;
+export const LEAFS_PER_INTERFACE = 10;
 
 export async function startDevices({ devices, leafs, latency }: FleetShape): Promise<readonly FleetDevice[]> {
   const shared = {
@@ -57,7 +57,7 @@ export function mtuEdit(mtu: number, port = 0): string {
   return inInterfaces(`<interface><name>${interfaceName(port)}</name><mtu>${mtu}</mtu></interface>`);
 }
 
-function inInterfaces(entries: string): string {
+export function inInterfaces(entries: string): string {
   return `<interfaces xmlns="urn:tenure:bench:interfaces">${entries}</interfaces>`;
 }
 

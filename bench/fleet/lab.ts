@@ -4,6 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { launcher } from "../../client/demo/run-tenure.ts";
 import { startTenure } from "../../client/demo/tenure-up.ts";
+import type { StatusView } from "../../contract/api/system/views.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import type { Sample } from "../figure.ts";
 import { withFolder } from "../folder.ts";
@@ -11,6 +12,7 @@ import { interfaceName } from "../graph/network.ts";
 import { runProgram } from "../measure.ts";
 import { type FleetDevice, type FleetShape, LOGIN, startDevices } from "./devices.ts";
 import { type ProcessUsage, descendantWith, usageOf } from "./process-usage.ts";
+import { lostTasks } from "./stalls.ts";
 
 export class FleetLab {
   readonly folder: string;
@@ -117,7 +119,10 @@ export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<
     try {
       const lab = new FleetLab(folder, devices);
       await lab.timed("add", () => addDevices(lab));
-      return await use(lab);
+      const result = await use(lab);
+      const { health } = JSON.parse(await lab.tenure("status")) as StatusView;
+      for (const line of await lostTasks(health.temporal.address)) process.stderr.write(`bench: stall: ${line}\n`);
+      return result;
     } finally {
       await Promise.all(devices.map(({ stop }) => stop()));
     }

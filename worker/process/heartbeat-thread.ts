@@ -1,0 +1,31 @@
+/** The thread of `backup-heartbeats.ts`. It loads Temporal's client only when the main thread first blocks. */
+import { setTimeout } from "node:timers/promises";
+import { parentPort, workerData } from "node:worker_threads";
+import type { HeartbeatThreadData, RunningActivity } from "./backup-heartbeats.ts";
+
+const { temporal, turns, tickMs, limitMs } = workerData as HeartbeatThreadData;
+const BLOCKED_TICKS = 3;
+const CALL_TIMEOUT_MS = 5_000;
+
+const tokens = new Set<string>();
+parentPort?.on("message", ({ token, isRunning }: RunningActivity) => {
+  if (isRunning) tokens.add(token);
+  else tokens.delete(token);
+});
+
+async function heartbeatAll(): Promise<void> {
+  const { withClient } = await import("../../runtime/temporal/with-client.ts");
+  // A refusal concerns an attempt that has ended or was cancelled; the main thread learns that from its own heartbeats.
+  await withClient(
+    temporal,
+    ({ activity }) => Promise.allSettled([...tokens].map((token) => activity.heartbeat(Buffer.from(token, "base64")))),
+    CALL_TIMEOUT_MS,
+  );
+}
+
+for (let seen = 0, ticks = 0, lastTurn = performance.now(); ; ticks += 1) {
+  await setTimeout(tickMs);
+  const turn = Atomics.load(turns, 0);
+  if (turn !== seen) [seen, ticks, lastTurn] = [turn, 0, performance.now()];
+  if (ticks >= BLOCKED_TICKS && tokens.size > 0 && performance.now() - lastTurn < limitMs) await heartbeatAll();
+}
