@@ -40,6 +40,8 @@ export interface StoreOptions {
   readonly reserveBytes?: number;
   /** The database's write-ahead log is folded into its file beyond this size. */
   readonly checkpointBytes?: number;
+  /** The database's cache of its file. */
+  readonly bufferPoolBytes?: number | undefined;
   /** Told when the graph's database no longer answers; without it such a call is waited for. */
   readonly hangWatch?: HangWatch;
   readonly files?: FileOperations;
@@ -70,7 +72,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   check(): Promise<readonly CheckFinding[]>;
   /**
    * Drops old history: whole journal segments older than `before`, for which a snapshot stands from then on, and the
-   * documents that nothing names and nobody put for 45 days. Writers and readers wait for the end. The same key drops
+   * documents that nothing names and nobody put for 45 days. Reads and writes go on meanwhile. The same key drops
    * once. Errors: `no-space` where another graph like this one would find no room; `document-missing`, `document-damaged`, `snapshot-differs` before anything was dropped.
    */
   prune(request: PruneRequest): Promise<PruneReport>;
@@ -131,6 +133,10 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       files,
       report,
       checkpointBytes: options.checkpointBytes,
+      bufferPoolBytes: options.bufferPoolBytes,
+      beforeCheckpoint: async () => {
+        if (availability.isAvailable()) await loadFenceFacts(reads, transactions);
+      },
       hangWatch,
     });
     const { graph, availability } = whileOpening(opening);
@@ -168,6 +174,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       documents,
       sealedDocuments,
       clock,
+      writing,
       record,
       isAnswered: async (key) => (await reads.answerTo("prune", key)) !== undefined,
     };
@@ -193,17 +200,15 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       announce: (api) => claim.announce(api),
       check: () => upkeep.run(async () => [...(await checkStore(checking)), ...(await audit.check())]),
       prune: (request) =>
-        upkeep.run(() =>
-          writing(async () => {
-            await refuseWithoutSpace(
-              paths.folder,
-              reserveBytes + ((await files.size(join(paths.graph, "graph.lbug"))) ?? 0),
-            );
-            await audit.catchUp();
-            return pruneHistory(pruning, request);
-          }),
-        ),
-      previewPrune: (before) => upkeep.run(() => exclusive(() => previewPrune(pruning, before))),
+        upkeep.run(async () => {
+          await refuseWithoutSpace(
+            paths.folder,
+            reserveBytes + ((await files.size(join(paths.graph, "graph.lbug"))) ?? 0),
+          );
+          await audit.catchUp();
+          return pruneHistory(pruning, request);
+        }),
+      previewPrune: (before) => upkeep.run(() => previewPrune(pruning, before)),
       backup: (folder) =>
         upkeep.run(() =>
           writeBackup(
@@ -221,13 +226,20 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
           ),
         ),
       verify: () => upkeep.run(() => verifyStore(checking)),
-      rebuild: () => upkeep.run(() => exclusive(() => rebuild("asked for"))),
+      rebuild: () => upkeep.run(() => rebuild("asked for")),
       close: closeAll,
     };
   } catch (error) {
     await closeAll();
     throw error;
   }
+}
+
+/** The catalog keeps these answers until the next write, so the fence needs no database while a checkpoint runs. */
+async function loadFenceFacts(reads: StoreReads, transactions: TransactionJournal): Promise<void> {
+  const undecided = transactions.list().filter(({ decision }) => decision === undefined);
+  for (const plan of new Set(undecided.map(({ plan }) => plan)))
+    await Promise.all([reads.plan(plan), reads.approvals(plan), reads.services()]);
 }
 
 /** What a caller puts leaves the reserve to the journal and the graph; what a record needs is put all the same. */

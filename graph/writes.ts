@@ -112,7 +112,10 @@ export interface Writes {
   readonly exclusive: Mutex["run"];
   /** The same for what writes: the graph holds every record before it begins. Errors: `stopped`, `no-space`. */
   readonly writing: Mutex["run"];
-  /** Throws the graph file away and builds it from the journal. Needs: called inside `exclusive`. Error: `stopped`. */
+  /**
+   * Builds the graph from the journal. Writes wait only while the files are swapped.
+   * Needs: called outside `exclusive`, one at a time. Error: `stopped`.
+   */
   readonly rebuild: (why: string) => Promise<void>;
   /** Appends one record and brings it into the graph. Needs: called inside `writing`. */
   readonly record: (entry: JournalEntry) => Promise<JournalRecord>;
@@ -134,6 +137,30 @@ export function createWrites(options: WritesOptions): Writes {
       // Where the old file goes on to be asked and lacks nothing, so do the writes.
       if (!(await holdsNewest())) fallBehind(error, started);
       throw error;
+    }
+  }
+
+  async function rebuildBesideWrites(why: string): Promise<void> {
+    const started = performance.now();
+    const pause: { end?: () => void } = {};
+    const pauseWrites = (): Promise<void> =>
+      new Promise((paused) => {
+        void exclusive(
+          () =>
+            new Promise<void>((end) => {
+              pause.end = end;
+              paused();
+            }),
+        );
+      });
+    try {
+      await graph.rebuild(why, pauseWrites);
+      behind = undefined;
+    } catch (error) {
+      if (pause.end !== undefined && !(await holdsNewest())) fallBehind(error, started);
+      throw error;
+    } finally {
+      pause.end?.();
     }
   }
 
@@ -385,7 +412,7 @@ export function createWrites(options: WritesOptions): Writes {
         return { kind: "condition", body: condition };
       }),
   };
-  return { writes, exclusive, writing, rebuild, record: journalAndApply };
+  return { writes, exclusive, writing, rebuild: rebuildBesideWrites, record: journalAndApply };
 }
 
 /** What the plan is after one more approval. Throws `wrong-approver` where that brings it no closer to what it needs. */

@@ -5,6 +5,7 @@ import { defaultDataFolder } from "../runtime/paths.ts";
 import { SecretError } from "../runtime/secrets/secret-keys.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
 import { exitOnHang } from "./process/exit-on-hang.ts";
+import { readConfig } from "./settings/config.ts";
 import { readPostgresSettings } from "./settings/postgres-settings.ts";
 import type { GraphEvent } from "../graph/start/graph-database.ts";
 
@@ -32,7 +33,10 @@ export async function withStore<T>(
   work: (store: GraphStore) => Promise<T>,
   storage?: Pick<StoreOptions, "postgres">,
 ): Promise<T> {
+  // A mistake in `config.yaml` must not prevent a repair.
+  const config = await readConfig(defaultDataFolder()).catch(() => undefined);
   const store = await openStore({
+    bufferPoolBytes: config && config.graph.bufferPool * 2 ** 20,
     dataFolder: defaultDataFolder(),
     ...(storage ?? { postgres: await readPostgresSettings(defaultDataFolder()) }),
     report: (event) => {

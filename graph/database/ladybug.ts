@@ -3,7 +3,7 @@
  * only on request (an interrupted one ruins the file), replaces a connection after a failed transaction, bounds
  * parameter batches, and pages results so that they do not block the event loop.
  */
-import { copyFile, statfs } from "node:fs/promises";
+import { constants, copyFile, statfs } from "node:fs/promises";
 import { existsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
@@ -37,7 +37,7 @@ export interface Ladybug {
   direct(statement: string, parameters?: Parameters): Promise<void>;
   /**
    * Merges the write-ahead log into the main file, keeping a copy until that succeeds. Does nothing without space for
-   * the copy. After a failure the database is `spoilt`.
+   * the copy. Reads go on while it copies. After a failure the database is `spoilt`.
    */
   checkpoint(): Promise<"folded" | "no-room">;
   /** A checkpoint failed: a query or a close would crash the process. */
@@ -55,25 +55,38 @@ export function* batches<T>(rows: readonly T[], size = MAX_BATCH_ROWS): Generato
 const ROWS_A_TURN = 2000;
 
 export interface LadybugOptions {
-  readonly bufferPoolBytes?: number;
+  readonly bufferPoolBytes?: number | undefined;
   readonly hangWatch?: HangWatch | undefined;
 }
 
-/** Opens or creates the database `file`. Needs: nobody else has it open, in this process or another. */
-export async function openLadybug(file: string, files: FileOperations, options: LadybugOptions = {}): Promise<Ladybug> {
+export const DEFAULT_BUFFER_POOL_BYTES = 512 * 1024 * 1024;
+
+/** LadybugDB reserves address space for the largest file. Some kernels and containers grant only the smaller size. */
+const MAX_FILE_BYTES = { usual: 2 ** 40, restricted: 2 ** 36 } as const;
+
+async function openDatabase(file: string, maxFileBytes: number, options: LadybugOptions): Promise<Database> {
   const database = new Database(
     file,
-    options.bufferPoolBytes ?? 512 * 1024 * 1024,
+    options.bufferPoolBytes ?? DEFAULT_BUFFER_POOL_BYTES,
     true,
     false,
-    2 ** 36,
+    maxFileBytes,
     false, // autoCheckpoint
     undefined,
     true, // a log that cannot be replayed is an error, not a silent loss
     true,
   );
+  await watched(options.hangWatch, "opening the file", database.init());
+  return database;
+}
+
+/** Opens or creates the database `file`. Needs: nobody else has it open, in this process or another. */
+export async function openLadybug(file: string, files: FileOperations, options: LadybugOptions = {}): Promise<Ladybug> {
+  const database = await openDatabase(file, MAX_FILE_BYTES.usual, options).catch((error: unknown) => {
+    if (!(error instanceof Error && error.message.includes("Mmap for size"))) throw error;
+    return openDatabase(file, MAX_FILE_BYTES.restricted, options);
+  });
   const { hangWatch } = options;
-  await watched(hangWatch, "opening the file", database.init());
   const reader = await connect(database, hangWatch);
   let writer = await connect(database, hangWatch);
   const reads = createMutex();
@@ -111,20 +124,20 @@ export async function openLadybug(file: string, files: FileOperations, options: 
       }),
     direct: (statement, parameters) => writes.run(() => writer.execute(statement, parameters)),
     checkpoint: () =>
-      writes.run(() =>
-        reads.run(async () => {
-          if (!(await hasRoomToFold(file))) return "no-room";
-          await keepAside(file, files);
+      writes.run(async () => {
+        if (!(await hasRoomToFold(file))) return "no-room";
+        await keepAside(file, files);
+        await reads.run(async () => {
           try {
             await writer.execute("CHECKPOINT");
           } catch (error) {
             spoilt = true;
             throw error;
           }
-          await dropAside(file, files);
-          return "folded";
-        }),
-      ),
+        });
+        await dropAside(file, files);
+        return "folded";
+      }),
     async close() {
       await writes.run(() =>
         reads.run(async () => {
@@ -254,7 +267,8 @@ async function keepAside(file: string, files: FileOperations): Promise<void> {
 }
 
 async function copyDurably(from: string, to: string, files: FileOperations): Promise<void> {
-  await copyFile(from, to);
+  // A reflink where the file system has them, else a copy.
+  await copyFile(from, to, constants.COPYFILE_FICLONE);
   await syncFile(files, to);
 }
 

@@ -13,6 +13,7 @@ import { readFormat } from "../documents/typed-documents.ts";
 import type { Journal, SegmentSpan } from "../journal/journal.ts";
 import type { JournalEntry, JournalRecord, PruneEntry, SnapshotEntry } from "../journal/record.ts";
 import type { ChainPosition } from "../journal/record-line.ts";
+import type { Mutex } from "../mutex.ts";
 import type { GraphDatabase } from "../start/graph-database.ts";
 import { META } from "../statements/reads.ts";
 import { StoreError } from "../store-error.ts";
@@ -56,38 +57,53 @@ export interface PruneContext {
   readonly documents: DocumentStore;
   readonly sealedDocuments: SealedDocuments;
   readonly clock: () => Date;
-  /** Appends a record and brings it into the graph. */
+  /** Runs something between writes, with the graph up to date. */
+  readonly writing: Mutex["run"];
+  /** Appends a record and brings it into the graph. Needs: called inside `writing`. */
   readonly record: (entry: JournalEntry) => Promise<JournalRecord>;
   /** Whether this key was answered. */
   readonly isAnswered: (key: string) => Promise<boolean>;
 }
 
 /**
- * Drops what `request` asks for. Needs: no other write, and nobody reads the journal meanwhile. Errors: `no-space`, and
+ * Drops what `request` asks for. Other writes go on. Needs: nobody else reads old segments meanwhile. Errors: `no-space`, and
  * `document-missing`, `document-damaged` before anything is dropped.
  */
 export async function pruneHistory(context: PruneContext, request: PruneRequest): Promise<PruneReport> {
   const { journal, graph, documents, sealedDocuments } = context;
   // An earlier prune may have ended before its graph was built; documents that the old one asks for go below.
   const base = journal.base?.prune.body.last ?? 0;
-  const [meta] = await graph.read(META);
+  const [meta] = await context.writing(() => graph.read(META));
   if (meta?.["base"] !== base) await graph.rebuild(`history up to record ${base} was pruned`);
   if (await context.isAnswered(request.key)) {
     // The first delivery may have died before the documents went.
     const rest = await plan(context, []);
-    await removeUnneeded(rest.unneeded, context);
-    return { ...reportOf(context, rest), dropped: await droppedUnder(journal, request.key), alreadyThere: true };
+    const unneeded = await rest.unneededNow(0);
+    await removeUnneeded(unneeded, context);
+    return {
+      ...reportOf(context, { ...rest, unneeded }),
+      dropped: await droppedUnder(journal, request.key),
+      alreadyThere: true,
+    };
   }
-  const drop = await olderSegments(journal, request.before);
+  const drop = await context.writing(async () => {
+    const older = await olderSegments(journal, request.before);
+    // Otherwise a record that comes during the prune would be dropped with the newest segment.
+    if (older.at(-1)?.last.n === journal.last.n) journal.endSegment();
+    return older;
+  });
   const planned = await plan(context, drop);
   if (planned.kind === "drop") {
-    const snapshot = await context.record({ kind: "snapshot", body: planned.snapshot });
-    await context.record({ kind: "prune", body: pruneEntry(request, planned, snapshot.n) });
-    await journal.removeDropped();
+    await context.writing(async () => {
+      const snapshot = await context.record({ kind: "snapshot", body: planned.snapshot });
+      await context.record({ kind: "prune", body: pruneEntry(request, planned, snapshot.n) });
+      await journal.removeDropped();
+    });
     await graph.rebuild(`history up to record ${planned.snapshot.record} was pruned`);
   }
-  await removeUnneeded(planned.unneeded, { documents, sealedDocuments });
-  return { ...reportOf(context, planned), oldestKept: await oldestKept(journal, []) };
+  const unneeded = await planned.unneededNow(planned.kind === "drop" ? 2 : 0);
+  await removeUnneeded(unneeded, { documents, sealedDocuments });
+  return { ...reportOf(context, { ...planned, unneeded }), oldestKept: await oldestKept(journal, []) };
 }
 
 /** What `pruneHistory` would do; changes nothing. Needs the same. */
@@ -109,23 +125,39 @@ async function oldestKept(journal: Journal, drop: readonly SegmentSpan[]): Promi
   return (await journal.segments())[drop.length]?.last.time;
 }
 
+interface Leftovers {
+  readonly unneeded: Unneeded;
+  /** The same without what later records need. `own`: how many of those records are the prune's. */
+  readonly unneededNow: (own: number) => Promise<Unneeded>;
+}
+
 type Planned =
-  | { readonly kind: "nothing"; readonly unneeded: Unneeded }
-  | {
+  | ({ readonly kind: "nothing" } & Leftovers)
+  | ({
       readonly kind: "drop";
       readonly drop: readonly SegmentSpan[];
       readonly revisions: number;
       readonly snapshot: SnapshotEntry;
       readonly lastTime: string;
-      readonly unneeded: Unneeded;
-    };
+    } & Leftovers);
 
 /** Takes the snapshot, proves it, and finds what is not needed once `drop` is gone. */
 async function plan(context: PruneContext, drop: readonly SegmentSpan[]): Promise<Planned> {
   const { journal, documents, sealedDocuments } = context;
   const now = context.clock().getTime();
   const than = now - RETENTION_DAYS * DAY_MS;
+  const seen = journal.last.n;
   const retention = await openRetention(documents, sealedDocuments);
+  const leftovers = async (): Promise<Leftovers> => {
+    const unneeded = await retention.unneeded(than);
+    const unneededNow = async (own: number): Promise<Unneeded> => {
+      if (journal.last.n === seen + own) return unneeded;
+      await scanRecords(retention, journal, seen + 1);
+      await retention.refresh();
+      return retention.unneeded(than);
+    };
+    return { unneeded, unneededNow };
+  };
   // Replaying stores the long texts of rows; those of what goes must not come back as young documents.
   const scratch = overlayDocuments(documents);
   const source = { journal, documents: scratch };
@@ -134,7 +166,7 @@ async function plan(context: PruneContext, drop: readonly SegmentSpan[]): Promis
     await needBase(retention, context);
     retention.scanRows((await imageOfJournal(source)).image);
     await scanRecords(retention, journal, 1);
-    return { kind: "nothing", unneeded: await retention.unneeded(than) };
+    return { kind: "nothing", ...(await leftovers()) };
   }
 
   const keysSince = new Date(than).toISOString();
@@ -151,8 +183,7 @@ async function plan(context: PruneContext, drop: readonly SegmentSpan[]): Promis
   const whole = await replayed(source, start, { after: last.n, until: journal.last.n });
   retention.scanRows(whole.image);
   await scanRecords(retention, journal, last.n + 1);
-  const unneeded = await retention.unneeded(than);
-  return { kind: "drop", drop, revisions, snapshot, lastTime: last.time, unneeded };
+  return { kind: "drop", drop, revisions, snapshot, lastTime: last.time, ...(await leftovers()) };
 }
 
 /** A function of its own, so that the image it makes is let go before the next one: each is as big as the graph file. */

@@ -29,6 +29,8 @@ export interface Retention {
   keep(digest: Digest): void;
   /** The documents of long texts that the rows of a graph name. */
   scanRows(image: GraphImage): void;
+  /** Takes in the documents that were put since it was opened. `unneeded` can then be asked again. */
+  refresh(): Promise<void>;
   /**
    * What is left, as far as it is older than `than` (epoch milliseconds). Reads every needed or young document once. Error:
    * `document-damaged` where it cannot be known what a needed document mentions.
@@ -47,6 +49,8 @@ export async function openRetention(documents: DocumentStore, sealedDocuments: S
   for await (const file of documents.list()) stored.set(file.name, file);
   const mentioned = new Set<string>();
   const waiting: Digest[] = [];
+  /** Not to be scanned, or not again. */
+  const settled = new Set<Digest>();
 
   function need(name: string): void {
     if (mentioned.has(name)) return;
@@ -68,6 +72,13 @@ export async function openRetention(documents: DocumentStore, sealedDocuments: S
     need,
     keep: (digest) => {
       mentioned.add(digest);
+      settled.add(digest);
+    },
+    async refresh() {
+      for await (const file of documents.list()) {
+        if (!stored.has(file.name) && mentioned.has(file.name) && !settled.has(file.name)) waiting.push(file.name);
+        stored.set(file.name, file);
+      }
     },
     scanRows(image) {
       for (const row of rowsOf(image)) {
@@ -77,7 +88,8 @@ export async function openRetention(documents: DocumentStore, sealedDocuments: S
     async unneeded(than) {
       await scanWaiting();
       for (const { name, modified } of stored.values()) {
-        if (modified < than || mentioned.has(name)) continue;
+        if (modified < than || mentioned.has(name) || settled.has(name)) continue;
+        settled.add(name);
         const text = await textOf(name).catch((error: unknown) => {
           if (isBackendError(error)) throw error;
           return "";

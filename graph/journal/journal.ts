@@ -61,6 +61,8 @@ export interface Journal {
   digestOf(n: number): Promise<Digest | undefined>;
   /** The segments that hold records, oldest first. */
   segments(): Promise<readonly SegmentSpan[]>;
+  /** The next record starts a new segment, so that the present ones no longer grow. Must not overlap with appending. */
+  endSegment(): void;
   /** Removes the segments that the newest prune record has dropped. Repeats do nothing. Must not overlap with reading. */
   removeDropped(): Promise<void>;
   close(): Promise<void>;
@@ -86,6 +88,8 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
   const segments: ChainedSegment[] = [...proof.segments];
 
   const recent: JournalRecord[] = [];
+  /** No segment goes on after this record. */
+  let segmentEnd = 0;
   let { last, base, snapshot } = proof;
   const newest = segments.at(-1) ?? { segment: segmentOf(folder, last.n + 1), after: last };
   if (segments.length === 0) segments.push(newest);
@@ -121,6 +125,7 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
   /** So that what is older than a day can go, a segment holds one day; so that all of it can go, a snapshot starts one. */
   function needsNewSegment(record: JournalRecord, bytes: number): boolean {
     if (log.size === 0) return false;
+    if (last.n === segmentEnd) return true;
     return log.size + bytes > segmentBytes || dayOf(record.time) !== dayOf(last.time) || record.kind === "snapshot";
   }
 
@@ -197,6 +202,9 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
         spans.push({ path: segment.path, name: segment.name, first: segment.first, last: end, bytes });
       }
       return spans;
+    },
+    endSegment() {
+      segmentEnd = last.n;
     },
     async removeDropped() {
       const until = base?.prune.body.last ?? 0;

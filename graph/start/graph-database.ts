@@ -13,6 +13,7 @@ import type { Journal } from "../journal/journal.ts";
 import type { JournalRecord } from "../journal/record.ts";
 import {
   type Ladybug,
+  type LadybugOptions,
   type Run,
   isInterrupted,
   openLadybug,
@@ -20,7 +21,6 @@ import {
   restoreAside,
 } from "../database/ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
-import type { HangWatch } from "../database/hang-watch.ts";
 import { StoreError } from "../store-error.ts";
 import { type GraphMeta, type Probe, probeDatabase } from "./probe.ts";
 import { rebuildGraph } from "./rebuild.ts";
@@ -59,13 +59,17 @@ export interface GraphDatabase {
    * overlap. Throws only `stopped`.
    */
   apply(...records: readonly JournalRecord[]): Promise<void>;
-  rebuild(why: string): Promise<void>;
+  /**
+   * Without `pauseWrites`, no record may be appended meanwhile. With it, appending and `apply` go on until it is called;
+   * once it has returned, they must wait for the end of the rebuild.
+   */
+  rebuild(why: string, pauseWrites?: () => Promise<void>): Promise<void>;
   /** Defined while reads wait for a rebuild; resolves at its end. */
   outage(): Promise<unknown> | undefined;
   close(): Promise<void>;
 }
 
-export interface GraphDatabaseOptions {
+export interface GraphDatabaseOptions extends LadybugOptions {
   readonly folder: string;
   readonly journal: Journal;
   readonly documents: DocumentStore;
@@ -73,7 +77,8 @@ export interface GraphDatabaseOptions {
   readonly report: (event: GraphEvent) => void;
   /** The write-ahead log is folded into the file beyond this size; undefined: beyond what is right for the file. */
   readonly checkpointBytes: number | undefined;
-  readonly hangWatch?: HangWatch | undefined;
+  /** The last chance to fill the catalog before reads of the file have to wait. */
+  readonly beforeCheckpoint?: () => Promise<void>;
 }
 
 /**
@@ -86,14 +91,24 @@ const CHECKPOINT_SHARE = 1 / 4;
 
 /** More records than this are replayed faster in bulk. */
 const CATCH_UP_RECORDS = 500;
+/** Each round takes the records that were appended during the one before. */
+const CATCH_UP_ROUNDS = 3;
+
+/** Gets the new file and its newest record. */
+type Release = (fresh: string, built: number) => Promise<void>;
 
 /** Errors: `graph-ahead` when the file holds a record that the journal does not. */
 export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<GraphDatabase> {
-  const { journal, documents, files, report, hangWatch } = options;
+  const { journal, documents, files, report } = options;
   const file = join(options.folder, "graph.lbug");
   await files.makeFolder(options.folder);
 
-  const found = await inspectFile(file, files, report);
+  const folders = { first: join(options.folder, "rebuild"), second: join(options.folder, "second-rebuild") };
+  if (existsSync(folders.second)) await files.remove(folders.second);
+  /** A write that fails during a rebuild starts another one, which cannot wait for the first. */
+  let rebuilds = 0;
+
+  const found = await inspectFile(file, options);
   const meta = found.kind === "usable" ? found.meta : undefined;
   if (meta !== undefined) await refuseForeign(meta, journal);
   let database: Promise<Ladybug>;
@@ -110,7 +125,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   ) {
     database = rebuildAndOpen(reasonToRebuild(found, base), () => Promise.resolve());
   } else {
-    database = openLadybug(file, files, { hangWatch });
+    database = openLadybug(file, files, options);
     await database;
     if (meta.record < journal.last.n) {
       for await (const record of journal.read(meta.record + 1)) if (record.n > rebuiltTo) await apply(record);
@@ -119,22 +134,54 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   }
   await database;
 
-  async function rebuildAndOpen(why: string, release: () => Promise<void>): Promise<Ladybug> {
+  async function rebuildAndOpen(why: string, release: Release): Promise<Ladybug> {
     const started = performance.now();
-    const { records, rows } = await rebuildGraph({ file, journal, documents, files, hangWatch, release });
-    const opened = await openLadybug(file, files, { hangWatch });
+    const { base, last } = journal;
+    const folder = rebuilds === 0 ? folders.first : folders.second;
+    rebuilds += 1;
+    const { records, rows } = await rebuildGraph({
+      ...options,
+      file,
+      folder,
+      journal: { base, last, read: (from) => journal.read(from) },
+      release: (fresh) => release(fresh, last.n),
+    }).finally(() => (rebuilds -= 1));
+    const opened = await openLadybug(file, files, options);
     report({ kind: "rebuilt", why, records, rows, milliseconds: Math.round(performance.now() - started) });
     return opened;
   }
 
+  /** Brings the records after `built` into a new file. Writers are paused only for the last of them. */
+  async function catchUpFresh(fresh: string, built: number, pauseWrites: () => Promise<void>): Promise<void> {
+    const state: { position: number; open?: Ladybug } = { position: built };
+    const applyNewer = async (): Promise<void> => {
+      if (state.position === journal.last.n) return;
+      state.open ??= await openLadybug(fresh, files, options);
+      for await (const record of journal.read(state.position + 1)) {
+        await applyTo(state.open, [record]);
+        state.position = record.n;
+      }
+    };
+    try {
+      for (let round = 0; round < CATCH_UP_ROUNDS; round += 1) await applyNewer();
+      await pauseWrites();
+      await applyNewer();
+    } finally {
+      await state.open?.close();
+    }
+  }
+
   /** What is open is asked until the new file is whole, and goes on to be asked when that does not succeed. */
-  async function rebuild(why: string): Promise<void> {
-    const old = await database.catch(() => undefined);
-    const next = rebuildAndOpen(why, async () => {
+  async function rebuild(why: string, pauseWrites?: () => Promise<void>): Promise<void> {
+    const current = (): Promise<Ladybug | undefined> => database.catch(() => undefined);
+    const before = await current();
+    const next = rebuildAndOpen(why, async (fresh, built) => {
+      if (pauseWrites !== undefined) await catchUpFresh(fresh, built, pauseWrites);
+      const old = pauseWrites === undefined ? before : await current();
       waitFor(next);
       await old?.close().catch(() => undefined);
     });
-    if (old?.spoilt === true) waitFor(next);
+    if (before?.spoilt === true && pauseWrites === undefined) waitFor(next);
     try {
       await next;
       database = next;
@@ -169,15 +216,19 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   async function apply(...records: readonly JournalRecord[]): Promise<void> {
     const open = await database;
     try {
-      const catalog = await catalogOf(open);
-      const readPrior: ReadPrior = (keys) => readPriorFromGraph(open.read, catalog, documents, keys);
-      const writeSets = await Promise.all(records.map((record) => writeSetOf(record, documents, readPrior)));
-      const changes = mergeChanges(writeSets.map((each) => each.changes));
-      await catalog.commit(changes, () => open.transaction((run) => runChanges(run, changes)));
+      await applyTo(open, records);
       await foldLog(open);
     } catch (error) {
       await rebuild(`record ${records.map(({ n }) => n).join(", ")} could not be applied: ${messageOf(error)}`);
     }
+  }
+
+  async function applyTo(open: Ladybug, records: readonly JournalRecord[]): Promise<void> {
+    const catalog = await catalogOf(open);
+    const readPrior: ReadPrior = (keys) => readPriorFromGraph(open.read, catalog, documents, keys);
+    const writeSets = await Promise.all(records.map((record) => writeSetOf(record, documents, readPrior)));
+    const changes = mergeChanges(writeSets.map((each) => each.changes));
+    await catalog.commit(changes, () => open.transaction((run) => runChanges(run, changes)));
   }
 
   async function foldLog(open: Ladybug): Promise<void> {
@@ -186,6 +237,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
     const limit = options.checkpointBytes ?? Math.min(most, Math.max(least, bytesOf(file) * CHECKPOINT_SHARE));
     if (bytes <= limit) return;
     report({ kind: "checkpoint", bytes });
+    await options.beforeCheckpoint?.();
     await open.checkpoint();
   }
 
@@ -202,7 +254,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
 }
 
 /** What the file holds, once it is safe to open; or that nothing worth opening is left, and why. */
-async function inspectFile(file: string, files: FileOperations, report: (event: GraphEvent) => void): Promise<Probe> {
+async function inspectFile(file: string, { files, report, bufferPoolBytes }: GraphDatabaseOptions): Promise<Probe> {
   if (isInterrupted(file) || !existsSync(file)) {
     const how = isInterrupted(file) ? "a checkpoint was interrupted" : "there is no graph file";
     if ((await restoreAside(file, files)) === "restored") {
@@ -212,11 +264,11 @@ async function inspectFile(file: string, files: FileOperations, report: (event: 
       return { kind: "damaged", how };
     }
   }
-  const probe = await probeDatabase(file);
+  const probe = await probeDatabase(file, bufferPoolBytes);
   if (probe.kind === "usable") return probe;
   if ((await restoreAside(file, files)) === "restored") {
     report({ kind: "restored", why: probe.how });
-    const again = await probeDatabase(file);
+    const again = await probeDatabase(file, bufferPoolBytes);
     if (again.kind === "usable") return again;
   }
   await removeDatabase(file, files);

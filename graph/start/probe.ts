@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { modulePath } from "../../runtime/package-root.ts";
-import { isLockedElsewhere } from "../database/ladybug.ts";
+import { DEFAULT_BUFFER_POOL_BYTES, isLockedElsewhere } from "../database/ladybug.ts";
 import { StoreError } from "../store-error.ts";
 
 /** What the graph file says it holds: its model version and its last journal record. */
@@ -30,17 +30,17 @@ const LOCK_PAUSE_MS = 200;
  * process has open is not damaged: that process (the probe of an owner that was killed, at most) is given ten seconds to
  * end, and then the error is `already-open`.
  */
-export async function probeDatabase(file: string): Promise<Probe> {
+export async function probeDatabase(file: string, bufferPoolBytes = DEFAULT_BUFFER_POOL_BYTES): Promise<Probe> {
   for (let tries = 1; ; tries += 1) {
-    const probe = await probeOnce(file);
+    const probe = await probeOnce(file, bufferPoolBytes);
     if (probe.kind === "usable" || !isLockedElsewhere(probe.how)) return probe;
     if (tries === LOCK_TRIES) throw new StoreError("already-open", `another program has ${file} open`);
     await delay(LOCK_PAUSE_MS);
   }
 }
 
-async function probeOnce(file: string): Promise<Probe> {
-  const child = spawn(process.execPath, [...programArguments("probe-database"), file], {
+async function probeOnce(file: string, bufferPoolBytes: number): Promise<Probe> {
+  const child = spawn(process.execPath, [...programArguments("probe-database"), file, String(bufferPoolBytes)], {
     stdio: ["ignore", "pipe", "pipe"],
     timeout: TIME_LIMIT_MS,
     killSignal: "SIGKILL",

@@ -2,17 +2,18 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type FileOperations, syncFile } from "../disk/files.ts";
 import type { ImageSource } from "../history/journal-image.ts";
-import { openLadybug, removeDatabase } from "../database/ladybug.ts";
-import type { HangWatch } from "../database/hang-watch.ts";
+import { type LadybugOptions, openLadybug, removeDatabase } from "../database/ladybug.ts";
 import { bulkLoad } from "./bulk-load.ts";
 import { partitionJournal } from "./partition-journal.ts";
 import { SpillFile } from "./spill-file.ts";
 
-interface RebuildOptions extends ImageSource {
+interface RebuildOptions extends ImageSource, LadybugOptions {
   readonly file: string;
   readonly files: FileOperations;
-  readonly hangWatch: HangWatch | undefined;
-  readonly release: () => Promise<void>;
+  /** Where the new file is built. */
+  readonly folder: string;
+  /** Gets the path of the new file, which is closed. */
+  readonly release: (fresh: string) => Promise<void>;
 }
 
 interface Rebuilt {
@@ -26,15 +27,14 @@ interface Rebuilt {
  * fails. A process killed in the middle leaves `file` as it was, or absent.
  */
 export async function rebuildGraph(options: RebuildOptions): Promise<Rebuilt> {
-  const { file, files, release } = options;
-  const folder = join(dirname(file), "rebuild");
+  const { file, folder, files, release } = options;
   await files.remove(folder);
   await files.makeFolder(folder);
   const fresh = join(folder, "graph.lbug");
   const spill = await SpillFile.create(join(folder, "spill"));
   const rebuilt = await build(fresh, spill, options).finally(() => spill.close());
 
-  await release();
+  await release(fresh);
   await removeDatabase(file, files);
   if (existsSync(`${fresh}.wal`)) await files.rename(`${fresh}.wal`, `${file}.wal`);
   await syncFile(files, fresh);
@@ -45,9 +45,9 @@ export async function rebuildGraph(options: RebuildOptions): Promise<Rebuilt> {
 }
 
 async function build(fresh: string, spill: SpillFile, options: RebuildOptions): Promise<Rebuilt> {
-  const { files, hangWatch } = options;
+  const { files } = options;
   const partitioned = await partitionJournal(options, spill);
-  const database = await openLadybug(fresh, files, { hangWatch });
+  const database = await openLadybug(fresh, files, options);
   try {
     return { records: partitioned.records, rows: await bulkLoad(database, partitioned) };
   } catch (error) {

@@ -118,7 +118,14 @@ async function openGraph(context: RoleContext, files: FileOperations | undefined
     logger.fatal(message);
   });
   const store = await openServerStore(
-    { dataFolder, hangWatch, openGraphInBackground: true, postgres: postgresSettings(config), ...(files && { files }) },
+    {
+      dataFolder,
+      hangWatch,
+      openGraphInBackground: true,
+      bufferPoolBytes: config.graph.bufferPool * 2 ** 20,
+      postgres: postgresSettings(config),
+      ...(files && { files }),
+    },
     logger,
   );
   closers.push(() => store.close());

@@ -94,6 +94,8 @@ const fileSchema = z.strictObject({
   profiles: z.array(z.string().min(1)).default([]),
   /** Providers that may connect to devices. Default: all. */
   providers: z.array(z.string().min(1)).min(1).optional(),
+  /** `bufferPool`: MiB of memory in which the graph database caches its file. */
+  graph: z.strictObject({ bufferPool: z.number().int().min(256).default(512) }).prefault({}),
   locks: z.strictObject({ reapEvery: z.number().int().min(1).default(60) }).prefault({}),
 });
 export type TenureConfig = z.infer<typeof fileSchema>;
