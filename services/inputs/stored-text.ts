@@ -40,7 +40,7 @@ export function instanceYaml(
 ): string {
   const { name, definition, details } = service;
   const written = details?.inputs?.targets;
-  const parameters = restored(JSON.parse(service.parameters), service, hasLargeIntegers === true);
+  const parameters = restored(storedParameters(service), service, hasLargeIntegers === true);
   return documentYaml({
     kind: "service",
     name,
@@ -78,18 +78,27 @@ export function presentTargets(
   return present.length === 0 ? written : [...new Set(present)];
 }
 
-/** Puts back the spellings, large integers and key orders that JSON lost. */
+/** With the keys of each map in the written order. */
+export function storedParameters({ parameters, details }: Pick<Service, "parameters" | "details">): unknown {
+  const visit = (value: unknown, path: readonly (string | number)[]): unknown => {
+    if (Array.isArray(value)) return value.map((item, index) => visit(item, [...path, index]));
+    if (!isCollection(value)) return value;
+    const ranks = new Map(details?.inputs?.keyOrders?.[JSON.stringify(path)]?.map((key, rank) => [key, rank]));
+    const members = entriesOf(value).sort(([a], [b]) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0));
+    return Object.fromEntries(members.map(([key, each]) => [key, visit(each, [...path, key])]));
+  };
+  return visit(JSON.parse(parameters), []);
+}
+
+/** Puts back the spellings and large integers that JSON lost. */
 function restored(json: unknown, { details }: Service, hasLargeIntegers: boolean): unknown {
   const spellings: Spellings = details?.spellings ?? {};
   const integers = new Set(details?.inputs?.integers);
   const visit = (value: unknown, path: readonly (string | number)[]): unknown => {
     if (Array.isArray(value)) return value.map((item, index) => visit(item, [...path, index]));
+    if (isCollection(value))
+      return Object.fromEntries(entriesOf(value).map(([key, each]) => [key, visit(each, [...path, key])]));
     const key = JSON.stringify(path);
-    if (isCollection(value)) {
-      const ranks = new Map(details?.inputs?.keyOrders?.[key]?.map((name, rank) => [name, rank]));
-      const members = entriesOf(value).sort(([a], [b]) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0));
-      return Object.fromEntries(members.map(([name, each]) => [name, visit(each, [...path, name])]));
-    }
     const spelling = spellings[key];
     if (spelling !== undefined) return new Verbatim(spelling);
     const isInteger = typeof value === "string" && (integers.has(key) || (hasLargeIntegers && isLargeInteger(value)));

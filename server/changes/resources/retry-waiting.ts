@@ -1,5 +1,6 @@
 /** Compiles stored instances again on the devices where they wait for a precondition. */
 import type { ProposalFinding } from "../../../contract/documents.ts";
+import { storedParameters } from "../../../services/inputs/stored-text.ts";
 import { type Result, mapOk, ok } from "../../../model/diagnostic.ts";
 import { KINDS } from "../../../resources/families.ts";
 import { compileInstances } from "../../../services/compile/compile-targets.ts";
@@ -112,7 +113,7 @@ export function prepareStored(
 ): Result<readonly PreparedInstance[]> {
   const { name, document } = service.definition;
   const definition = storedDefinition(definitionText, name);
-  const parameters: unknown = KINDS.has(name) ? {} : JSON.parse(service.parameters);
+  const parameters = KINDS.has(name) ? {} : storedParameters(service);
   const text = JSON.stringify({ kind: "service", name: service.name, definition: "stored", parameters, targets });
   const read = readSubmission([{ name: `service ${service.name}`, text }]);
   if (read.kind === "error") return read;

@@ -186,6 +186,17 @@ describePeer("console", missingChromium, () => {
     }
   });
 
+  test("an outdated service shows its reason and the command", async () => {
+    await site.imported(["late1"]);
+    await apply(await mtuPlan("late", ["late*"]));
+    await site.imported(["late2"]);
+    await page.goto("services");
+    await expectText(page.getByRole("row", { name: /^late /u }), /outdated[^]*targeted but not covered: late2/iu);
+    await link("late").click();
+    await expectText(page.locator(".notice.warn"), /not covered: late2\. Run: tenure service refresh late/u);
+    await expectAccessible("outdated-service");
+  });
+
   test("the policy refuses inline scripts, and the theme is remembered", async () => {
     await page.getByLabel("Theme").selectOption("dark");
     const policy = (await page.reload()).headers()["content-security-policy"];
