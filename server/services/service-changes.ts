@@ -28,7 +28,7 @@ export async function putServices(
     directories,
     prune,
     skipped,
-    allTargets,
+    allTargets: change.includeDrift === "include" || allTargets,
   };
   const document = await context.store.documents.put(canonicalJson(submission));
   const started = await startChange(
