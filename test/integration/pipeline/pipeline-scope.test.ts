@@ -85,6 +85,7 @@ describe.concurrent("the scope of a put", () => {
     second.edit(interfaceXml("eth1", "<mtu>1400</mtu>"));
     const whole = await putWith(text, { allTargets: true });
     expect([await devicesOf(whole), whole.operations]).toEqual([["drift1", "drift2"], 1]);
+    expect((await site.put(text, { includeDrift: "include" })).operations).toBe(2);
   });
 
   test("a recorded service, and an overridden one, are put again on the devices that lack them", async () => {
