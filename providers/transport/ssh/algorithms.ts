@@ -1,6 +1,6 @@
 /** The algorithms that Tenure offers, and those that a server offered. */
 import type { Duplex } from "node:stream";
-import type { Algorithms, KexAlgorithm, ServerHostKeyAlgorithm } from "ssh2";
+import type { Algorithms, ServerHostKeyAlgorithm } from "ssh2";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
 
 /** Offered only on request (RFC 9142), and then after all others. */
@@ -12,9 +12,6 @@ const LEGACY = {
 } as const;
 
 export const LEGACY_ALGORITHMS: readonly string[] = Object.values(LEGACY).flat();
-
-/** As strong as curve25519-sha256 (RFC 9142), whose keys the library converts at several times the cost. */
-const FIRST_KEX: KexAlgorithm = "ecdh-sha2-nistp256";
 
 const HOST_KEY_ALGORITHMS: readonly ServerHostKeyAlgorithm[] = [
   "ssh-ed25519",
@@ -46,8 +43,7 @@ export function clientAlgorithms(legacy: readonly string[], serverHostKey: Serve
     prepend: [],
     remove: [],
   });
-  const kex = { remove: [FIRST_KEX], prepend: [FIRST_KEX], append: adding(LEGACY.kex).append };
-  return { serverHostKey, kex, cipher: adding(LEGACY.cipher), hmac: adding(LEGACY.hmac) };
+  return { serverHostKey, kex: adding(LEGACY.kex), cipher: adding(LEGACY.cipher), hmac: adding(LEGACY.hmac) };
 }
 
 export type ServerOffer = Readonly<Record<keyof typeof LEGACY, readonly string[]>>;
