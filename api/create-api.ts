@@ -16,6 +16,7 @@ import type { AuthSettings } from "../runtime/api/auth-settings.ts";
 import { auditRequests } from "./identity/audit-requests.ts";
 import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
 import { gateOnGraph } from "./http/graph-gate.ts";
+import { gateOnClaim } from "./http/leader-gate.ts";
 import { openApiDocument } from "./http/openapi.ts";
 import { checkReplies } from "./http/check-replies.ts";
 import { requireDeclarations, route } from "./http/route.ts";
@@ -96,6 +97,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   });
   requireDeclarations(app);
   if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);
+  gateOnClaim(app, store.claim);
   addIdentity(app, store, options);
   auditRequests(app, store.audit, logger);
   gateOnGraph(app, store, options.graphPatienceMs);

@@ -1,3 +1,5 @@
+import { hostname } from "node:os";
+import type { FastifyInstance } from "fastify";
 import { newApiToken, writeApiAccess } from "../runtime/api/api-access.ts";
 import { packageVersion } from "../runtime/package-version.ts";
 import { type ApiOptions, createApi } from "./create-api.ts";
@@ -11,7 +13,7 @@ export interface ServeOptions extends Omit<ApiOptions, "token" | "version"> {
 export interface ServedApi {
   /** The URL of the configured listener. */
   readonly address: string;
-  close(): Promise<void>;
+  readonly close: () => Promise<void>;
 }
 
 const LOCAL: ListenSettings = { host: "127.0.0.1", port: 0, tls: undefined };
@@ -20,16 +22,29 @@ const LOCAL: ListenSettings = { host: "127.0.0.1", port: 0, tls: undefined };
 export async function serveApi({ listen = LOCAL, ...options }: ServeOptions): Promise<ServedApi> {
   const token = newApiToken();
   const app = createApi({ ...options, token, version: packageVersion() });
+  const { local, address, close } = await listenOn(app, listen);
+  const { paths, claim } = options.store;
+  await writeApiAccess(paths.folder, { address: local, token });
+  // A data directory has no epoch. The address in a database is read on other machines.
+  await options.store.announce(
+    claim.epoch === 0 ? local : address.replace(/(?<=\/\/)(0\.0\.0\.0|\[::\])/u, hostname()),
+  );
+  options.logger.info({ address }, "the API is listening");
+  return { address, close };
+}
+
+/** Listens as configured, and on a `local` address if that is not plain HTTP on loopback. */
+export async function listenOn(
+  app: FastifyInstance,
+  listen: ListenSettings,
+): Promise<ServedApi & { readonly local: string }> {
   const isLocal = listen.host === LOCAL.host && listen.tls === undefined;
   await app.ready();
   const network = isLocal ? undefined : await listenOnNetwork(listen, app.routing.bind(app));
   const local = await app.listen({ host: LOCAL.host, port: isLocal ? listen.port : 0 });
-  await writeApiAccess(options.store.paths.folder, { address: local, token });
-  await options.store.announce(local);
-  const address = network?.address ?? local;
-  options.logger.info({ address }, "the API is listening");
   return {
-    address,
+    local,
+    address: network?.address ?? local,
     close: async () => {
       await Promise.all([app.close(), network?.close()]);
     },

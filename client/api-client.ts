@@ -1,7 +1,8 @@
 /** The client of the HTTP API. */
-import { ACTOR_HEADER } from "../contract/api/protocol.ts";
+import { ACTOR_HEADER, EPOCH_HEADER, NO_EPOCH } from "../contract/api/protocol.ts";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { type ApiClient, type Transport, apiClient } from "../contract/api/client.ts";
+import { ServerGroup } from "../runtime/api/server-group.ts";
 import { CliError } from "./cli-error.ts";
 import { type ServerChoice, serverAccess, unreachable, withLogoutAdvice } from "./remote/server-access.ts";
 import { type HttpResponse, httpRequest } from "./remote/http-request.ts";
@@ -19,10 +20,11 @@ export function createApiClient(options: ApiClientOptions): ApiClient {
 }
 
 export function httpTransport({ actor, ...server }: ApiClientOptions): Transport {
+  let group: ServerGroup | undefined;
   return async ({ method, path, body }) => {
     // Read for each request: after a restart, the server has another port and token.
     const access = await serverAccess(server);
-    const url = new URL(path, access.address);
+    if (group === undefined || access.addresses.length === 1) group = new ServerGroup(access.addresses, epochOf);
     const headers = {
       ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
       [ACTOR_HEADER]: encodeURIComponent(actor),
@@ -30,14 +32,35 @@ export function httpTransport({ actor, ...server }: ApiClientOptions): Transport
     };
     let response: HttpResponse;
     try {
-      response = await httpRequest(url, { method, headers, signal: AbortSignal.timeout(TIMEOUT_MS) }, body);
+      response = await group.send({
+        timeoutMs: TIMEOUT_MS,
+        isRepeatable: method === "GET",
+        send: async (address, signal) => {
+          const reply = await httpRequest(new URL(path, address), { method, headers, signal }, body);
+          if (!isDeclined(reply)) return reply;
+          // An unread reply would keep its connection, and so this process, alive.
+          const text = await reply.text();
+          return { ...reply, text: () => Promise.resolve(text) };
+        },
+        isDeclined,
+      });
     } catch (error) {
-      throw unreachable(server, access.address, error);
+      throw unreachable(server, access.addresses.join(" or "), error);
     }
     if (response.status === 401) throw new CliError(await withLogoutAdvice(server, await errorBody(response)));
     if (response.status >= 300) throw new CliError(await errorBody(response));
     return { text: response.text, json: () => jsonOf(response) };
   };
+}
+
+function isDeclined({ headers }: HttpResponse): boolean {
+  return headers[EPOCH_HEADER] === NO_EPOCH;
+}
+
+async function epochOf(address: string, signal: AbortSignal): Promise<string | undefined> {
+  const response = await httpRequest(new URL("/healthz", address), { signal }, undefined);
+  await response.text();
+  return response.headers[EPOCH_HEADER]?.toString();
 }
 
 async function jsonOf(response: HttpResponse): Promise<unknown> {

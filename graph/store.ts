@@ -24,7 +24,7 @@ import { createMutex } from "./mutex.ts";
 import { type StoreReads, createReads } from "./reads.ts";
 import type { HangWatch } from "./database/hang-watch.ts";
 import { type GraphAvailability, whileOpening } from "./start/graph-availability.ts";
-import { type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
+import { type GraphDatabase, type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
 import { type TransactionJournal, openTransactionJournal } from "./transactions/transaction-journal.ts";
 import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
 
@@ -51,6 +51,8 @@ export interface StoreOptions {
   readonly claim?: Claim | undefined;
   /** Return as soon as documents, locks and journals are open. Reads and writes then wait for `graph.opened`. */
   readonly openGraphInBackground?: boolean;
+  /** The graph's file is opened only after this. */
+  readonly graphReleased?: Promise<void> | undefined;
 }
 
 export interface GraphStore extends StoreReads, StoreWrites {
@@ -122,23 +124,26 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       ...(options.segmentBytes === undefined ? {} : { segmentBytes: options.segmentBytes }),
     });
     closers.push(() => journal.close());
-    const locks = await openLocks({ folder: paths.locks, files, clock });
+    const confirm = (): Promise<void> => claim.confirm();
+    const locks = await openLocks({ folder: paths.locks, files, clock, confirm });
     closers.push(() => locks.close());
-    const transactions = await openTransactionJournal({ folder: paths.locks, files, clock });
+    const transactions = await openTransactionJournal({ folder: paths.locks, files, clock, confirm });
     closers.push(() => transactions.close());
-    const opening = openGraphDatabase({
-      folder: paths.graph,
-      journal,
-      documents,
-      files,
-      report,
-      checkpointBytes: options.checkpointBytes,
-      bufferPoolBytes: options.bufferPoolBytes,
-      beforeCheckpoint: async () => {
-        if (availability.isAvailable()) await loadFenceFacts(reads, transactions);
-      },
-      hangWatch,
-    });
+    const opening: Promise<GraphDatabase> = Promise.resolve(options.graphReleased).then(() =>
+      openGraphDatabase({
+        folder: paths.graph,
+        journal,
+        documents,
+        files,
+        report,
+        checkpointBytes: options.checkpointBytes,
+        bufferPoolBytes: options.bufferPoolBytes,
+        beforeCheckpoint: async () => {
+          if (availability.isAvailable()) await loadFenceFacts(reads, transactions);
+        },
+        hangWatch,
+      }),
+    );
     const { graph, availability } = whileOpening(opening);
     closers.push(() => graph.close());
     if (options.openGraphInBackground !== true) await availability.opened;

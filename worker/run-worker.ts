@@ -10,6 +10,8 @@ import { checkNamespace } from "../runtime/temporal/namespace.ts";
 import type { TemporalSettings } from "../runtime/temporal/settings.ts";
 import { withClient } from "../runtime/temporal/with-client.ts";
 import { readConfig } from "./settings/config.ts";
+import { postgresSettings } from "./settings/postgres-settings.ts";
+import { type StandbyOptions, becomeLeader } from "./standby/become-leader.ts";
 import { dataConverterPaths } from "./temporal/data-converter.ts";
 import { activityMetrics } from "./monitoring/activity-metrics.ts";
 import { createMonitor, serveMonitor } from "./monitoring/monitor.ts";
@@ -35,6 +37,7 @@ export interface RunWorkerOptions {
   readonly files?: FileOperations;
   /** Default: the providers of this build. */
   readonly registry?: ProviderRegistry;
+  readonly standby?: StandbyOptions;
 }
 
 export interface RunningWorker {
@@ -49,7 +52,7 @@ const READINESS_TIMEOUT_MS = 3000;
 
 /**
  * Starts one worker process's work. Rejects, with everything closed again, when a part cannot start. It returns when the
- * server's graph is open; the API and the Temporal workers run before that.
+ * server's graph is open; the API and the Temporal workers run before that. A standby starts none of its roles until it leads.
  */
 export async function runWorker(options: RunWorkerOptions): Promise<RunningWorker> {
   const { role, sites = [] } = options;
@@ -58,12 +61,14 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
   const has = (wanted: Role): boolean => role === "all" || role === wanted;
   try {
     const context = await openContext(options, closers);
+    closers.push(await serveMonitor(context.monitor, context.logger));
+    const postgres = has("graph") ? postgresSettings(context.config) : undefined;
+    const term = postgres && (await becomeLeader(context, postgres, options.standby));
     context.monitor.checks.set("workers", () => {
       if (workers.length === 0 || workers.some((worker) => worker.getState() !== "RUNNING"))
         throw new Error("the process is starting or stopping");
     });
-    closers.push(await serveMonitor(context.monitor, context.logger));
-    const server = has("graph") ? await startServer(context, options.files) : undefined;
+    const server = has("graph") ? await startServer(context, options.files, term) : undefined;
     const link = (server === undefined ? remoteLink() : undefined) ?? localLink(options.dataFolder);
     const settings = server ?? (await serverSettings(context, link, role));
     if (has("devices")) workers.push(...(await deviceWorkers(context, { ...settings, link, sites })));

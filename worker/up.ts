@@ -6,6 +6,7 @@ import { fork, type ChildProcess } from "node:child_process";
 import { mkdir } from "node:fs/promises";
 import { SEARCH_ATTRIBUTES } from "../contract/temporal/task-queue.ts";
 import { type TenureConfig, readConfig } from "./settings/config.ts";
+import { DEPOSED_EXIT_CODE } from "../runtime/deposed.ts";
 import { modulePath } from "../runtime/package-root.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { type DevServer, startDevServer } from "../runtime/temporal/dev-server.ts";
@@ -86,14 +87,22 @@ async function superviseWorker(temporal: Temporal, config: TenureConfig): Promis
     const child = startWorker(temporal);
     worker = child;
     child.on("message", (message) => {
-      state.wasReady = true;
       const api = typeof message === "object" && "api" in message ? String(message.api) : "";
+      if (typeof message === "object" && "standby" in message) {
+        say(`tenure: standing by until this server can lead; API ${api}`);
+        return;
+      }
+      state.wasReady = true;
       void welcomeLines(dataFolder, config).then((lines) => {
         for (const line of [...lines, `ready; API ${api}, data folder ${dataFolder}`]) say(`tenure: ${line}`);
       });
     });
     const code = await new Promise<number | null>((resolve) => child.once("exit", resolve));
     if (isStopping()) return 0;
+    if (code === DEPOSED_EXIT_CODE) {
+      starts.pop();
+      continue;
+    }
     if (FATAL_EXIT_CODES.has(code) || (code === 1 && !state.wasReady)) return 1;
     say(`tenure: the worker exited (${code === null ? "killed" : `exit ${String(code)}`}); restarting it`);
   }

@@ -5,7 +5,7 @@ import type { BackupView, PruneView } from "../../contract/api/history/maintenan
 import type { SubmissionView } from "../../contract/api/changes/views.ts";
 import type { RunView } from "../../contract/api/system/runs.ts";
 import { CliError } from "../cli-error.ts";
-import { remoteOrigin } from "../remote/server-access.ts";
+import { remoteOrigins } from "../remote/server-access.ts";
 import type { Session } from "./session.ts";
 
 /** Short, so that a wait for a lock is reported promptly. */
@@ -77,8 +77,10 @@ export function tellRetries(session: Session, retrying: readonly RetriedStep[]):
 
 function isTransient({ code }: ApiErrorBody, { terminal }: Session): boolean {
   // Only the token in the data directory changes when the server restarts.
-  if (code === "unauthorized") return remoteOrigin(terminal.environment) === undefined;
-  return code === "not-running" || code === "temporal-unavailable" || code === "graph-unavailable";
+  if (code === "unauthorized") return remoteOrigins(terminal.environment) === undefined;
+  return ["not-running", "not-leader", "temporal-unavailable", "graph-unavailable", "database-unavailable"].includes(
+    code,
+  );
 }
 
 /** Retries a read while the server may be restarting. */

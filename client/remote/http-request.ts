@@ -1,10 +1,11 @@
 /** One HTTP exchange. Loading `fetch` and compiling its parser would cost a short command more than its own work. */
-import type { IncomingMessage, RequestOptions } from "node:http";
+import type { IncomingHttpHeaders, IncomingMessage, RequestOptions } from "node:http";
 import { text } from "node:stream/consumers";
 
 export interface HttpResponse {
   readonly url: URL;
   readonly status: number;
+  readonly headers: IncomingHttpHeaders;
   /** Rejects if the body is incomplete. */
   readonly text: () => Promise<string>;
 }
@@ -19,5 +20,5 @@ export async function httpRequest(url: URL, options: RequestOptions, body: strin
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     request(url, options, resolve).on("error", reject).end(body);
   });
-  return { url, status: response.statusCode ?? 0, text: () => text(response) };
+  return { url, status: response.statusCode ?? 0, headers: response.headers, text: () => text(response) };
 }

@@ -5,6 +5,7 @@ import { errorCode } from "../../runtime/durable-folder.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { isPrivateTransport } from "../../runtime/api/private-transport.ts";
+import { UnansweredError } from "../../runtime/api/server-group.ts";
 import { CliError, usageError } from "../cli-error.ts";
 import { SavedToken } from "./saved-token.ts";
 
@@ -16,34 +17,46 @@ export interface ServerChoice {
 }
 
 export interface ServerAccess {
-  readonly address: string;
+  /** One of them leads. */
+  readonly addresses: readonly string[];
   readonly token: string;
 }
 
-/** The origin of `TENURE_URL`, if it is set. */
-export function remoteOrigin(environment: NodeJS.ProcessEnv): string | undefined {
-  const text = variable("TENURE_URL", environment);
-  if (text === undefined) return undefined;
+/** The origins in `TENURE_URL`, if it is set. */
+export function remoteOrigins(environment: NodeJS.ProcessEnv): readonly string[] | undefined {
+  const urls = variable("TENURE_URL", environment)?.split(",");
+  return urls && [...new Set(urls.map((url) => originOf(url.trim(), environment)))];
+}
+
+function originOf(text: string, environment: NodeJS.ProcessEnv): string {
   const url = /^https?:\/\//iu.test(text) && URL.canParse(text) ? new URL(text) : undefined;
   if (url === undefined || url.username + url.password !== "" || !/^\/((v1|console)\/?)?$/u.test(url.pathname))
-    throw usageError("TENURE_URL must have the form https://HOST:PORT");
+    throw usageError("TENURE_URL must have the form https://HOST:PORT; separate several URLs by commas");
   if (!isPrivateTransport(url) && variable("TENURE_API_PLAINTEXT", environment) !== "true")
     throw usageError("TENURE_URL would send your token unencrypted; use https, or set TENURE_API_PLAINTEXT=true");
   return url.origin;
 }
 
+/** A token that was saved for one set of servers is never sent to another. */
 export function savedToken({ dataFolder, environment = {} }: ServerChoice): SavedToken {
-  return new SavedToken(remoteOrigin(environment) ?? dataFolder, environment);
+  return new SavedToken(remoteOrigins(environment)?.toSorted().join(",") ?? dataFolder, environment);
 }
 
 /** The data directory's token is never sent to `TENURE_URL`. */
 export async function serverAccess(choice: ServerChoice): Promise<ServerAccess> {
-  const origin = remoteOrigin(choice.environment ?? {});
-  const found = origin === undefined ? await readApiAccess(choice.dataFolder) : { address: origin, token: "" };
-  if (found === undefined) throw notRunning(`no Tenure server is running on data directory ${choice.dataFolder}`);
-  const token = (choice.token ?? environmentToken(choice) ?? (await savedToken(choice).read()) ?? found.token).trim();
+  const origins = remoteOrigins(choice.environment ?? {});
+  const local = origins === undefined ? await readApiAccess(choice.dataFolder) : undefined;
+  const addresses = origins ?? (local && [local.address]);
+  if (addresses === undefined) throw notRunning(`no Tenure server is running on data directory ${choice.dataFolder}`);
+  const token = (
+    choice.token ??
+    environmentToken(choice) ??
+    (await savedToken(choice).read()) ??
+    local?.token ??
+    ""
+  ).trim();
   if (/[^!-~]/u.test(token)) throw usageError("invalid token: it contains spaces or special characters");
-  return { address: found.address, token };
+  return { addresses, token };
 }
 
 export function environmentToken({ environment = {} }: ServerChoice): string | undefined {
@@ -56,7 +69,16 @@ export function environmentToken({ environment = {} }: ServerChoice): string | u
 
 /** The error for a request that got no response. */
 export function unreachable({ dataFolder, environment = {} }: ServerChoice, address: string, error: unknown): CliError {
-  if (remoteOrigin(environment) === undefined)
+  if (error instanceof UnansweredError)
+    return new CliError(
+      {
+        code: "not-running",
+        message: error.message,
+        remedy: "check with `tenure status` before you repeat the command",
+      },
+      error,
+    );
+  if (remoteOrigins(environment) === undefined)
     return notRunning(`the Tenure server at ${address} does not respond (data directory ${dataFolder})`, error);
   const cause = error instanceof Error ? (error.cause ?? error) : error;
   const code = String(errorCode(cause));
@@ -69,7 +91,7 @@ export function unreachable({ dataFolder, environment = {} }: ServerChoice, addr
 
 /** A saved token hides the data directory's own, even after its user is gone. */
 export async function withLogoutAdvice(choice: ServerChoice, body: ApiErrorBody): Promise<ApiErrorBody> {
-  const given = choice.token ?? environmentToken(choice) ?? remoteOrigin(choice.environment ?? {});
+  const given = choice.token ?? environmentToken(choice) ?? remoteOrigins(choice.environment ?? {});
   if (given !== undefined || (await savedToken(choice).read()) === undefined) return body;
   return { ...body, remedy: "tenure login with a new token, or tenure logout to use the data directory's token" };
 }

@@ -31,6 +31,8 @@ export interface FoldedLogOptions<Table, Event> {
   readonly compactBytes?: number | undefined;
   /** Writes nothing before the first event. */
   readonly lazy?: boolean;
+  /** Awaited when `record` has nothing to write: its answer must not come from a table that is out of date. */
+  readonly confirm?: (() => Promise<void>) | undefined;
 }
 
 const COMPACT_BYTES = 4 * 1024 * 1024;
@@ -70,7 +72,10 @@ export async function openFoldedLog<Table, Event extends object>(
       if (event !== undefined && next !== before) encoded.push(encodeLine(event));
       return next;
     });
-    if (encoded.length === 0) return tables;
+    if (encoded.length === 0) {
+      await options.confirm?.();
+      return tables;
+    }
     if (isClosed) throw new StoreError("stopped", `${path} was closed`);
     const { lines, start } = (file ??= await restart());
     await lines.append(Buffer.concat(encoded));

@@ -39,6 +39,7 @@ export async function openLocks(options: {
   readonly folder: string;
   readonly files: FileOperations;
   readonly clock: () => Date;
+  readonly confirm?: () => Promise<void>;
   /** The log is compacted after this many bytes of events. Default: 4 MiB. */
   readonly compactBytes?: number;
 }): Promise<Locks> {

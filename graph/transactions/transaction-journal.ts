@@ -180,11 +180,13 @@ export async function openTransactionJournal(options: {
   readonly folder: string;
   readonly files: FileOperations;
   readonly clock: () => Date;
+  readonly confirm?: () => Promise<void>;
 }): Promise<TransactionJournal> {
   const log = await openFoldedLog<TransactionTable, TransactionEvent>({
     path: join(options.folder, "transactions.jsonl"),
     name: "transaction journal",
     files: options.files,
+    confirm: options.confirm,
     empty: [],
     apply: applyTransactionEvent,
   });

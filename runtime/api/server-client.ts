@@ -1,6 +1,6 @@
 /** A device worker's client of the Tenure server. The two share no disk. */
 import { type ApiRequest, apiClient, apiRequest } from "../../contract/api/client.ts";
-import { BUILD_HEADER } from "../../contract/api/protocol.ts";
+import { BUILD_HEADER, EPOCH_HEADER, NO_EPOCH } from "../../contract/api/protocol.ts";
 import type { Endpoint } from "../../contract/api/routes.ts";
 import type { WorkerReport } from "../../contract/api/workers/requests.ts";
 import type { Assignment } from "../../contract/api/workers/views.ts";
@@ -9,6 +9,7 @@ import type { Lesson } from "../../contract/documents.ts";
 import type { Claim, DeviceFacts, FenceQuestion, JobAnswer } from "../../contract/transaction-record.ts";
 import { THIS_BUILD } from "../build-id.ts";
 import type { ApiAccess } from "./api-access.ts";
+import { ServerGroup } from "./server-group.ts";
 
 type SealedName = Readonly<Record<"keyId" | "hmac", string>>;
 
@@ -47,8 +48,39 @@ const TIMEOUT_MS = 20_000;
 
 const exactly = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
+export type WorkerAccess = ApiAccess | { readonly servers: ServerGroup; readonly token: string };
+
+export function serversAt(addresses: readonly string[]): ServerGroup {
+  return new ServerGroup(addresses, async (address, signal) => {
+    const response = await fetch(`${address}/healthz`, { signal, redirect: "error" });
+    await response.arrayBuffer();
+    return response.headers.get(EPOCH_HEADER) ?? undefined;
+  });
+}
+
+/** Adds the token. */
+export function fetchFromLeader(
+  access: WorkerAccess,
+  path: string,
+  {
+    method = "GET",
+    headers = {},
+    body = null,
+  }: Pick<RequestInit, "method" | "body"> & { headers?: Record<string, string> },
+  timeoutMs: number,
+): Promise<Response> {
+  const init = { method, body, headers: { ...headers, authorization: `Bearer ${access.token}` } };
+  return ("servers" in access ? access.servers : serversAt([access.address])).send({
+    timeoutMs,
+    // Documents and ciphertexts are named by their content.
+    isRepeatable: method !== "POST" || path === "/internal/v1/documents",
+    send: (address, signal) => fetch(address + path, { ...init, signal }),
+    isDeclined: (response) => response.headers.get(EPOCH_HEADER) === NO_EPOCH,
+  });
+}
+
 /** `access` is read for each request: a restarted server has another port and token. */
-export function serverClient(access: () => Promise<ApiAccess | undefined>): ServerClient & SubscriptionClient {
+export function serverClient(access: () => Promise<WorkerAccess | undefined>): ServerClient & SubscriptionClient {
   async function send({ method, path, body: json }: ApiRequest, octets?: Uint8Array): Promise<Response> {
     const server = await access();
     if (server === undefined) throw new ServerError("the Tenure server is not listening yet", undefined);
@@ -56,16 +88,8 @@ export function serverClient(access: () => Promise<ApiAccess | undefined>): Serv
     const type = octets === undefined ? "application/json" : "application/octet-stream";
     let response: Response;
     try {
-      response = await fetch(server.address + path, {
-        method,
-        headers: {
-          authorization: `Bearer ${server.token}`,
-          [BUILD_HEADER]: THIS_BUILD.build,
-          ...(body !== undefined && { "content-type": type }),
-        },
-        body: body ?? null,
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-      });
+      const headers = { [BUILD_HEADER]: THIS_BUILD.build, ...(body !== undefined && { "content-type": type }) };
+      response = await fetchFromLeader(server, path, { method, headers, body: body ?? null }, TIMEOUT_MS);
     } catch (error) {
       throw new ServerError("the Tenure server is unreachable", undefined, error);
     }

@@ -5,7 +5,7 @@ import { errorMessage } from "../../runtime/error-message.ts";
 
 export interface Monitor {
   readonly metrics: Registry;
-  /** Readiness checks by name. A check passes unless it throws or rejects. */
+  /** Readiness checks by name. A check passes unless it throws, rejects, or returns "standby", which is not logged. */
   readonly checks: Map<string, () => unknown>;
 }
 
@@ -14,8 +14,7 @@ export async function checkReadiness({ checks }: Monitor, logger: Logger): Promi
   const results = await Promise.all(
     [...checks].map(async ([name, check]) => {
       try {
-        await check();
-        return [name, "ok"] as const;
+        return [name, (await check()) === "standby" ? "failed" : "ok"] as const;
       } catch (error) {
         logger.warn({ check: name, reason: errorMessage(error) }, "not ready");
         return [name, "failed"] as const;

@@ -1,5 +1,6 @@
 import type { HealthView, LockLine, StatusView } from "../../contract/api/system/views.ts";
 import { PlanState } from "../../contract/plan-state.ts";
+import { holderName } from "../../graph/backend/directory-backend.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { deviceViews } from "../devices/device-views.ts";
@@ -19,6 +20,7 @@ export async function serverHealth({ store, temporal, version }: RequestContext)
     pid: process.pid,
     dataFolder: store.paths.folder,
     revision: await store.currentRevision(),
+    ...(store.claim.epoch > 0 && { leader: { holder: holderName(), epoch: store.claim.epoch } }),
     temporal: { address: temporal.address, namespace: temporal.namespace, ui: temporal.ui },
   };
 }

@@ -34,7 +34,7 @@ export async function askFence(store: GraphStore, question: FenceQuestion): Prom
     // The worker holds a session and the device's locks. It retries, until the transaction runs out of time and aborts.
     await store.graph.requireWithin(GRAPH_PATIENCE_MS);
     const refusal = (await approvalRefusal(store, asked.record)) ?? (await pauseRefusal(store, asked.progress));
-    if (refusal !== undefined) return { refusal };
+    if (refusal !== undefined) return store.claim.confirm().then(() => ({ refusal }));
   }
   return store.transactions.advance(question, (open, now) => {
     const refusal = decided ?? decisionRefusal(open, write);

@@ -2,16 +2,16 @@
 import { setTimeout } from "node:timers/promises";
 import { apiClient } from "../../contract/api/client.ts";
 import type { WorkerSettings } from "../../contract/api/workers/views.ts";
-import { type ApiAccess, readApiAccess } from "../../runtime/api/api-access.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
-import { ServerError } from "../../runtime/api/server-client.ts";
+import { ServerError, type WorkerAccess, fetchFromLeader, serversAt } from "../../runtime/api/server-client.ts";
 import { THIS_BUILD } from "../../runtime/build-id.ts";
 import type { RoleContext } from "./role-context.ts";
 
 export interface ServerLink {
   readonly isRemote: boolean;
-  readonly access: () => Promise<ApiAccess | undefined>;
+  readonly access: () => Promise<WorkerAccess | undefined>;
 }
 
 const TIMEOUT_MS = 5000;
@@ -32,13 +32,16 @@ export function localLink(dataFolder: string): ServerLink {
 }
 
 export function remoteLink(): ServerLink | undefined {
-  const url = variable("TENURE_URL");
-  if (url === undefined) return undefined;
-  if (!/^https?:\/\/[^@]+$/u.test(url) || !URL.canParse(url))
-    throw new Error("TENURE_URL must have the form https://HOST:PORT");
+  const urls = variable("TENURE_URL")
+    ?.split(",")
+    .map((url) => url.trim());
+  if (urls === undefined) return undefined;
+  if (!urls.every((url) => /^https?:\/\/[^@]+$/u.test(url) && URL.canParse(url)))
+    throw new Error("TENURE_URL must have the form https://HOST:PORT; separate several URLs by commas");
   const token = workerToken();
   if (token === undefined) throw new Error("TENURE_URL is set, so this worker needs the server's TENURE_WORKER_TOKEN");
-  return { isRemote: true, access: () => Promise.resolve({ address: url.replace(/\/+$/u, ""), token }) };
+  const servers = serversAt([...new Set(urls.map((url) => url.replace(/\/+$/u, "")))]);
+  return { isRemote: true, access: () => Promise.resolve({ servers, token }) };
 }
 
 /** Waits for the server, so that processes can start in any order. Rejects if this worker does not match it. */
@@ -92,16 +95,12 @@ async function fetchSettings(link: ServerLink): Promise<WorkerSettings> {
   const access = await link.access();
   if (access === undefined) throw new Error("no server uses this data directory, and TENURE_URL is not set");
   const { call } = apiClient(async ({ path }) => {
-    const response = await fetch(access.address + path, {
-      headers: { authorization: `Bearer ${access.token}` },
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-    });
+    const response = await fetchFromLeader(access, path, {}, TIMEOUT_MS);
     if (response.ok) return response;
     await response.body?.cancel();
-    throw new ServerError(
-      `${access.address} answered with HTTP ${response.status}. Check TENURE_URL and TENURE_WORKER_TOKEN`,
-      response.status,
-    );
+    const advice = response.status === 503 ? "No server leads yet" : "Check TENURE_URL and TENURE_WORKER_TOKEN";
+    const { origin } = new URL(response.url);
+    throw new ServerError(`${origin} answered with HTTP ${response.status}. ${advice}`, response.status);
   });
   return call("GET /internal/v1/worker-settings");
 }

@@ -20,10 +20,11 @@ import { withClient } from "../../runtime/temporal/with-client.ts";
 import { requireCurrentKey } from "../../server/secrets/required-keys.ts";
 import { openServerStore } from "../../server/system/open-server-store.ts";
 import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../settings/config.ts";
-import { postgresSettings } from "../settings/postgres-settings.ts";
+import type { Term } from "../standby/become-leader.ts";
+import { confirmedActivities } from "../standby/confirmed-activities.ts";
 import { dataConverterPaths } from "../temporal/data-converter.ts";
 import { readGivenProfiles } from "../settings/device-profiles.ts";
-import { exitOnHang } from "../process/exit-on-hang.ts";
+import { graphOptions } from "./graph-options.ts";
 import { superviseRecovery } from "../../server/transactions/recovery-supervisor.ts";
 import { watchWaitingResources } from "../../server/changes/resources/resource-retry.ts";
 import { chooseScope } from "../temporal/choose-scope.ts";
@@ -47,10 +48,15 @@ export interface StartedServer {
   readonly createWorker: () => Promise<Worker>;
 }
 
-export async function startServer(context: RoleContext, files: FileOperations | undefined): Promise<StartedServer> {
+/** `term`: the claim on PostgreSQL. Without it the server claims the data directory. */
+export async function startServer(
+  context: RoleContext,
+  files: FileOperations | undefined,
+  term?: Term,
+): Promise<StartedServer> {
   const { dataFolder, config, logger, monitor, closers } = context;
   const listen = await listenSettings(dataFolder, config.api);
-  const graph = await openGraph(context, files);
+  const graph = await openGraph(context, files, term);
   const scope =
     context.temporal.shared === true
       ? await withClient(context.temporal, (client) => chooseScope(client, graph.store, logger))
@@ -78,6 +84,7 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   });
   closers.push(await watches.start());
   const upkeep = await startUpkeep(context, graph.store, scope);
+  await term?.releasePort();
   const served = await serveApi({
     store: graph.store,
     temporal,
@@ -109,27 +116,23 @@ export async function startServer(context: RoleContext, files: FileOperations | 
   };
 }
 
-async function openGraph(context: RoleContext, files: FileOperations | undefined): Promise<Required<ServerOptions>> {
+async function openGraph(
+  context: RoleContext,
+  files: FileOperations | undefined,
+  term: Term | undefined,
+): Promise<Required<ServerOptions>> {
   const { dataFolder, config, registry, logger, monitor, closers } = context;
   const validationPolicy = await readConfiguredPolicy(dataFolder, config);
   const approval = await readConfiguredApproval(dataFolder, config);
   const profiles = await readGivenProfiles(dataFolder, config, registry);
-  const hangWatch = exitOnHang((message) => {
-    logger.fatal(message);
-  });
+  const storage = term === undefined ? files && { files } : { claim: term.claim, graphReleased: term.graphReleased };
   const store = await openServerStore(
-    {
-      dataFolder,
-      hangWatch,
-      openGraphInBackground: true,
-      bufferPoolBytes: config.graph.bufferPool * 2 ** 20,
-      postgres: postgresSettings(config),
-      ...(files && { files }),
-    },
+    { dataFolder, ...graphOptions(context), openGraphInBackground: true, ...storage },
     logger,
   );
   closers.push(() => store.close());
   monitor.checks.set("store", async () => {
+    await store.claim.confirm();
     await store.graph.requireWithin(1_000);
     await store.currentRevision();
   });
@@ -159,17 +162,19 @@ function controlWorker(context: RoleContext, { graph, temporal, scope, watches, 
   return Worker.create({
     ...base,
     taskQueue: scoped(scope, TaskQueue.control),
-    activities: withBatches({
-      ...createGraphActivities(graph),
-      ...admissionSteps(graph.store, graph.access),
-      ...watches.activities,
-      ...upkeepActivities(context, upkeep),
-      ...createLockActivities({
-        store: graph.store,
-        isClosed: async (id) => (await temporal.state(id))?.kind !== "running",
-        reapEveryMs: config.locks.reapEvery * 1000,
+    activities: withBatches(
+      confirmedActivities(graph.store.claim, {
+        ...createGraphActivities(graph),
+        ...admissionSteps(graph.store, graph.access),
+        ...watches.activities,
+        ...upkeepActivities(context, upkeep),
+        ...createLockActivities({
+          store: graph.store,
+          isClosed: async (id) => (await temporal.state(id))?.kind !== "running",
+          reapEveryMs: config.locks.reapEvery * 1000,
+        }),
       }),
-    }),
+    ),
     // Each wait for locks takes a slot; a decision must never queue behind them.
     maxConcurrentActivityTaskExecutions: 2000,
     shutdownGraceTime: "1s",

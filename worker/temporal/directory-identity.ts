@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import type { Claim } from "../../graph/backend/backend.ts";
 import { readIfThere } from "../../graph/backup/backup-files.ts";
-import { replaceFile } from "../../graph/disk/files.ts";
+import { type FileOperations, replaceFile } from "../../graph/disk/files.ts";
 
 const identitySchema = z.object({
   id: z.string().regex(/^[0-9a-f]{8}$/u),
@@ -17,6 +17,11 @@ export type DirectoryIdentity = z.infer<typeof identitySchema>;
 
 function identityFile(dataFolder: string): string {
   return join(dataFolder, "temporal-identity.json");
+}
+
+/** False if no server has used this storage with a shared Temporal server. */
+export async function hasIdentity(dataFolder: string, files: FileOperations): Promise<boolean> {
+  return (await files.size(identityFile(dataFolder))) !== undefined;
 }
 
 /** An open store is one. */

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import type { Command } from "commander";
 import type { BackupView, PruneView } from "../../../contract/api/history/maintenance.ts";
 import { CliError } from "../../cli-error.ts";
-import { refuseRemote, remoteOrigin } from "../../remote/server-access.ts";
+import { refuseRemote, remoteOrigins } from "../../remote/server-access.ts";
 import { ExitCode } from "../exit-code.ts";
 import { jsonFlag, runOnJournal, runProgram } from "../system/programs.ts";
 import { type CliRun, addCommand, argument, option, time } from "../command.ts";
@@ -79,7 +79,7 @@ export function addBackup(program: Command, cli: CliRun): void {
       "Copy the journal, documents, settings and encrypted secrets into an empty directory while the server runs. Secret keys and Temporal's history are not included.",
     examples: ["tenure backup /backups/2030-01-31"],
     run: async ({ session, args, options }) => {
-      const isRemote = remoteOrigin(session.terminal.environment) !== undefined;
+      const isRemote = remoteOrigins(session.terminal.environment) !== undefined;
       const folder = isRemote ? argument(args, 0) : resolve(argument(args, 0));
       let run: string;
       try {

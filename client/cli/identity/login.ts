@@ -84,7 +84,8 @@ async function askForToken(session: Session): Promise<string> {
 async function prompt(session: Session): Promise<void> {
   const { methods } = await sessionWith(session, "");
   if (!methods.includes("token")) throw usageError("this server has no users; add one with tenure user add");
-  const { address } = await serverAccess(serverOf(session));
-  if (methods.includes("oidc")) session.remark(`To get a token, open ${address}/v1/oidc/login?for=cli`);
+  const { addresses } = await serverAccess(serverOf(session));
+  const links = addresses.map((address) => `${address}/v1/oidc/login?for=cli`);
+  if (methods.includes("oidc")) session.remark(`To get a token, open ${links.join(" or ")}`);
   session.remark("Paste your token and press Enter (it is not shown):");
 }

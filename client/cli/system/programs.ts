@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
 import { SITE_NAME, SITE_NAME_FORM } from "../../../contract/temporal/task-queue.ts";
+import { DEPOSED_EXIT_CODE } from "../../../runtime/deposed.ts";
 import { packageRoot } from "../../../runtime/package-root.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
 import { CliError, usageError } from "../../cli-error.ts";
@@ -96,18 +97,30 @@ export async function runProgram(name: string, args: readonly string[]): Promise
   if (!existsSync(file)) {
     throw new CliError({ code: "not-built", message: `${file} is missing`, remedy: "build it: npm run build" });
   }
+  for (;;) {
+    const { code, wasStopped } = await runOnce(file, args);
+    if (code !== DEPOSED_EXIT_CODE) return code === ExitCode.ok || code === ExitCode.usage ? code : ExitCode.failed;
+    if (wasStopped) return ExitCode.ok;
+  }
+}
+
+async function runOnce(file: string, args: readonly string[]): Promise<{ code: number | null; wasStopped: boolean }> {
   // The channel carries nothing; that it closes tells the program that this process is gone, however it ended.
   const child = spawn(process.execPath, [file, ...args], { stdio: ["inherit", "inherit", "inherit", "ipc"] });
   // Ctrl-C reaches both, a signal to this process alone only this one: it is passed on either way, and this one waits
   // until the other has put everything away.
-  const forward = () => child.kill("SIGTERM");
+  let wasStopped = false;
+  const forward = (): void => {
+    wasStopped = true;
+    child.kill("SIGTERM");
+  };
   process.on("SIGINT", forward);
   process.on("SIGTERM", forward);
   try {
-    return await new Promise<ExitCode>((resolve, reject) => {
+    return await new Promise((resolve, reject) => {
       child.once("error", reject);
       child.once("exit", (code) => {
-        resolve(code === ExitCode.ok || code === ExitCode.usage ? code : ExitCode.failed);
+        resolve({ code, wasStopped });
       });
     });
   } finally {

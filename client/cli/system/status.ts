@@ -24,8 +24,9 @@ export function addStatus(program: Command, cli: CliRun): void {
 function statusText(status: StatusView): string {
   const { health } = status;
   const ui = health.temporal.ui === undefined ? "" : `, web UI ${health.temporal.ui}`;
+  const leader = health.leader === undefined ? "" : `leader ${health.leader.holder}, epoch ${health.leader.epoch}\n`;
   const parts = [
-    `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\ndata directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n`,
+    `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\n${leader}data directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n`,
     table(
       ["device", "state", "sync"],
       status.devices.map((each) => [each.name, each.state, syncText(each.sync)]),

@@ -13,6 +13,10 @@ export const healthView = z
     pid: z.int(),
     dataFolder: z.string(),
     revision: z.int(),
+    leader: z
+      .object({ holder: z.string(), epoch: z.int() })
+      .optional()
+      .describe("This server, if it leads a PostgreSQL database."),
     temporal: z.object({ address: z.string(), namespace: z.string(), ui: z.string().optional() }),
   })
   .meta({ id: "Health" });

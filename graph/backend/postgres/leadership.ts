@@ -103,6 +103,8 @@ function leadershipOf(database: Database, term: { identity: string; epoch: numbe
   const lost = new Promise<StoreError>((resolve) => (reportLoss = resolve));
   let renewed = performance.now();
   let timer = schedule();
+  let lastConfirm = Promise.resolve();
+  let nextConfirm: Promise<void> | undefined;
 
   function end(reason: StoreError): StoreError {
     if (ended !== undefined) return reason;
@@ -131,6 +133,17 @@ function leadershipOf(database: Database, term: { identity: string; epoch: numbe
     const extend = "expires = clock_timestamp() + $3 * interval '1 millisecond'";
     await asLeader("lease", `UPDATE tenure_leader SET ${extend} WHERE ${OURS} RETURNING 1`, [leaseMs]);
     renewed = sent;
+  }
+
+  /** Callers share the next statement, so that no number of them delays a renewal. */
+  function confirm(): Promise<void> {
+    if (nextConfirm !== undefined) return nextConfirm;
+    nextConfirm = lastConfirm.then(async () => {
+      nextConfirm = undefined;
+      await asLeader("lease", `SELECT 1 FROM tenure_leader WHERE ${OURS}`);
+    });
+    lastConfirm = nextConfirm.catch(() => undefined);
+    return nextConfirm;
   }
 
   function schedule(): NodeJS.Timeout {
@@ -166,9 +179,7 @@ function leadershipOf(database: Database, term: { identity: string; epoch: numbe
     },
     end,
     renew,
-    async confirm() {
-      await asLeader("lease", `SELECT 1 FROM tenure_leader WHERE ${OURS}`);
-    },
+    confirm,
     async announce(address) {
       await asLeader("lease", `UPDATE tenure_leader SET address = $3 WHERE ${OURS} RETURNING 1`, [address]);
     },

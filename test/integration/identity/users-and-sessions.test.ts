@@ -2,7 +2,7 @@ import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
 import { secretKeepers } from "../../../server/services/service-secrets.ts";
-import { remoteOrigin } from "../../../client/remote/server-access.ts";
+import { remoteOrigins } from "../../../client/remote/server-access.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { openApiWithUsers, send } from "../../support/identity/api-with-users.ts";
@@ -149,7 +149,7 @@ test.each([
   "http://tenure.example",
   "https://user:password@tenure.example",
   "https://tenure.example/x",
-])("TENURE_URL=%s is refused", (url) => expect(() => remoteOrigin({ TENURE_URL: url })).toThrow("TENURE_URL"));
+])("TENURE_URL=%s is refused", (url) => expect(() => remoteOrigins({ TENURE_URL: url })).toThrow("TENURE_URL"));
 
 test("on the server, a saved token that no longer works points to logout", async () => {
   const api = await openApiWithUsers();

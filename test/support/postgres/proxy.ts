@@ -9,6 +9,9 @@ export interface DatabaseProxy {
   loseAnswerTo(text: string): void;
   /** The next statement that contains `text` is run, but its commit never arrives. Resolves when it was passed on. */
   withholdCommitOf(text: string): Promise<void>;
+  /** Nothing passes, and no connection breaks, until `heal`. Then what was held back arrives. */
+  partition(): void;
+  heal(): void;
   close(): void;
 }
 
@@ -19,6 +22,7 @@ export async function startProxy(url: string): Promise<DatabaseProxy> {
   const target = new URL(url);
   const sockets = new Set<Socket>();
   let fault: { readonly text: string; readonly withheld?: () => void } | undefined;
+  let isPartitioned = false;
   const server = createServer((client) => {
     const database = connect(Number(target.port), target.hostname);
     let state: "open" | "losing" | "stuck" = "open";
@@ -31,6 +35,7 @@ export async function startProxy(url: string): Promise<DatabaseProxy> {
     database.on("data", (bytes: Buffer) => (state === "losing" ? client.destroy() : client.write(bytes)));
     client.on("close", () => state === "stuck" || database.end());
     database.on("close", () => client.destroy());
+    if (isPartitioned) for (const socket of [client, database]) socket.pause();
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   return {
@@ -39,6 +44,14 @@ export async function startProxy(url: string): Promise<DatabaseProxy> {
       fault = { text };
     },
     withholdCommitOf: (text) => new Promise((resolve) => (fault = { text, withheld: resolve })),
+    partition() {
+      isPartitioned = true;
+      for (const socket of sockets) socket.pause();
+    },
+    heal() {
+      isPartitioned = false;
+      for (const socket of sockets) socket.resume();
+    },
     close() {
       server.close();
       for (const socket of sockets) socket.destroy();

@@ -1,0 +1,16 @@
+import { Gauge, type Registry } from "prom-client";
+
+export interface RoleMetrics {
+  readonly leads: Gauge;
+  readonly epoch: Gauge;
+  readonly lag: Gauge;
+}
+
+export function roleMetrics(registry: Registry): RoleMetrics {
+  const gauge = (name: string, help: string): Gauge => new Gauge({ name, help, registers: [registry] });
+  return {
+    leads: gauge("tenure_leader", "1 on the leader, 0 on a standby."),
+    epoch: gauge("tenure_leader_epoch", "The epoch of the last leader that this server saw."),
+    lag: gauge("tenure_standby_lag_seconds", "Time since this standby's graph last held the whole journal."),
+  };
+}
