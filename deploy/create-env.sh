@@ -9,6 +9,7 @@ hex() { od -An -N24 -tx1 /dev/urandom | tr -d ' \n'; }
 umask 077
 cat >.env <<EOF
 POSTGRES_PASSWORD=$(hex)
+TENURE_POSTGRES_PASSWORD=$(hex)
 TENURE_WORKER_TOKEN=$(hex)
 TENURE_SECRET_KEYS=$(head -c 32 /dev/urandom | base64)
 LAB_PASSWORD=$(hex)

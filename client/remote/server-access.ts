@@ -39,7 +39,7 @@ function originOf(text: string, environment: NodeJS.ProcessEnv): string {
 
 /** A token that was saved for one set of servers is never sent to another. */
 export function savedToken({ dataFolder, environment = {} }: ServerChoice): SavedToken {
-  return new SavedToken(remoteOrigins(environment)?.toSorted().join(",") ?? dataFolder, environment);
+  return new SavedToken(remoteOrigins(environment)?.slice().sort().join(",") ?? dataFolder, environment);
 }
 
 /** The data directory's token is never sent to `TENURE_URL`. */

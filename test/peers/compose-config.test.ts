@@ -42,4 +42,22 @@ describePeer("docker-compose config", existsSync(compose) ? undefined : "run scr
       expect(readService(name, secrets).environment, name).toEqual(environment);
     }
   });
+
+  test("with the standby file gives two equal servers with their own data, and workers that know both", () => {
+    const other = mkdtempSync(join(folder, "standby-"));
+    createEnv(other);
+    const files = [composeFile, composeFile.replace(/yml$/u, "standby.yml")].flatMap((file) => ["--file", file]);
+    const more = ["--env-file", join(other, ".env"), "--profile", "lab", "config", "--format", "json"];
+    const text = execFileSync(compose, [...files, ...more], { env: { HOME: other }, encoding: "utf8", stdio: "pipe" });
+    const { server, standby, ...rest } = (JSON.parse(text) as { services: Record<string, Service> }).services;
+    expect(server?.environment).toHaveProperty("TENURE_POSTGRES_URL");
+    expect(standby).toMatchObject({
+      ...server,
+      hostname: "standby",
+      ports: [{ host_ip: "127.0.0.1", published: "8471" }],
+      volumes: [{ source: "standby-data" }, { source: "backups" }],
+    });
+    for (const worker of ["workflow-worker", "device-worker", "lab-worker"])
+      expect(rest[worker]?.environment).toHaveProperty("TENURE_URL", "http://server:8470,http://standby:8470");
+  });
 });

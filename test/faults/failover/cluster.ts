@@ -14,7 +14,7 @@ import { resolveTemporalProgram } from "../../../runtime/temporal/resolve-tempor
 import type { TiedProcess } from "../../../runtime/temporal/tied-process.ts";
 import { startIsolated } from "../../support/deployment/processes.ts";
 import { eventually } from "../../support/eventually.ts";
-import { CREDENTIALS_ENV } from "../../support/pipeline-world.ts";
+import { CREDENTIALS, CREDENTIALS_ENV } from "../../support/pipeline-world.ts";
 import { type DatabaseProxy, startProxy } from "../../support/postgres/proxy.ts";
 import { type TestPostgres, sql, startPostgres } from "../../support/postgres/server.ts";
 import { type RawApi, rawApi } from "../../support/raw-api.ts";
@@ -26,6 +26,7 @@ const CONFIG = {
   postgres: { lease: 6 * SLOWDOWN },
   transaction: { confirmWindow: 120 * SLOWDOWN, heartbeatTimeout: 8 * SLOWDOWN },
   approval: { author: "may-approve" },
+  auth: { credentialRefs: [CREDENTIALS] },
 };
 
 /** Notes who changed a row in which epoch, without the product's help. */

@@ -110,11 +110,9 @@ const FAILURES = Object.entries({
 
 /** The slice has each failure and each point once. */
 const RUNS = FAILURES.flatMap(([name, failure], row) =>
-  POINTS.filter((_, column) => WHOLE_MATRIX || column === (row + testSeed()) % POINTS.length).map((point) => ({
-    title: `${name} ${point.name}`,
-    failure,
-    point,
-  })),
+  POINTS.filter((_, column) => WHOLE_MATRIX || column === (row + testSeed()) % POINTS.length).map(
+    (point) => [`${name} ${point.name}`, failure, point] as const,
+  ),
 );
 
 function writesTo(device: Simulator): number {
@@ -187,6 +185,7 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
     await expect(cluster.tenure("status", { TENURE_HOME: standby.home })).rejects.toThrow(
       `the leader is ${leader.url}`,
     );
+    expect(await runIsolated(["node", "deploy/healthcheck.mjs"], standby.variables)).toMatchObject({ code: 0 });
     const metricsOf = async ({ monitor }: Server): Promise<string> => (await fetch(`${monitor}/metrics`)).text();
     expect(await metricsOf(leader)).toContain("\ntenure_leader 1\n");
     expect(await metricsOf(standby)).toContain("\ntenure_leader 0\n");
@@ -201,7 +200,7 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
     expect(code).toBe(1);
   });
 
-  test.for(RUNS)("$title", async ({ failure, point }) => {
+  test.for(RUNS)("%s", async ([, failure, point]) => {
     const name = `run${String(++runs)}`;
     await cluster.roles();
     const [{ plan, digest }, devices] = await plannedChange(name, point);
