@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply } from "fastify";
 import type { ApiErrorBody } from "../../contract/api/common.ts";
 import { EPOCH_HEADER, NO_EPOCH } from "../../contract/api/protocol.ts";
 import type { Claim } from "../../graph/backend/backend.ts";
-import { isStoreError } from "../../graph/store-error.ts";
+import { errorAnswer } from "../../server/request-error.ts";
 
 /** Anyone may get this answer, so it does not name the database. */
 export const DATABASE_UNAVAILABLE: ApiErrorBody = {
@@ -30,7 +30,7 @@ export function gateOnClaim(app: FastifyInstance, claim: Pick<Claim, "epoch" | "
       await claim.confirm();
       return undefined;
     } catch (error) {
-      const isDeposed = isStoreError(error, "not-leader");
+      const isDeposed = errorAnswer(error)?.body.code === "not-leader";
       return decline(reply, isDeposed ? notLeader("another server has just taken over") : DATABASE_UNAVAILABLE);
     }
   });

@@ -7,7 +7,7 @@ import type { StatusView } from "../../../contract/api/system/views.ts";
 import { FINAL_PLAN_STATES } from "../../../contract/plan-state.ts";
 import type { Fault } from "../../../simulator/faults/faults.ts";
 import { type Simulator, startSimulator } from "../../../simulator/simulator.ts";
-import { runIsolated } from "../../support/deployment/processes.ts";
+import { runIsolated, startIsolated } from "../../support/deployment/processes.ts";
 import { PATIENCE_MS } from "../../support/eventually.ts";
 import { CREDENTIALS, USER } from "../../support/pipeline-world.ts";
 import { lacksPostgres, sql } from "../../support/postgres/server.ts";
@@ -115,6 +115,11 @@ const RUNS = FAILURES.flatMap(([name, failure], row) =>
   ),
 );
 
+function thirdServer(): Record<string, string> {
+  const own = { TENURE_HOME: join(cluster.folder, "c"), TENURE_API_PORT: "", TENURE_MONITOR_PORT: "" };
+  return { ...cluster.servers[1]!.variables, ...own };
+}
+
 function writesTo(device: Simulator): number {
   const writes = /^(write|confirm|cancel|save|edit-config)$/u;
   return device.rpcs().filter(({ role, operation }) => writes.test(role ?? operation)).length;
@@ -192,12 +197,14 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
     expect(await metricsOf(standby)).toContain(`\ntenure_leader_epoch ${String(epoch)}\n`);
   });
 
-  test("a server with another secrets key does not stand by", async () => {
-    const wrong = { TENURE_SECRET_KEYS: "A".repeat(43), TENURE_API_PORT: "", TENURE_MONITOR_PORT: "" };
-    const variables = { ...cluster.servers[1]!.variables, ...wrong, TENURE_HOME: join(cluster.folder, "c") };
-    const { code, output } = await runIsolated(["tenure", "worker", "--role", "graph"], variables);
-    expect(output).toContain("needs secrets key");
-    expect(code).toBe(1);
+  test("a server with another secrets key, or without a shared Temporal server, does not stand by", async () => {
+    const refusalWith = (wrong: Record<string, string>): Promise<unknown> =>
+      runIsolated(["tenure", "worker", "--role", "graph"], { ...thirdServer(), ...wrong });
+    const refused = (reason: string): object => ({ code: 1, output: expect.stringContaining(reason) as string });
+    expect(await refusalWith({ TENURE_SECRET_KEYS: "A".repeat(43) })).toMatchObject(refused("needs secrets key"));
+    // As `tenure up` passes on its own development server.
+    const TENURE_TEMPORAL_ADDRESS = thirdServer()["TEMPORAL_ADDRESS"]!;
+    expect(await refusalWith({ TENURE_TEMPORAL_ADDRESS })).toMatchObject(refused("set TEMPORAL_ADDRESS on both"));
   });
 
   test.for(RUNS)("%s", async ([, failure, point]) => {
@@ -247,5 +254,18 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
     await cluster.tenure("check");
     expect(await sql(cluster.database, "SELECT DISTINCT server FROM test_writes")).toHaveLength(2);
     expect(await cluster.sharedEpochs()).toEqual([]);
+  });
+
+  test.runIf(WHOLE_MATRIX)("tenure up stands by, takes over, stands by again when deposed, and stops", async () => {
+    const up = await startIsolated(["tenure", "up"], thirdServer());
+    onTestFinished(async () => void (await up.stop()));
+    const says = (text: RegExp): Promise<true> =>
+      cluster.eventually(`tenure up says ${String(text)}`, () => text.test(up.lastOutput()) || undefined);
+    await says(/standing by/u);
+    for (const { name } of cluster.servers) await cluster.commands.get(name)?.stop({ graceMs: PATIENCE_MS });
+    await says(/ready; API/u);
+    await sql(cluster.database, "UPDATE tenure_leader SET epoch = epoch + 1, expires = 'infinity'");
+    await says(/no longer leads.*standing by/su);
+    expect(await up.stop({ graceMs: PATIENCE_MS })).toMatchObject({ code: 0 });
   });
 });
