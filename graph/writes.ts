@@ -17,6 +17,7 @@ import { mayFollow } from "./journal/plan-transitions.ts";
 import { givenApprovals } from "./reads/plan-reads.ts";
 import type { StoreReads } from "./reads.ts";
 import type { GraphDatabase } from "./start/graph-database.ts";
+import type { RecordWithContent } from "./start/replay.ts";
 import { META } from "./statements/reads.ts";
 import { StoreError } from "./store-error.ts";
 import { conditionId } from "./apply/forms.ts";
@@ -204,14 +205,14 @@ export function createWrites(options: WritesOptions): Writes {
     return (await group.write(row, prepare)) ? NEW : REPEAT;
   }
 
-  async function journalAndApply(entry: JournalEntry): Promise<JournalRecord> {
+  async function journalAndApply(entry: JournalEntry, content?: RevisionBody): Promise<JournalRecord> {
     await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
     const record = await journal.append(entry);
-    await apply([record]);
+    await apply([{ ...record, content }]);
     return record;
   }
 
-  async function apply(records: readonly JournalRecord[]): Promise<void> {
+  async function apply(records: readonly RecordWithContent[]): Promise<void> {
     const started = performance.now();
     try {
       await graph.apply(...records);
@@ -334,7 +335,7 @@ export function createWrites(options: WritesOptions): Writes {
         const digest = await stored;
         const revision = (await reads.currentRevision()) + 1;
         const devices = body.devices.map((writes) => writes.device).sort();
-        await journalAndApply({ kind: "revision", body: { revision, actor, cause, key, body: digest, devices } });
+        await journalAndApply({ kind: "revision", body: { revision, actor, cause, key, body: digest, devices } }, body);
         await removeDevices(body, { revision, actor, key });
         return { revision, alreadyThere: false };
       });

@@ -10,7 +10,6 @@ import { messageOf } from "../disk/append-log.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
-import type { JournalRecord } from "../journal/record.ts";
 import {
   type Ladybug,
   type LadybugOptions,
@@ -24,7 +23,7 @@ import { MODEL } from "../schema/migrations.ts";
 import { StoreError } from "../store-error.ts";
 import { type GraphMeta, type Probe, probeDatabase } from "./probe.ts";
 import { rebuildGraph } from "./rebuild.ts";
-import { writeSetOf } from "./replay.ts";
+import { type RecordWithContent, writeSetOf } from "./replay.ts";
 import { mergeChanges } from "../apply/merge-changes.ts";
 import type { ReadPrior } from "../apply/prior.ts";
 import { Catalog } from "../catalog/catalog.ts";
@@ -58,7 +57,7 @@ export interface GraphDatabase {
    * Brings journalled records into the graph in one transaction; several must be fit for `mergeChanges`. Calls must not
    * overlap. Throws only `stopped`.
    */
-  apply(...records: readonly JournalRecord[]): Promise<void>;
+  apply(...records: readonly RecordWithContent[]): Promise<void>;
   /**
    * Without `pauseWrites`, no record may be appended meanwhile. With it, appending and `apply` go on until it is called;
    * once it has returned, they must wait for the end of the rebuild.
@@ -213,7 +212,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
     return loading;
   }
 
-  async function apply(...records: readonly JournalRecord[]): Promise<void> {
+  async function apply(...records: readonly RecordWithContent[]): Promise<void> {
     const open = await database;
     try {
       await applyTo(open, records);
@@ -223,7 +222,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
     }
   }
 
-  async function applyTo(open: Ladybug, records: readonly JournalRecord[]): Promise<void> {
+  async function applyTo(open: Ladybug, records: readonly RecordWithContent[]): Promise<void> {
     const catalog = await catalogOf(open);
     const readPrior: ReadPrior = (keys) => readPriorFromGraph(open.read, catalog, documents, keys);
     const writeSets = await Promise.all(records.map((record) => writeSetOf(record, documents, readPrior)));

@@ -6,13 +6,16 @@ import type { DocumentStore } from "../documents/document-store.ts";
 import type { JournalRecord } from "../journal/record.ts";
 import { storeOverflow } from "../database/stored-text.ts";
 
+/** A record that was just appended brings the body of its revision, which saves reading and parsing the document. */
+export type RecordWithContent = JournalRecord & { readonly content?: RevisionBody | undefined };
+
 /** The write set of one record against a graph or an image; long texts are stored before it is handed out. */
 export async function writeSetOf(
-  record: JournalRecord,
+  record: RecordWithContent,
   documents: DocumentStore,
   readPrior: ReadPrior,
 ): Promise<AppliedRecord> {
-  return writeSetOfBody({ record, body: await bodyOf(record, documents) }, documents, readPrior);
+  return writeSetOfBody({ record, body: record.content ?? (await bodyOf(record, documents)) }, documents, readPrior);
 }
 
 export async function bodyOf(record: JournalRecord, documents: DocumentStore): Promise<RevisionBody | undefined> {
