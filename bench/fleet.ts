@@ -6,6 +6,7 @@ import { memoryFigures, scaleFigures } from "./fleet/growth.ts";
 import { type FleetLab, withFleet } from "./fleet/lab.ts";
 import { largePlanFigures } from "./fleet/large-plan.ts";
 import { rebuildFigures } from "./fleet/rebuild.ts";
+import { serverFigures } from "./fleet/server-costs.ts";
 import { inTurn } from "./measure.ts";
 
 const LARGE_LEAFS = 10_000;
@@ -22,6 +23,7 @@ export const fleetBench: Bench = {
     "large-device": largeDeviceFigures,
     "large-plan": largePlanFigures,
     rebuild: rebuildFigures,
+    server: (options) => serverFigures(shapeOf(options, 30)),
     scale: (options) => scaleFigures(shapeOf(options, 1000)),
     memory: (options) => withFleet(shapeOf(options, 100, 500), memoryFigures),
   },

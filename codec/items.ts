@@ -18,8 +18,8 @@ import {
   nodeKey,
   segmentOf,
 } from "../model/tree.ts";
-import { type BuiltInType, type Value, plainValue } from "../model/value.ts";
-import { appendTo } from "../model/grouped.ts";
+import { type BuiltInType, type Value, plainValue, valuesEqual } from "../model/value.ts";
+import { appendTo, getOrCreate } from "../model/grouped.ts";
 
 export type ItemDiagnosticCode =
   | "item-path"
@@ -108,6 +108,8 @@ interface ItemPlace {
   readonly segment: PathSegment;
 }
 
+type Step = Omit<ItemPlace, "parent">;
+
 type NodeItem = Exclude<Item, { readonly kind: "order" }>;
 
 class TreeBuilder {
@@ -116,6 +118,11 @@ class TreeBuilder {
   readonly #root: Branch = { children: new Map(), branches: new Map(), node: undefined, declared: true };
   /** Parents by the texts of their paths: most items stand below one that another item has named before. */
   readonly #byText = new Map<string, Branch>();
+  /** Siblings mostly follow one another. */
+  #lastParent: { readonly text: string; readonly branch: Branch } | undefined;
+  readonly #steps = new Map<DataSchemaNode, Map<string, Step>>();
+  /** The last value that fitted each node: a list's entries mostly have the same. */
+  readonly #fitting = new Map<DataSchemaNode, Value>();
   readonly #arranged = new Set<string>();
 
   constructor(schema: Schema) {
@@ -199,11 +206,24 @@ class TreeBuilder {
   /** Right for a name without predicates below a parent whose text is known: no quote is open in front of it then. */
   #knownPlaceOf(text: string): ItemPlace | undefined {
     const cut = text.lastIndexOf("/");
-    const parent = this.#byText.get(text.slice(0, cut));
-    const [, module = parent?.node?.schema.module, name] = LAST_NAME.exec(text.slice(cut + 1)) ?? [];
-    if (parent?.node === undefined || module === undefined || name === undefined) return undefined;
-    const schema = parent.node.schema.children.get(`${module}:${name}`);
-    return schema && { parent, schema, segment: { kind: "node", module, name } };
+    const above = text.slice(0, cut);
+    const parent = above === this.#lastParent?.text ? this.#lastParent.branch : this.#byText.get(above);
+    if (parent?.node === undefined) return undefined;
+    if (parent !== this.#lastParent?.branch) this.#lastParent = { text: above, branch: parent };
+    const step = this.#stepOf(parent.node.schema, text.slice(cut + 1));
+    return step && { parent, schema: step.schema, segment: step.segment };
+  }
+
+  #stepOf(parent: ParentNode["schema"], text: string): Step | undefined {
+    const steps = getOrCreate(this.#steps, parent, () => new Map());
+    const known = steps.get(text);
+    if (known !== undefined) return known;
+    const [, module = parent.module, name] = LAST_NAME.exec(text) ?? [];
+    const schema = name === undefined ? undefined : parent.children.get(`${module}:${name}`);
+    if (name === undefined || schema === undefined) return undefined;
+    const step: Step = { schema, segment: { kind: "node", module, name } };
+    steps.set(text, step);
+    return step;
   }
 
   /** The branch that holds the last segment; missing ones on the way get stand-ins. */
@@ -288,12 +308,17 @@ class TreeBuilder {
       this.#problem("item-value", `${schema.name} cannot be of type ${value.type}`, path);
       return false;
     }
+    const last = this.#fitting.get(schema);
+    if (last !== undefined && valuesEqual(last, value)) return true;
     const read = parseValue(schema.type, value.text, {
       schema: this.#schema,
       form: { kind: "canonical" },
       as: value.type,
     });
-    if (read.kind === "ok" && read.value.text === value.text) return true;
+    if (read.kind === "ok" && read.value.text === value.text) {
+      this.#fitting.set(schema, value);
+      return true;
+    }
     const [first] = read.kind === "error" ? read.diagnostics : [];
     this.#problem("item-value", first?.message ?? "the value is not in canonical form", path, first?.expected);
     return false;

@@ -69,7 +69,7 @@ export function digestOf(content: string | Uint8Array): Digest {
 }
 
 /** The text from `JSON.stringify`, which is several times faster than `textOf`. Undefined where it might differ. */
-function nativeText(value: object): string | undefined {
+export function nativeText(value: unknown): string | undefined {
   const ordered = inKeyOrder(value);
   if (ordered === undefined) return undefined;
   const text = JSON.stringify(ordered);

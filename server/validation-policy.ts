@@ -12,7 +12,7 @@ import type { Schema } from "../model/schema.ts";
 import { type PolicyExemption, type ValidationPolicy, withExemptions } from "../model/validation/policy.ts";
 import type { ValidationFinding } from "../model/validation/finding.ts";
 import { judgeChange, refusedBy } from "../plan/validation-findings.ts";
-import type { DesiredState, DeviceWrites } from "../services/desired-state.ts";
+import type { DesiredDevice, DesiredState, DeviceWrites } from "../services/desired-state.ts";
 import type { Proposal } from "../services/ownership/propose.ts";
 import { type ReadDocument, canonicalText, must, readFormat } from "../graph/documents/typed-documents.ts";
 import { RefusedError } from "./refused-error.ts";
@@ -63,13 +63,9 @@ export async function judgeProposal(
     const device = change.state.devices.get(writes.device);
     const schema = change.schemas.get(writes.device);
     if (device === undefined || schema === undefined) throw new RangeError(`no state of device ${writes.device}`);
-    const before = new Map([...device.items].map(([path, each]) => [path, each.item]));
-    const after = new Map(before);
-    applyWrites(after, writes);
-    const tree = (items: ReadonlyMap<string, Item>) =>
-      must("desired state", treeFromItems(schema, [...items.values()]));
+    const tree = (applied?: DeviceWrites) => must("desired state", treeFromItems(schema, itemsAfter(device, applied)));
     const exemptions = await change.exemptionsOf?.(writes.device);
-    const { introduced } = judgeChange(() => tree(before), tree(after), withExemptions(policy, exemptions));
+    const { introduced } = judgeChange(tree, tree(writes), withExemptions(policy, exemptions));
     judged.push({ device: device.device, name: device.name, introduced });
   }
   return judged.sort((a, b) => compareText(a.name, b.name));
@@ -122,7 +118,19 @@ export function diagnosticsOf(device: string, findings: readonly ValidationFindi
   }));
 }
 
-export function applyWrites(items: Map<string, Item>, writes: DeviceWrites | undefined): void {
-  for (const path of writes?.remove ?? []) items.delete(path);
-  for (const put of writes?.put ?? []) items.set(put.item.path, put.item);
+/** A changed node keeps its place, and new ones come last. */
+export function itemsAfter({ items }: Pick<DesiredDevice, "items">, writes: DeviceWrites | undefined): readonly Item[] {
+  const removed = new Set(writes?.remove);
+  const put = new Map(writes?.put.map(({ item }) => [item.path, item]));
+  // Comparing lengths spares most paths the hashing.
+  const lengths = new Set([...removed, ...put.keys()].map(({ length }) => length));
+  const after: Item[] = [];
+  for (const { item } of items.values()) {
+    if (!lengths.has(item.path.length)) after.push(item);
+    else if (!removed.has(item.path)) {
+      after.push(put.get(item.path) ?? item);
+      put.delete(item.path);
+    }
+  }
+  return [...after, ...put.values()];
 }

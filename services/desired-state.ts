@@ -3,7 +3,7 @@
  * their status - and the write set (revision body) that one accepted change makes of it. `graph/` stores exactly these
  * shapes; nothing here reads or writes anything.
  */
-import type { Item } from "../model/item.ts";
+import type { DesiredItem, Item, Setter } from "../model/item.ts";
 import type { Value } from "../model/value.ts";
 import type { InstanceDetails } from "./instance-details.ts";
 import type { PoolBasis } from "./pools/pool-types.ts";
@@ -12,23 +12,7 @@ import type { Exclusion } from "../model/exclusive-list.ts";
 /** Immutable id of a device (journal, fingerprints, workflow ids); its name may change. */
 export type DeviceId = string;
 
-/** Who gave an item its present value. */
-export type Setter =
-  | { readonly kind: "import" }
-  | { readonly kind: "service"; readonly service: string }
-  | { readonly kind: "edit"; readonly actor: string }
-  | { readonly kind: "accept"; readonly plan: string }
-  | { readonly kind: "adopted"; readonly plan: string }
-  | { readonly kind: "rollback"; readonly revision: number };
-
-export interface DesiredItem {
-  readonly item: Item;
-  readonly setBy: Setter;
-  /** Database revision that gave the present value. */
-  readonly since: number;
-  /** Kept after its last owner went, because something depended on it; goes with its last dependant. */
-  readonly retained: boolean;
-}
+export type { DesiredItem, Setter };
 
 export type LinkRelation = "owns" | "depends";
 export type LinkScope = "node" | "subtree";

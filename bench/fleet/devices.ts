@@ -61,7 +61,7 @@ export function inInterfaces(entries: string): string {
   return `<interfaces xmlns="urn:tenure:bench:interfaces">${entries}</interfaces>`;
 }
 
-function configuration(device: string, leafs: number): string {
+export function configuration(device: string, leafs: number): string {
   const entries = Array.from(
     { length: Math.ceil(leafs / LEAFS_PER_INTERFACE) },
     (_, port) =>

@@ -136,7 +136,7 @@ async function addDevices(lab: FleetLab): Promise<void> {
   await lab.tenure("inventory", "load", file, "--credentials", "env:BENCH", "--accept-new-host-key");
 }
 
-function serviceDocument(mtu: number): string {
+export function serviceDocument(mtu: number): string {
   return `kind: definition
 name: uplink
 version: "1"

@@ -1,6 +1,7 @@
 /** Builds the desired state of a device from the forms of its rows. */
 import { compareText } from "../../model/compare-text.ts";
 import type { ServiceLink } from "../../services/desired-state.ts";
+import { changedItems } from "../../codec/packed-items.ts";
 import type { DeletedForm, ItemForm, WholeDeviceForm } from "../apply/forms.ts";
 import type { DeviceState } from "../reads/device-cache.ts";
 
@@ -17,24 +18,17 @@ export interface DeviceRows {
 
 /** Undefined for a device that was never imported. */
 export function deviceState({ before, versions, links }: DeviceRows): DeviceState | undefined {
-  const items = new Map(before?.items);
+  const changes = new Map<string, ItemForm | undefined>();
   let moduleSet = before?.moduleSet;
-  let isSorted = true;
-  let last = before === undefined ? "" : undefined;
   for (const form of versions) {
     if ("moduleSet" in form) moduleSet = form.moduleSet;
-    else if ("item" in form) {
-      const { size } = items;
-      const { path } = form.item;
-      if (items.set(path, form).size === size) continue;
-      isSorted &&= last !== undefined && last < path;
-      last = path;
-    } else items.delete(form.path);
+    else if ("item" in form) changes.set(form.item.path, form);
+    else changes.set(form.path, undefined);
   }
   if (moduleSet === undefined) return undefined;
   return {
     moduleSet,
-    items: isSorted ? items : new Map([...items].sort((a, b) => compareText(a[0], b[0]))),
+    items: changedItems(before?.items ?? new Map(), changes),
     links: [...links].sort(byServiceAndPath),
   };
 }

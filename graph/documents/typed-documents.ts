@@ -14,7 +14,7 @@ import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { CompileJob } from "../../runtime/schema/compile-thread.ts";
 import { schemaLoader } from "../../runtime/schema/schema-loader.ts";
-import { digestOf } from "../canonical-json.ts";
+import { digestOf, nativeText } from "../canonical-json.ts";
 
 /** Reads a document's text by digest. */
 export type ReadDocument = (digest: string) => Promise<string>;
@@ -28,7 +28,8 @@ export class DocumentError extends Error {
 }
 
 export function canonicalText(value: object): string {
-  const text = canonicalize(JSON.parse(JSON.stringify(value)));
+  const json: unknown = JSON.parse(JSON.stringify(value));
+  const text = nativeText(json) ?? canonicalize(json);
   if (text === undefined) throw new DocumentError("document", "cannot be encoded as JSON");
   return text;
 }

@@ -1,6 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { Item } from "../../model/item.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
+import { PackedItems } from "../../codec/packed-items.ts";
 
 export interface DeviceAtRevision {
   readonly device: string;
@@ -35,6 +36,7 @@ export function nodeBytes(item: Item | undefined): number {
 
 function stateBytes({ items, links }: DeviceState): number {
   let bytes = NODE_BYTES + links.length * LINK_BYTES;
+  if (items instanceof PackedItems) return bytes + items.bytes;
   for (const { item } of items.values()) bytes += nodeBytes(item);
   return bytes;
 }

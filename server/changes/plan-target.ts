@@ -15,7 +15,7 @@ import { ownersOf } from "../plans/planning/missing-owners.ts";
 import { servicesOfDriftPlan, targetChecks } from "../plans/planning/target-checks.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
-import { applyWrites, policyDocument } from "../validation-policy.ts";
+import { itemsAfter, policyDocument } from "../validation-policy.ts";
 
 export async function planTarget(
   context: ServerContext,
@@ -110,9 +110,7 @@ async function proposedGoal(
   const edit = { before, remove: writes.remove, put: writes.put.map(({ item }) => item) };
   const edited = editGoal(await context.schemaOf(moduleSet), { ...edit, text: await context.read(goalBefore) });
   if (edited !== undefined) return context.store.documents.put(edited);
-  const items = new Map([...before].map(([path, each]) => [path, each.item]));
-  applyWrites(items, writes);
-  return context.goalOf(moduleSet, items.values());
+  return context.goalOf(moduleSet, itemsAfter({ items: before }, writes));
 }
 
 /** The goal when the device was last read. Undefined if it is pruned, had other modules, or nothing was recorded since. */

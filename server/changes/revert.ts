@@ -5,6 +5,7 @@ import type { PlanView } from "../../graph/reads.ts";
 import { isWithin } from "../../model/path.ts";
 import { type PlanSection, sectionFormat } from "../../plan/documents/plan-document.ts";
 import type { DesiredDevice, DesiredItem, DesiredState, RevisionBody } from "../../services/desired-state.ts";
+import { compactItems } from "../../codec/packed-items.ts";
 import { type Versions, sameValue, withoutChange } from "../../services/ownership/revert.ts";
 import { rollback } from "../../services/ownership/rollback.ts";
 import { readFormat, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
@@ -102,5 +103,5 @@ async function overwrittenItems(
     if (sent === undefined || !sameValue(item, sent))
       items.set(path, { item, setBy: { kind: "import" }, since: 0, retained: false });
   }
-  return items;
+  return compactItems(items);
 }

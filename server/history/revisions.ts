@@ -8,6 +8,7 @@ import { isAtOrBelow, isWithin } from "../../model/path.ts";
 import type { RevisionBody, Setter } from "../../services/desired-state.ts";
 import { adoptableItems } from "../devices/import/adoptable-items.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
+import { inGroups } from "../in-groups.ts";
 import type { ServerContext } from "../server-context.ts";
 import { fewReasons } from "../plans/staleness/device-changes.ts";
 import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
@@ -27,7 +28,7 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
     (request.adopted ?? []).map((digest) => readFormat<AdoptedDocument>(context.read, digest, "tenure-adopted/1")),
   );
   const plan = "plan" in request.cause ? request.cause.plan : "";
-  const fitting = await Promise.all(adopted.map((each) => fittingPart(context, body, each)));
+  const fitting = await inGroups(adopted, (each) => fittingPart(context, body, each));
   const whole = withAdopted(body, fitting, { kind: "adopted", plan });
   try {
     const { revision } = await context.store.commitRevision({

@@ -14,6 +14,7 @@ import type {
   ServiceLink,
   ServiceState,
 } from "../../services/desired-state.ts";
+import { compactItems } from "../../codec/packed-items.ts";
 
 /** A secret leaf-list entry has its fingerprint in its path. */
 const ENTRY = /\[\.='([0-9a-f]{16}):([0-9a-f]{64})'\]$/u;
@@ -50,7 +51,7 @@ export class Rekeyer {
     }
     const links: ServiceLink[] = [];
     for (const link of desired.links) links.push(await this.#link(link));
-    return { ...desired, items, links };
+    return { ...desired, items: compactItems(items), links };
   }
 
   async service(service: ServiceState): Promise<ServiceState> {

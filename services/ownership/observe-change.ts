@@ -126,14 +126,17 @@ function retype(draft: DeviceDraft): void {
 }
 
 function take(draft: DeviceDraft, observed: ObservedDevice, { setBy }: ObserveOptions): void {
-  const shown = new Set(observed.items.map((item) => item.path));
-  for (const item of observed.items) takeItem(draft, item, setBy);
-  for (const path of draft.below("/")) if (!shown.has(path)) draft.remove(path);
+  const { items } = observed;
+  const present = draft.below("/");
+  const shown = new Set(present.length === 0 ? [] : items.map((item) => item.path));
+  for (const path of present) if (!shown.has(path)) draft.remove(path);
+  for (const item of items) takeItem(draft, item, setBy);
 }
 
 /** A read that hides explicitness says nothing about it: the stored word is kept where the value is the same. */
 function takeItem(draft: DeviceDraft, item: Item, setBy: Setter): void {
-  const stored = draft.item(item.path)?.item;
+  const { item: stored, retained = false } = draft.item(item.path) ?? {};
+  if (stored !== undefined && itemsEqual(stored, item)) return;
   if (
     item.kind === "leaf" &&
     stored?.kind === "leaf" &&
@@ -141,7 +144,6 @@ function takeItem(draft: DeviceDraft, item: Item, setBy: Setter): void {
     sameText(item.value, stored.value)
   )
     return;
-  const retained = draft.item(item.path)?.retained === true;
   draft.put(item, setBy);
   if (retained) draft.retain(item.path);
 }
@@ -152,6 +154,7 @@ interface GatheredEvidence {
 }
 
 function evidenceOf(draft: DeviceDraft, observed: ObservedDevice): readonly Evidence[] {
+  if (draft.base.items.size + draft.base.links.length === 0) return [];
   const found = new Map<string, Omit<Evidence, "services" | "expected"> & GatheredEvidence>();
   const touched = new Set(draft.touched().filter((path) => !isRetypedAlone(draft, path)));
   for (const link of draft.links()) {

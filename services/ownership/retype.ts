@@ -11,6 +11,7 @@ import type { DataSchemaNode, Schema, TypeSchema } from "../../model/schema.ts";
 import type { BuiltInType, Value } from "../../model/value.ts";
 import { parseCanonicalPath, parseValue } from "../../model/values/canonical-value.ts";
 import type { DesiredDevice, DesiredItem, Inconsistency, ServiceLink } from "../desired-state.ts";
+import { compactItems } from "../../codec/packed-items.ts";
 
 export type RetypeDiagnosticCode = "retype-state" | "retype-link";
 
@@ -33,7 +34,7 @@ export function retypeDevice(device: DesiredDevice, schema: Schema): Result<Desi
   );
   const links = device.links.map((link) => typing.link(link));
   const problems = [...(tree.kind === "error" ? tree.diagnostics : []), ...typing.problems];
-  if (problems.length === 0) return ok({ ...device, items, links });
+  if (problems.length === 0) return ok({ ...device, items: compactItems(items), links });
   return failure(problems.map((each) => ({ ...each, message: `${device.name}: ${each.message}` })));
 }
 

@@ -3,6 +3,7 @@ import { type Diagnostic, type Result, failure, ok } from "../../model/diagnosti
 import { type Item, itemsEqualButTypes } from "../../model/item.ts";
 import { isWithin, listPathText, parentPathText, subtreeRoots } from "../../model/path.ts";
 import type { DesiredDevice, DesiredState, ServiceLink } from "../desired-state.ts";
+import { compactItems } from "../../codec/packed-items.ts";
 import { linksEqual } from "./draft/device-draft.ts";
 import { instancesEqual } from "./instance-differences.ts";
 import { linkText } from "./link-index.ts";
@@ -91,7 +92,7 @@ function undoDevice(versions: Versions<DesiredDevice>, plan: string): UndoneDevi
       : isWithin(path, removed) || (value !== undefined && items.undone.has(path));
   });
   return {
-    device: { ...now, items: items.merged, links: [...links.merged.values()] },
+    device: { ...now, items: compactItems(items.merged), links: [...links.merged.values()] },
     conflicts: [
       ...[...changed].sort().map((path) => changeText(now, path)),
       ...needed.map(({ path, service }) => `${path} is now also used by service ${service}`),

@@ -3,17 +3,23 @@
  * (`SortedPaths`), or while more are added (`GrowingPaths`).
  */
 import { getOrCreate } from "../../model/grouped.ts";
+import { PackedItems } from "../../codec/packed-items.ts";
 
 export class SortedPaths {
-  readonly #sorted: readonly string[];
+  /** The paths that are not before `start`. */
+  readonly #from: (start: string) => Iterable<string>;
 
-  private constructor(paths: Iterable<string>) {
-    this.#sorted = [...paths].sort();
+  private constructor(from: (start: string) => Iterable<string>) {
+    this.#from = from;
   }
 
   /** Of the keys of a map that does not change any more; made once for each map. */
   static of(map: ReadonlyMap<string, unknown>): SortedPaths {
-    return getOrCreate(made, map, () => new SortedPaths(map.keys()));
+    if (map instanceof PackedItems) return new SortedPaths((start) => map.keysFrom(start));
+    return getOrCreate(made, map, () => {
+      const sorted = [...map.keys()].sort();
+      return new SortedPaths((start) => pathsFrom(sorted, start));
+    });
   }
 
   /** The paths strictly below; the cost follows their number. */
@@ -22,16 +28,16 @@ export class SortedPaths {
   }
 
   startingWith(prefix: string): string[] {
-    return rangeOf(this.#sorted, prefix);
+    return rangeOf(this.#from(prefix), prefix);
   }
 
   /** Stops at the first path with the prefix that passes the test. */
   some(prefix: string, test: (path: string) => boolean): boolean {
-    for (let at = lowerBound(this.#sorted, prefix); ; at += 1) {
-      const path = this.#sorted[at];
-      if (path?.startsWith(prefix) !== true) return false;
+    for (const path of this.#from(prefix)) {
+      if (!path.startsWith(prefix)) break;
       if (test(path)) return true;
     }
+    return false;
   }
 }
 
@@ -42,6 +48,8 @@ export class GrowingPaths {
   readonly #all = new Set<string>();
   /** Sorted runs, each longer than the next: few, and merged rarely. */
   readonly #runs: string[][] = [];
+  /** Added since the last question. */
+  readonly #unsorted: string[] = [];
 
   has(path: string): boolean {
     return this.#all.has(path);
@@ -50,7 +58,12 @@ export class GrowingPaths {
   add(path: string): void {
     if (this.#all.has(path)) return;
     this.#all.add(path);
-    let run = [path];
+    this.#unsorted.push(path);
+  }
+
+  #sortAdded(): void {
+    if (this.#unsorted.length === 0) return;
+    let run = this.#unsorted.splice(0).sort();
     for (let last = this.#runs.at(-1); last !== undefined && last.length <= run.length; last = this.#runs.at(-1)) {
       this.#runs.pop();
       // Two sorted runs one after the other: the sort merges them in one pass.
@@ -60,7 +73,8 @@ export class GrowingPaths {
   }
 
   startingWith(prefix: string): string[] {
-    return this.#runs.flatMap((run) => rangeOf(run, prefix)).sort();
+    this.#sortAdded();
+    return this.#runs.flatMap((run) => rangeOf(pathsFrom(run, prefix), prefix)).sort();
   }
 }
 
@@ -69,14 +83,17 @@ export function prefixBelow(path: string): string {
   return path === "/" ? "/" : `${path}/`;
 }
 
-function rangeOf(sorted: readonly string[], prefix: string): string[] {
+function rangeOf(paths: Iterable<string>, prefix: string): string[] {
   const found: string[] = [];
-  for (let at = lowerBound(sorted, prefix); at < sorted.length; at += 1) {
-    const candidate = sorted[at];
-    if (candidate?.startsWith(prefix) !== true) break;
-    found.push(candidate);
+  for (const path of paths) {
+    if (!path.startsWith(prefix)) break;
+    found.push(path);
   }
   return found;
+}
+
+function* pathsFrom(sorted: readonly string[], start: string): Generator<string> {
+  for (let at = lowerBound(sorted, start); at < sorted.length; at += 1) yield sorted[at] ?? "";
 }
 
 function lowerBound(sorted: readonly string[], value: string): number {

@@ -2,6 +2,7 @@
 import { treeFromItems } from "../../../codec/items.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
 import { recordBehaviour } from "../behaviour/stored-behaviour.ts";
+import { type Item, itemsEqual } from "../../../model/item.ts";
 import { type InstancePath, formatInstancePath, isWithin } from "../../../model/path.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { DataNode, DataTree } from "../../../model/tree.ts";
@@ -25,6 +26,15 @@ export interface TakenConfiguration {
   readonly tree: DataTree;
   /** Whether a desired node is dropped because the profile excludes it, which says nothing about the device. */
   readonly isExcluded?: (path: string) => boolean;
+}
+
+/** Whether the desired configuration has exactly these nodes, so that an import has nothing to select. */
+export function isDesired(desired: DesiredDevice | undefined, moduleSet: string, items: readonly Item[]): boolean {
+  if (desired?.moduleSet !== moduleSet || desired.items.size !== items.length) return false;
+  return items.every((item) => {
+    const stored = desired.items.get(item.path)?.item;
+    return stored !== undefined && itemsEqual(stored, item);
+  });
 }
 
 /**

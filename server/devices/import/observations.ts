@@ -1,7 +1,7 @@
 /** Turns running configurations into imports, accepted drift and sync status. */
 import { itemsOf } from "../../../codec/items.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
-import type { WishDocument } from "../../../contract/documents.ts";
+import type { ObservationDocument, WishDocument } from "../../../contract/documents.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import type { ImportOutcome, ScopeSummary } from "../../../contract/workflows/observation.ts";
 import { readScopeReport, recordScope } from "./device-scope.ts";
@@ -18,9 +18,17 @@ import { narrowState, stateFor } from "../../changes/narrow-state.ts";
 import { canonicalText, readFormat, readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../current-desired.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { type TakenConfiguration, configurationToImport, learnFromRevision, redacted } from "./imported-changes.ts";
+import {
+  type TakenConfiguration,
+  configurationToImport,
+  isDesired,
+  learnFromRevision,
+  redacted,
+} from "./imported-changes.ts";
 import { noteImportedGoal } from "./imported-goal.ts";
 import { IMPORTED, recordCondition, recordMatch, seenRevision } from "../record-condition.ts";
+import { SizeGate } from "./size-gate.ts";
+import { inGroups } from "../../in-groups.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
 import { createMutex } from "../../../graph/mutex.ts";
@@ -29,67 +37,21 @@ import { deviceChange } from "../../changes/unsent-nodes.ts";
 import type { AcceptedSection } from "../../../contract/planned-devices.ts";
 import { desiredItemsFor, isReplaced, recordUncompared, replacedRefusal } from "../lifecycle/replacement.ts";
 
+/** Of the configurations that are imported at once: about 20 of 10,000 leafs. An import holds some 50 bytes for each. */
+const MAX_IMPORTED_CHARACTERS = 4 * 1024 * 1024;
+
 export function observationSteps(
   context: ServerContext,
 ): Pick<
   GraphActivities,
   "importObservation" | "compileAccept" | "recordFailedImport" | "recordReach" | "recordSyncState"
 > {
+  const imports = new SizeGate(MAX_IMPORTED_CHARACTERS);
   return {
-    async importObservation({ submission, device, observation, actor, mode, empty, desired }): Promise<ImportOutcome> {
-      const { scope, ...running } = await observedDevice(context, device, observation);
-      const key = `import/${submission}/${device}`;
-      const keeps = desired === "keep";
-      const observed = keeps ? await withDesiredItems(context, running) : running;
-      const isGuarded = desired === undefined && mode === "record";
-      const refusal = isGuarded ? await overwriteRefusal(context, key, observed) : undefined;
-      if (refusal !== undefined) return { kind: "failed", device, code: "DeviceReplaced", message: refusal, ...scope };
-      if (observed.items.length === 0 && empty === "refuse" && !keeps) {
-        return {
-          kind: "failed",
-          device,
-          code: "EmptyConfiguration",
-          message: `the device has no configuration${scope.scopeReport === undefined ? "" : " in the managed scope"}; to import it anyway, use --allow-empty`,
-          ...scope,
-        };
-      }
-      const { before, body, recorded } =
-        mode === "preview"
-          ? await changeOfImport(context, key, observed)
-          : await recordedChange(context, observed, { key, actor, cause: { kind: "import", submission, observation } });
-      const unchanged = changesNothing(body);
-      const { content, items, moduleSet } = observed;
-      if (recorded !== undefined && content !== undefined)
-        noteImportedGoal(context.currentGoals, { before, body, revision: recorded, moduleSet, content, items });
-      const revision = recorded ?? (await context.store.currentRevision());
-      if (mode === "record" && keeps) {
-        if (!unchanged) await recordUncompared(context.store, device, "not compared since its modules changed");
-        await recordImported(context.store, device);
-      } else if (mode === "record") {
-        await learnFromRevision(context, body);
-        await recordImport(context.store, { device, observation, revision, unchanged });
-        await recordScope(context.store, device, scope.scopeReport);
-      }
-      if (unchanged) return { kind: "unchanged", device, items: observed.items.length, ...scope };
-      const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
-      const report = importReport(before, schema, body);
-      const changes = report.changes.map((each) =>
-        redactRecord(each, schema, (node) => context.isSecret(record, node)),
-      );
-      return {
-        kind: "imported",
-        device,
-        revision,
-        items: observed.items.length,
-        changed: report.totals.added + report.totals.changed,
-        removed: report.totals.removed + report.totals.unfit,
-        retyped: report.totals.retyped,
-        unfit: report.totals.unfit,
-        affectedServices: affectedServices(report),
-        evidence: report.evidence.length,
-        report: await context.store.documents.put(canonicalText({ ...report, changes })),
-        ...scope,
-      };
+    async importObservation(request) {
+      const document = await readObservation(context.read, request.observation);
+      const text = await context.read(document.content);
+      return imports.run(text.length, () => importRead(context, request, { document, text }));
     },
 
     async compileAccept({ plan, devices: listed }) {
@@ -100,7 +62,7 @@ export function observationSteps(
         devices.map((each) => each.device),
         [],
       );
-      const observed = await Promise.all(devices.map((each) => acceptedDevice(context, state, each)));
+      const observed = await inGroups(devices, (each) => acceptedDevice(context, state, each));
       const body = await bodyOfObservation(context, state, observed, { kind: "accept", plan });
       const digest = await context.store.documents.put(canonicalText(body));
       return {
@@ -149,6 +111,70 @@ export function observationSteps(
       });
       if (inSync === "yes") await recordMatch(context.store, device, revision);
     },
+  };
+}
+
+interface StoredRead {
+  readonly document: ObservationDocument;
+  /** Of its content. */
+  readonly text: string;
+}
+
+async function importRead(
+  context: ServerContext,
+  { submission, device, observation, actor, mode, empty, desired }: Parameters<GraphActivities["importObservation"]>[0],
+  read: StoredRead,
+): Promise<ImportOutcome> {
+  const { scope, ...running } = await observedDevice(context, device, observation, read);
+  const key = `import/${submission}/${device}`;
+  const keeps = desired === "keep";
+  const observed = keeps ? await withDesiredItems(context, running) : running;
+  const isGuarded = desired === undefined && mode === "record";
+  const refusal = isGuarded ? await overwriteRefusal(context, key, observed) : undefined;
+  if (refusal !== undefined) return { kind: "failed", device, code: "DeviceReplaced", message: refusal, ...scope };
+  if (observed.items.length === 0 && empty === "refuse" && !keeps) {
+    return {
+      kind: "failed",
+      device,
+      code: "EmptyConfiguration",
+      message: `the device has no configuration${scope.scopeReport === undefined ? "" : " in the managed scope"}; to import it anyway, use --allow-empty`,
+      ...scope,
+    };
+  }
+  const { before, body, recorded } =
+    mode === "preview"
+      ? await changeOfImport(context, key, observed)
+      : await recordedChange(context, observed, { key, actor, cause: { kind: "import", submission, observation } });
+  const unchanged = changesNothing(body);
+  const { content, items, moduleSet } = observed;
+  if (recorded !== undefined && content !== undefined)
+    noteImportedGoal(context.currentGoals, { before, body, revision: recorded, moduleSet, content, items });
+  const revision = recorded ?? (await context.store.currentRevision());
+  if (mode === "record" && keeps) {
+    if (!unchanged) await recordUncompared(context.store, device, "not compared since its modules changed");
+    await recordImported(context.store, device);
+  } else if (mode === "record") {
+    await learnFromRevision(context, body);
+    await recordImport(context.store, { device, observation, revision, unchanged });
+    await recordScope(context.store, device, scope.scopeReport);
+  }
+  if (unchanged) return { kind: "unchanged", device, items: observed.items.length, ...scope };
+  const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
+  const report = importReport(before, schema, body);
+  const changes = report.changes.map((each) => redactRecord(each, schema, (node) => context.isSecret(record, node)));
+  return {
+    kind: "imported",
+    device,
+    revision,
+    items: observed.items.length,
+    changed: report.totals.added + report.totals.changed,
+    removed: report.totals.removed + report.totals.unfit,
+    retyped: report.totals.retyped,
+    unfit: report.totals.unfit,
+    affectedServices: affectedServices(report),
+    evidence: report.evidence.length,
+    report: await context.store.documents.put(canonicalText({ ...report, changes })),
+    ...scope,
   };
 }
 
@@ -287,19 +313,22 @@ async function observedDevice(
   context: ServerContext,
   device: string,
   observation: string,
+  { document, text }: StoredRead,
 ): Promise<TypedObservation & { readonly scope: ScopeSummary }> {
-  const document = await readObservation(context.read, observation);
   const schema = await context.schemaOf(document.moduleSet);
   const seen = await seenRevision(context.store, device);
-  const shown = treeOfContent(schema, await context.read(document.content));
+  const shown = treeOfContent(schema, text);
   const { scopeReport } = document;
   const { unmanaged = [] } = (await readScopeReport(context.store, scopeReport)) ?? {};
-  const { tree, ...taken } = await configurationToImport(context, document, shown, unmanaged);
+  const items = itemsOf(shown);
+  const { tree, ...taken } = isDesired(await context.store.desiredDevice(device), document.moduleSet, items)
+    ? { tree: shown }
+    : await configurationToImport(context, document, shown, unmanaged);
   return {
     ...taken,
     scope: scopeReport === undefined ? {} : { scopeReport, unmanaged: unmanaged.length },
     device,
-    items: itemsOf(tree),
+    items: tree === shown ? items : itemsOf(tree),
     shown,
     ...(tree === shown && { content: document.content }),
     observation,
@@ -319,9 +348,8 @@ async function acceptedDevice(
 ): Promise<TypedObservation> {
   const desired = state.devices.get(device);
   if (desired === undefined) throw new RangeError(`no state of device ${device}`);
-  const items = new Map([...desired.items].map(([path, each]) => [path, each.item]));
   const { goalBefore } = JSON.parse(await context.read(section)) as Pick<PlanSection, "goalBefore">;
-  if ((await context.goalOf(desired.moduleSet, items.values())) !== goalBefore) {
+  if ((await context.desiredGoal(desired)) !== goalBefore) {
     throw new RefusedError(
       `the desired configuration of ${desired.name} changed during planning; create the plan again`,
       [],
@@ -329,11 +357,18 @@ async function acceptedDevice(
     );
   }
   const { put, remove } = await readFormat<WishDocument>(context.read, accepted, "tenure-wish/1");
-  for (const path of remove) items.delete(path);
-  for (const item of put) items.set(item.path, item);
   const seen = await seenRevision(context.store, device);
-  const { moduleSet } = desired;
-  return { device, items: [...items.values()], observation, moduleSet, ...(seen === undefined ? {} : { seen }) };
+  return {
+    ...{ device, observation, moduleSet: desired.moduleSet },
+    ...(seen === undefined ? {} : { seen }),
+    // Made when asked for: the nodes of every device of a plan do not fit into memory.
+    get items() {
+      const items = new Map(Array.from(desired.items, ([path, each]) => [path, each.item]));
+      for (const path of remove) items.delete(path);
+      for (const item of put) items.set(item.path, item);
+      return [...items.values()];
+    },
+  };
 }
 
 /** The state that an observation changes; a device without an import yet starts empty and without a module set. */

@@ -40,6 +40,8 @@ export class DeviceDraft {
   readonly schema: Schema;
   /** undefined marks a removed item. */
   readonly #items = new Map<string, DesiredItem | undefined>();
+  /** Undefined: an item changed since `touched` was last asked. */
+  #touched: readonly string[] | undefined;
   /** Paths that are not in the base and have been put since. */
   readonly #added = new GrowingPaths();
   readonly #links: LinkIndex;
@@ -72,20 +74,25 @@ export class DeviceDraft {
     const sameValue = before !== undefined && itemsEqual(before.item, item);
     if (sameValue && !before.retained) return;
     if (!this.base.items.has(item.path)) this.#added.add(item.path);
-    this.#items.set(
+    this.#set(
       item.path,
       sameValue ? { ...before, retained: false } : { item, setBy, since: UNNUMBERED, retained: false },
     );
   }
 
+  #set(path: string, item: DesiredItem | undefined): void {
+    this.#items.set(path, item);
+    this.#touched = undefined;
+  }
+
   /** Marks an item as kept after its last owner was removed. */
   retain(path: string): void {
     const before = this.item(path);
-    if (before !== undefined && !before.retained) this.#items.set(path, { ...before, retained: true });
+    if (before !== undefined && !before.retained) this.#set(path, { ...before, retained: true });
   }
 
   remove(path: string): void {
-    if (this.item(path) !== undefined) this.#items.set(path, undefined);
+    if (this.item(path) !== undefined) this.#set(path, undefined);
   }
 
   /** Sorted paths of the current items strictly below. */
@@ -216,7 +223,10 @@ export class DeviceDraft {
   /** Paths whose item differs from the base now. */
   touched(): readonly string[] {
     for (const listPath of [...this.#orders.keys()]) this.#settleOrder(listPath);
-    return [...this.#items.keys()].filter((path) => differs(this.base.items.get(path), this.#items.get(path))).sort();
+    this.#touched ??= [...this.#items.keys()]
+      .filter((path) => differs(this.base.items.get(path), this.#items.get(path)))
+      .sort();
+    return this.#touched;
   }
 
   writes(): DeviceWrites {

@@ -1,0 +1,30 @@
+/** The server's CPU time and heap for each device, without Temporal or connections. */
+import { type Figure, boundedFigure } from "../figure.ts";
+import { withFolder } from "../folder.ts";
+import { type WorkReport, runWork } from "../measure.ts";
+import type { FleetShape } from "./devices.ts";
+
+export async function serverFigures(shape: FleetShape): Promise<readonly Figure[]> {
+  const fewer = Math.floor(shape.devices / 2);
+  const small = await measure({ ...shape, devices: fewer });
+  const { heap, ...times } = await measure(shape);
+  return [
+    ...Object.entries(times).map(([name, ours]) => boundedFigure({ name, unit: "ms/device", ours: Number(ours) })),
+    boundedFigure({
+      name: `heap that a service change and a rollback hold for each further device of ${shape.leafs} leafs`,
+      unit: "MB",
+      ours: (Number(heap) - Number(small["heap"])) / (shape.devices - fewer),
+      atMost: 1,
+      note: `${Number(small["heap"]).toFixed(0)} MB at ${fewer} devices, ${Number(heap).toFixed(0)} MB at ${shape.devices}`,
+    }),
+  ];
+}
+
+/** The changes run in a new process, so that what the imports cached does not count. */
+function measure({ devices, leafs }: FleetShape): Promise<WorkReport["facts"]> {
+  return withFolder(async (folder) => {
+    const run = (part: string): Promise<WorkReport> =>
+      runWork("fleet/server-work.ts", [folder, String(devices), String(leafs), part], { nodeOptions: ["--expose-gc"] });
+    return { ...(await run("import")).facts, ...(await run("change")).facts };
+  });
+}

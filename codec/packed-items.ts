@@ -1,0 +1,220 @@
+/**
+ * The desired nodes of a large device as blocks of text, which take a tenth of the memory of objects. A look-up decodes
+ * one block, and a change encodes only the blocks that it touches. Recently decoded blocks are cached for all devices.
+ */
+import { compareText } from "../model/compare-text.ts";
+import { getOrCreate } from "../model/grouped.ts";
+import type { DesiredItem, Item, Setter } from "../model/item.ts";
+
+type Items = ReadonlyMap<string, DesiredItem>;
+/** By path. Undefined deletes the node. */
+export type ItemChanges = ReadonlyMap<string, DesiredItem | undefined>;
+
+/** A smaller device takes no more memory as objects than a large one as text. */
+export const MIN_PACKED_NODES = 1000;
+const BLOCK_NODES = 128;
+const BLOCK_OVERHEAD_BYTES = 200;
+const DECODED_NODE_BYTES = 300;
+const MAX_DECODED_BYTES = 48 * 1024 * 1024;
+
+/** The same nodes; packed, and then sorted by path, if they are many. */
+export function compactItems(items: Items): Items {
+  return items instanceof PackedItems || items.size < MIN_PACKED_NODES ? items : sortedItems([...items.values()]);
+}
+
+/** A copy with the changes, sorted by path. */
+export function changedItems(items: Items, changes: ItemChanges): Items {
+  return items instanceof PackedItems ? items.with(changes) : sortedItems(merged(items.values(), changes));
+}
+
+/** Needs distinct paths. Sorts the array in place. */
+function sortedItems(nodes: DesiredItem[]): Items {
+  nodes.sort(byPath);
+  if (nodes.length >= MIN_PACKED_NODES) return new PackedItems(blocksOf(nodes));
+  return new Map(nodes.map((node) => [node.item.path, node]));
+}
+
+/** Sorted by path. Two reads of one node may return different, equal objects. */
+export class PackedItems implements Items {
+  readonly size: number;
+  /** An estimate of its memory. */
+  readonly bytes: number;
+  readonly #blocks: readonly Block[];
+
+  constructor(blocks: readonly Block[]) {
+    this.#blocks = blocks;
+    this.size = blocks.reduce((sum, { size }) => sum + size, 0);
+    this.bytes = blocks.reduce((sum, { bytes }) => sum + bytes, 0);
+  }
+
+  get(path: string): DesiredItem | undefined {
+    const nodes = nodesOf(this.#blocks[this.#blockAt(path)]);
+    const found = nodes[lastAtOrBefore(nodes, path, pathOf)];
+    return found?.item.path === path ? found : undefined;
+  }
+
+  has(path: string): boolean {
+    return this.get(path) !== undefined;
+  }
+
+  /** The paths that are not before `start`. */
+  *keysFrom(start: string): Generator<string, undefined> {
+    for (let at = this.#blockAt(start); at < this.#blocks.length; at += 1) {
+      const nodes = nodesOf(this.#blocks[at]);
+      for (let index = lastAtOrBefore(nodes, start, pathOf); index < nodes.length; index += 1) {
+        const path = nodes[index]?.item.path;
+        if (path !== undefined && path >= start) yield path;
+      }
+    }
+  }
+
+  keys(): MapIterator<string> {
+    return this.keysFrom("");
+  }
+
+  *values(): MapIterator<DesiredItem> {
+    for (const block of this.#blocks) yield* nodesOf(block);
+  }
+
+  *entries(): MapIterator<[string, DesiredItem]> {
+    for (const block of this.#blocks) for (const node of nodesOf(block)) yield [node.item.path, node];
+  }
+
+  [Symbol.iterator](): MapIterator<[string, DesiredItem]> {
+    return this.entries();
+  }
+
+  forEach(visit: (node: DesiredItem, path: string, items: Items) => void): void {
+    for (const [path, node] of this) visit(node, path, this);
+  }
+
+  with(changes: ItemChanges): Items {
+    const byBlock = new Map<number, Map<string, DesiredItem | undefined>>();
+    for (const [path, node] of changes) getOrCreate(byBlock, this.#blockAt(path), () => new Map()).set(path, node);
+    const blocks = this.#blocks.flatMap((block, at) => {
+      const own = byBlock.get(at);
+      return own === undefined ? block : blocksOf(merged(nodesOf(block), own).sort(byPath));
+    });
+    return blocks.length === 0 ? new Map() : new PackedItems(blocks);
+  }
+
+  #blockAt(path: string): number {
+    return lastAtOrBefore(this.#blocks, path, firstOf);
+  }
+}
+
+interface Block {
+  readonly first: string;
+  readonly size: number;
+  readonly bytes: number;
+  /** The JSON of `Columns`. */
+  readonly text: string;
+}
+
+/** A shape is a node without path and value text. A path is the first `head` characters of the one before, and its `rest`. */
+type Columns = readonly [shapes: DesiredItem[], codes: number[], heads: number[], rests: string[], texts: string[]];
+
+const pathOf = ({ item }: DesiredItem): string => item.path;
+const firstOf = ({ first }: Block): string => first;
+const byPath = (a: DesiredItem, b: DesiredItem): number => compareText(a.item.path, b.item.path);
+
+/** 0 if all are after the path. */
+function lastAtOrBefore<T>(sorted: readonly T[], path: string, keyOf: (each: T) => string): number {
+  let low = 0;
+  let high = sorted.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    const each = sorted[middle];
+    if (each !== undefined && keyOf(each) <= path) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+function merged(nodes: Iterable<DesiredItem>, changes: ItemChanges): DesiredItem[] {
+  const kept = [...nodes].filter(({ item }) => !changes.has(item.path));
+  return [...kept, ...[...changes.values()].filter((node) => node !== undefined)];
+}
+
+/** Of equal sizes, so that a block that grows by one node does not leave a block of one. */
+function blocksOf(sorted: readonly DesiredItem[]): Block[] {
+  const size = Math.ceil(sorted.length / Math.ceil(sorted.length / BLOCK_NODES));
+  const blocks: Block[] = [];
+  for (let start = 0; start < sorted.length; start += size) blocks.push(encode(sorted.slice(start, start + size)));
+  return blocks;
+}
+
+function encode(nodes: readonly DesiredItem[]): Block {
+  const columns: Columns = [[], [], [], [], []];
+  const [shapes, codes, heads, rests, texts] = columns;
+  const setters = new Map<Setter, string>();
+  const known = new Map<string, number>();
+  let before = "";
+  for (const node of nodes) {
+    const { item, since, retained, setBy } = node;
+    const setter = getOrCreate(setters, setBy, () => JSON.stringify(setBy));
+    const key = `${String(since)} ${String(retained)} ${setter} ${shapeText(item)}`;
+    codes.push(getOrCreate(known, key, () => shapes.push(filled(node, "", "")) - 1));
+    const { path } = item;
+    let head = 0;
+    while (head < before.length && before.charCodeAt(head) === path.charCodeAt(head)) head += 1;
+    heads.push(head);
+    rests.push(path.slice(head));
+    texts.push("value" in item && item.value.kind === "plain" ? item.value.text : "");
+    before = path;
+  }
+  const text = JSON.stringify(columns);
+  const first = rests[0] ?? "";
+  const bytes = BLOCK_OVERHEAD_BYTES + first.length + text.length * (/[\u0100-\uffff]/.test(text) ? 2 : 1);
+  return { first, size: nodes.length, bytes, text };
+}
+
+function shapeText(item: Item): string {
+  if (item.kind === "entry") return `entry ${item.keyTypes.join()}`;
+  if (item.kind === "leaf" && item.value.kind === "plain") return `leaf ${item.origin} ${item.value.type}`;
+  return JSON.stringify(withPathAndText(item, "", ""));
+}
+
+function filled({ item, retained, setBy, since }: DesiredItem, path: string, text: string): DesiredItem {
+  return { item: withPathAndText(item, path, text), retained, setBy, since };
+}
+
+function withPathAndText(item: Item, path: string, text: string): Item {
+  if (!("value" in item) || item.value.kind !== "plain") return { ...item, path };
+  const value = { kind: "plain", text, type: item.value.type } as const;
+  return item.kind === "leaf" ? { kind: "leaf", origin: item.origin, path, value } : { kind: item.kind, path, value };
+}
+
+function decode({ text }: Block): readonly DesiredItem[] {
+  const [shapes, codes, heads, rests, texts] = JSON.parse(text) as Columns;
+  let path = "";
+  return codes.map((code, at) => {
+    const shape = shapes[code];
+    if (shape === undefined) throw new RangeError(`no shape ${String(code)} in a block of packed nodes`);
+    path = path.slice(0, heads[at]) + (rests[at] ?? "");
+    return filled(shape, path, texts[at] ?? "");
+  });
+}
+
+/** The oldest comes first, and is evicted first. */
+const decoded = new Map<Block, readonly DesiredItem[]>();
+let decodedBytes = 0;
+
+function nodesOf(block: Block | undefined): readonly DesiredItem[] {
+  if (block === undefined) return [];
+  const known = decoded.get(block);
+  if (known !== undefined) return known;
+  decodedBytes += bytesDecoded(block);
+  for (const oldest of decoded.keys()) {
+    if (decodedBytes <= MAX_DECODED_BYTES) break;
+    decoded.delete(oldest);
+    decodedBytes -= bytesDecoded(oldest);
+  }
+  const nodes = decode(block);
+  decoded.set(block, nodes);
+  return nodes;
+}
+
+function bytesDecoded({ size, bytes }: Block): number {
+  return size * DECODED_NODE_BYTES + 2 * bytes;
+}
