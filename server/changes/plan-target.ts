@@ -19,8 +19,9 @@ import { itemsAfter, policyDocument } from "../validation-policy.ts";
 
 export async function planTarget(
   context: ServerContext,
-  { device, proposal, options }: Parameters<GraphActivities["planTarget"]>[0],
+  request: Parameters<GraphActivities["planTarget"]>[0],
 ): Promise<PlanTarget> {
+  const { device, proposal, options } = request;
   const { store, validationPolicy: policy } = context;
   const record = await context.device(device);
   const known = proposal === undefined && options === undefined ? await rememberedGoal(context, device) : undefined;
@@ -28,6 +29,9 @@ export async function planTarget(
   refuseOtherModules(record, current.moduleSet);
   const goalBefore = current.goal;
   const revision = await store.currentRevision();
+  // The verdict is recorded for `revision`, so the goal must still be the current one.
+  if ((await store.newestRevision({ kind: "device", id: record.id })) !== current.written)
+    return planTarget(context, request);
   const base = {
     ...{ device: await context.referenceOf(record), goalBefore, revision, proposal },
     ...(policy === undefined ? {} : { validationPolicy: await store.documents.put(policyDocument(policy)) }),

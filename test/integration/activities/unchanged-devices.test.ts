@@ -106,7 +106,7 @@ async function openLab(provider: "netconf" | "gnmi" | "restconf") {
       run(() => graph.commitRevision({ body, key: id, actor: "ada", cause: { kind: "record", submission: id } }));
   }
 
-  return { simulator, store, drift, propose };
+  return { simulator, store, graph, drift, propose };
 }
 
 const UNCHANGED = { outcome: { kind: "in-sync" }, loaded: false, planned: false };
@@ -146,4 +146,19 @@ test("a planned goal is not taken for the current one after another revision wro
   const commits = [await propose("a", 9000), await propose("b", 9000)];
   for (const commit of commits) await commit();
   expect(await drift()).toMatchObject({ outcome: { kind: "drift", operations: 2 } });
+});
+
+test("a target has the goal of its revision, even if the device is written while it is made", async () => {
+  const { store, graph, propose } = await openLab("netconf");
+  const target = () => run(() => graph.planTarget({ device: DEVICE, proposal: undefined }));
+  const commit = await propose("b", 9000);
+  const before = await target();
+  const put = store.documents.put.bind(store.documents);
+  vi.spyOn(store.documents, "put").mockImplementationOnce(async (content) => {
+    await commit();
+    return put(content);
+  });
+  const during = await target();
+  expect(during.revision).toBe(before.revision + 1);
+  expect(during.goalBefore).not.toBe(before.goalBefore);
 });
