@@ -11,9 +11,11 @@ import { defaultDataFolder } from "../runtime/paths.ts";
 import { TemporalServerError } from "../runtime/temporal/temporal-server-error.ts";
 import { ROLES, type Role, runWorker } from "./run-worker.ts";
 import { requireTemporalSettings } from "./temporal/configured-server.ts";
+import { releaseCachesWhenFull } from "./process/release-caches.ts";
 import { tuneHeap } from "./process/tune-heap.ts";
 
 tuneHeap();
+releaseCachesWhenFull();
 
 const { values } = parseArgs({
   options: { role: { type: "string", default: "all" }, site: { type: "string", multiple: true, default: [] } },

@@ -62,6 +62,10 @@ const trees = new LRUCache<string, DataTree>({
   ttlAutopurge: true,
 });
 
+export function forgetTrees(): void {
+  trees.clear();
+}
+
 export function cachedTree(schema: Schema, digest: string): DataTree | undefined {
   const known = trees.get(digest);
   return known?.schema === schema ? known : undefined;

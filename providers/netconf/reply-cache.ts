@@ -56,7 +56,6 @@ export function rememberReply(target: string, entry: Entry): void {
   replies.set(target, [entry, ...others].slice(0, REPLIES_PER_DEVICE));
 }
 
-/** For measuring the parser. */
 export function forgetReplies(): void {
   replies.clear();
 }

@@ -1,0 +1,22 @@
+/** The limits of the tree caches count text, and know nothing of the rest of the heap. This is their limit in memory. */
+import { type NodeGCPerformanceDetail, PerformanceObserver, constants } from "node:perf_hooks";
+import { type HeapInfo, getHeapStatistics } from "node:v8";
+import { forgetTrees } from "../../graph/documents/typed-documents.ts";
+import { forgetReplies } from "../../providers/netconf/reply-cache.ts";
+
+/** The heap grows by 60 % between collections, and the process needs about 1 GB outside it. */
+const MAX_LIVE_SHARE = 1 / 3;
+
+export function releaseCachesIfFull(heap: Pick<HeapInfo, "used_heap_size" | "heap_size_limit">): void {
+  if (heap.used_heap_size <= heap.heap_size_limit * MAX_LIVE_SHARE) return;
+  forgetReplies();
+  forgetTrees();
+}
+
+/** Looks after each full garbage collection, when the used heap is the live one. */
+export function releaseCachesWhenFull(): void {
+  new PerformanceObserver((list) => {
+    const kinds = list.getEntries().map((entry) => (entry as { detail?: NodeGCPerformanceDetail }).detail?.kind);
+    if (kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR)) releaseCachesIfFull(getHeapStatistics());
+  }).observe({ entryTypes: ["gc"] });
+}
