@@ -53,7 +53,9 @@ export class UpkeepService {
   }
 
   /** Anyone who reaches Temporal can start the workflow. Running at most twice an interval keeps that from expiring backups. */
-  run(task: UpkeepTask): Promise<string> {
+  async run(task: UpkeepTask): Promise<string> {
+    // History is not deleted while backups fail.
+    if (task === "prune" && this.#options.settings.prune !== undefined) await this.run("backup");
     return this.#mutex.run(async () => {
       const { settings, clock } = this.#options;
       const [every, last, now] = [settings[task]?.every, this.#log.table[task], clock()];

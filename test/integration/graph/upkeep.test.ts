@@ -86,6 +86,15 @@ test("a prune drops only what is older than keepDays", async () => {
   expect(await store.prunedAt()).toMatchObject({ revision: await store.currentRevision() });
 });
 
+test("nothing is pruned while backups fail", async () => {
+  const directory = join(testFolder(), "backups");
+  writeFileSync(directory, "");
+  const settings = { backup: { every: "1d", directory }, prune: { every: "1d", keepDays: 1 } };
+  const { service, store } = await lab(settings, { filled: true });
+  await expect(service.run("prune")).rejects.toThrow("ENOTDIR");
+  expect(await store.prunedAt()).toBeUndefined();
+});
+
 test.each([
   [{ backup: { every: "1d", directory: "backups" } }, "absolute path"],
   [{ prune: { every: "1d", offset: "1d", keepDays: 30 } }, "shorter than every"],
