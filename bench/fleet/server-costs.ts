@@ -9,12 +9,14 @@ export async function serverFigures(shape: FleetShape): Promise<readonly Figure[
   const small = await measure({ ...shape, devices: fewer });
   const { heap, ...times } = await measure(shape);
   return [
-    ...Object.entries(times).map(([name, ours]) => boundedFigure({ name, unit: "ms/device", ours: Number(ours) })),
+    ...Object.entries(times).map(([name, ours]) =>
+      boundedFigure({ name: `CPU time for each device: ${name}`, unit: "s", ours: Number(ours) }),
+    ),
     boundedFigure({
       name: `heap that a service change and a rollback hold for each further device of ${shape.leafs} leafs`,
-      unit: "MB",
-      ours: (Number(heap) - Number(small["heap"])) / (shape.devices - fewer),
-      atMost: 1,
+      unit: "bytes/leaf",
+      ours: ((Number(heap) - Number(small["heap"])) * 2 ** 20) / (shape.devices - fewer) / shape.leafs,
+      atMost: 100,
       note: `${Number(small["heap"]).toFixed(0)} MB at ${fewer} devices, ${Number(heap).toFixed(0)} MB at ${shape.devices}`,
     }),
   ];

@@ -1,6 +1,6 @@
 /**
  * Usage: server-work.ts FOLDER DEVICES LEAFS import|change. Runs the server's steps in this process, without Temporal or
- * connections, and prints a `WorkReport` with their CPU time in milliseconds a device. Needs `--expose-gc`.
+ * connections, and prints a `WorkReport` with their CPU time for each device. Needs `--expose-gc`.
  */
 import { join } from "node:path";
 import { DeviceDocuments } from "../../activities/device/device-documents.ts";
@@ -37,7 +37,7 @@ process.stdout.write(`${JSON.stringify({ samples: [], facts })}\n`);
 async function timed<T>(name: string, work: () => Promise<T>): Promise<T> {
   const stop = startClock();
   const result = await work();
-  facts[name] = (1000 * stop().cpu) / records.length;
+  facts[name] = stop().cpu / records.length;
   return result;
 }
 

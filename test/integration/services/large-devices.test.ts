@@ -62,7 +62,7 @@ test("a put, a removal and a rollback", async () => {
     const files = [{ name: "s.yaml", text: service(2000, "p7") }];
     return [
       await compilePut(context, { format: "tenure-submission/1", files }),
-      await compileRemove(context, { kind: "remove", service: "uplinks" }),
+      await compileRemove(context, { service: "uplinks" }),
       await compileRollback(context, { to, devices: "all" }),
     ].map(({ proposal }) => proposal);
   };
