@@ -10,6 +10,8 @@ const bindingSchema = z.object({
   description: z.string(),
   /** The last epoch that this directory led. While it is current, a restart need not wait for the lease. */
   epoch: z.number().optional(),
+  /** Of `journal`, when it led. A copy of the directory has another one, and the original may still be running. */
+  inode: z.string().optional(),
 });
 export type Binding = z.infer<typeof bindingSchema>;
 

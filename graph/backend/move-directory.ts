@@ -71,7 +71,19 @@ async function moveLocked(move: Move): Promise<MoveReport["copied"]> {
     throw new StoreError("wrong-storage", `${paths.folder} has no journal to move${where}`);
   }
   const isResumed = (await storedFiles(database).size(MOVE_MARK)) !== undefined;
-  if (!hasJournal && !isResumed) return undefined;
+  if (!hasJournal && !isResumed) {
+    if ((await storedFiles(database).list("journal")).length > 0) return undefined;
+    throw new StoreError(
+      "wrong-storage",
+      `${paths.folder} has no journal to move, and ${database.description} is empty`,
+    );
+  }
+  if (!hasJournal && (await readBinding(oldPaths(paths), files))?.identity !== identity) {
+    throw new StoreError(
+      "wrong-storage",
+      `${database.description} holds an unfinished move of another data directory. Run the command there`,
+    );
+  }
   const leadership = await lead(move, identity, isResumed);
   try {
     const stored = storedFiles(database, leadership);

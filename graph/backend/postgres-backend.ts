@@ -13,9 +13,10 @@ import {
   readBinding,
   writeBinding,
 } from "./binding.ts";
+import { journalInode } from "./directory-backend.ts";
 import { type Database, connectDatabase } from "./postgres/database.ts";
 import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
-import { type DatabaseIdentity, prepareTables } from "./postgres/tables.ts";
+import { hasTables, prepareTables, readIdentity } from "./postgres/tables.ts";
 import { storedFiles } from "./postgres/stored-files.ts";
 import { MOVE_MARK, routedFiles } from "./routed-files.ts";
 
@@ -30,15 +31,14 @@ interface Options {
 export async function openPostgresBackend(options: Options): Promise<Backend> {
   const database = await connectDatabase(options.postgres.url);
   try {
-    const identity = await prepareTables(database);
-    return backendOf(database, identity, await bind(database, identity, options), options);
+    return backendOf(database, await bind(database, options), options);
   } catch (error) {
     await database.close();
     throw error;
   }
 }
 
-function backendOf(database: Database, { storageId }: DatabaseIdentity, found: Binding, options: Options): Backend {
+function backendOf(database: Database, found: Binding, options: Options): Backend {
   const { paths, files: local, lock, postgres } = options;
   let binding = found;
   let current: Leadership | undefined;
@@ -56,6 +56,8 @@ function backendOf(database: Database, { storageId }: DatabaseIdentity, found: B
         binding = { ...binding, epoch };
         await writeBinding(paths, local, binding);
         await refuseUnfinishedMove(database);
+        // A standby keeps running while the database is restored from a dump.
+        const { storageId } = await readIdentity(database);
         const files = routedFiles(paths.folder, local, storedFiles(database, leadership));
         const isNew = (await files.list(paths.journal)).length === 0;
         const announce = async (address: string): Promise<void> => {
@@ -87,17 +89,20 @@ function backendOf(database: Database, { storageId }: DatabaseIdentity, found: B
   };
 }
 
-async function bind(database: Database, { identity }: DatabaseIdentity, { paths, files }: Options): Promise<Binding> {
+async function bind(database: Database, { paths, files }: Options): Promise<Binding> {
   const { description } = database;
-  await refuseUnfinishedMove(database);
   const known = await readBinding(paths, files);
-  if (known !== undefined && known.identity !== identity) {
-    throw new StoreError(
+  const foreign = (last: Binding): StoreError =>
+    new StoreError(
       "wrong-storage",
-      `${description} does not hold the data of ${paths.folder}, which was last seen in ${known.description}. ` +
+      `${description} does not hold the data of ${paths.folder}, which was last seen in ${last.description}. ` +
         `Correct the URL; or, to use this database instead, delete ${bindingFile(paths)}`,
     );
-  }
+  // New tables would be in the way of a dump that is about to be restored.
+  if (known !== undefined && !(await hasTables(database))) throw foreign(known);
+  const { identity } = await prepareTables(database);
+  await refuseUnfinishedMove(database);
+  if (known !== undefined && known.identity !== identity) throw foreign(known);
   if (await hasLocalJournal(paths, files)) {
     const isEmpty = (await storedFiles(database).list("journal")).length === 0;
     throw new StoreError(
@@ -114,7 +119,8 @@ async function bind(database: Database, { identity }: DatabaseIdentity, { paths,
     await writeBinding(paths, files, binding);
   }
   await blockJournal(paths, files);
-  return binding;
+  const inode = await journalInode(paths);
+  return { ...binding, inode, epoch: known?.inode === inode ? known.epoch : undefined };
 }
 
 async function refuseUnfinishedMove(database: Database): Promise<void> {

@@ -15,6 +15,9 @@ export type Lane = keyof typeof LANES;
 const CONNECT_TIMEOUT_MS = 5000;
 /** The database gets this long to report its own time-out, which unlike ours proves that nothing was written. */
 const ANSWER_MARGIN_MS = 2000;
+/** The system's default is two hours, by when a firewall has forgotten an idle connection. */
+const KEEPALIVE_MS = 30_000;
+const INSUFFICIENT_PRIVILEGE = "42501";
 
 export interface Database {
   /** Never holds a password. */
@@ -66,14 +69,18 @@ export async function connectDatabase(url: string): Promise<Database> {
 
   async function connect(lane: Lane): Promise<Client> {
     if (isClosed) throw new Error("the connection was closed");
-    const client = new pg.Client({ connectionString: url, application_name: "tenure", keepAlive: true });
+    const client = new pg.Client({
+      connectionString: url,
+      application_name: "tenure",
+      keepAlive: true,
+      keepAliveInitialDelayMillis: KEEPALIVE_MS,
+    });
     clients.add(client);
     client.on("error", () => {
       drop(client);
     });
     try {
-      const ready = client.connect().then(() => client.query(sessionSettings(LANES[lane].timeoutMs)));
-      await within(CONNECT_TIMEOUT_MS, ready);
+      await within(CONNECT_TIMEOUT_MS, startSession(client, lane));
       return client;
     } catch (error) {
       drop(client);
@@ -103,17 +110,20 @@ export async function connectDatabase(url: string): Promise<Database> {
     try {
       return (await within(LANES[lane].timeoutMs + ANSWER_MARGIN_MS, client.query<Row>(text, [...values]))).rows;
     } catch (error) {
-      // Classes 08, 57P, 58 and XX end the session, possibly after the commit.
+      const sqlState = error instanceof pg.DatabaseError ? error.code : undefined;
+      // Classes 08, 57P, 58 and XX end the session, possibly after the commit. A translated severity counts as fatal.
       if (
         error instanceof pg.DatabaseError &&
-        !/^(08|57P|58|XX)/u.test(error.code ?? "XX") &&
+        !/^(08|57P|58|XX)/u.test(sqlState ?? "XX") &&
         error.severity === "ERROR"
       ) {
-        const message = `${description} refused a statement: ${error.message}`;
-        throw new StoreError("database-unavailable", message, { sqlState: error.code });
+        const advice =
+          sqlState === INSUFFICIENT_PRIVILEGE ? ". The user must own the database and Tenure's tables" : "";
+        const message = `${description} refused a statement: ${error.message}${advice}`;
+        throw new StoreError("database-unavailable", message, { sqlState });
       }
       drop(client);
-      throw unavailable(reasonOf(error), { result: "unknown" });
+      throw unavailable(reasonOf(error), { result: "unknown", sqlState });
     } finally {
       if (clients.has(client)) pool.idle.add(client);
     }
@@ -148,6 +158,14 @@ export async function connectDatabase(url: string): Promise<Database> {
       disconnect();
     },
   };
+}
+
+/** A connection to a replica would read an old journal, and would stay there after the name points to the new primary. */
+async function startSession(client: Client, lane: Lane): Promise<void> {
+  await client.connect();
+  await client.query(sessionSettings(LANES[lane].timeoutMs));
+  const { rows } = await client.query("SELECT WHERE current_setting('transaction_read_only')::boolean");
+  if (rows.length > 0) throw new Error("it is read-only; the URL must lead to the primary");
 }
 
 /** The epoch check needs `read committed`. Only `remote_apply` is stronger than `on`. */

@@ -42,8 +42,16 @@ function createTables(identity: string): string {
 
 /** Creates the tables on first use. Errors: `journal-newer`, `database-unavailable`. */
 export async function prepareTables(database: Database): Promise<DatabaseIdentity> {
-  const missing = await database.query("logs", "SELECT WHERE to_regclass('tenure_leader') IS NULL");
-  if (missing.length > 0) await database.query("logs", createTables(randomUUID()));
+  if (!(await hasTables(database))) await database.query("logs", createTables(randomUUID()));
+  return readIdentity(database);
+}
+
+export async function hasTables(database: Database): Promise<boolean> {
+  return (await database.query("logs", "SELECT WHERE to_regclass('tenure_leader') IS NOT NULL")).length > 0;
+}
+
+/** Errors as for `prepareTables`. */
+export async function readIdentity(database: Database): Promise<DatabaseIdentity> {
   const [row] = await database.query<{ schema_version: number; identity: string; place: string }>(
     "logs",
     `SELECT schema_version, identity,

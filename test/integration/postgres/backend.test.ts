@@ -1,12 +1,13 @@
 import { randomBytes } from "node:crypto";
-import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { inspect } from "node:util";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import pg from "pg";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Backend, Claim } from "../../../graph/backend/backend.ts";
 import { openBackend } from "../../../graph/backend/open-backend.ts";
-import { connectDatabase } from "../../../graph/backend/postgres/database.ts";
+import { connectDatabase, sqlStateOf } from "../../../graph/backend/postgres/database.ts";
 import { tryLead } from "../../../graph/backend/postgres/leadership.ts";
 import { storedFiles } from "../../../graph/backend/postgres/stored-files.ts";
 import { prepareTables } from "../../../graph/backend/postgres/tables.ts";
@@ -200,6 +201,70 @@ describe.skipIf(lacksPostgres)("back ends", () => {
     const database = await connectDatabase(url);
     onTestFinished(() => database.close());
     expect(await database.query("logs", "SHOW synchronous_commit")).toEqual([{ synchronous_commit: "on" }]);
+  });
+
+  it("keeps no connection to a read-only server", async () => {
+    const url = await postgres.createDatabase();
+    const alter = `ALTER DATABASE ${new URL(url).pathname.slice(1)}`;
+    await sql(url, `${alter} SET default_transaction_read_only = on`);
+    const database = await connectDatabase(url);
+    onTestFinished(() => database.close());
+    await expect(database.query("bulk", "SELECT")).rejects.toThrow("it is read-only");
+    await sql(new URL("postgres", url).href, `${alter} RESET ALL`);
+    await database.query("bulk", "CREATE TABLE writable ()");
+  });
+
+  it("reports the SQLSTATE of a server whose messages are translated", async () => {
+    const database = await connectDatabase(await postgres.createDatabase());
+    onTestFinished(() => database.close());
+    await database.query("lease", "SELECT");
+    const canceled = Object.assign(new pg.DatabaseError("storniert", 0, "error"), {
+      severity: "FEHLER",
+      code: "57014",
+    });
+    const query = vi.spyOn(pg.Client.prototype, "query").mockRejectedValueOnce(canceled);
+    onTestFinished(() => query.mockRestore());
+    expect(await database.query("lease", "SELECT").catch(sqlStateOf)).toBe("57014");
+  });
+
+  it("says which right the user lacks", async () => {
+    const url = await postgres.createDatabase();
+    await sql(url, "CREATE ROLE guest LOGIN; REVOKE CREATE ON SCHEMA public FROM PUBLIC");
+    await expect(server(url.replace("tenure@", "guest@"))).rejects.toThrow(/permission denied.*must own the database/u);
+  });
+
+  it("creates no tables in a database that is waiting for its dump", async () => {
+    const url = await postgres.createDatabase();
+    const { folder, backend } = await server(url);
+    await backend.close();
+    await sql(url, "DROP TABLE tenure_leader, tenure_chunks");
+    await expect(openBackend({ dataFolder: folder, postgres: { url } })).rejects.toThrow("does not hold the data of");
+    expect(await sql(url, "SELECT tablename FROM pg_tables WHERE schemaname = 'public'")).toEqual([]);
+  });
+
+  it("notices that the database was restored from a dump while it was a standby", async () => {
+    const url = await postgres.createDatabase();
+    const { backend } = await server(url);
+    const first = await lead(backend);
+    await first.release();
+    await sql(
+      url,
+      `ALTER TABLE tenure_leader RENAME TO dumped; CREATE TABLE tenure_leader (LIKE dumped INCLUDING ALL);
+       INSERT INTO tenure_leader TABLE dumped`,
+    );
+    expect(await (await lead(backend)).storageId()).not.toBe(await first.storageId());
+  });
+
+  it("does not let a copy of the leader's data directory take over before the lease ends", async () => {
+    const url = await postgres.createDatabase();
+    const { folder, backend } = await server(url);
+    const claim = await lead(backend);
+    const dataFolder = await newFolder();
+    for (const name of ["database.json", "journal"]) await cp(join(folder, name), join(dataFolder, name));
+    const copy = await openBackend({ dataFolder, postgres: { url } });
+    onTestFinished(() => copy.close());
+    expect(await copy.tryLead()).toBeUndefined();
+    await claim.confirm();
   });
 
   it("writes the lock log while every connection for documents is busy", async () => {

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { moveDirectory } from "../../../graph/backend/move-directory.ts";
-import { claimBackend } from "../../../graph/backend/open-backend.ts";
+import { claimBackend, openBackend } from "../../../graph/backend/open-backend.ts";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
@@ -114,6 +114,18 @@ describe.skipIf(lacksPostgres)("data between the back ends", () => {
       await claim.release();
     }
     expect(steps).toBeGreaterThan(20);
+  });
+
+  it("a move is not reported or finished in a directory that was not moved", async () => {
+    const [source, other] = [testFolder(), testFolder()];
+    await (await open(source)).close();
+    const options = { postgres: { url: await postgres.createDatabase() } };
+    await (await openBackend({ ...options, dataFolder: other })).close();
+    await expect(moveDirectory({ ...options, dataFolder: other })).rejects.toThrow("has no journal to move");
+    const adapt = (): Promise<void> => Promise.reject(new Error("interrupted"));
+    await expect(moveDirectory({ ...options, dataFolder: source, adapt })).rejects.toThrow("interrupted");
+    await expect(moveDirectory({ ...options, dataFolder: other })).rejects.toThrow("move of another data directory");
+    await expect(claimBackend({ ...options, dataFolder: other })).rejects.toThrow("is not finished");
   });
 
   it("a backup goes from a directory into a database and back, but never over data", async () => {
