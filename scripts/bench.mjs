@@ -16,7 +16,8 @@ await runCommand(async () => {
     ...(["gnmi", "restconf"].some((part) => asksFor(args, "protocols", part)) ? await installedPeer("pygnmi") : []),
     ...(args.includes("fleet") ? await fetched(fleetPeers) : []),
   ];
-  const command = ["--import", "tsx", join(root, "bench", "main.ts"), ...args, ...inputs];
+  // The simulated devices of a fleet live in this process.
+  const command = ["--max-old-space-size=12288", "--import", "tsx", join(root, "bench", "main.ts"), ...args, ...inputs];
   return (await run(process.execPath, command, { cwd: root })).code;
 });
 

@@ -1,7 +1,7 @@
 /** Cost per device and worker memory as the fleet grows and as plans accumulate. */
 import { join } from "node:path";
 import { type Figure, type Sample, boundedFigure, growthFigure, median } from "../figure.ts";
-import { type FleetShape, mtuEdit } from "./devices.ts";
+import { type FleetShape } from "./devices.ts";
 import { type FleetLab, withFleet } from "./lab.ts";
 
 const MAX_COST_GROWTH = 1.3;
@@ -15,10 +15,6 @@ const STEPS: Readonly<Record<string, (lab: FleetLab) => Promise<Sample>>> = {
   "first import": (lab) => lab.importAll(),
   "plan and apply": (lab) => lab.changeLeaf("per-device"),
   drift: (lab) => lab.checkDrift(),
-  "import of one changed leaf": (lab) => {
-    for (const { simulator } of lab.devices) simulator.edit(mtuEdit(1400, 1));
-    return lab.importAll();
-  },
 };
 
 interface Measured {

@@ -54,7 +54,7 @@ export class FleetLab {
       (now, at) => now - (before[at] ?? 0),
     );
     const shares = Object.entries({ worker, temporal, cli, devices }).map(([who, cpu]) => `${who} ${cpu.toFixed(2)}`);
-    const memory = this.worker().residentMb.toFixed(0);
+    const memory = `${this.worker().residentMb.toFixed(0)} MB, peak ${this.worker().peakMb.toFixed(0)}`;
     process.stderr.write(
       `bench: ${name}, ${this.devices.length} devices: ${wall.toFixed(2)} s; CPU ${shares.join(", ")}; ${memory} MB\n`,
     );
