@@ -78,7 +78,7 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
   if (await context.isAnswered(request.key)) {
     // The first delivery may have died before the documents went.
     const rest = await plan(context, []);
-    const unneeded = await rest.unneededNow(0);
+    const unneeded = await rest.unneededNow();
     await removeUnneeded(unneeded, context);
     return {
       ...reportOf(context, { ...rest, unneeded }),
@@ -101,7 +101,7 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
     });
     await graph.rebuild(`history up to record ${planned.snapshot.record} was pruned`);
   }
-  const unneeded = await planned.unneededNow(planned.kind === "drop" ? 2 : 0);
+  const unneeded = await planned.unneededNow();
   await removeUnneeded(unneeded, { documents, sealedDocuments });
   return { ...reportOf(context, { ...planned, unneeded }), oldestKept: await oldestKept(journal, []) };
 }
@@ -127,8 +127,8 @@ async function oldestKept(journal: Journal, drop: readonly SegmentSpan[]): Promi
 
 interface Leftovers {
   readonly unneeded: Unneeded;
-  /** The same without what later records need. `own`: how many of those records are the prune's. */
-  readonly unneededNow: (own: number) => Promise<Unneeded>;
+  /** The same without what later records and documents need. */
+  readonly unneededNow: () => Promise<Unneeded>;
 }
 
 type Planned =
@@ -150,8 +150,7 @@ async function plan(context: PruneContext, drop: readonly SegmentSpan[]): Promis
   const retention = await openRetention(documents, sealedDocuments);
   const leftovers = async (): Promise<Leftovers> => {
     const unneeded = await retention.unneeded(than);
-    const unneededNow = async (own: number): Promise<Unneeded> => {
-      if (journal.last.n === seen + own) return unneeded;
+    const unneededNow = async (): Promise<Unneeded> => {
       await scanRecords(retention, journal, seen + 1);
       await retention.refresh();
       return retention.unneeded(than);

@@ -105,7 +105,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   const folders = { first: join(options.folder, "rebuild"), second: join(options.folder, "second-rebuild") };
   if (existsSync(folders.second)) await files.remove(folders.second);
   /** A write that fails during a rebuild starts another one, which cannot wait for the first. */
-  let rebuilds = 0;
+  const foldersInUse = new Set<string>();
 
   const found = await inspectFile(file, options);
   const meta = found.kind === "usable" ? found.meta : undefined;
@@ -136,15 +136,15 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   async function rebuildAndOpen(why: string, release: Release): Promise<Ladybug> {
     const started = performance.now();
     const { base, last } = journal;
-    const folder = rebuilds === 0 ? folders.first : folders.second;
-    rebuilds += 1;
+    const folder = foldersInUse.has(folders.first) ? folders.second : folders.first;
+    foldersInUse.add(folder);
     const { records, rows } = await rebuildGraph({
       ...options,
       file,
       folder,
       journal: { base, last, read: (from) => journal.read(from) },
       release: (fresh) => release(fresh, last.n),
-    }).finally(() => (rebuilds -= 1));
+    }).finally(() => foldersInUse.delete(folder));
     const opened = await openLadybug(file, files, options);
     report({ kind: "rebuilt", why, records, rows, milliseconds: Math.round(performance.now() - started) });
     return opened;

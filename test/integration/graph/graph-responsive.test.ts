@@ -1,17 +1,20 @@
 /** What goes on while the graph is opened, checkpointed, rebuilt or pruned. Each is held at a file operation. */
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { toApplicationFailure } from "../../../activities/to-application-failure.ts";
 import { type FileOperations, realFiles } from "../../../graph/disk/files.ts";
+import { DAY_MS } from "../../../graph/documents/retained-files.ts";
 import { type GraphStore, type StoreOptions, openStore } from "../../../graph/store.ts";
 import { askFence } from "../../../server/transactions/fence.ts";
+import { baselinesFrom } from "../../support/baselines.ts";
 import { ageDocuments, dayStart, fillAged, testClock } from "../../support/graph-aged-store.ts";
 import { commit, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";
 
-type Held = "makeFolder" | "rename" | "list";
+/** `madeFolder` is the moment after `makeFolder`. */
+type Held = "makeFolder" | "madeFolder" | "rename" | "list";
 
 /** Real files that run `meanwhile` once, before the next such operation on a path that ends so. */
 function interruptibleFiles() {
@@ -22,7 +25,11 @@ function interruptibleFiles() {
   };
   const files: FileOperations = {
     ...realFiles,
-    makeFolder: (path) => interrupt("makeFolder", path).then(() => realFiles.makeFolder(path)),
+    async makeFolder(path) {
+      await interrupt("makeFolder", path);
+      await realFiles.makeFolder(path);
+      await interrupt("madeFolder", path);
+    },
     list: (path) => interrupt("list", path).then(() => realFiles.list(path)),
     rename: (from, to) => interrupt("rename", from).then(() => realFiles.rename(from, to)),
   };
@@ -111,7 +118,8 @@ test("during a checkpoint reads go on, and the fence needs no database call", as
   expect(seen).toEqual([{ job: expect.anything() as unknown }, 1]);
 });
 
-test("writes go on during a prune and its rebuild; they and the old documents that they name are kept", async () => {
+test.each([1, Infinity])("writes during a prune are kept with their documents (baselines from %d)", async (nodes) => {
+  baselinesFrom(nodes);
   const [dataFolder, clock, { files, before, waiting }] = [testFolder(), testClock(), interruptibleFiles()];
   const options = { dataFolder, files, clock: clock.now };
   const store = await open(options);
@@ -146,6 +154,20 @@ test("writes go on during a prune and its rebuild; they and the old documents th
   expect(await told(await open(options))).toEqual(expected);
 });
 
+test("a document that is put during a prune keeps the old ones that it names, before any record names it", async () => {
+  const [dataFolder, { files, before }] = [testFolder(), interruptibleFiles()];
+  const store = await open({ dataFolder, files });
+  await add(store, "d1");
+  const named = await store.documents.put("named by a proposal that is being planned");
+  const unnamed = await store.documents.put("never named");
+  const old = new Date(Date.now() - 100 * DAY_MS);
+  for (const digest of [named, unnamed])
+    utimesSync(join(store.paths.documents, digest.slice(0, 2), digest.slice(2)), old, old);
+  before("makeFolder", "/rebuild", () => store.documents.put(JSON.stringify({ named })));
+  await store.prune({ before: new Date(Date.now() + DAY_MS), actor: "t", key: "all" });
+  expect([await store.documents.has(named), await store.documents.has(unnamed)]).toEqual([true, false]);
+});
+
 test("a write that needs its own rebuild does not wait for a running one", async () => {
   const { files, before } = interruptibleFiles();
   const store = await open({ dataFolder: testFolder(), files, checkpointBytes: 0 });
@@ -156,4 +178,28 @@ test("a write that needs its own rebuild does not wait for a running one", async
   await store.rebuild();
   await add(store, "d2");
   expect([(await store.devices()).length, await store.check()]).toEqual([2, []]);
+});
+
+test("a rebuild that began second keeps its folder when the first has ended and a third begins", async () => {
+  const { files, before, waiting } = interruptibleFiles();
+  const store = await open({ dataFolder: testFolder(), files, checkpointBytes: 0 });
+  const addWithRebuild = (id: string) => {
+    before("rename", ".before.tmp", () => Promise.reject(new Error("the checkpoint fails")));
+    return add(store, id);
+  };
+  let second: Promise<void> | undefined;
+  before("makeFolder", "/rebuild", () => {
+    second = store.rebuild();
+    return new Promise<void>((begun) => {
+      before("madeFolder", "/second-rebuild", async () => {
+        begun();
+        await first;
+        await addWithRebuild("d2");
+      });
+    });
+  });
+  const first = addWithRebuild("d1");
+  await first;
+  await second;
+  expect([waiting.size, (await store.devices()).length, await store.check()]).toEqual([0, 2, []]);
 });
