@@ -13,6 +13,7 @@ import { instancesAt } from "../../plan/narrow.ts";
 import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { PlanningInput } from "../../plan/section/planning-input.ts";
 import { type DeviceChange, changeTarget } from "../../plan/target.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 import type { DeviceKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
 import {
   cacheContent,
@@ -56,7 +57,7 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
   const { target, observed, documents } = request;
   const proposal = await proposalFor(request);
   const input = await planningInput(request, proposal);
-  const plan = planDevice(input);
+  const plan = await inTurns(planDevice(input));
   if (request.purpose === "plan") {
     refuseUnsendable(request, plan);
     if (input.policy !== undefined) refuseFindings(input.policy, diagnosticsOf(target.device.name, plan.violations));

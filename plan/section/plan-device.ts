@@ -1,6 +1,7 @@
 /** Plans one device: ordered operations with their causes and impact, the expected state, and findings. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { formatInstancePath, isWithin } from "../../model/path.ts";
+import type { Steps } from "../../model/steps.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { ValidationFinding } from "../../model/validation/finding.ts";
 import { withExemptions } from "../../model/validation/policy.ts";
@@ -38,12 +39,15 @@ export interface DevicePlan extends Comparison {
   readonly scopeErrors: readonly Diagnostic[];
 }
 
-export function planDevice(input: PlanningInput): DevicePlan {
+export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
   const { observed, profile } = input;
   const planning = prepare(input);
+  yield;
   const { accepted, ...wanted } = wantedOperations(planning);
-  const { operations, findings } = orderAndAttribute(planning, wanted);
+  yield;
+  const { operations, findings } = yield* orderAndAttribute(planning, wanted);
   const expected = applyOperations(observed.tree, operations);
+  yield;
   const endangered = endangeredNodes(
     { planned: observed.tree, expected, operations },
     observed.unmanaged ?? [],
@@ -51,7 +55,9 @@ export function planDevice(input: PlanningInput): DevicePlan {
   );
   const management = operations.length === 0 ? { paths: [], findings: [] } : managementOf(input, expected);
   const meaning = operations.length === 0 ? undefined : input.readChange?.(observed.tree, expected);
+  yield;
   const validation = validate(planning, expected, accepted);
+  yield;
   return {
     operations: classifyOperations(operations, {
       managementPaths: [...management.paths, ...(meaning?.managementPaths(input.access, management.paths) ?? [])],
@@ -97,13 +103,15 @@ function managedPart({ input, scope }: Pick<Planning, "input" | "scope">, goal: 
   return withoutImportedState(input.seal(scope.index.prune(goal)), { protocol, stored, running: observed.tree });
 }
 
-function orderAndAttribute(planning: Planning, wanted: Comparison): Comparison {
+function* orderAndAttribute(planning: Planning, wanted: Comparison): Steps<Comparison> {
   const { input, whens, options } = planning;
   const observed = input.observed.tree;
   const { softReferences } = input.profile.quirks;
   const ordered = orderOperations(observed.schema, wanted.operations, { observed, softReferences });
+  yield;
   const otherwise = (input.includeDrift ? undefined : input.cause) ?? { kind: "drift" };
   let operations = attributeOperations(whens.withDeletes(ordered.operations), input.attributions, otherwise);
+  yield;
   let { findings } = wanted;
   if (input.earlier !== undefined && (operations.length > 0 || findings.some(({ kind }) => kind === "drift"))) {
     const { since, goal } = input.earlier;

@@ -7,6 +7,7 @@ import { type SecretKeeper, sealYields } from "../../services/compile/secret-val
 import { compileEdit } from "../../services/edits/compile-edit.ts";
 import type { CompiledEdit, Edit } from "../../services/edits/edit.ts";
 import type { EditTarget } from "../../services/edits/file-yields.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 import { proposeEdit } from "../../services/edits/propose-edit.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
 import { type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
@@ -65,7 +66,7 @@ export async function compileStoredEdit(
   const edits = orRefuse(byDevice(results));
   return {
     state,
-    proposal: orRefuse(proposeEdit(state, await schemasFor(context, state), edits, actor)),
+    proposal: orRefuse(await inTurns(proposeEdit(state, await schemasFor(context, state), edits, actor))),
     warnings: results.flatMap(({ id, device }) => skippedWarnings(id, device, edits.get(id)?.skipped ?? [])),
   };
 }

@@ -2,13 +2,14 @@
 import { setImmediate } from "node:timers/promises";
 import type { ProposalFinding, SubmissionDocument } from "../../contract/documents.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 import { compileDefinition } from "../../services/compile/compile-definition.ts";
 import { emptyInstanceWarning, withEmptyMark } from "../../services/compile/empty-instance.ts";
 import { compileInstances } from "../../services/compile/compile-targets.ts";
 import type { DesiredState, DeviceId, ServiceState } from "../../services/desired-state.ts";
 import type { Repairs } from "../../services/ownership/put-effect.ts";
 import { leftOut, missedDevices, putScope, settleDoubts } from "./put-scope.ts";
-import { type PutInstance, propose } from "../../services/ownership/propose.ts";
+import { type PutInstance, proposeInSteps } from "../../services/ownership/propose.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import { linksElsewhere } from "./links-elsewhere.ts";
@@ -114,7 +115,8 @@ export async function compilePut(
   refuseShrunkPools(allocator, await store.services(), [...changes, ...pruned]);
   const proposed = await proposeNarrowly(store, state, async (read) => {
     const terms = { linksElsewhere: await linksElsewhere(store, read, changes), repairs };
-    const proposal = orRefuse(propose(read, await schemasFor(context, read), [...changes, ...pruned], writes, terms));
+    const steps = proposeInSteps(read, await schemasFor(context, read), [...changes, ...pruned], writes, terms);
+    const proposal = orRefuse(await inTurns(steps));
     return withNestedBasis(proposal, definitions, { store, state: read });
   });
   const missed = missedDevices(scope, proposed.proposal);

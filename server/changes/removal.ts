@@ -1,4 +1,5 @@
-import { propose } from "../../services/ownership/propose.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
+import { proposeInSteps } from "../../services/ownership/propose.ts";
 import { removeDefinition } from "../../services/ownership/remove-definition.ts";
 import { nestedNames } from "../../services/review/stored-json.ts";
 import { desiredNow } from "../devices/current-desired.ts";
@@ -10,9 +11,10 @@ export async function compileRemove(
   { service, keep }: { readonly service: string; readonly keep?: true },
 ): Promise<CompiledSubmission> {
   const store = await desiredNow(context.store);
-  return proposeNarrowly(store, await narrowState(store, [], [service]), async (state) =>
-    orRefuse(propose(state, await schemasFor(context, state), [{ kind: "remove", name: service, keep }], [])),
-  );
+  return proposeNarrowly(store, await narrowState(store, [], [service]), async (state) => {
+    const schemas = await schemasFor(context, state);
+    return orRefuse(await inTurns(proposeInSteps(state, schemas, [{ kind: "remove", name: service, keep }], [])));
+  });
 }
 
 export async function compileRemoveDefinition({ store }: CompileContext, name: string): Promise<CompiledSubmission> {

@@ -3,6 +3,7 @@ import { type Diagnostic, type Result, failure, ok } from "../../model/diagnosti
 import { isConfigured } from "../../model/item.ts";
 import { formatInstancePath, subtreeRoots } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
+import type { Steps } from "../../model/steps.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
 import type { Yield } from "../compile/yield.ts";
 import { type DesiredState, type DeviceId, MANUAL_EDIT, type Setter } from "../desired-state.ts";
@@ -20,18 +21,19 @@ import type { CompiledEdit } from "./edit.ts";
 import { keyProblems } from "../ownership/checks/key-references.ts";
 
 /** Needs the same state as `propose`. Deleting a node that none of the devices has is an error. */
-export function proposeEdit(
+export function* proposeEdit(
   state: DesiredState,
   schemas: ReadonlyMap<DeviceId, Schema>,
   edits: ReadonlyMap<DeviceId, CompiledEdit>,
   actor: string,
-): Result<Proposal> {
+): Steps<Result<Proposal>> {
   const drafts = draftsOf(state, schemas);
   const explained: (readonly Explanation[])[] = [];
   const asserted = new Map<DeviceId, readonly string[]>();
   for (const [id, draft] of drafts) {
     const edit = edits.get(id);
     if (edit === undefined) continue;
+    yield;
     const applied = applyEdit(draft, edit, { kind: "edit", actor });
     if (applied.kind === "error") return applied;
     explained.push(applied.value);
@@ -42,7 +44,7 @@ export function proposeEdit(
   if (explanations.length === 0 && first?.yields.length === 0) return failure([nothingToDo(first)]);
   const cleared = (id: DeviceId): readonly string[] => edits.get(id)?.clear ?? [];
   return ok(
-    proposalOf(state, {
+    yield* proposalOf(state, {
       drafts,
       explanations,
       asserted,

@@ -1,5 +1,6 @@
 /** What a write set was computed from, and whether that still holds. */
 import { compareText } from "../../model/compare-text.ts";
+import { type Steps, mapInSteps, withoutPauses } from "../../model/steps.ts";
 import type { DesiredDevice, DesiredState, DeviceId, RevisionBasis } from "../desired-state.ts";
 import type { Judged } from "./judged.ts";
 import { SortedPaths } from "./sorted-paths.ts";
@@ -54,30 +55,31 @@ function linksByPathOf(device: DesiredDevice): ReadonlyMap<string, readonly stri
  * The basis of a write set: what it was judged by on each device, revisions of the services and documents of the
  * definitions it was compiled from.
  */
-export function basisOf(
+export function* basisInSteps(
   state: DesiredState,
   judged: ReadonlyMap<DeviceId, Judged>,
   names: { readonly services: readonly string[]; readonly definitions: readonly string[] },
-): RevisionBasis {
+): Steps<RevisionBasis> {
+  const devices = yield* mapInSteps(judged, ([id, { paths, stands, references }]) => {
+    const device = state.devices.get(id);
+    if (device === undefined) throw new RangeError(`no state of device ${id}`);
+    return {
+      device: id,
+      moduleSet: device.moduleSet,
+      touched: [...new Set(paths)].sort().map((path) => ({ path, fingerprint: pathFingerprint(device, path) })),
+      ...(stands.length === 0 ? {} : { stands: stands.map((path) => ({ path, retained: isRetained(device, path) })) }),
+      ...(references.length === 0 ? {} : { references: knownReferences(device, references) }),
+    };
+  });
   return {
-    devices: [...judged.entries()]
-      .map(([id, { paths, stands, references }]) => {
-        const device = state.devices.get(id);
-        if (device === undefined) throw new RangeError(`no state of device ${id}`);
-        return {
-          device: id,
-          moduleSet: device.moduleSet,
-          touched: [...new Set(paths)].sort().map((path) => ({ path, fingerprint: pathFingerprint(device, path) })),
-          ...(stands.length === 0
-            ? {}
-            : { stands: stands.map((path) => ({ path, retained: isRetained(device, path) })) }),
-          ...(references.length === 0 ? {} : { references: knownReferences(device, references) }),
-        };
-      })
-      .sort((a, b) => (a.device < b.device ? -1 : 1)),
+    devices: devices.sort((a, b) => (a.device < b.device ? -1 : 1)),
     services: names.services.map((name) => ({ name, revision: state.services.get(name)?.revision })),
     definitions: names.definitions.map((name) => ({ name, document: state.definitions.get(name)?.document })),
   };
+}
+
+export function basisOf(...request: Parameters<typeof basisInSteps>): RevisionBasis {
+  return withoutPauses(basisInSteps(...request));
 }
 
 function isRetained(device: DesiredDevice, path: string): boolean {

@@ -7,9 +7,10 @@ import { compareText } from "../../model/compare-text.ts";
 import type { Item } from "../../model/item.ts";
 import { parentPathText } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
+import { type Steps, mapInSteps, withoutPauses } from "../../model/steps.ts";
 import type { InstanceDetails } from "../instance-details.ts";
 import { assertYields } from "./draft/assert-yields.ts";
-import { basisOf } from "./basis.ts";
+import { basisInSteps } from "./basis.ts";
 import type { Yield } from "../compile/yield.ts";
 import { type SubmittedYield, conflictsOf } from "./checks/conflicts.ts";
 import type {
@@ -104,20 +105,21 @@ export interface ProposeOptions {
  *
  * Errors: `conflict` and `unknown-service`, all of them; else `dependency-cycle`, all of them; else `parent-missing`.
  */
-export function propose(
+export function* proposeInSteps(
   state: DesiredState,
   schemas: ReadonlyMap<DeviceId, Schema>,
   submitted: readonly Change[],
   definitions: readonly DefinitionWrite[],
   { linksElsewhere = [], configuration = "known", repairs }: ProposeOptions = {},
-): Result<Proposal> {
+): Steps<Result<Proposal>> {
   const refused = [...unknownServices(state, submitted), ...conflictsOf(submittedYields(state, schemas, submitted))];
   if (refused.length > 0) return failure(refused);
   const changes = [...submitted].sort((a, b) => compareText(a.name, b.name));
   const explanations: Explanation[] = [];
   const drafts = draftsOf(state, schemas);
   const writers = new Map<string, string>();
-  const misplaced = [...drafts.values()].flatMap((draft) => applyChanges(draft, changes, writers, explanations));
+  const applied = yield* mapInSteps(drafts.values(), (draft) => applyChanges(draft, changes, writers, explanations));
+  const misplaced = applied.flat();
   if (misplaced.length > 0) return failure(misplaced);
   const cycles = dependencyCycles({
     links: [...[...drafts.values()].flatMap((draft) => [...draft.links()]), ...linksElsewhere],
@@ -126,7 +128,7 @@ export function propose(
   });
   if (cycles.length > 0) return failure(cycles);
 
-  const missing = (configuration === "known" ? [...drafts] : []).flatMap(([id, draft]) =>
+  const parents = yield* mapInSteps(configuration === "known" ? drafts : [], ([id, draft]) =>
     missingParents(
       draft,
       state.devices.get(id)?.name ?? id,
@@ -135,10 +137,11 @@ export function propose(
       ),
     ),
   );
+  const missing = parents.flat();
   if (missing.length > 0) return failure(missing);
   const effective = repairs === undefined ? changes : effectiveChanges(state, drafts, changes, repairs);
   return ok(
-    proposalOf(state, {
+    yield* proposalOf(state, {
       drafts,
       changes: effective,
       definitions,
@@ -148,6 +151,10 @@ export function propose(
       writers: (device, path) => writers.get(`${device} ${path}`),
     }),
   );
+}
+
+export function propose(...request: Parameters<typeof proposeInSteps>): Result<Proposal> {
+  return withoutPauses(proposeInSteps(...request));
 }
 
 function effectiveChanges(
@@ -174,12 +181,13 @@ interface Drafted {
   readonly writers: (device: DeviceId, path: string) => string | undefined;
 }
 
-export function proposalOf(state: DesiredState, drafted: Drafted): Proposal {
+export function* proposalOf(state: DesiredState, drafted: Drafted): Steps<Proposal> {
   const { drafts, changes, definitions, explanations, asserted, cleared, writers } = drafted;
   const touched = new Map<DeviceId, readonly string[]>();
   for (const [id, draft] of drafts) {
     const paths = [...(asserted.get(id) ?? []), ...writtenPaths(draft)];
     if (paths.length > 0) touched.set(id, paths);
+    yield;
   }
   const statusWrites = statuses(state, drafts, changes, writers);
   const names = [
@@ -190,29 +198,30 @@ export function proposalOf(state: DesiredState, drafted: Drafted): Proposal {
   for (const [id, draft] of drafts) {
     const paths = [...(touched.get(id) ?? []), ...judgedPaths(names, draft)];
     if (paths.length > 0) judged.set(id, judgedBy(draft, draft.writes(), paths));
+    yield;
   }
+  const devices = [...touched.keys()].sort();
+  const wishes = yield* mapInSteps(devices, (id) =>
+    // Releasing a node asks nothing of the device, even if the node has drifted.
+    keepsAll
+      ? { device: id, put: [], remove: [] }
+      : withLists(
+          wishOf(draftOf(drafts, id), asserted.get(id) ?? [], cleared(id)),
+          enforcedLists(draftOf(drafts, id), yieldsOn(id, changes)),
+        ),
+  );
   return {
     explanations,
-    // Releasing a node asks nothing of the device, even if the node has drifted.
-    wishes: [...touched.keys()]
-      .sort()
-      .map((id) =>
-        keepsAll
-          ? { device: id, put: [], remove: [] }
-          : withLists(
-              wishOf(draftOf(drafts, id), asserted.get(id) ?? [], cleared(id)),
-              enforcedLists(draftOf(drafts, id), yieldsOn(id, changes)),
-            ),
-      ),
-    devices: [...touched.keys()].sort(),
+    wishes,
+    devices,
     body: {
       format: "tenure-revision/1",
-      devices: [...touched.keys()].sort().map((id) => draftOf(drafts, id).writes()),
+      devices: yield* mapInSteps(devices, (id) => draftOf(drafts, id).writes()),
       services: changes.map((change) => serviceWrite(change)),
       definitions: [...definitions].sort((a, b) => compareText(a.name, b.name)),
       statuses: statusWrites,
       evidence: [],
-      basis: basisOf(state, judged, {
+      basis: yield* basisInSteps(state, judged, {
         services: names,
         definitions: [...new Set([...definitions.map((each) => each.name), ...definitionNames(changes)])].sort(),
       }),

@@ -6,6 +6,7 @@ import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { compileEdit } from "../../../services/edits/compile-edit.ts";
 import type { Edit } from "../../../services/edits/edit.ts";
+import { withoutPauses } from "../../../model/steps.ts";
 import { proposeEdit } from "../../../services/edits/propose-edit.ts";
 import type { Proposal } from "../../../services/ownership/propose.ts";
 import { at, network } from "../../support/ownership-network.ts";
@@ -23,7 +24,9 @@ function proposed({ state }: OwnershipStory, edit: Edit): Result<Proposal> {
     isSecret: () => false,
   });
   if (compiled.kind === "error") return compiled;
-  return proposeEdit(state, new Map([["id-r1", network]]), new Map([["id-r1", compiled.value]]), "operator1");
+  return withoutPauses(
+    proposeEdit(state, new Map([["id-r1", network]]), new Map([["id-r1", compiled.value]]), "operator1"),
+  );
 }
 
 function edited(story: OwnershipStory, edit: Edit): OwnershipStory {

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { compileYang } from "../../../../model/yang/compile-yang.ts";
 import { standardProfile } from "../../../../plan/device/profile/standard-profile.ts";
 import { compileEdit } from "../../../../services/edits/compile-edit.ts";
+import { withoutPauses } from "../../../../model/steps.ts";
 import { proposeEdit } from "../../../../services/edits/propose-edit.ts";
 import { OwnershipStory, type StoryRule } from "../../../support/ownership-story.ts";
 import { PORTS_MODULE } from "../../../support/ports-module.ts";
@@ -91,6 +92,6 @@ test("case 235: set refuses a value that differs from the key", () => {
     isSecret: () => false,
   };
   const edit = valueOf(compileEdit({ kind: "set", path: `${PORT}/config/name`, value: "b" }, target));
-  const proposal = proposeEdit(state, new Map([["id-r1", schema]]), new Map([["id-r1", edit]]), "anna");
+  const proposal = withoutPauses(proposeEdit(state, new Map([["id-r1", schema]]), new Map([["id-r1", edit]]), "anna"));
   expect(diagnosticsOf(proposal)).toMatchObject([{ code: "rule-key" }]);
 });

@@ -1,0 +1,18 @@
+/** Long, pure work that yields wherever its caller may pause it. `runtime/in-turns.ts` runs it beside other work. */
+export type Steps<T> = Generator<void, T, void>;
+
+export function withoutPauses<T>(steps: Steps<T>): T {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+export function* mapInSteps<T, Result>(list: Iterable<T>, map: (each: T) => Result): Steps<Result[]> {
+  const results: Result[] = [];
+  for (const each of list) {
+    yield;
+    results.push(map(each));
+  }
+  return results;
+}
