@@ -15,7 +15,7 @@ export interface StandbyApiOptions {
   readonly listen: ListenSettings;
   readonly monitor: Monitor;
   readonly logger: Logger;
-  readonly refusal: () => ApiErrorBody;
+  readonly refusal: () => Promise<ApiErrorBody>;
 }
 
 export async function serveStandby(options: StandbyApiOptions): Promise<ServedApi> {
@@ -24,7 +24,7 @@ export async function serveStandby(options: StandbyApiOptions): Promise<ServedAp
     // No connection is kept: it would break when this listener makes way for the leader's.
     reply.header("connection", "close").header(EPOCH_HEADER, NO_EPOCH);
     // A standby cannot check tokens, so its metrics are served on the monitoring port only.
-    return url === "/healthz" || url === "/readyz" ? undefined : decline(reply, options.refusal());
+    return url === "/healthz" || url === "/readyz" ? undefined : decline(reply, await options.refusal());
   });
   addMonitoringRoutes(app, options.monitor, options.logger);
   const served = await listenOn(app, options.listen);

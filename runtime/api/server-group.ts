@@ -100,20 +100,20 @@ export class ServerGroup {
       done.abort(new Error(`no answer within ${String(searchMs / 1000)} s`));
     }, searchMs);
     const answers = new Map<string, Server | { readonly error: unknown }>();
-    let leader: Server | undefined;
+    const leaders: Server[] = [];
     await Promise.all(
       addresses.map(async (address) => {
         do {
           const answer = await this.#ask(address, done.signal).catch((error: unknown) => ({ error }));
           if ("epoch" in answer || !answers.has(address)) answers.set(address, answer);
-          if ("epoch" in answer && answer.epoch !== undefined) leader ??= answer;
-          if (leader !== undefined || answers.size === addresses.length) done.abort();
+          if ("epoch" in answer && answer.epoch !== undefined) leaders.push(answer);
+          if (leaders.length > 0 || answers.size === addresses.length) done.abort();
         } while (await pause(probeEveryMs, true, { signal: done.signal }).catch(() => false));
       }),
     );
     clearTimeout(limit);
     const inOrder = addresses.flatMap((address) => answers.get(address) ?? []);
-    const found = leader ?? inOrder.find((answer) => "epoch" in answer);
+    const found = leaders[0] ?? inOrder.find((answer) => "epoch" in answer);
     if (found !== undefined) return found;
     throw inOrder.find((answer) => "error" in answer)?.error;
   }

@@ -65,7 +65,7 @@ export async function becomeLeader(
       return { claim, graphReleased: standby.stopFollowing(), releasePort };
     }
     if (api === undefined) {
-      api = await serveStandby({ dataFolder, listen, monitor, logger, refusal: () => standby.refusal });
+      api = await serveStandby({ dataFolder, listen, monitor, logger, refusal: () => standby.refusal() });
       onWaiting?.(api.address);
     }
     await pause(POLL_MS, undefined, signal && { signal });
@@ -73,7 +73,6 @@ export async function becomeLeader(
 }
 
 class Standby {
-  refusal: ApiErrorBody = DATABASE_UNAVAILABLE;
   readonly #context: RoleContext;
   readonly #postgres: PostgresSettings;
   readonly #paths: DataPaths;
@@ -82,6 +81,8 @@ class Standby {
   #backend: Backend | undefined;
   #follower: Follower | undefined;
   #logged = "";
+  #refusal: ApiErrorBody = DATABASE_UNAVAILABLE;
+  #asking: Promise<unknown> | undefined;
 
   constructor(context: RoleContext, postgres: PostgresSettings) {
     const { checks, metrics } = context.monitor;
@@ -91,8 +92,19 @@ class Standby {
     this.#metrics = roleMetrics(metrics);
     checks.set("leader", () => "standby");
     checks.set("database", () => {
-      if (this.refusal === DATABASE_UNAVAILABLE) throw new Error("the database is unavailable");
+      if (this.#refusal === DATABASE_UNAVAILABLE) throw new Error("the database is unavailable");
     });
+  }
+
+  /** Asks the database again: if it has failed since the last poll, that is the reason and not the leader. */
+  async refusal(): Promise<ApiErrorBody> {
+    try {
+      if (this.#refusal !== DATABASE_UNAVAILABLE)
+        await (this.#asking ??= this.#backend?.leader().finally(() => (this.#asking = undefined)));
+      return this.#refusal;
+    } catch {
+      return DATABASE_UNAVAILABLE;
+    }
   }
 
   /** Undefined while another server leads or the database is unavailable. */
@@ -105,7 +117,7 @@ class Standby {
       const claim = await backend.tryLead();
       if (claim === undefined) await this.#follow(backend, await backend.leader());
       else {
-        this.refusal = notLeader("it is taking over. Try again in a few seconds");
+        this.#refusal = notLeader("it is taking over. Try again in a few seconds");
         this.#metrics.leads.set(1);
         this.#metrics.epoch.set(claim.epoch);
         for (const check of ["leader", "database"]) monitor.checks.delete(check);
@@ -113,7 +125,7 @@ class Standby {
       return claim;
     } catch (error) {
       if (!isStoreError(error, "database-unavailable")) throw error;
-      this.refusal = DATABASE_UNAVAILABLE;
+      this.#refusal = DATABASE_UNAVAILABLE;
       if (this.#isNews(error.message)) logger.warn({ reason: error.message }, "waiting for the database");
       return undefined;
     } finally {
@@ -127,7 +139,7 @@ class Standby {
     if (leader !== undefined) this.#metrics.epoch.set(leader.epoch);
     // Without an address it is a server that is starting, or an offline command.
     if (leader?.address === undefined) {
-      this.refusal = notLeader("no leader is ready yet. Try again in a few seconds");
+      this.#refusal = notLeader("no leader is ready yet. Try again in a few seconds");
       if (this.#isNews("unannounced")) logger.info({ leader }, "another process holds the database; waiting");
       return;
     }
@@ -135,7 +147,7 @@ class Standby {
       const advice = "A standby needs the leader's Temporal server: set TEMPORAL_ADDRESS on both";
       throw new StoreError("already-open", `${ledByAnother(description, leader).message}. ${advice}`);
     }
-    this.refusal = notLeader(`the leader is ${leader.address} (epoch ${String(leader.epoch)})`);
+    this.#refusal = notLeader(`the leader is ${leader.address} (epoch ${String(leader.epoch)})`);
     this.#follower ??= followJournal({
       ...graphOptions(this.#context),
       paths: this.#paths,

@@ -24,7 +24,7 @@ const SLOWDOWN = Number(process.env["TENURE_FAULTS_SLOWDOWN"] ?? 1);
 
 const CONFIG = {
   postgres: { lease: 6 * SLOWDOWN },
-  transaction: { confirmWindow: 180 * SLOWDOWN, heartbeatTimeout: 8 * SLOWDOWN },
+  transaction: { confirmWindow: 180 * SLOWDOWN, heartbeatTimeout: 4 * SLOWDOWN },
   approval: { author: "may-approve" },
   auth: { credentialRefs: [CREDENTIALS] },
 };

@@ -84,7 +84,10 @@ const restartDatabase: Failure = async ({ leader, subject }) => {
   const before = writesTo(subject);
   await cluster.postgres.stop("immediate");
   try {
-    await expect(cluster.tenure("user add never --role viewer")).rejects.toThrow("database-unavailable");
+    // The leader may exit while it has the request.
+    await expect(cluster.tenure("user add never --role viewer")).rejects.toThrow(
+      /database-unavailable|did not answer/u,
+    );
     subject.releaseFault("hold");
     await cluster.eventually("the leader waits as a standby", async () => {
       const isWaiting = (await cluster.answerOf(leader)).includes("database-unavailable");
