@@ -111,11 +111,11 @@ const FAILURES = Object.entries({
   "database restart": restartDatabase,
 });
 
-/** The slice has each failure and each point once. */
+/** The slice has each failure at one point, except the freeze, which takes too long. */
 const RUNS = FAILURES.flatMap(([name, failure], row) =>
-  POINTS.filter((_, column) => WHOLE_MATRIX || column === (row + testSeed()) % POINTS.length).map(
-    (point) => [`${name} ${point.name}`, failure, point] as const,
-  ),
+  POINTS.filter(
+    (_, column) => WHOLE_MATRIX || (failure !== freeze && column === (row + testSeed()) % POINTS.length),
+  ).map((point) => [`${name} ${point.name}`, failure, point] as const),
 );
 
 function thirdServer(): Record<string, string> {
