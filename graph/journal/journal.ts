@@ -103,7 +103,14 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
     if (paths.length > 0) await files.syncFolder(folder);
   }
 
+  /** A database can lose acknowledged records. Reopening the log fails then, where a new segment would leave a gap. */
+  async function proveEnd(): Promise<void> {
+    const { path } = (segments.at(-1) ?? newest).segment;
+    if (files.inDatabase?.(path) !== undefined) await (await openAppendLog({ path, size: log.size, files })).close();
+  }
+
   async function rollOver(): Promise<void> {
+    await proveEnd();
     const next = segmentOf(folder, last.n + 1);
     let nextLog: AppendLog | undefined;
     try {

@@ -13,6 +13,7 @@ import { storedFiles } from "../../../graph/backend/postgres/stored-files.ts";
 import { prepareTables } from "../../../graph/backend/postgres/tables.ts";
 import { type AppendLog, openAppendLog } from "../../../graph/disk/append-log.ts";
 import { type OpenFile, replaceFile } from "../../../graph/disk/files.ts";
+import { openJournal } from "../../../graph/journal/journal.ts";
 import { openStore } from "../../../graph/store.ts";
 import { startProxy } from "../../support/postgres/proxy.ts";
 import { type TestPostgres, lacksPostgres, sql, startPostgres } from "../../support/postgres/server.ts";
@@ -193,6 +194,20 @@ describe.skipIf(lacksPostgres)("back ends", () => {
     await sql(url, "DELETE FROM tenure_chunks WHERE position > 0");
     await expect(log.append(Buffer.from("three\n"))).rejects.toMatchObject({ code: "stopped" });
     expect((await claim.lost).message).toContain("does not end where this server left it");
+  });
+
+  it("starts no journal segment after one that has lost records", async () => {
+    const url = await postgres.createDatabase();
+    const { folder, backend } = await server(url);
+    const { files, lost } = await lead(backend);
+    const journal = await openJournal({ folder: join(folder, "journal"), files, clock: () => new Date(0) });
+    const decide = (transaction: string): Promise<unknown> =>
+      journal.append({ kind: "decision", body: { transaction, value: "abort", asked: "abort", deadline: undefined } });
+    for (const transaction of ["t1", "t2"]) await decide(transaction);
+    await sql(url, "DELETE FROM tenure_chunks WHERE position > 0");
+    journal.endSegment();
+    await expect(decide("t3")).rejects.toMatchObject({ code: "stopped" });
+    expect((await lost).message).toContain("does not end where this server left it");
   });
 
   it("commits synchronously whatever the database's default is", async () => {
