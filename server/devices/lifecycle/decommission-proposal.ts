@@ -60,7 +60,9 @@ export async function lifecycleStaleness(store: GraphStore, body: RevisionBody):
     ]),
   );
   if (removed.length > 0 || removedDevices.length === 0) return removed;
-  if (canonicalText((await bodyNow(store, removedDevices)).body) === canonicalText(body)) return [];
+  // The basis, to which pools add, has its own check.
+  const now = { ...(await bodyNow(store, removedDevices)).body, basis: body.basis };
+  if (canonicalText(now) === canonicalText(body)) return [];
   const names = (await store.devices()).flatMap(({ id, name }) => (removedDevices.includes(id) ? name : []));
   return [`the services of ${namesText(names)} changed since the plan was made`];
 }
