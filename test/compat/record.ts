@@ -47,6 +47,19 @@ function typeService(name: string, target: string): string {
     .join("\n---\n");
 }
 
+/** A selector, a variable, a pool, a nested definition and an exclusive list. */
+const POOLED = `{ kind: pool, name: vlans, range: { from: 100, to: 199 } }
+---
+kind: definition
+name: only-vlan
+version: "1"
+rules: [{ path: /vlans/vlan, exclusive: true, value: [{ id: '\${allocate("vlans")}', name: "as\${vars.asn}" }] }]
+---
+{ kind: definition, name: outer, version: "1", definitions: [{ definition: only-vlan }] }
+---
+{ kind: service, name: pooled, definition: outer, targets: [role=leaf] }
+`;
+
 function writeInputs(checkout: string): void {
   cpSync(join(checkout, "examples"), ".", { recursive: true });
   writeSecretKey("data");
@@ -57,6 +70,7 @@ function writeInputs(checkout: string): void {
   writeFileSync("other-resolver.yaml", JSON.stringify(OTHER_RESOLVER));
   writeFileSync("adopted.yaml", typeService("adopted", "r1"));
   writeFileSync("released.yaml", typeService("released", "r2"));
+  writeFileSync("pooled.yaml", POOLED);
   writeFileSync("checks.yaml", JSON.stringify(CHECKS));
   for (const name of Object.keys(PORTS)) writeFileSync(`${name}.xml`, TWO_PORTS + SECRET);
   for (const [file, service] of Object.entries(SERVICES)) {
