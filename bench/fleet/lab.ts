@@ -37,7 +37,7 @@ export class FleetLab {
     const { code, cpu, stdout, stderr } = await runProgram(process.execPath, [launcher, ...words, "--json"]);
     this.#commandCpu += cpu;
     if (code !== 0)
-      throw new Error(`tenure ${words.join(" ")} exited with ${code}: ${(stderr + stdout).slice(0, 2000)}`);
+      throw new Error(`tenure ${words.join(" ")} exited with ${code}: ${stderr.slice(0, 1000)}${stdout.slice(-2000)}`);
     return stdout;
   }
 
