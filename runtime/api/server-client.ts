@@ -1,5 +1,6 @@
 /** A device worker's client of the Tenure server. The two share no disk. */
-import { type ApiRequest, apiClient, apiRequest } from "../../contract/api/client.ts";
+import { setTimeout as pause } from "node:timers/promises";
+import { type ApiRequest, type Transport, apiClient, apiRequest } from "../../contract/api/client.ts";
 import { BUILD_HEADER, EPOCH_HEADER, NO_EPOCH } from "../../contract/api/protocol.ts";
 import type { Endpoint } from "../../contract/api/routes.ts";
 import type { WorkerReport } from "../../contract/api/workers/requests.ts";
@@ -45,6 +46,9 @@ export class ServerError extends Error {
 }
 
 const TIMEOUT_MS = 20_000;
+/** The retries of a device read end before a lease does, and the device would be reported as unreachable. */
+const TAKEOVER = { waitMs: 30_000, retryMs: 1000 };
+const CONTENT_PATH = /^\/internal\/v1\/(documents|ciphertexts)\b/u;
 
 const exactly = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
@@ -58,7 +62,16 @@ export function serversAt(addresses: readonly string[]): ServerGroup {
   });
 }
 
-/** Adds the token. */
+interface ServerReply {
+  readonly address: string;
+  readonly status: number;
+  readonly ok: boolean;
+  /** The server did nothing, because it does not lead. */
+  readonly isDeclined: boolean;
+  readonly body: Uint8Array;
+}
+
+/** Adds the token. Reads the whole body, since the server may fail in the middle of it. */
 export function fetchFromLeader(
   access: WorkerAccess,
   path: string,
@@ -68,40 +81,50 @@ export function fetchFromLeader(
     body = null,
   }: Pick<RequestInit, "method" | "body"> & { headers?: Record<string, string> },
   timeoutMs: number,
-): Promise<Response> {
+): Promise<ServerReply> {
   const init = { method, body, headers: { ...headers, authorization: `Bearer ${access.token}` } };
   return ("servers" in access ? access.servers : serversAt([access.address])).send({
     timeoutMs,
     // Documents and ciphertexts are named by their content.
-    isRepeatable: method !== "POST" || path === "/internal/v1/documents",
-    send: (address, signal) => fetch(address + path, { ...init, signal }),
-    isDeclined: (response) => response.headers.get(EPOCH_HEADER) === NO_EPOCH,
+    isRepeatable: method !== "POST" || CONTENT_PATH.test(path),
+    async send(address, signal): Promise<ServerReply> {
+      const response = await fetch(address + path, { ...init, signal });
+      const { status, ok } = response;
+      const isDeclined = response.headers.get(EPOCH_HEADER) === NO_EPOCH;
+      return { address, status, ok, isDeclined, body: new Uint8Array(await response.arrayBuffer()) };
+    },
+    isDeclined: (reply) => reply.isDeclined,
   });
 }
 
 /** `access` is read for each request: a restarted server has another port and token. */
-export function serverClient(access: () => Promise<WorkerAccess | undefined>): ServerClient & SubscriptionClient {
-  async function send({ method, path, body: json }: ApiRequest, octets?: Uint8Array): Promise<Response> {
-    const server = await access();
-    if (server === undefined) throw new ServerError("the Tenure server is not listening yet", undefined);
+export function serverClient(
+  access: () => Promise<WorkerAccess | undefined>,
+  takeover = TAKEOVER,
+): ServerClient & SubscriptionClient {
+  async function send({ method, path, body: json }: ApiRequest, octets?: Uint8Array): Promise<Uint8Array> {
     const body = octets === undefined ? json : new Uint8Array(octets);
     const type = octets === undefined ? "application/json" : "application/octet-stream";
-    let response: Response;
-    try {
-      const headers = { [BUILD_HEADER]: THIS_BUILD.build, ...(body !== undefined && { "content-type": type }) };
-      response = await fetchFromLeader(server, path, { method, headers, body: body ?? null }, TIMEOUT_MS);
-    } catch (error) {
-      throw new ServerError("the Tenure server is unreachable", undefined, error);
+    const headers = { [BUILD_HEADER]: THIS_BUILD.build, ...(body !== undefined && { "content-type": type }) };
+    const end = performance.now() + takeover.waitMs;
+    const mayWait = (): boolean => CONTENT_PATH.test(path) && performance.now() < end;
+    for (; ; await pause(takeover.retryMs)) {
+      const server = await access();
+      if (server === undefined) throw new ServerError("the Tenure server is not listening yet", undefined);
+      let reply: ServerReply;
+      try {
+        reply = await fetchFromLeader(server, path, { method, headers, body: body ?? null }, TIMEOUT_MS);
+      } catch (error) {
+        if ("servers" in server && server.servers.hasStandby && mayWait()) continue;
+        throw new ServerError("the Tenure server is unreachable", undefined, error);
+      }
+      if (reply.ok) return reply.body;
+      if (reply.isDeclined && mayWait()) continue;
+      const reason = `${path.replace("/internal/v1", "")}: ${new TextDecoder().decode(reply.body).slice(0, 300)}`;
+      throw new ServerError(`the Tenure server returned ${reply.status} for ${reason}`, reply.status);
     }
-    if (response.ok) return response;
-    const reason = `${path.replace("/internal/v1", "")}: ${(await response.text()).slice(0, 300)}`;
-    throw new ServerError(`the Tenure server returned ${response.status} for ${reason}`, response.status);
   }
-  const { call, text } = apiClient(async (request) => {
-    const response = await send(request);
-    // `response.text()` drops a byte order mark, and a document's digest covers every byte.
-    return { json: () => response.json(), text: async () => exactly.decode(await response.arrayBuffer()) };
-  });
+  const { call, text } = apiClient(async (request) => bodyReaders(await send(request)));
   return {
     getDocument: (digest) => text("GET /internal/v1/documents/:digest", { params: { digest } }),
     putDocuments: async (contents) => (await call("POST /internal/v1/documents", { body: { contents } })).digests,
@@ -116,11 +139,13 @@ export function serverClient(access: () => Promise<WorkerAccess | undefined>): S
     putCiphertext: async (params, ciphertext) => {
       await send(apiRequest("PUT /internal/v1/ciphertexts/:keyId/:hmac" satisfies Endpoint, { params }), ciphertext);
     },
-    getCiphertext: async (params) => {
-      const response = await send(
-        apiRequest("GET /internal/v1/ciphertexts/:keyId/:hmac" satisfies Endpoint, { params }),
-      );
-      return new Uint8Array(await response.arrayBuffer());
-    },
+    getCiphertext: (params) =>
+      send(apiRequest("GET /internal/v1/ciphertexts/:keyId/:hmac" satisfies Endpoint, { params })),
   };
+}
+
+export function bodyReaders(body: Uint8Array): Awaited<ReturnType<Transport>> {
+  // It keeps a byte order mark: a document's digest covers every byte.
+  const text = (): Promise<string> => Promise.resolve(body).then((bytes) => exactly.decode(bytes));
+  return { text, json: async () => JSON.parse(await text()) as unknown };
 }

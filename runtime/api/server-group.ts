@@ -52,6 +52,10 @@ export class ServerGroup {
     this.#timing = timing;
   }
 
+  get hasStandby(): boolean {
+    return this.#addresses.length > 1;
+  }
+
   /** Without a leader, returns the reply of a standby. Rejects with `UnansweredError` or the error of a connection. */
   async send<Reply>(exchange: Exchange<Reply>): Promise<Reply> {
     const [only, second] = this.#addresses;

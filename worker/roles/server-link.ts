@@ -5,7 +5,13 @@ import type { WorkerSettings } from "../../contract/api/workers/views.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
-import { ServerError, type WorkerAccess, fetchFromLeader, serversAt } from "../../runtime/api/server-client.ts";
+import {
+  ServerError,
+  type WorkerAccess,
+  bodyReaders,
+  fetchFromLeader,
+  serversAt,
+} from "../../runtime/api/server-client.ts";
 import { THIS_BUILD } from "../../runtime/build-id.ts";
 import type { RoleContext } from "./role-context.ts";
 
@@ -95,12 +101,10 @@ async function fetchSettings(link: ServerLink): Promise<WorkerSettings> {
   const access = await link.access();
   if (access === undefined) throw new Error("no server uses this data directory, and TENURE_URL is not set");
   const { call } = apiClient(async ({ path }) => {
-    const response = await fetchFromLeader(access, path, {}, TIMEOUT_MS);
-    if (response.ok) return response;
-    await response.body?.cancel();
-    const advice = response.status === 503 ? "No server leads yet" : "Check TENURE_URL and TENURE_WORKER_TOKEN";
-    const { origin } = new URL(response.url);
-    throw new ServerError(`${origin} answered with HTTP ${response.status}. ${advice}`, response.status);
+    const { ok, status, address, body } = await fetchFromLeader(access, path, {}, TIMEOUT_MS);
+    if (ok) return bodyReaders(body);
+    const advice = status === 503 ? "No server leads yet" : "Check TENURE_URL and TENURE_WORKER_TOKEN";
+    throw new ServerError(`${new URL(address).origin} answered with HTTP ${status}. ${advice}`, status);
   });
   return call("GET /internal/v1/worker-settings");
 }
