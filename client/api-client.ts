@@ -14,6 +14,8 @@ export interface ApiClientOptions extends ServerChoice {
 /** Longer than the API waits for anything itself. */
 const TIMEOUT_MS = 90_000;
 
+const AFTER_TAKEOVER = "no server in TENURE_URL leads; a standby takes over within seconds, so repeat the command";
+
 /** Every call rejects with a CliError: the server's error, or `not-running`. */
 export function createApiClient(options: ApiClientOptions): ApiClient {
   return apiClient(httpTransport(options));
@@ -48,7 +50,11 @@ export function httpTransport({ actor, ...server }: ApiClientOptions): Transport
       throw unreachable(server, access.addresses.join(" or "), error);
     }
     if (response.status === 401) throw new CliError(await withLogoutAdvice(server, await errorBody(response)));
-    if (response.status >= 300) throw new CliError(await errorBody(response));
+    if (response.status >= 300) {
+      const error = await errorBody(response);
+      const isTakeover = error.code === "not-leader" && group.hasStandby && isDeclined(response);
+      throw new CliError(isTakeover ? { ...error, remedy: AFTER_TAKEOVER } : error);
+    }
     return { text: response.text, json: () => jsonOf(response) };
   };
 }

@@ -2,13 +2,16 @@ import { once } from "node:events";
 import { type ServerResponse, createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
+import { notLeader } from "../../../api/http/leader-gate.ts";
+import { createApiClient } from "../../../client/api-client.ts";
 import { EPOCH_HEADER, NO_EPOCH } from "../../../contract/api/protocol.ts";
 import { ServerError, serverClient, serversAt } from "../../../runtime/api/server-client.ts";
 
 type Answer = (response: ServerResponse) => void;
 
 const serves: Answer = (response) => response.end("text");
-const declines: Answer = (response) => response.writeHead(503, { [EPOCH_HEADER]: NO_EPOCH }).end("standby");
+const declines: Answer = (response) =>
+  response.writeHead(503, { [EPOCH_HEADER]: NO_EPOCH }).end(JSON.stringify(notLeader("it is taking over")));
 const dies: Answer = (response) =>
   response.writeHead(200, { "content-length": 100 }).write("te", () => response.socket?.end());
 
@@ -54,4 +57,15 @@ test("a step of a transaction is sent once, and does not wait", async () => {
     await expect(clientOf(servers).claim({ transaction: "t", device: "r1" })).rejects.toThrow(ServerError);
     expect(servers.map(({ requests }) => requests())).toEqual([1, answer === declines ? 1 : 0]);
   }
+});
+
+test.each([
+  [1, "set TENURE_URL"],
+  [2, "repeat the command"],
+])("with %i URLs and no leader, the CLI's advice is to %s", async (count, advice) => {
+  const servers = await Promise.all(Array.from({ length: count }, () => serverThat(declines)));
+  const environment = { TENURE_URL: servers.map(({ address }) => address).join(), TENURE_TOKEN: "token" };
+  await expect(
+    createApiClient({ dataFolder: "unused", actor: "user1", environment }).call("GET /v1/health"),
+  ).rejects.toMatchObject({ body: { code: "not-leader", remedy: expect.stringContaining(advice) as string } });
 });
