@@ -12,6 +12,7 @@ import { withClient } from "../runtime/temporal/with-client.ts";
 import { readConfig } from "./settings/config.ts";
 import { postgresSettings } from "./settings/postgres-settings.ts";
 import { type StandbyOptions, becomeLeader } from "./standby/become-leader.ts";
+import { LEADER_POLLS } from "./standby/leader-polls.ts";
 import { dataConverterPaths } from "./temporal/data-converter.ts";
 import { activityMetrics } from "./monitoring/activity-metrics.ts";
 import { createMonitor, serveMonitor } from "./monitoring/monitor.ts";
@@ -60,9 +61,10 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
   const workers: Worker[] = [];
   const has = (wanted: Role): boolean => role === "all" || role === wanted;
   try {
-    const context = await openContext(options, closers);
-    closers.push(await serveMonitor(context.monitor, context.logger));
-    const postgres = has("graph") ? postgresSettings(context.config) : undefined;
+    const opened = await openContext(options, closers);
+    closers.push(await serveMonitor(opened.monitor, opened.logger));
+    const postgres = has("graph") ? postgresSettings(opened.config) : undefined;
+    const context = postgres === undefined ? opened : { ...opened, base: { ...opened.base, ...LEADER_POLLS } };
     const term = postgres && (await becomeLeader(context, postgres, options.standby));
     context.monitor.checks.set("workers", () => {
       if (workers.length === 0 || workers.some((worker) => worker.getState() !== "RUNNING"))

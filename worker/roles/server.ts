@@ -177,8 +177,6 @@ function controlWorker(context: RoleContext, { graph, temporal, scope, watches, 
     ),
     // Each wait for locks takes a slot; a decision must never queue behind them.
     maxConcurrentActivityTaskExecutions: 2000,
-    // Each open poll of a frozen leader takes a task, and holds it for a heartbeat time-out.
-    ...(graph.store.claim.epoch > 0 && { maxConcurrentActivityTaskPolls: 2 }),
     shutdownGraceTime: "1s",
   });
 }
