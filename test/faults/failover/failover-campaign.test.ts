@@ -23,12 +23,14 @@ interface Point {
   readonly hold: Fault;
   readonly rollout?: string;
   readonly isDecided?: true;
+  /** Nothing was sent yet, so there is no reason to abort. */
+  readonly isApplied?: true;
 }
 
 const POINTS: readonly Point[] = [
   { name: "after the confirmed commit", hold: fault("write", { kind: "hold", when: "after" }) },
   { name: "after the decision", hold: fault("confirm", { kind: "hold", when: "before" }), isDecided: true },
-  { name: "before the write", hold: fault("lock", { kind: "hold", when: "before" }) },
+  { name: "before the write", hold: fault("lock", { kind: "hold", when: "before" }), isApplied: true },
   { name: "in a rollout", hold: fault("write", { kind: "hold", when: "after" }), rollout: "--canary 1 --batch-size 1" },
 ];
 
@@ -164,6 +166,7 @@ async function expectTrueOutcomes(ended: PlanDetail, simulators: readonly Simula
     })),
   );
   const story = [ended.state, ended.reason, ...devices.map(describeDevice)].join("\n");
+  if (point.isApplied === true) expect(ended.state, story).toBe("applied");
   const oneTransaction = point.rollout === undefined;
   const decided = point.isDecided === true || (oneTransaction && ended.outcomes.some(({ kind }) => kind === "applied"));
   expect(violations({ change: LEAF_CHANGE, oneTransaction, decided, devices }), story).toEqual([]);
