@@ -33,9 +33,10 @@ export interface TestPostgres {
 
 export async function startPostgres(): Promise<TestPostgres> {
   if (programs === undefined) throw new Error("PostgreSQL is not installed; run scripts/install-peers debian");
-  const folder = await mkdtemp(join(tmpdir(), "tenure-postgres-"));
   // PostgreSQL refuses to run as root.
   const user = process.getuid?.() === 0 ? { uid: idOfNobody("-u"), gid: idOfNobody("-g") } : undefined;
+  // Root's TMPDIR may be closed to other users.
+  const folder = await mkdtemp(join(user === undefined ? tmpdir() : "/tmp", "tenure-postgres-"));
   if (user !== undefined) await chown(folder, user.uid, user.gid);
   const options = { ...user, cwd: folder, env: { LC_ALL: "C" } };
   await promisify(execFile)(
