@@ -108,7 +108,8 @@ export function serverClient(
     const headers = { [BUILD_HEADER]: THIS_BUILD.build, ...(body !== undefined && { "content-type": type }) };
     const end = performance.now() + takeover.waitMs;
     const mayWait = (): boolean => CONTENT_PATH.test(path) && performance.now() < end;
-    for (; ; await pause(takeover.retryMs)) {
+    for (let attempt = 0; ; attempt += 1) {
+      if (attempt > 0) await pause(takeover.retryMs);
       const server = await access();
       if (server === undefined) throw new ServerError("the Tenure server is not listening yet", undefined);
       let reply: ServerReply;
