@@ -1,11 +1,12 @@
 /** Adds the owners and the origin to the violations of a check. */
 import type { DeviceResultView, RuleView, ViolationView } from "../../contract/api/compliance/views.ts";
+import type { GraphStore } from "../../graph/store.ts";
 import { compareNatural, sortNaturally } from "../../model/natural-order.ts";
 import { RULE_PREFIX, type Violation, type Waiver } from "../../services/compliance/rule-types.ts";
 import { ownersOf } from "../queries/query-rows.ts";
 import { type DeviceCheck, type FleetCheck, type RuleCheck, violationId } from "./check-fleet.ts";
 import type { ComplianceChecks } from "./compliance-checks.ts";
-import { type RevisionFacts, revisionFacts } from "./revision-facts.ts";
+import { revisionFacts } from "../history/revision-facts.ts";
 import { OriginFinder } from "./violation-origins.ts";
 
 interface ListedViolation extends Violation {
@@ -36,13 +37,13 @@ export async function resultViews(
   );
   const ruleRevisions = new Map((await store.definitions({ revision })).map((each) => [each.name, each.revision]));
   const finder = new OriginFinder(checks, check);
-  const facts = new Map<number, RevisionFacts>();
+  const facts = new Map<number, Introduced>();
   const all: DeviceResultView[][] = [];
   for (const { rule, results } of rules) {
     const origins = await finder.origins(rule, results);
     for (const origin of origins.values())
       if ("revision" in origin && !facts.has(origin.revision))
-        facts.set(origin.revision, await revisionFacts(store, origin.revision));
+        facts.set(origin.revision, await introduced(store, origin.revision));
     const ruleRevision = ruleRevisions.get(RULE_PREFIX + rule.name) ?? 0;
     const viewOf = (violation: ListedViolation): ViolationView => {
       const { device, path, text, message, waiver } = violation;
@@ -96,4 +97,11 @@ function listed(check: DeviceCheck, most: number): ListedResult {
     return { ...each, device: { id: check.id }, node: { subtrees } };
   });
   return { ...check, violations, omitted: sorted.length > most ? sorted.length - most : undefined };
+}
+
+type Introduced = NonNullable<ViolationView["introduced"]>;
+
+async function introduced(store: GraphStore, revision: number): Promise<Introduced> {
+  const { time, plan, author, approvers = [] } = await revisionFacts(store, revision);
+  return { revision, time, cause: (await store.revision(revision))?.cause.kind, plan, author, approvers };
 }
