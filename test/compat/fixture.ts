@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
 import { USER } from "../support/pipeline-world.ts";
+import { NETBOX_PORT, type Netbox } from "./netbox.ts";
 
 export const RELEASES = join(import.meta.dirname, "releases");
 
@@ -57,12 +58,13 @@ export function startDevices(folder: string): Promise<Simulator[]> {
   );
 }
 
-/** The environment in which a server reaches these devices at their stored addresses. */
-export function redirectTo(devices: readonly Simulator[]): NodeJS.ProcessEnv {
+/** The environment in which a server reaches these devices and NetBox at their stored addresses. */
+export function redirectTo(devices: readonly Simulator[], netbox: Netbox): NodeJS.ProcessEnv {
   const ports = devices.map(({ name, port }) => [PORTS[name as keyof typeof PORTS], port]);
   return {
     NODE_OPTIONS: `--import=${new URL("redirect-ports.mjs", import.meta.url).href}`,
-    TENURE_TEST_PORTS: JSON.stringify(Object.fromEntries(ports)),
+    TENURE_TEST_PORTS: JSON.stringify({ ...Object.fromEntries(ports), [NETBOX_PORT]: new URL(netbox.url).port }),
+    TENURE_TEST_NETBOX: netbox.readToken,
   };
 }
 

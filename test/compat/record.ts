@@ -1,9 +1,11 @@
 /** Records the fixture of a release: `node --import tsx test/compat/record.ts BUILT-CHECKOUT NAME`. */
-import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { TWO_PORTS, mtuPath, mtuService } from "../support/pipeline-site.ts";
+import { TWO_PORTS, interfaceXml, mtuPath, mtuService } from "../support/pipeline-site.ts";
 import { PORTS, RELEASES, packFixture, startDevices, temporaryFolder, writeSecretKey } from "./fixture.ts";
 import { Installation } from "./installation.ts";
+import { SOURCE } from "./netbox.ts";
 import { BEFORE_UPGRADE, OFFLINE, ONLINE, STORED, type StepResult } from "./steps.ts";
 import { commandLines, fieldsOf, routeLines } from "./surface.ts";
 import { runUpgrade, runWithServer } from "./upgrade.ts";
@@ -60,11 +62,57 @@ rules: [{ path: /vlans/vlan, exclusive: true, value: [{ id: '\${allocate("vlans"
 { kind: service, name: pooled, definition: outer, targets: [role=leaf] }
 `;
 
+const CONFIG = {
+  transaction: { confirmWindow: 300, reserve: 60 },
+  locks: { reapEvery: 30 },
+  approval: { policy: "approvals.yaml" },
+  sources: [SOURCE],
+};
+const POLICY = {
+  kind: "approval-policy",
+  name: "teams",
+  groups: { storage: ["operator"] },
+  author: "may-approve",
+  rules: [{ owners: 1 }],
+};
+
+/** A team's service that reads a variable from NetBox. It depends on eth1, so the waiting plan needs the team's consent. */
+const STORAGE = `kind: definition
+name: storage
+version: "1"
+rules:
+  - { path: "/interfaces/interface[name=eth1]", relation: depends }
+  - { path: "/interfaces/interface[name=eth1]/description", value: "\${vars.array}" }
+---
+{ kind: service, name: storage, definition: storage, team: storage, targets: [r1] }
+`;
+const RULE = { kind: "compliance", name: "min-mtu", devices: "*", path: mtuPath("eth0"), condition: "value >= 1500" };
+
+/** Two commits with the same files. The second is applied. */
+function writeRepository(): void {
+  mkdirSync("network");
+  writeFileSync("network/storage.yaml", STORAGE);
+  writeFileSync("network/min-mtu.yaml", JSON.stringify(RULE));
+  const env = { PATH: process.env["PATH"], GIT_CONFIG_NOSYSTEM: "1" };
+  const git = (...args: string[]): unknown =>
+    execFileSync("git", ["-c", "user.name=operator", "-c", "user.email=operator@example.com", ...args], {
+      cwd: "network",
+      env,
+    });
+  git("init", "--template=", "--initial-branch=main");
+  git("add", ".");
+  git("commit", "--message=First");
+  git("commit", "--message=Second", "--allow-empty");
+}
+
 function writeInputs(checkout: string): void {
   cpSync(join(checkout, "examples"), ".", { recursive: true });
   writeSecretKey("data");
   cpSync("profiles", "data/profiles", { recursive: true });
-  writeFileSync("data/config.yaml", "transaction: {confirmWindow: 300, reserve: 60}\nlocks: {reapEvery: 30}\n");
+  writeFileSync("data/config.yaml", JSON.stringify(CONFIG));
+  writeFileSync("data/approvals.yaml", JSON.stringify(POLICY));
+  writeRepository();
+  writeFileSync("emergency.xml", interfaceXml("eth1", "<description>spare array</description>"));
   writeFileSync("yang/ietf-system.yang", RESOLVER_MODULE);
   writeFileSync("resolver.yaml", JSON.stringify(RESOLVER));
   writeFileSync("other-resolver.yaml", JSON.stringify(OTHER_RESOLVER));

@@ -5,7 +5,9 @@ import { Socket } from "node:net";
 const ports = JSON.parse(process.env.TENURE_TEST_PORTS);
 const { connect } = Socket.prototype;
 
-Socket.prototype.connect = function (target, ...rest) {
+Socket.prototype.connect = function (given, ...rest) {
+  // `net.connect` passes its arguments as one array.
+  const [target, ...more] = Array.isArray(given) ? given : [given, ...rest];
   const port = target?.host === "127.0.0.1" ? ports[target.port] : undefined;
-  return connect.call(this, port === undefined ? target : { ...target, port }, ...rest);
+  return port === undefined ? connect.call(this, given, ...rest) : connect.call(this, { ...target, port }, ...more);
 };

@@ -103,6 +103,56 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
       });
     }
 
+    if (steps("stored").includes("service show storage")) {
+      test("a team's service, its accepted drift and its commit survive in data directory and backup", () => {
+        for (const part of [results.stored, results.restored]) {
+          expect(valueOf(part, "service show storage")).toMatchObject({
+            team: "storage",
+            origin: "network",
+            status: {
+              kind: "inconsistent",
+              because: [{ required: { text: "san-1" }, found: { text: "spare array" } }],
+            },
+          });
+          expect((valueOf(part, "history") as unknown[]).slice(0, 2)).toMatchObject([
+            { why: "accept drift: recabled" },
+            { cause: { commit: { id: expect.stringMatching(/^[0-9a-f]{40}$/u) } } },
+          ]);
+        }
+      });
+
+      test("the waiting plan still needs the team's consent", () => {
+        expect(valueOf(results.online, "plan show $PLAN")).toMatchObject({
+          header: { approval: { teams: { storage: 1 } } },
+        });
+      });
+
+      test("the compliance rule and the applied commit still refuse changes", () => {
+        expect(valueOf(results.online, "set r1 /interfaces/interface[name=eth0]/mtu 1400 --preview")).toMatchObject({
+          diagnostics: [{ code: "compliance-violation" }],
+        });
+        expect(valueOf(results.online, "service put network --origin network --prune --commit HEAD~1")).toMatchObject({
+          diagnostics: [{ code: "commit-diverged" }],
+        });
+      });
+
+      test("the source recognises its device and finds no change", () => {
+        expect(valueOf(results.online, "source sync")).toMatchObject({
+          counts: { devices: 1 },
+          devices: [],
+          services: [],
+          notes: [],
+        });
+      });
+
+      test("a put of the service's file plans to undo the accepted drift", () => {
+        expect(valueOf(results.online, "service put network/storage.yaml --commit HEAD")).toMatchObject({
+          operations: 1,
+          consent: [{ team: "storage" }],
+        });
+      });
+    }
+
     test("the waiting plan and the held plan reach their devices", () => {
       expect(results.running).toEqual(lines("running.jsonl").map((line) => JSON.parse(line)));
     });

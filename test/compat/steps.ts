@@ -1,7 +1,9 @@
 /**
  * What a user does before and after an upgrade. A step is a command, run with `--json` in the fixture's directory, or
- * a GET request. `$PLAN` and `$DIGEST` are those of the plan that was last printed.
+ * a GET request, or `EDIT DEVICE FILE` for an out-of-band change. `$PLAN` and `$DIGEST` are those of the plan that was last printed.
  */
+import { readFileSync } from "node:fs";
+import type { Simulator } from "../../simulator/simulator.ts";
 import { PORTS } from "./fixture.ts";
 import type { Installation, Output } from "./installation.ts";
 import { eventually } from "../support/eventually.ts";
@@ -48,6 +50,12 @@ export const BEFORE_UPGRADE = [
   "service put pooled.yaml",
   "plan show $PLAN --out pooled.plan",
   APPROVE,
+  "source sync",
+  "service put network --origin network --prune --commit HEAD",
+  APPROVE,
+  "EDIT r1 emergency.xml",
+  "plan create --device r1 --direction accept --comment recabled",
+  APPROVE,
   "service put held.yaml",
   `${APPROVE} --hold`,
   "plan show $PLAN --out held.plan",
@@ -71,6 +79,10 @@ export const STORED = [
   "service show resolver",
   "service show adopted",
   "service show pooled",
+  "service show storage",
+  "definition show compliance.min-mtu",
+  "source show netbox",
+  "source show netbox --snapshot",
   "pool show vlans",
   "coverage",
   "user list",
@@ -113,6 +125,12 @@ export const ONLINE = [
   "plan show held.plan",
   "plan apply $PLAN",
   "drift --all",
+  "compliance",
+  "set r1 /interfaces/interface[name=eth0]/mtu 1400 --preview",
+  "source sync",
+  "service put network --origin network --prune --commit HEAD~1",
+  "service put network/storage.yaml --commit HEAD",
+  "plan withdraw $PLAN --comment keep",
   add("r3"),
   `device set r3 --credentials ${CREDENTIALS}`,
   "import r3 --preview",
@@ -161,11 +179,19 @@ export interface StepResult {
   readonly value: unknown;
 }
 
-export async function runSteps(tenure: Installation, steps: readonly string[]): Promise<StepResult[]> {
+export async function runSteps(
+  tenure: Installation,
+  steps: readonly string[],
+  devices: readonly Simulator[] = [],
+): Promise<StepResult[]> {
   const results: StepResult[] = [];
   let [plan, digest] = ["", ""];
   for (const step of steps) {
     const args = step.replace("$PLAN", plan).replace("$DIGEST", digest).split(" ");
+    if (args[0] === "EDIT") {
+      devices.find(({ name }) => name === args[1])!.edit(readFileSync(args[2]!, "utf8"));
+      continue;
+    }
     const run = (): Promise<Output> => (args[0] === "GET" ? tenure.get(args[1]!) : tenure.cli([...args, "--json"]));
     const { code, text } = await (step === "watch status" ? withIdleWatches(run) : run());
     if (code === 0) {

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { redirectTo, startDevices, unpackFixture, writeSecretKey } from "./fixture.ts";
 import { Installation } from "./installation.ts";
+import { startNetbox } from "./netbox.ts";
 import { type StepResult, runSteps } from "./steps.ts";
 
 type Steps = Readonly<Record<"stored" | "online" | "offline", readonly string[]>>;
@@ -40,6 +41,11 @@ export async function runWithServer(
   devices: readonly Simulator[],
   steps: readonly string[],
 ): Promise<StepResult[]> {
-  const stop = await tenure.up(redirectTo(devices));
-  return runSteps(tenure, steps).finally(stop);
+  const netbox = await startNetbox();
+  try {
+    const stop = await tenure.up(redirectTo(devices, netbox));
+    return await runSteps(tenure, steps, devices).finally(stop);
+  } finally {
+    await netbox.close();
+  }
 }
