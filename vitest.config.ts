@@ -80,6 +80,8 @@ export default defineConfig({
     projects: [
       project("unit", ["unit", "property", "golden"], { isolate: false }),
       project("stories", ["stories"], shared),
+      project("pipeline", ["pipeline"], shared),
+      project("model", ["model"], shared),
       project("integration", ["integration"], { ...shared, exclude: OWN_PROCESS }),
       project("workflows", [], { ...withWorkflows, include: OWN_PROCESS }),
       project("compat", ["compat"], withWorkflows),

@@ -12,11 +12,11 @@ import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
 
 /** What `npm test` runs if no file is named. */
-const FIRST_TIER = { projects: ["unit", "safety", "stories"], needs: ["temporal"] };
+const FIRST_TIER = { projects: ["unit", "safety", "stories", "model"], needs: ["temporal"] };
 
 /** What `npm run test:all` adds to it. */
 const SECOND_TIER = {
-  projects: ["integration", "workflows", "compat", "vendors", "faults", "crash", "postgres", "peers"],
+  projects: ["pipeline", "integration", "workflows", "compat", "vendors", "faults", "crash", "postgres", "peers"],
   needs: ["temporal", "tests", "yang"],
 };
 

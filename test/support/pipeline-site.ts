@@ -89,6 +89,7 @@ export async function startSite(options: Omit<WorldOptions, "devices"> = {}): Pr
   };
   const runView = <T>({ run }: StartedRun): Promise<RunView<T>> =>
     eventually(`the end of ${run}`, async () => {
+      await world.idle();
       const [kind = "", ...id] = run.split("/");
       const view = await api.get<RunView<T>>(`/runs/${kind}/${encodeURIComponent(id.join("/"))}`, { wait: 10 });
       return view.kind === "running" ? undefined : view;
@@ -101,6 +102,7 @@ export async function startSite(options: Omit<WorldOptions, "devices"> = {}): Pr
   };
   const submitted: Site["submitted"] = ({ submission }) =>
     eventually(`the plan of ${submission}`, async () => {
+      await world.idle();
       const view = await api.get<SubmissionView>(`/submissions/${submission}`, { wait: 10 });
       return view.kind === "running" ? undefined : view;
     });
@@ -108,10 +110,7 @@ export async function startSite(options: Omit<WorldOptions, "devices"> = {}): Pr
 
   return {
     ...world,
-    stop: async () => {
-      await world.stop();
-      await Promise.all(closers.map((close) => close()));
-    },
+    stop: () => world.stop().finally(() => Promise.all(closers.map((close) => close()))),
     credentials,
     atEnd,
     start,

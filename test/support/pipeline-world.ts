@@ -1,7 +1,6 @@
 /**
- * The whole product on loopback for one test: simulated devices in the test's own process, a Temporal server in memory,
- * a data folder, and the worker as a process of its own that may be killed and started again. The test acts through
- * the API only, as the command line does.
+ * The whole product on loopback for one test: simulated devices, a data directory, the server and its workflows. The test
+ * acts through the API only, as the command line does.
  */
 import { mkdtemp, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -42,6 +41,13 @@ export interface WorldOptions {
   };
   /** Further settings of `config.yaml`. */
   readonly config?: Readonly<Record<string, unknown>>;
+  /**
+   * `in-process`: everything runs in this process, without Temporal (`engine/`). `temporal`: a Temporal server, and the
+   * worker as a process that can be killed.
+   */
+  readonly engine?: "in-process" | "temporal";
+  /** In process: a transaction tries an unreachable device again at once, instead of after 1, 2 and 4 seconds. */
+  readonly skipsPauses?: boolean;
   /** `file` lets `restartTemporal` keep the workflows. Default: memory. */
   readonly temporalStorage?: "memory" | "file";
   /** `graph`: the test starts the other workers itself. */
@@ -53,7 +59,7 @@ export interface WorldOptions {
 /** Calls that wait do so until their limit, also over a restart of the worker; each rejects when the answer is a failure. */
 export interface World {
   readonly folder: string;
-  readonly temporal: DevServer;
+  readonly temporal: Pick<DevServer, "address" | "uiUrl">;
   readonly api: RawApi;
   /** The device of that name. */
   device(name: string): Simulator;
@@ -64,6 +70,8 @@ export interface World {
   restart(): Promise<void>;
   /** Stops the Temporal server, runs `meanwhile`, and starts it again at the same address. */
   restartTemporal(meanwhile: () => void): Promise<void>;
+  /** In process, returns when no workflow has work to do, or after a second. It saves the pauses of a long poll. */
+  idle(): Promise<void>;
   /** Adds devices (all when none is named) and returns when their first contact is recorded. */
   addDevices(names?: readonly string[]): Promise<readonly AddDeviceResult[]>;
   importDevices(names?: readonly string[]): Promise<ImportDevicesResult>;
@@ -105,7 +113,9 @@ export async function startWorld(options: WorldOptions): Promise<World> {
   /** Undone in reverse order. */
   const closers: (() => Promise<unknown>)[] = [];
   const stop = async (): Promise<void> => {
-    for (const close of closers.splice(0).reverse()) await close();
+    const errors: unknown[] = [];
+    for (const close of closers.splice(0).reverse()) await close().catch((error: unknown) => errors.push(error));
+    if (errors.length > 0) throw errors[0];
   };
   try {
     return await assemble(options, closers, stop);
@@ -137,23 +147,9 @@ async function assemble(
     ),
   );
   for (const device of devices) closers.push(() => device.stop());
-  const server: StartDevServerOptions = {
-    program: resolveTemporalProgram().path,
-    storage:
-      options.temporalStorage === "file"
-        ? { kind: "file", path: join(folder, "temporal", "temporal.db") }
-        : { kind: "memory" },
-    searchAttributes: SEARCH_ATTRIBUTES,
-  };
-  let temporal = await startDevServer(server);
-  closers.push(() => temporal.stop());
-  const start = (): Promise<WorkerProcess> =>
-    startWorkerProcess({
-      folder,
-      role: options.role,
-      temporal: temporal.address,
-      env: { ...CREDENTIALS_ENV, TENURE_TEMPORAL_UI: temporal.uiUrl },
-    });
+  const host = await (options.engine === "in-process" ? inProcess(folder, options) : onTemporal(folder, options));
+  closers.push(host.stop);
+  const { start, idle } = host;
   let worker = await start();
   closers.push(() => worker.shutDown());
   /** What did not come in time may stand explained in the worker's log. */
@@ -168,13 +164,14 @@ async function assemble(
     if (found === undefined) throw new RangeError(`the world has no device ${name}`);
     return found;
   };
-  const run = <T>(started: StartedRun): Promise<T> => runResult<T>({ api, eventually }, started);
-  const planOf = (started: StartedSubmission): Promise<PlanSummary> => plannedBy({ api, eventually }, started);
+  const run = <T>(started: StartedRun): Promise<T> => runResult<T>({ api, eventually, idle }, started);
+  const planOf = (started: StartedSubmission): Promise<PlanSummary> => plannedBy({ api, eventually, idle }, started);
   const startPut: World["startPut"] = (text, more = {}) =>
     api.post("/services", { mode: "plan", files: [{ name: "services.yaml", text }], ...more });
   const approve: World["approve"] = ({ plan, digest }) => api.post(`/plans/${plan}/approve`, { digest });
   const waitForPlan: World["waitForPlan"] = (plan, { states = FINAL_PLAN_STATES } = {}) =>
     eventually(`plan ${plan} in state ${[...states].join("|")}`, async () => {
+      if (states === FINAL_PLAN_STATES) await idle();
       const detail = await api.get<PlanDetail>(`/plans/${plan}`);
       if (states.has(detail.state)) return detail;
       // Returns when the state changes. Polling a plan costs more than applying it.
@@ -184,7 +181,8 @@ async function assemble(
 
   return {
     folder,
-    temporal,
+    temporal: host.temporal,
+    idle,
     api,
     devices,
     device,
@@ -199,11 +197,7 @@ async function assemble(
       await worker.ended;
       worker = await start();
     },
-    restartTemporal: async (meanwhile) => {
-      await temporal.stop();
-      meanwhile();
-      temporal = await startDevServer({ ...server, port: Number(temporal.address.split(":")[1]) });
-    },
+    restartTemporal: host.restartTemporal,
     addDevices: async (names = devices.map((each) => each.name)) =>
       Promise.all(
         names.map(async (name) => {
@@ -238,17 +232,69 @@ async function assemble(
   };
 }
 
+/** Where the workflows and the worker run. */
+interface Host extends Pick<World, "temporal" | "restartTemporal" | "idle" | "stop"> {
+  readonly start: () => Promise<WorkerProcess>;
+}
+
+async function onTemporal(folder: string, { temporalStorage, role }: WorldOptions): Promise<Host> {
+  const server: StartDevServerOptions = {
+    program: resolveTemporalProgram().path,
+    storage:
+      temporalStorage === "file" ? { kind: "file", path: join(folder, "temporal", "temporal.db") } : { kind: "memory" },
+    searchAttributes: SEARCH_ATTRIBUTES,
+  };
+  let temporal = await startDevServer(server);
+  return {
+    temporal,
+    start: () =>
+      startWorkerProcess({
+        folder,
+        role,
+        temporal: temporal.address,
+        env: { ...CREDENTIALS_ENV, TENURE_TEMPORAL_UI: temporal.uiUrl },
+      }),
+    restartTemporal: async (meanwhile) => {
+      await temporal.stop();
+      meanwhile();
+      temporal = await startDevServer({ ...server, port: Number(temporal.address.split(":")[1]) });
+    },
+    idle: () => Promise.resolve(),
+    stop: () => temporal.stop(),
+  };
+}
+
+async function inProcess(folder: string, { skipsPauses = false }: WorldOptions): Promise<Host> {
+  // Loading the server takes a second, which the other worlds do not need.
+  const { startEngine, startInProcess } = await import("./engine/in-process.ts");
+  const running = startEngine();
+  const needsServer = (): never => {
+    throw new Error('This needs a Temporal server. Start the world with engine: "temporal".');
+  };
+  running.engine.skipsPauses = skipsPauses;
+  Object.assign(process.env, CREDENTIALS_ENV);
+  return {
+    temporal: new Proxy({} as World["temporal"], { get: needsServer }),
+    start: () => startInProcess(folder, running),
+    restartTemporal: needsServer,
+    idle: () => running.engine.idle(1000),
+    stop: () => running.stop(),
+  };
+}
+
 interface Asking {
   readonly api: RawApi;
   readonly eventually: typeof ask;
+  readonly idle: World["idle"];
 }
 
 function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-async function runResult<T>({ api, eventually }: Asking, { run }: StartedRun): Promise<T> {
+async function runResult<T>({ api, eventually, idle }: Asking, { run }: StartedRun): Promise<T> {
   const [kind = "", ...rest] = run.split("/");
+  await idle();
   const ended = await eventually(`run ${run}`, async () => {
     const view = await api.get<RunView<T>>(`/runs/${kind}/${encodeURIComponent(rest.join("/"))}`, { wait: 10 });
     return view.kind === "running" ? undefined : view;
@@ -257,7 +303,8 @@ async function runResult<T>({ api, eventually }: Asking, { run }: StartedRun): P
   throw new Error(`run ${run} failed: ${ended.error.code}: ${ended.error.message}`);
 }
 
-async function plannedBy({ api, eventually }: Asking, { submission }: StartedSubmission): Promise<PlanSummary> {
+async function plannedBy({ api, eventually, idle }: Asking, { submission }: StartedSubmission): Promise<PlanSummary> {
+  await idle();
   const view = await eventually(`the plan of ${submission}`, async () => {
     const answer = await api.get<SubmissionView>(`/submissions/${submission}`, { wait: 10 });
     return answer.kind === "running" ? undefined : answer;

@@ -1,0 +1,112 @@
+/** Temporal's gRPC service as the SDK's client sees it, answered by an engine. It has no Schedules, histories or lists. */
+import { status } from "@grpc/grpc-js";
+import type { Connection } from "@temporalio/client";
+import { msToTs } from "@temporalio/common";
+import proto, { type temporal } from "@temporalio/proto";
+import type { Engine } from "./engine.ts";
+import type { End, Execution } from "./execution.ts";
+
+type Target = temporal.api.common.v1.IWorkflowExecution | null | undefined;
+
+const api = proto.temporal.api.workflowservice.v1;
+const { PendingActivityState, UpdateWorkflowExecutionLifecycleStage: Stage } = proto.temporal.api.enums.v1;
+
+const STATUS = { completed: "COMPLETED", failed: "FAILED", cancelled: "CANCELED", terminated: "TERMINATED" } as const;
+
+function refuse(code: status, details: string): never {
+  throw Object.assign(new Error(details), { code, details, metadata: { get: () => [] } });
+}
+
+export function connectionTo(engine: Engine): Connection {
+  const calls: Partial<Record<string, (request: never) => unknown>> = serviceOf(engine);
+  const call = (name: string) => async (request: never) =>
+    await (calls[name] ?? refuse(status.UNIMPLEMENTED, `${name} needs a Temporal server`))(request);
+  return {
+    workflowService: new Proxy({}, { get: (_target, name: string) => call(name) }),
+    withDeadline: (_deadline: unknown, work: () => unknown) => work(),
+    close: () => Promise.resolve(),
+  } as unknown as Connection;
+}
+
+function serviceOf(engine: Engine) {
+  const missing = (): never => refuse(status.NOT_FOUND, "not found");
+  const known = (target: Target): Execution => engine.executions.get(target!.workflowId!) ?? missing();
+  const running = (target: Target): Execution => engine.running(target!.workflowId!) ?? missing();
+  return {
+    describeNamespace: () => ({}),
+    deleteSchedule: missing,
+    describeTaskQueue: ({ taskQueue }: temporal.api.workflowservice.v1.IDescribeTaskQueueRequest) => ({
+      pollers: engine.workers.has(taskQueue!.name!) ? [{}] : [],
+    }),
+    startWorkflowExecution(request: temporal.api.workflowservice.v1.IStartWorkflowExecutionRequest) {
+      const start = {
+        workflowId: request.workflowId!,
+        workflowType: request.workflowType!.name!,
+        taskQueue: request.taskQueue!.name!,
+        args: request.input!.payloads!,
+      };
+      return engine.start(start, request.workflowIdReusePolicy)?.run.info ?? refuse(status.ALREADY_EXISTS, "exists");
+    },
+    describeWorkflowExecution: ({ execution }: { execution: Target }) => describe(known(execution)),
+    getWorkflowExecutionHistory: ({ execution }: { execution: Target }) => ({
+      history: { events: [closeEvent(known(execution).end ?? refuse(status.UNIMPLEMENTED, "it has not ended"))] },
+    }),
+    signalWorkflowExecution(request: temporal.api.workflowservice.v1.ISignalWorkflowExecutionRequest) {
+      const execution = running(request.workflowExecution);
+      const { runId = execution.run.info.runId } = request.workflowExecution!;
+      if (runId !== execution.run.info.runId) missing();
+      execution.signal(request.signalName!, request.input?.payloads ?? []);
+      return {};
+    },
+    terminateWorkflowExecution(request: temporal.api.workflowservice.v1.ITerminateWorkflowExecutionRequest) {
+      running(request.workflowExecution).terminate(request.reason ?? "");
+      return {};
+    },
+    async updateWorkflowExecution(given: temporal.api.workflowservice.v1.IUpdateWorkflowExecutionRequest) {
+      const execution = known(given.workflowExecution);
+      const { meta, input } = given.request!;
+      return {
+        outcome: await (execution.update(meta!.updateId!, input!.name!, input!.args!.payloads!) ?? missing()),
+        stage: Stage.UPDATE_WORKFLOW_EXECUTION_LIFECYCLE_STAGE_COMPLETED,
+        updateRef: { workflowExecution: execution.run.info },
+      };
+    },
+    async queryWorkflow({ execution, query }: temporal.api.workflowservice.v1.IQueryWorkflowRequest) {
+      const { success, failure } = await known(execution).query(query!.queryType!);
+      return { queryResult: success ?? refuse(status.INVALID_ARGUMENT, failure?.message ?? "") };
+    },
+  };
+}
+
+function describe({ run, end }: Execution): object {
+  return api.DescribeWorkflowExecutionResponse.fromObject({
+    workflowExecutionInfo: {
+      execution: run.info,
+      type: { name: run.info.workflowType },
+      status: `WORKFLOW_EXECUTION_STATUS_${end === undefined ? "RUNNING" : STATUS[end.kind]}`,
+      startTime: msToTs(run.info.startTime.getTime()),
+    },
+    pendingChildren: [...run.children.values()].map(({ child }) => child.run.info),
+    pendingActivities: [...run.activities.values()].map(({ schedule, attempt, lastFailure, isStarted }) => ({
+      activityId: schedule.activityId,
+      activityType: { name: schedule.activityType },
+      activityOptions: { taskQueue: { name: schedule.taskQueue } },
+      attempt,
+      lastFailure,
+      state: PendingActivityState[isStarted ? "PENDING_ACTIVITY_STATE_STARTED" : "PENDING_ACTIVITY_STATE_SCHEDULED"],
+    })),
+  });
+}
+
+function closeEvent(end: End): temporal.api.history.v1.IHistoryEvent {
+  switch (end.kind) {
+    case "completed":
+      return { workflowExecutionCompletedEventAttributes: { result: { payloads: [end.result] } } };
+    case "failed":
+      return { workflowExecutionFailedEventAttributes: { failure: end.failure } };
+    case "cancelled":
+      return { workflowExecutionCanceledEventAttributes: {} };
+    case "terminated":
+      return { workflowExecutionTerminatedEventAttributes: { reason: end.failure.message ?? "" } };
+  }
+}
