@@ -82,26 +82,12 @@ export class Activity {
   }
 
   async #attempt({ activities, context, attempts }: ActivityWorker): Promise<unknown> {
-    const { activityId, activityType, heartbeatTimeout, startToCloseTimeout } = this.schedule;
+    const { activityType } = this.schedule;
     const work = activities[activityType ?? ""];
     if (work === undefined) throw ApplicationFailure.retryable(`no activity ${activityType}`, "NotFoundError");
     const control = new AbortController();
-    const { signal } = control;
     const cancel = (): void => control.abort(this.#cancel.signal.reason);
-    const own = {
-      ...context,
-      info: {
-        activityId,
-        activityType,
-        attempt: this.attempt,
-        workflowExecution: this.#run,
-        heartbeatTimeoutMs: optionalTsToMs(heartbeatTimeout),
-        startToCloseTimeoutMs: optionalTsToMs(startToCloseTimeout),
-      },
-      cancellationSignal: signal,
-      heartbeat: (details: unknown) => void payloadConverter.toPayload(details),
-      sleep: (time: Duration) => pause(msToNumber(time), undefined, { signal }).catch(() => signal.throwIfAborted()),
-    };
+    const own = { ...context, ...contextOf(this, this.#run, control.signal) };
     const args = arrayFromPayloads(payloadConverter, this.schedule.arguments);
     this.#cancel.signal.addEventListener("abort", cancel);
     this.isStarted = true;
@@ -134,4 +120,21 @@ export class Activity {
       activityFailureInfo: { activityId, activityType: { name } },
     } as ProtoFailure;
   }
+}
+
+/** Timers and cached promises keep the context in which they were made, so it must not refer to the server. */
+function contextOf({ schedule, attempt }: Activity, workflowExecution: RunInfo, signal: AbortSignal): object {
+  return {
+    info: {
+      activityId: schedule.activityId,
+      activityType: schedule.activityType,
+      attempt,
+      workflowExecution,
+      heartbeatTimeoutMs: optionalTsToMs(schedule.heartbeatTimeout),
+      startToCloseTimeoutMs: optionalTsToMs(schedule.startToCloseTimeout),
+    },
+    cancellationSignal: signal,
+    heartbeat: (details: unknown) => void payloadConverter.toPayload(details),
+    sleep: (time: Duration) => pause(msToNumber(time), undefined, { signal }).catch(() => signal.throwIfAborted()),
+  };
 }

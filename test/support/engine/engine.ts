@@ -53,5 +53,6 @@ export class Engine {
 
   stop(): void {
     for (const execution of this.#open) execution.terminate("the test has ended");
+    this.executions.clear();
   }
 }

@@ -2,6 +2,7 @@
 import { Client, Connection, type ConnectionOptions } from "@temporalio/client";
 import { CancelledFailure } from "@temporalio/common";
 import { Worker, type WorkerOptions } from "@temporalio/worker";
+import type { Level, Logger } from "pino";
 import { Registry } from "prom-client";
 import { type FileOperations, realFiles } from "../../../graph/disk/files.ts";
 import { createLogger } from "../../../runtime/logging.ts";
@@ -66,8 +67,7 @@ export function startEngine(): RunningEngine {
 
 /** It can be shut down and started again, but not killed. */
 export async function startInProcess(dataFolder: string, { engine, address }: RunningEngine): Promise<WorkerProcess> {
-  let errors = "";
-  const logger = createLogger({ name: "worker all", level: "warn", write: (line) => (errors += line) });
+  const { logger, errors } = keptLog();
   const config = await readConfig(dataFolder);
   const registry = createRegistry();
   registry.enableOnly(config.providers);
@@ -105,7 +105,7 @@ export async function startInProcess(dataFolder: string, { engine, address }: Ru
       end(closeAll());
       return ended;
     },
-    errors: () => errors,
+    errors,
   };
 }
 
@@ -114,17 +114,25 @@ function serve(
   { taskQueue, activities }: Pick<WorkerOptions, "taskQueue" | "activities">,
   { logger }: RoleContext,
 ): Closer {
-  const log = (level: "debug" | "info" | "warn" | "error") => (message: string, fields?: object) =>
-    logger[level](fields ?? {}, message);
-  const context = {
-    client: new Client({ connection: connectionTo(engine), dataConverter: dataConverterPaths }),
-    log: { debug: log("debug"), info: log("info"), warn: log("warn"), error: log("error") },
-  };
-  const worker = { activities, context, attempts: new Map() } as ActivityWorker;
+  const worker = { activities, context: workerContext(engine, logger), attempts: new Map() } as ActivityWorker;
   engine.workers.set(taskQueue, worker);
   return () => {
     engine.workers.delete(taskQueue);
     for (const attempt of worker.attempts.keys()) attempt.abort(new CancelledFailure("WORKER_SHUTDOWN"));
     return Promise.allSettled(worker.attempts.values());
+  };
+}
+
+function keptLog(): { logger: Logger; errors: () => string } {
+  let errors = "";
+  const logger = createLogger({ name: "worker all", level: "warn", write: (line) => (errors += line) });
+  return { logger, errors: () => errors };
+}
+
+function workerContext(engine: Engine, logger: Logger): object {
+  const log = (level: Level) => (message: string, fields?: object) => logger[level](fields ?? {}, message);
+  return {
+    client: new Client({ connection: connectionTo(engine), dataConverter: dataConverterPaths }),
+    log: { debug: log("debug"), info: log("info"), warn: log("warn"), error: log("error") },
   };
 }
