@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import type { Reporter, TestModule } from "vitest/node";
+import { type FileCost, costTable } from "./file-costs.ts";
 import {
   type FileResult,
   type TestResults,
@@ -13,7 +14,7 @@ import {
 const DIED = "[vitest-pool]";
 
 /**
- * Ends a run with what became of its tests (`summaryOf`). `scripts/test.mjs` names a file in TENURE_TEST_RESULTS: there the results are
+ * Ends a run with its costliest files and what became of its tests (`summaryOf`). `scripts/test.mjs` names a file in TENURE_TEST_RESULTS: there the results are
  * kept, and as long as files are to be run once more, their names too, and the summary waits for them.
  */
 export class CountsReporter implements Reporter {
@@ -24,7 +25,8 @@ export class CountsReporter implements Reporter {
     const kept = process.env["TENURE_TEST_RESULTS"];
     const results = kept === undefined ? { files, outside } : keep(kept, { files, outside });
     // At exit, because the default reporter writes its own summary after this.
-    if (results !== undefined) process.once("exit", () => process.stdout.write(`\n${summaryOf(results)}\n`));
+    const parts = [costTable(modules.map(fileCost)), ...(results === undefined ? [] : [summaryOf(results)])];
+    process.once("exit", () => process.stdout.write(`\n${parts.join("\n")}\n`));
   }
 }
 
@@ -69,6 +71,16 @@ function fileResult(module: TestModule): FileResult {
     ],
     skipped: ended.filter((test) => test.result().state === "skipped").map((test) => `${file}: ${test.fullName}`),
     earlier: [],
+  };
+}
+
+function fileCost(module: TestModule): FileCost {
+  const { setupDuration, collectDuration, duration } = module.diagnostic();
+  const { cpuSeconds } = module.meta() as { readonly cpuSeconds?: number };
+  return {
+    file: module.relativeModuleId,
+    wallSeconds: (setupDuration + collectDuration + duration) / 1000,
+    cpuSeconds,
   };
 }
 

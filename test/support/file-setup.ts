@@ -1,6 +1,7 @@
 /** Runs before each test file. */
 import fc from "fast-check";
 import { afterAll, afterEach, vi } from "vitest";
+import { takeCpuSeconds } from "./file-costs.ts";
 import { watchDatabase } from "./foreign-hang.ts";
 import { testSeed } from "./seed.ts";
 
@@ -14,7 +15,9 @@ function reportHangs(): void {
 }
 
 afterEach(reportHangs);
-afterAll(() => {
+// The first hook to be registered runs last.
+afterAll(({}, file) => {
+  Object.assign(file.meta, { cpuSeconds: takeCpuSeconds() });
   vi.unstubAllEnvs().restoreAllMocks();
   stopWatching();
   reportHangs();

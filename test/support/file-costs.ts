@@ -1,0 +1,46 @@
+/** The time that each test file takes. */
+import { readFileSync } from "node:fs";
+
+export interface FileCost {
+  readonly file: string;
+  readonly wallSeconds: number;
+  /** Of the file's process, and of the child processes that it has waited for. Undefined without Linux's `/proc`. */
+  readonly cpuSeconds: number | undefined;
+}
+
+const MOST_LISTED = 30;
+const TICKS_A_SECOND = 100;
+const COUNTED = Symbol.for("tenure.countedCpuSeconds");
+
+/** The CPU time since the last call in this process, or since its start. A process runs one file at a time. */
+export function takeCpuSeconds(): number | undefined {
+  if (process.platform !== "linux") return undefined;
+  const stat = readFileSync("/proc/self/stat", "utf8");
+  // utime, stime, cutime and cstime; the name before them may contain spaces.
+  const ticks = stat
+    .slice(stat.lastIndexOf(")") + 2)
+    .split(" ")
+    .slice(11, 15);
+  const total = ticks.reduce((sum, each) => sum + Number(each), 0) / TICKS_A_SECOND;
+  const store = globalThis as { [COUNTED]?: number };
+  const before = store[COUNTED] ?? 0;
+  store[COUNTED] = total;
+  return total - before;
+}
+
+/** The costliest files, by CPU time where it is known. `.ci/run` merges the lines that begin with `cost:`. */
+export function costTable(costs: readonly FileCost[]): string {
+  const weight = ({ cpuSeconds, wallSeconds }: FileCost): number => cpuSeconds ?? wallSeconds;
+  const seconds = (value: number | undefined): string => (value?.toFixed(1) ?? "-").padStart(7);
+  const line = ({ file, cpuSeconds, wallSeconds }: FileCost): string =>
+    `${seconds(cpuSeconds)} s CPU ${seconds(wallSeconds)} s elapsed  ${file}`;
+  const known = costs.flatMap(({ cpuSeconds }) => cpuSeconds ?? []);
+  const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+  const total = {
+    file: `${costs.length} ${costs.length === 1 ? "file" : "files"}`,
+    cpuSeconds: known.length === 0 ? undefined : sum(known),
+    wallSeconds: sum(costs.map(({ wallSeconds }) => wallSeconds)),
+  };
+  const costliest = [...costs].sort((a, b) => weight(b) - weight(a)).slice(0, MOST_LISTED);
+  return [...costliest.map((cost) => `cost: ${line(cost)}`), `sum:  ${line(total)}`].join("\n");
+}
