@@ -36,7 +36,7 @@ export interface RolloutEnd {
 export interface RolloutActivities {
   /** For an all-or-nothing plan, whose size `transaction.maxDevices` limits. */
   attemptDevices(attempt: PlanAttempt): Promise<readonly NamedDevice[]>;
-  /** Orders the devices by the batches of the approved header. `devices` holds their ids. */
+  /** Orders the devices by the batches of the approved header. `devices`: the ids of all, also the unread ones. */
   scheduleRollout(
     attempt: PlanAttempt,
   ): Promise<{ readonly schedule: RolloutSchedule; readonly devices: List<string> }>;

@@ -41,7 +41,13 @@ export interface ApprovalNeeds {
 /** What a policy looks at. */
 export interface PlanInQuestion {
   readonly direction: PlanDirection;
-  readonly devices: readonly (SelectableDevice & { readonly impact: readonly PolicyClass[] })[];
+  readonly devices: readonly DeviceInQuestion[];
+}
+
+export interface DeviceInQuestion extends SelectableDevice {
+  readonly impact: readonly PolicyClass[];
+  /** The plan sends it a change that an earlier plan did not deliver, so the rules for changes apply too. */
+  readonly completesChange?: boolean;
 }
 
 /** The policy where none is configured: one person approves everything. */
@@ -96,10 +102,11 @@ export function groupsOf({ groups }: ApprovalPolicy, person: string): readonly s
 }
 
 export function ruleApplies({ direction, devices, impact }: ApprovalRule, plan: PlanInQuestion): boolean {
-  if (direction !== undefined && !direction.includes(plan.direction)) return false;
-  if (devices === undefined && impact === undefined) return true;
+  const hasDirection = direction?.includes(plan.direction) ?? true;
+  if (hasDirection && devices === undefined && impact === undefined) return true;
   return plan.devices.some(
     (device) =>
+      (hasDirection || (device.completesChange === true && direction?.includes("change") === true)) &&
       (devices?.some((each) => selects(each, device)) ?? true) &&
       (impact?.some((each) => device.impact.includes(each)) ?? true),
   );

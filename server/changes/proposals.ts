@@ -1,6 +1,5 @@
 /** Compiles and validates a submission, and stores the result as a proposal. */
 import type { GraphActivities } from "../../contract/activities.ts";
-import { refuseOutOfScope } from "../identity/scopes/proposal-scope.ts";
 import type { CompiledProposal } from "../../contract/activities/plan.ts";
 import type { ProposalDocument, SubmissionDocument, WishDocument } from "../../contract/documents.ts";
 import type { Submission } from "../../contract/workflows.ts";
@@ -25,20 +24,17 @@ import { refuseDesiredChanges } from "./ownership-only.ts";
 import { knownRepairs } from "./known-repairs.ts";
 import { definitionChanges } from "../plans/planning/definition-changes.ts";
 import { redactedInstanceChanges } from "../plans/planning/instance-changes.ts";
-import { withPoolBasis } from "../pools/pool-guard.ts";
-import { withCompliance } from "../compliance/plan-gate.ts";
 import { planTarget } from "./plan-target.ts";
 import { compileDecommission } from "../devices/lifecycle/decommission-proposal.ts";
-import { refuseUnknownTeams } from "../plans/consent/unknown-team.ts";
-import { refuseDiverged } from "../commits/origins.ts";
+import { admit } from "../plans/guards.ts";
+import { changesDevice } from "../plans/plan-scope.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
-    async compileProposal({ submissionId, submission, actor, scope }) {
-      const guarded = await withPoolBasis(context, await compile(context, submission, actor, scope));
-      refuseUnknownTeams(context.approvalPolicy, guarded.proposal.body, guarded.state.services);
-      const compiled = await withCompliance(context, submission, await withUnsentNodes(context, submission, guarded));
-      if (scope !== undefined) await refuseOutOfScope(context.store, { submissionId, actor, scope }, compiled.proposal);
+    async compileProposal(request) {
+      const { submission, actor, scope } = request;
+      const proposed = await withUnsentNodes(context, submission, await compile(context, submission, actor, scope));
+      const compiled = await admit(context, proposed, request);
       const policy = context.validationPolicy;
       const judged = await judgeProposal(
         {
@@ -65,7 +61,6 @@ async function compile(
     case "put": {
       const document = await readFormat<SubmissionDocument>(context.read, submission.document, "tenure-submission/1");
       const compiled = await compilePut(context, document, (services) => knownRepairs(context, services), { roles });
-      await refuseDiverged(context.store, submission.commit, compiled);
       if (submission.adopt === true) await refuseDesiredChanges(context, compiled);
       return compiled;
     }
@@ -147,11 +142,8 @@ async function storeProposal(
 
 /** Putting an unchanged instance is no change, unless a node, link, definition or status changes. */
 function changesNothing(body: RevisionBody, state: DesiredState): boolean {
-  const writesNothing = body.devices.every(
-    (each) => each.put.length + each.remove.length + each.putLinks.length + each.removeLinks.length === 0,
-  );
   return (
-    writesNothing &&
+    !body.devices.some(changesDevice) &&
     body.definitions.length === 0 &&
     (body.removedDefinitions ?? []).length === 0 &&
     body.removedDevices === undefined &&

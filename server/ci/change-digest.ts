@@ -10,6 +10,7 @@ import type { RevisionBody } from "../../services/desired-state.ts";
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import { statusesEqual } from "../../services/status.ts";
 import { readHeader, readSection } from "../plans/plan-document.ts";
+import { changesDevice } from "../plans/plan-scope.ts";
 
 /** `permissions` stands for the options that the header lacks. */
 export async function changeDigest(store: GraphStore, headerDigest: string, permissions: string): Promise<string> {
@@ -45,9 +46,7 @@ async function desiredChanges(store: GraphStore, digest: string | undefined): Pr
   const stored = new Map((await store.services()).map((service) => [service.name, service]));
   return {
     ...without(body, ["basis"]),
-    devices: body.devices.filter(
-      ({ put, remove, putLinks, removeLinks }) => put.length + remove.length + putLinks.length + removeLinks.length > 0,
-    ),
+    devices: body.devices.filter(changesDevice),
     services: body.services.filter((write) => {
       const present = stored.get(write.name);
       return write.kind === "remove" || present === undefined || !instancesEqual(present, write);

@@ -25,12 +25,12 @@ const MAX_ERRORS = 50;
 /** Throws Refused. The findings are also among the warnings, which a preview and `--record` show. */
 export async function withCompliance(
   context: RuleContext,
-  submission: Submission,
+  submission: Submission | undefined,
   compiled: CompiledSubmission,
 ): Promise<CompiledSubmission> {
   const { state } = compiled;
   const isRecovery =
-    submission.kind === "revert" && (await context.store.plan(submission.plan))?.state === PlanState.partial;
+    submission?.kind === "revert" && (await context.store.plan(submission.plan))?.state === PlanState.partial;
   const proposal = await passGate(context, state, compiled.proposal, isRecovery);
   const accepted = proposal.body.basis.compliance?.accepted;
   if (accepted === undefined) return { ...compiled, proposal };
@@ -49,11 +49,11 @@ export async function withCompliance(
 }
 
 /** Throws Refused. Otherwise adds the findings, and the `unique` rules whose values the body takes, to its basis. */
-export async function passGate<Proposed extends { readonly body: RevisionBody }>(
+async function passGate<Proposed extends { readonly body: RevisionBody }>(
   context: RuleContext,
   state: DesiredState,
   proposal: Proposed,
-  isRecovery = false,
+  isRecovery: boolean,
 ): Promise<Proposed> {
   const verdicts = await ruleVerdicts(context, state, proposal.body, Date.now());
   if (verdicts.length === 0) return proposal;

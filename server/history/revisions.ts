@@ -12,9 +12,9 @@ import { inGroups } from "../in-groups.ts";
 import type { ServerContext } from "../server-context.ts";
 import { fewReasons } from "../plans/staleness/device-changes.ts";
 import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
-import { complianceStaleness } from "../compliance/plan-gate.ts";
+import { staleBecause } from "../plans/guards.ts";
 import { learnFromRevision } from "../devices/import/imported-changes.ts";
-import { commitStaleness, recordApplied } from "../commits/origins.ts";
+import { recordApplied } from "../commits/origins.ts";
 import { planCommit } from "../plans/stored-plan.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
@@ -31,7 +31,7 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
     const isRepeat = (await context.store.answerTo("revision", request.key)) !== undefined;
     const reasons = isRepeat
       ? []
-      : [...(await commitStaleness(context.store, request.commit)), ...(await complianceStaleness(context, body))];
+      : await staleBecause(context, { body, commit: request.commit, reuse: (ask) => ask() });
     if (reasons.length > 0) return { kind: "stale", reasons: fewReasons(reasons) };
   }
   const adopted = await Promise.all(

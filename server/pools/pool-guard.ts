@@ -1,19 +1,21 @@
 /** Checks every kind of change against the pools, and adds what it assumes of them to its basis. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 import { definitionsAfter, withAssumptions } from "../../services/ownership/basis.ts";
 import type { KnownPool } from "../../services/pools/allocator.ts";
 import { POOL_PREFIX } from "../../services/pools/extent.ts";
-import { type Holder, type Holding, holdingsOf } from "../../services/pools/holdings.ts";
+import { type Holder, type Holding, holdingsOf, valueId } from "../../services/pools/holdings.ts";
 import type { PoolBasis, UnusedValues } from "../../services/pools/pool-types.ts";
-import { poolBasisOf, poolDefinitions } from "../../services/pools/pool-basis.ts";
+import { checkPoolBasis, poolBasisOf, poolDefinitions } from "../../services/pools/pool-basis.ts";
 import { heldTwiceErrors, missingPoolErrors, overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
 import { usesOfTaken } from "../../services/pools/taken-in-use.ts";
 import { type CompileContext, type CompiledSubmission, refusal } from "../changes/compile-context.ts";
+import { reservedValues } from "./reserved-values.ts";
 import { readUses, storedPools } from "./stored-pools.ts";
 import type { GraphStore } from "../../graph/store.ts";
 
-/** Throws Refused if a value would be held twice or outside its pool, or if pools would overlap. */
+/** Throws Refused if a value would be held twice, outside its pool or despite a reservation, or if pools would overlap. */
 export async function withPoolBasis(
   { store }: Pick<CompileContext, "store">,
   compiled: CompiledSubmission,
@@ -31,7 +33,8 @@ export async function withPoolBasis(
   if (basis === undefined) return compiled;
   const pools = await storedPools(store, definitions.values());
   const errors = poolErrors(basis, pools, [...all.services.values(), ...body.services]);
-  if (errors.length > 0) throw refusal(errors);
+  const refused = errors.length > 0 ? errors : await reservationErrors(store, basis);
+  if (refused.length > 0) throw refusal(refused);
   const unused = await unusedValues(store, state.revision, pools, takenIn(basis));
   const assumptions = {
     definitions: poolDefinitions(basis),
@@ -84,7 +87,38 @@ async function unusedValues(
   });
 }
 
-/** Reasons why a plan is stale: a device has come to use a value that it takes. */
+/** One for each value that is reserved for another instance or key. A value that the change itself frees is held, not reserved. */
+async function reservationErrors(store: GraphStore, basis: PoolBasis): Promise<readonly Diagnostic[]> {
+  const freed = new Set(basis.moves.flatMap(({ frees }) => frees.map(valueId)));
+  const taken = takenIn(basis).filter((each) => !freed.has(valueId(each)));
+  const reserved = grouped(taken.length === 0 ? [] : await reservedValues(store), valueId);
+  const errors: Diagnostic[] = [];
+  for (const { service, key, pool, value } of taken) {
+    const all = reserved.get(valueId({ pool, value })) ?? [];
+    const [first] = all;
+    if (first === undefined || all.some((each) => each.service === service && each.key === key)) continue;
+    const names = await Promise.all(first.devices.map(async (id) => (await store.device(id))?.name ?? id));
+    errors.push({
+      code: "pool-value",
+      severity: "error",
+      message: `service ${service} cannot get ${value} of pool ${pool}: it is reserved for service ${first.service}, because plan ${first.plan} may have left it on ${namesText(names)}`,
+      places: [{ kind: "field", path: service }],
+      remedy: `bring ${namesText(names)} in sync first: tenure plan create --device ${names[0] ?? ""}`,
+    });
+  }
+  return errors;
+}
+
+/** Reasons why a change is stale: a service or a device has a value that it takes. */
+export async function valuesNowTaken(store: GraphStore, basis: PoolBasis): Promise<readonly string[]> {
+  const held = checkPoolBasis(await store.desiredState({ devices: [], services: "all" }), basis);
+  return held.length > 0 ? held : valuesNowInUse(store, basis);
+}
+
+export async function valuesNowReserved(store: GraphStore, basis: PoolBasis): Promise<readonly string[]> {
+  return (await reservationErrors(store, basis)).map(({ message }) => message);
+}
+
 export async function valuesNowInUse(store: GraphStore, basis: PoolBasis | undefined): Promise<readonly string[]> {
   const unused = basis?.unused ?? [];
   if (unused.length === 0) return [];

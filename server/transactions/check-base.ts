@@ -1,12 +1,11 @@
 /** The server's part of preflight: is the plan stale, and may its devices be written now? */
 import type { BaseQuestion, BaseVerdict } from "../../contract/activities/transaction.ts";
 import { entriesFor } from "../../graph/documents/shared-documents.ts";
+import { blockedBy } from "../plans/guards.ts";
 import { fewReasons } from "../plans/staleness/device-changes.ts";
 import { type StaleCause, staleCauses } from "../plans/staleness/stale-rules.ts";
 import { planContents } from "../plans/stored-plan.ts";
 import type { ServerContext } from "../server-context.ts";
-import { pausedReasons } from "./paused-writes.ts";
-import { quarantineOf } from "./quarantine.ts";
 
 export async function checkBase(context: ServerContext, question: BaseQuestion): Promise<BaseVerdict> {
   const { store } = context;
@@ -21,11 +20,7 @@ export async function checkBase(context: ServerContext, question: BaseQuestion):
   const reasons = fewReasons([...stale, ...failedImports]);
   if (reasons.length > 0) return { kind: "stale", reasons };
   if (devices.length === 0) return { kind: "valid" };
-  const quarantined = await Promise.all(devices.map((device) => quarantineOf(store, device)));
-  const blocked = [
-    ...quarantined.filter((reason) => reason !== undefined).slice(0, 3),
-    ...fewReasons(await pausedReasons(store, entriesFor(sections, writes))),
-  ];
+  const blocked = fewReasons(await blockedBy(store, { devices, writes: entriesFor(sections, writes) }));
   return blocked.length === 0 ? { kind: "valid" } : { kind: "paused", reasons: blocked };
 }
 

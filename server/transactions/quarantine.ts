@@ -29,6 +29,18 @@ export async function quarantineOf(store: GraphStore, id: string): Promise<strin
   return condition?.status === "true" ? condition.message : undefined;
 }
 
+/** The first few, each with its remedy. */
+export async function quarantineReasons(store: GraphStore, devices: readonly string[]): Promise<readonly string[]> {
+  const reasons: string[] = [];
+  for (const id of devices) {
+    const reason = reasons.length < 3 ? await quarantineOf(store, id) : undefined;
+    if (reason === undefined) continue;
+    const command = `tenure device resolve ${(await store.device(id))?.name ?? id}`;
+    reasons.push(reason.includes(command) ? reason : `${reason}. Run: ${command}`);
+  }
+  return reasons;
+}
+
 export async function recordQuarantine(store: GraphStore, { record: header, progress }: OpenDevice): Promise<void> {
   const { device, state } = progress;
   if (isUnresolved(progress)) {

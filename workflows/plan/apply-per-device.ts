@@ -44,7 +44,7 @@ export async function applyPerDevice(run: PlanRun, made: MadePlan): Promise<void
   run.unstarted = isSmall ? devices.length : 1;
   await enter(run, PlanState.applying);
   const work = isSmall
-    ? { devices: devices.map(({ device }) => device), targets: devices, unreachable }
+    ? { devices: [...devices, ...unreachable].map(({ device }) => device), targets: devices, unreachable }
     : await graph.scheduleRollout(attemptOf(run));
   const ended = await commitUnderLocks(run, made, work.devices);
   const common = transactionInput(run, made, { transaction: attemptId(run.input), devices: [], body: undefined });

@@ -35,7 +35,7 @@ import { createMutex } from "../../../graph/mutex.ts";
 import { type UnsentLinks, withUnsentStatuses } from "../../../services/ownership/unsent-nodes.ts";
 import { deviceChange } from "../../changes/unsent-nodes.ts";
 import type { AcceptedSection } from "../../../contract/planned-devices.ts";
-import { passGate } from "../../compliance/plan-gate.ts";
+import { admit } from "../../plans/guards.ts";
 import { desiredItemsFor, isReplaced, recordUncompared, replacedRefusal } from "../lifecycle/replacement.ts";
 
 /** Of the configurations that are imported at once: about 20 of 10,000 leafs. An import holds some 50 bytes for each. */
@@ -65,7 +65,8 @@ export function observationSteps(
       );
       const observed = await inGroups(devices, (each) => acceptedDevice(context, state, each));
       const accepted = await bodyOfObservation(context, state, observed, { kind: "accept", plan });
-      const { body } = await passGate(context, state, { body: accepted });
+      const proposal = { body: accepted, explanations: [], devices: [], wishes: [] };
+      const { body } = (await admit(context, { state, proposal })).proposal;
       const digest = await context.store.documents.put(canonicalText(body));
       return {
         proposal: digest,

@@ -3,7 +3,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { type ScopedRole, scopeFor } from "../../../model/scoped-roles.ts";
 import type { Proposal } from "../../../services/ownership/propose.ts";
 import { refusal } from "../../changes/compile-context.ts";
-import { bodyReach, deviceReach, joinReach } from "./reach.ts";
+import { changeReach } from "./reach.ts";
 import { type ScopedActor, rolesOfUser, scopeRefusal } from "./scope-refusal.ts";
 
 type ScopeDiagnosticCode = "out-of-scope";
@@ -19,7 +19,8 @@ export async function refuseOutOfScope(
   { submissionId, ...who }: ScopedActor & { readonly submissionId: string },
   { devices, body }: Proposal,
 ): Promise<void> {
-  const reason = await scopeRefusal(store, who, joinReach([deviceReach(devices), await bodyReach(store, body)]));
+  const unreachable = devices.map((device) => ({ device }));
+  const reason = await scopeRefusal(store, who, await changeReach(store, { sections: [], unreachable, body }));
   if (reason === undefined) return;
   const message = `the change is out of scope: ${reason}`;
   await store.audit.record({

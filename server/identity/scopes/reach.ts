@@ -4,6 +4,7 @@ import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { RevisionBody, ServiceState } from "../../../services/desired-state.ts";
 import { instancesEqual } from "../../../services/ownership/instance-differences.ts";
+import { type PlanParts, planScope } from "../../plans/plan-scope.ts";
 import { planContents } from "../../plans/stored-plan.ts";
 
 export interface Reach {
@@ -31,7 +32,10 @@ export function serviceReach({ name, targets }: Pick<ServiceState, "name" | "tar
 }
 
 /** A changed service counts with its old and its new targets, because its parameters hold for all of them. */
-export async function bodyReach(store: GraphStore, body: RevisionBody): Promise<Reach> {
+export async function changeReach(store: GraphStore, parts: PlanParts): Promise<Reach> {
+  const { body } = parts;
+  const devices = deviceReach(planScope(parts).map(({ device }) => device));
+  if (body === undefined) return devices;
   const services = new Map((body.services.length === 0 ? [] : await store.services()).map((each) => [each.name, each]));
   const targets = body.services.flatMap((write) => {
     const present = services.get(write.name);
@@ -39,24 +43,17 @@ export async function bodyReach(store: GraphStore, body: RevisionBody): Promise<
     if (present === undefined) return [write];
     return instancesEqual(present, write) ? [] : [present, write];
   });
-  const written = body.devices.filter(
-    ({ moduleSet, put, remove, putLinks, removeLinks }) =>
-      moduleSet !== undefined || put.length + remove.length + putLinks.length + removeLinks.length > 0,
-  );
   const documents = [...body.definitions.map(({ name }) => name), ...(body.removedDefinitions ?? [])];
   return joinReach([
-    deviceReach([...written.map(({ device }) => device), ...(body.removedDevices ?? [])]),
+    devices,
     ...targets.map(serviceReach),
     fleetReach(...documents.map((name) => `the shared document ${name}`)),
   ]);
 }
 
-/** Includes the devices that could not be read, and those on which only ownership changes. */
 export async function planReach(store: GraphStore, plan: PlanRecord): Promise<Reach> {
   if (plan.direction === "export") return fleetReach("the goal file of a host");
-  const { sections, unreachable } = await planContents(store, plan);
-  const planned = deviceReach([...sections, ...unreachable].map(({ device }) => device));
-  if (plan.body === undefined) return planned;
-  const body = await sharedDocument<RevisionBody>((digest) => store.documents.getText(digest), plan.body);
-  return joinReach([planned, await bodyReach(store, body)]);
+  const read = (digest: string): Promise<string> => store.documents.getText(digest);
+  const body = plan.body === undefined ? undefined : await sharedDocument<RevisionBody>(read, plan.body);
+  return changeReach(store, { ...(await planContents(store, plan)), body });
 }

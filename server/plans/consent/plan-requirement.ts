@@ -1,14 +1,15 @@
 /** The approvals that a plan needs, by the present labels and services. */
-import { type ApprovalPolicy, type PlanInQuestion, requirementOf } from "../../../plan/approval/approval-policy.ts";
+import { type ApprovalPolicy, type DeviceInQuestion, requirementOf } from "../../../plan/approval/approval-policy.ts";
 import { type TouchedService, consentOf, hasOwnerRules } from "../../../plan/approval/team-consent.ts";
-import type { PlanDirection, PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
-import { POLICY_CLASSES, type PolicyClass } from "../../../plan/operation.ts";
+import type { PlanDirection, PlanHeader } from "../../../plan/documents/plan-document.ts";
+import { planScope } from "../plan-scope.ts";
+import { devicesLackingChange } from "../unfinished-plans.ts";
+import { deviceImpact } from "./device-impact.ts";
 import { type ConsentContext, type PlanChanges, touchedServices } from "./touched-teams.ts";
 import { unknownStoredTeam } from "./unknown-team.ts";
 
 interface Question extends PlanChanges {
   readonly direction: PlanDirection;
-  readonly sections: readonly (PlanChanges["sections"][number] & Pick<PlanSection, "impact">)[];
   /** Leaves a service out. */
   readonly isCovered?: (touch: TouchedService) => boolean;
 }
@@ -19,31 +20,26 @@ export async function planRequirement(
   policy: ApprovalPolicy,
   question: Question,
 ): Promise<Pick<PlanHeader, "approval" | "consent">> {
-  const { direction, sections, body, isCovered = () => false } = question;
-  const { store } = context;
-  const described = async (id: string, impact: readonly PolicyClass[]): Promise<PlanInQuestion["devices"][number]> => {
-    const { name = id, labels } = (await store.device(id)) ?? {};
-    return { name, labels, impact };
-  };
-  // For the policy, decommissioning is a deletion that concerns the whole device.
-  const devices = await Promise.all(
-    (body?.removedDevices ?? []).map((id) => described(id, ["whole-device", "delete"])),
-  );
-  for (const { device, impact } of sections) {
-    devices.push(
-      await described(
-        device,
-        POLICY_CLASSES.filter((each) => each in impact),
-      ),
-    );
+  const { direction, isCovered = () => false } = question;
+  const scope = planScope(question);
+  const read = scope.flatMap(({ device, section }) => (section === undefined ? [] : device));
+  const lacking = direction === "enforce" ? await devicesLackingChange(context.store, read) : undefined;
+  const asksImpact = policy.rules.some(({ impact }) => impact !== undefined);
+  const devices: DeviceInQuestion[] = [];
+  const deleting: DeviceInQuestion[] = [];
+  for (const each of scope) {
+    const { name = each.device, labels } = (await context.store.device(each.device)) ?? {};
+    const impact = asksImpact ? await deviceImpact(context, each) : [];
+    devices.push({ name, labels, impact, completesChange: lacking?.has(each.device) === true });
+    // A team loses its node also if the device lacks it, so that no operation deletes it.
+    if (each.writes !== undefined && each.writes.remove.length > 0) deleting.push({ name, labels, impact: ["delete"] });
   }
-  if (!hasOwnerRules(policy)) return { approval: requirementOf(policy, { direction, devices }) };
-  const touched = (await touchedServices(context, question)).filter((touch) => !isCovered(touch));
-  // A deletion from desired state needs no operation if the device lacks the node or could not be read.
-  const written = await Promise.all(
-    (body?.devices ?? []).map(({ device, remove }) => described(device, remove.length > 0 ? ["delete"] : [])),
+  const touched = hasOwnerRules(policy) ? await touchedServices(context, question) : [];
+  const verdict = consentOf(
+    policy,
+    { direction, devices: [...devices, ...deleting] },
+    touched.filter((each) => !isCovered(each)),
   );
-  const verdict = consentOf(policy, { direction, devices: [...devices, ...written] }, touched);
   if (verdict.kind === "unknown-team") throw unknownStoredTeam(policy, verdict);
   const { teams } = verdict;
   return {

@@ -1,6 +1,8 @@
 /** A plan's requirement is fixed by its digest, so the plan is stale once labels or services would raise it. */
+import { digestOf } from "../../../graph/canonical-json.ts";
 import { entriesFor, sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
+import type { GraphStore } from "../../../graph/store.ts";
 import { selectorLabels } from "../../../model/device-selector.ts";
 import { type ApprovalPolicy, asksMore } from "../../../plan/approval/approval-policy.ts";
 import { describeNeeds } from "../../../plan/approval/approvals.ts";
@@ -13,12 +15,11 @@ import { RefusedError } from "../../refused-error.ts";
 import { planContents } from "../stored-plan.ts";
 import { planRequirement } from "./plan-requirement.ts";
 import type { ConsentContext } from "./touched-teams.ts";
-import { sectionFacts } from "../plan-document.ts";
-import { inGroups } from "../../in-groups.ts";
 
 interface Remaining {
+  readonly record: PlanRecord;
   /** The revision body, if it is still to be committed. All devices count then. */
-  readonly body: string | undefined;
+  readonly body: RevisionBody | undefined;
   readonly devices: readonly string[];
 }
 
@@ -30,40 +31,40 @@ export function variableRules(policy: ApprovalPolicy | undefined): ApprovalPolic
   return policy === undefined || rules.length === 0 ? undefined : { ...policy, author: "may-approve", rules };
 }
 
+export async function labelsDigest(store: GraphStore): Promise<string> {
+  return digestOf(JSON.stringify(["labels", (await store.devices()).map(({ name, labels }) => [name, labels])]));
+}
+
 export async function raisedRequirement(
-  context: ConsentContext,
-  policy: ApprovalPolicy,
-  plan: PlanRecord,
-  { body, devices }: Remaining,
-): Promise<string | undefined> {
+  context: ConsentContext & { readonly approvalPolicy?: ApprovalPolicy },
+  { record: plan, body, devices }: Remaining,
+): Promise<readonly string[]> {
   const { approval: fixed, direction } = plan;
-  if (fixed === undefined || direction === "export") return undefined;
-  const { sections, submission } = await planContents(context.store, plan);
+  const policy = variableRules(context.approvalPolicy);
+  if (policy === undefined || fixed === undefined || direction === "export") return [];
+  const { sections, unreachable, submission } = await planContents(context.store, plan);
   const own = plan.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, plan.body);
   // Once the body is committed, the teams that the plan itself assigned are stored.
   const assigned = new Map(
     body === undefined && hasOwnerRules(policy) ? own?.services.map((write) => [write.name, teamOf(write)]) : [],
   );
-  const remaining = await inGroups(body === undefined ? entriesFor(sections, devices) : sections, async (each) => ({
-    ...each,
-    impact: (await sectionFacts(context.store, each.section)).impact,
-  }));
   try {
     const { approval, consent = [] } = await planRequirement(context, policy, {
       direction,
-      sections: remaining,
-      body: body === undefined ? undefined : own,
+      ...(body === undefined ? { sections: entriesFor(sections, devices) } : { sections, unreachable, body }),
       isOwnershipOnly: ownershipMode(submission) !== undefined,
       isCovered: ({ service, team }) => assigned.get(service) === team,
     });
     const added = consent.find(({ team, approvals }) => approvals > (fixed.teams?.[team] ?? 0));
     if (added !== undefined)
-      return `team ${added.team} must now approve, because the plan ${added.because.slice(0, 1).map(reasonText).join("")}`;
-    if (!asksMore(approval, fixed)) return undefined;
+      return [
+        `team ${added.team} must now approve, because the plan ${added.because.slice(0, 1).map(reasonText).join("")}`,
+      ];
+    if (!asksMore(approval, fixed)) return [];
     const author = approval.author === "may-approve" ? "" : ", not from its author";
-    return `labels or the approval policy changed, and the plan now needs ${describeNeeds(approval)}${author}`;
+    return [`labels or the approval policy changed, and the plan now needs ${describeNeeds(approval)}${author}`];
   } catch (error) {
-    if (error instanceof RefusedError) return error.message;
+    if (error instanceof RefusedError) return [error.message];
     throw error;
   }
 }

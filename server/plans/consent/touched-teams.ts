@@ -5,7 +5,6 @@ import { grouped } from "../../../model/grouped.ts";
 import type { TouchedService } from "../../../plan/approval/team-consent.ts";
 import { type PlanSection, sectionFormat } from "../../../plan/documents/plan-document.ts";
 import type { DesiredDevice, DeviceWrites, RevisionBody } from "../../../services/desired-state.ts";
-import { changedNodes } from "../../../services/ownership/changed-nodes.ts";
 import {
   type NodeChange,
   type Teams,
@@ -14,14 +13,11 @@ import {
   teamOf,
   touchedOnDevice,
 } from "../../../services/teams/touched-services.ts";
-import type { ServerContext } from "../../server-context.ts";
+import { type PlanParts, type ScopeContext, desiredChanges, planScope } from "../plan-scope.ts";
 
-export type ConsentContext = Pick<ServerContext, "store" | "read" | "schemaOf">;
+export type ConsentContext = ScopeContext & { readonly read: (digest: string) => Promise<string> };
 
-export interface PlanChanges {
-  readonly sections: readonly { readonly device: string; readonly section: string }[];
-  /** The revision body, if it is still to be committed. */
-  readonly body: RevisionBody | undefined;
+export interface PlanChanges extends PlanParts {
   readonly isOwnershipOnly: boolean;
 }
 
@@ -29,17 +25,15 @@ export interface PlanChanges {
 export async function touchedServices(context: ConsentContext, plan: PlanChanges): Promise<readonly TouchedService[]> {
   const { store } = context;
   const { body } = plan;
-  const sections = new Map(plan.sections.map(({ device, section }) => [device, section]));
-  const writes = new Map(body?.devices.map((each) => [each.device, each]));
   const byNodes: TouchedService[] = [];
-  for (const id of [...new Set([...sections.keys(), ...writes.keys()])].sort()) {
-    const device = await store.desiredDevice(id);
+  for (const each of planScope(plan)) {
+    const device = await store.desiredDevice(each.device);
     const teams = await teamsOf(context, device?.links.map(({ service }) => service) ?? []);
     if (device === undefined || teams.size === 0) continue;
     const changes = [
-      ...(await sectionChanges(context, sections.get(id))),
-      ...(await desiredChanges(context, device, writes.get(id))),
-      ...(plan.isOwnershipOnly ? ownershipChanges(device, writes.get(id)) : []),
+      ...(await sectionChanges(context, each.section)),
+      ...(await desiredChanges(context, each)),
+      ...(plan.isOwnershipOnly ? ownershipChanges(device, each.writes) : []),
     ];
     byNodes.push(...touchedOnDevice(device, changes, teams));
   }
@@ -82,15 +76,6 @@ async function sectionChanges({ read }: ConsentContext, digest: string | undefin
     { op, path },
     ...implied.map((gone) => ({ op: "delete" as const, path: gone.path })),
   ]);
-}
-
-/** Desired state also changes where no operation is needed: the device has the value, or could not be read. */
-async function desiredChanges(
-  { schemaOf }: ConsentContext,
-  device: DesiredDevice,
-  writes: DeviceWrites | undefined,
-): Promise<readonly NodeChange[]> {
-  return writes === undefined ? [] : changedNodes(device, await schemaOf(device.moduleSet), writes);
 }
 
 function ownershipChanges({ links }: DesiredDevice, writes: DeviceWrites | undefined): readonly NodeChange[] {

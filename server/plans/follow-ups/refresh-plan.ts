@@ -9,6 +9,7 @@ import type { RequestContext } from "../../request-context.ts";
 import { conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { readHeader, readSection } from "../plan-document.ts";
+import { planScope } from "../plan-scope.ts";
 import { driftSource, startPlan } from "../start-plan.ts";
 import { type PlanContents, appliedDevices, committedRevision, planContents } from "../stored-plan.ts";
 
@@ -66,14 +67,10 @@ export async function refreshPlan(
   });
 }
 
-async function remainingDevices(
-  store: GraphStore,
-  plan: string,
-  { sections, unreachable }: PlanContents,
-): Promise<readonly string[]> {
+async function remainingDevices(store: GraphStore, plan: string, contents: PlanContents): Promise<readonly string[]> {
   const applied = await appliedDevices(store, plan);
   const managed = new Set((await store.devices()).map(({ id }) => id));
-  const devices = [...sections, ...unreachable]
+  const devices = planScope(contents)
     .map(({ device }) => device)
     .filter((id) => managed.has(id) && !applied.has(id));
   if (devices.length === 0) throw conflict("wrong-state", `plan ${plan} has no devices left to plan for`);

@@ -67,7 +67,8 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       const leaving = await decommissionedDevices(context, request);
       const requirement = await planRequirement(context, context.approvalPolicy, {
         direction: request.direction,
-        sections: named.map((each, index) => ({ ...each, impact: risks[index]?.impact ?? {} })),
+        sections,
+        unreachable: request.unreachable,
         body: request.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, request.body),
         isOwnershipOnly: ownershipOnly !== undefined,
       });

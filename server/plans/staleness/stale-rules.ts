@@ -1,4 +1,4 @@
-/** The rules by which the server finds a plan stale. Preflight and `staleBecause` both apply them. */
+/** The rules by which the server finds a plan stale, the guards among them. Preflight and `staleBecause` both apply them. */
 import type { ProposalDocument } from "../../../contract/documents.ts";
 import { entriesFor, sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
@@ -6,15 +6,11 @@ import type { PlanView } from "../../../graph/reads.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";
-import { complianceStaleness, unversionedInputs } from "../../compliance/plan-gate.ts";
 import { IMPORTED } from "../../devices/record-condition.ts";
-import { valuesNowInUse } from "../../pools/pool-guard.ts";
 import { rekeyStaleness } from "../../secrets/last-rotation.ts";
 import { type GoalContext, changedWrite, hasChangedGoal } from "./changed-goals.ts";
 import { lifecycleStaleness, removedReasons } from "../../devices/lifecycle/decommission-proposal.ts";
-import { raisedRequirement, variableRules } from "../consent/raised-requirement.ts";
-import { digestOf } from "../../../graph/canonical-json.ts";
-import { commitStaleness } from "../../commits/origins.ts";
+import { staleBecause } from "../guards.ts";
 import { planCommit } from "../stored-plan.ts";
 
 export type StaleCause =
@@ -45,13 +41,24 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
   const { devices = sections.map(({ device }) => device) } = question;
   for (const text of await rekeyStaleness(store, view.opened, devices[0] ?? sections[0]?.device))
     yield { kind: "key-rotated", text };
-  const removed =
-    body === undefined ? [] : await lifecycleStaleness(store, await sharedDocument<RevisionBody>(context.read, body));
-  for (const text of removed) yield { kind: "basis", text };
+  const pending = body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, body);
+  const removed = pending === undefined ? [] : await lifecycleStaleness(store, pending);
+  yield* basisCauses(removed);
   if (removed.length > 0) return;
-  if (body !== undefined)
-    for (const text of await commitStaleness(store, await planCommit(store, view.plan))) yield { kind: "basis", text };
   const change = body ?? (await assertedBody(context, view.plan));
+  // A body that is committed needs its whole basis, whichever devices the transaction covers.
+  const only = body === undefined && question.devices?.length !== 0 ? question.devices : undefined;
+  const changed = change === undefined ? [] : await reuse(undefined, () => changedBasis(context, change, only));
+  const guarded = await staleBecause(context, {
+    commit: pending && (await planCommit(store, view.plan)),
+    // A body cannot be judged against a state that it no longer fits.
+    ...(changed.length === 0 && { body: pending, plan: { record: view.plan, devices } }),
+    async reuse(ask, otherInputs) {
+      const causes = await question.reuse?.(undefined, async () => basisCauses(await ask()), await otherInputs());
+      return causes?.flatMap((cause) => ("text" in cause ? cause.text : [])) ?? ask();
+    },
+  });
+  yield* basisCauses(guarded);
   for (const device of devices) {
     for (const text of await removedReasons(store, [device])) yield { kind: "device-changed", device, text };
     if ((await store.condition({ kind: "device", id: device }, IMPORTED))?.status === "false")
@@ -61,27 +68,10 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
       if (change === undefined) yield* await reuse(device, () => changedGoal(context, view.plan, section));
     }
   }
-  // A body that is committed needs its whole basis, whichever devices the transaction covers.
-  const only = body === undefined && question.devices?.length !== 0 ? question.devices : undefined;
-  const changed = change === undefined ? [] : await reuse(undefined, () => changedBasis(context, change, only));
   yield* changed;
-  if (body !== undefined && changed.length === 0)
-    yield* await reuse(undefined, () => brokenRules(context, body), await unversionedInputs(store));
-  const policy = variableRules(context.approvalPolicy);
-  if (policy === undefined || changed.length > 0) return;
-  const raised = async (): Causes => {
-    const text = await raisedRequirement(context, policy, view.plan, { body, devices });
-    return text === undefined ? [] : [{ kind: "basis", text }];
-  };
-  yield* await (question.reuse?.(undefined, raised, await labelsDigest(store)) ?? raised());
 }
 
-async function labelsDigest(store: GoalContext["store"]): Promise<string> {
-  return digestOf(JSON.stringify(["labels", (await store.devices()).map(({ name, labels }) => [name, labels])]));
-}
-
-async function brokenRules(context: GoalContext, body: string): Causes {
-  const reasons = await complianceStaleness(context, await sharedDocument<RevisionBody>(context.read, body));
+function basisCauses(reasons: readonly string[]): readonly StaleCause[] {
   return reasons.map((text) => ({ kind: "basis", text }));
 }
 
@@ -99,11 +89,7 @@ async function changedBasis({ store, read }: GoalContext, body: string, only: re
     devices: basis.devices.map((each) => each.device),
     services: basis.pools === undefined ? basis.services.map((each) => each.name) : "all",
   });
-  const reasons = checkBasis(state, basis);
-  return (reasons.length > 0 ? reasons : await valuesNowInUse(store, basis.pools)).map((text) => ({
-    kind: "basis",
-    text,
-  }));
+  return basisCauses(checkBasis(state, basis));
 }
 
 /**

@@ -7,6 +7,7 @@ import type { TransactionRecord } from "../../../contract/transaction-record.ts"
 import { DEFAULT_MAX_DEVICES, attemptId } from "../../../contract/workflows.ts";
 import type { NamedDevice } from "../../../contract/workflows/fleet.ts";
 import { loadList, storeList } from "../../../graph/documents/stored-list.ts";
+import { planScope } from "../../plans/plan-scope.ts";
 import { planContents } from "../../plans/stored-plan.ts";
 import { storedRollout } from "./stored-rollout.ts";
 import type { PlanView } from "../../../graph/reads.ts";
@@ -67,7 +68,8 @@ async function scheduleRollout(
   store: GraphStore,
   attempt: PlanAttempt,
 ): ReturnType<RolloutActivities["scheduleRollout"]> {
-  const rollout = await storedRollout(store, (await planOf(store, attempt)).plan);
+  const { plan } = await planOf(store, attempt);
+  const rollout = await storedRollout(store, plan);
   const { batches = [[]], canary = false, waitSeconds = 0, maxFailures } = rollout ?? {};
   const places = new Map(batches.flatMap((ids, batch) => ids.map((id, place) => [id, { batch, place }] as const)));
   const devices = await attemptDevices(store, attempt);
@@ -82,7 +84,7 @@ async function scheduleRollout(
     schedule: { ...terms, queue: await storeList(store, queue) },
     devices: await storeList(
       store,
-      queue.map(({ device }) => device),
+      planScope(await planContents(store, plan)).map(({ device }) => device),
     ),
   };
 }

@@ -1,11 +1,13 @@
-/** Random histories of puts, removals, open plans, rejections and rollbacks on a real store. */
+/** Random histories of puts, removals, open plans, rejections, rollbacks and devices that miss a plan, on a real store. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { CompiledProposal } from "../../../contract/activities/plan.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import type { Submission } from "../../../contract/workflows.ts";
+import { recordMatch } from "../../../server/devices/record-condition.ts";
 import { extentOfVersion, indexOf } from "../../../services/pools/extent.ts";
 import { holdingsOf } from "../../../services/pools/holdings.ts";
+import { planRecord } from "../../support/graph-bodies.ts";
 import { customer, documents, pool, portDefinition } from "../../support/pool-documents.ts";
 import { runCount, testSeed } from "../../support/seed.ts";
 import { ServiceLab } from "../../support/service-lab.ts";
@@ -41,6 +43,10 @@ const step = fc.record({
   change,
   wait: fc.constantFrom(0, 0, 1, 2, 4),
   reject: fc.constantFrom(false, false, false, false, true),
+  /** Devices that do not get the plan. */
+  missedBy: fc.subarray(DEVICES),
+  /** A device that is brought in sync before the step. */
+  synced: fc.option(fc.constantFrom(...DEVICES), { freq: 2 }),
 });
 
 async function planOf(lab: ServiceLab, given: Change): Promise<CompiledProposal> {
@@ -75,27 +81,76 @@ async function expectHeldOnce(lab: ServiceLab): Promise<ReadonlyMap<string, stri
   return new Map(holdings.map(({ service, key, value }) => [`${service} ${key}`, value]));
 }
 
-test("no value is ever held twice, and only a rollback changes the value of a key", async () => {
+/** The values on each device, as `SERVICE KEY` by value. A device that is behind keeps what it had. */
+class Network {
+  readonly #lab: ServiceLab;
+  readonly #values = new Map<string, ReadonlyMap<string, string>>();
+  readonly #behind = new Set<string>();
+  #plans = 0;
+
+  constructor(lab: ServiceLab) {
+    this.#lab = lab;
+  }
+
+  async sync(device: string): Promise<void> {
+    const { store } = this.#lab;
+    const held = holdingsOf((await store.services()).filter(({ targets }) => targets.includes(`d-${device}`)));
+    this.#values.set(device, new Map(held.map(({ service, key, value }) => [value, `${service} ${key}`])));
+    this.#behind.delete(device);
+    await recordMatch(store, `d-${device}`, await store.currentRevision());
+  }
+
+  /** Applies it as a per-device plan. A device that is behind misses it too. */
+  async apply(proposal: CompiledProposal, missedBy: readonly string[]): Promise<"committed" | "stale"> {
+    const { store } = this.#lab;
+    const plan = `p-${String((this.#plans += 1))}`;
+    const { kind } = await this.#lab.commit(proposal, `plan/${plan}/revision`);
+    if (kind === "stale") return kind;
+    await store.putPlan({ plan: planRecord(plan, { body: proposal.body, policy: "per-device" }), state: "applying" });
+    for (const device of missedBy) this.#behind.add(device);
+    for (const device of DEVICES) if (!this.#behind.has(device)) await this.sync(device);
+    return kind;
+  }
+
+  /** Who has this value on a device. */
+  holdersOf(value: string): readonly string[] {
+    return [...new Set([...this.#values.values()].flatMap((each) => each.get(value) ?? []))];
+  }
+}
+
+test("no value is ever held twice or taken from a device that is behind, and only a rollback changes the value of a key", async () => {
   const seen = { committed: 0, stale: 0, refused: 0 };
   const history = fc.asyncProperty(fc.array(step, { minLength: 25, maxLength: 30 }), async (steps) => {
     const lab = await ServiceLab.open();
     try {
       for (const device of DEVICES) await lab.add(device);
       await lab.record(documents(pool(1, 6), portDefinition('allocate("ids", k)', { for: "k in params.keys" })));
-      const open: { readonly plan: CompiledProposal; readonly due: number; readonly kind: Change["kind"] }[] = [];
+      const open: {
+        readonly plan: CompiledProposal;
+        readonly due: number;
+        readonly kind: Change["kind"];
+        readonly missedBy: readonly string[];
+      }[] = [];
+      const network = new Network(lab);
       let before = await expectHeldOnce(lab);
-      for (const [now, { change: given, wait, reject }] of steps.entries()) {
+      for (const [now, { change: given, wait, reject, missedBy, synced }] of steps.entries()) {
+        if (synced !== null) await network.sync(synced);
         try {
           const plan = await planOf(lab, given);
-          if (!reject) open.push({ plan, due: now + wait, kind: given.kind });
+          if (!reject) open.push({ plan, due: now + wait, kind: given.kind, missedBy });
         } catch (error) {
           expect(error).toMatchObject({ type: FailureType.refused });
           seen.refused += 1;
         }
         expect(await expectHeldOnce(lab)).toEqual(before);
-        for (const { plan, kind } of open.filter(({ due }) => due === now)) {
-          seen[(await lab.commit(plan)).kind] += 1;
+        for (const { plan, kind, missedBy } of open.filter(({ due }) => due === now)) {
+          const unheld = ["1", "2", "3", "4", "5", "6", "7", "8"].filter(
+            (each) => ![...before.values()].includes(each),
+          );
+          const left = new Map(unheld.map((value) => [value, network.holdersOf(value)]));
+          seen[await network.apply(plan, missedBy)] += 1;
           const after = await expectHeldOnce(lab);
+          for (const [slot, value] of after) if (left.get(value)?.length) expect(left.get(value)).toContain(slot);
           if (kind !== "rollback") for (const [slot, value] of after) expect(before.get(slot) ?? value).toBe(value);
           before = after;
         }

@@ -3,6 +3,10 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { CompiledProposal } from "../../../contract/activities/plan.ts";
 import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { valuesNowInUse } from "../../../server/pools/pool-guard.ts";
+import { staleCauses } from "../../../server/plans/staleness/stale-rules.ts";
+import { ServerContext } from "../../../server/server-context.ts";
+import { createRegistry } from "../../../worker/providers.ts";
+import { recordMatch } from "../../../server/devices/record-condition.ts";
 import { getPool } from "../../../server/pools/pool-views.ts";
 import { listServices } from "../../../server/services/service-views.ts";
 import { serviceStates } from "../../../services/service-states.ts";
@@ -264,6 +268,50 @@ describe("open plans", () => {
     await put(customer("c"));
     expect(await held()).toEqual({ b: "11", c: "10" });
   });
+});
+
+test("case 301: a reserved value makes an open plan stale, and refuses a rollback, a revert and a record", async () => {
+  const { store } = lab;
+  const contents = await store.documents.put('{"sections":[],"unreachable":[{"device":"d-r1"},{"device":"d-r2"}]}');
+  const open = (id: string, { body }: CompiledProposal, state: "waiting" | "applying") =>
+    store.putPlan({ plan: planRecord(id, { body, contents }), state });
+  const removeBy = async (id: string, service: string, state: "applied" | "partial"): Promise<void> => {
+    const removal = await lab.submit({ kind: "remove", service });
+    await open(id, removal, "applying");
+    await lab.commit(removal, `plan/${id}/revision`);
+    await store.recordPlanState({
+      plan: id,
+      state,
+      actor: "ada",
+      comment: undefined,
+      reason: undefined,
+      revision: await store.currentRevision(),
+    });
+  };
+  await put(pool(10, 19), portDefinition(), customer("old"));
+  const to = await store.currentRevision();
+  await removeBy("p-1", "old", "applied");
+  const early = await plan(customer("early"));
+  await open("p-2", early, "waiting");
+  await put(customer("late", ["r2"]));
+  await removeBy("p-3", "late", "partial");
+  const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const staleness = async (): Promise<unknown[]> => {
+    const causes = [];
+    const question = { view: (await store.plan("p-2"))!, sections: [], body: early.body };
+    for await (const cause of staleCauses(context, question)) causes.push("text" in cause && cause.text);
+    return causes;
+  };
+
+  const reserved = [expect.stringContaining("reserved for service late, because plan p-3 may have left it on r2")];
+  expect(await staleness()).toEqual(reserved);
+  expect(await lab.commit(early)).toEqual({ kind: "stale", reasons: reserved });
+  expect(await errors(lab.submit({ kind: "revert", plan: "p-1" }))).toEqual(reserved);
+  expect(await errors(lab.submit({ kind: "rollback", to, devices: "all" }))).toEqual(reserved);
+  expect((await lab.submit({ kind: "revert", plan: "p-3" })).services).toEqual(["late"]);
+
+  await recordMatch(store, "d-r2", await store.currentRevision());
+  expect(await staleness()).toEqual([]);
 });
 
 test("a rollback restores values, but not one that another service keeps", async () => {

@@ -1,0 +1,71 @@
+/** The devices that a running or partial plan has left different from desired state. */
+import { PlanState } from "../../contract/plan-state.ts";
+import { sharedDocument } from "../../graph/documents/shared-documents.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import { isLostDocument } from "../../graph/store-error.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import type { DeviceId, RevisionBody } from "../../services/desired-state.ts";
+import { IN_SYNC } from "../devices/device-views.ts";
+import { seenRevision } from "../devices/record-condition.ts";
+import { changesDevice } from "./plan-scope.ts";
+import { committedRevision } from "./stored-plan.ts";
+
+interface UnfinishedPlan {
+  readonly view: PlanView;
+  readonly body: RevisionBody;
+  /** Undefined if the body was not committed. */
+  readonly revision: number | undefined;
+}
+
+/** Those that change desired state, unless they were pruned. */
+export async function* unfinishedPlans(store: GraphStore): AsyncGenerator<UnfinishedPlan> {
+  for (const view of await store.plans([PlanState.applying, PlanState.partial])) {
+    if (view.plan.body === undefined) continue;
+    try {
+      const body = await sharedDocument<RevisionBody>((digest) => store.documents.getText(digest), view.plan.body);
+      yield { view, body, revision: await committedRevision(store, view) };
+    } catch (error) {
+      if (!isLostDocument(error)) throw error;
+    }
+  }
+}
+
+const UNDONE: ReadonlySet<string> = new Set(["not-applied", "rolled-back", "compensated"]);
+
+/** Which of these devices may be on the other side of the plan than desired state is. */
+export async function devicesBehind(
+  store: GraphStore,
+  { view: { plan, latest }, revision }: UnfinishedPlan,
+  devices: readonly DeviceId[],
+): Promise<ReadonlySet<DeviceId>> {
+  const behind = new Set<DeviceId>();
+  if (devices.length === 0) return behind;
+  const outcomes = new Map((await store.outcomes(plan.plan)).map(({ device, outcome }) => [device, outcome.kind]));
+  for (const id of new Set(devices)) {
+    const outcome = outcomes.get(id) ?? "not-applied";
+    if (revision === undefined ? UNDONE.has(outcome) : outcome === "applied") continue;
+    if (((await store.device(id))?.state ?? "removed") === "removed") continue;
+    // Later drift does not put a device behind again.
+    if (revision !== undefined && ((await seenRevision(store, id)) ?? 0) >= revision) continue;
+    const sync = await store.condition({ kind: "device", id }, IN_SYNC);
+    const isLater = revision === undefined ? (sync?.time ?? "") >= latest.time : (sync?.revision ?? 0) >= revision;
+    if (sync?.status !== "true" || !isLater) behind.add(id);
+  }
+  return behind;
+}
+
+/** Which of these devices have yet to get a change that a plan has committed. */
+export async function devicesLackingChange(
+  store: GraphStore,
+  ids: readonly DeviceId[],
+): Promise<ReadonlySet<DeviceId>> {
+  const [asked, lacking] = [new Set(ids), new Set<DeviceId>()];
+  for await (const plan of unfinishedPlans(store)) {
+    if (plan.revision === undefined || plan.view.plan.direction !== "change") continue;
+    const changed = plan.body.devices.flatMap((each) =>
+      asked.has(each.device) && changesDevice(each) ? each.device : [],
+    );
+    for (const id of await devicesBehind(store, plan, changed)) lacking.add(id);
+  }
+  return lacking;
+}
