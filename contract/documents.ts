@@ -77,7 +77,11 @@ export interface ProposalDocument {
   /** Digest of the wish of each device, by device id. */
   readonly wishes: readonly { readonly device: string; readonly name: string; readonly wish: string }[];
   /** Services that become (in)consistent by it. */
-  readonly statuses: readonly { readonly service: string; readonly status: "consistent" | "inconsistent" }[];
+  readonly statuses: readonly {
+    readonly service: string;
+    readonly status: "consistent" | "inconsistent";
+    readonly file?: string;
+  }[];
   /**
    * Rules of the devices' modules (RFC 7950 section 8) that desired state keeps and would break; the first
    * `SHOWN_FINDINGS` of them, by device and path. Absent: none, or none that the validation policy lets be seen.

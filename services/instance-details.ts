@@ -8,6 +8,8 @@ export interface InstanceDetails {
   readonly checks?: readonly { readonly device: string; readonly checks: readonly CheckSpec[] }[];
   /** The directory that the instance was put from. */
   readonly origin?: string;
+  /** The name of its file in that directory. Release 0.4 did not record it. */
+  readonly file?: string;
   readonly resources?: readonly DeviceResources[];
   /** Of its parameters, or of the spec of a resource document. */
   readonly spellings?: Spellings;
@@ -95,6 +97,19 @@ export interface FailedPrecondition {
   readonly message: string;
   readonly field: string;
   readonly position: SourcePosition;
+}
+
+/** Its file as far as that is known: a path, a name, or a directory with a final slash. */
+export function fileOf(service: { readonly details?: InstanceDetails } | undefined): { readonly file?: string } {
+  const { origin, file } = service?.details ?? {};
+  if (origin !== undefined) return { file: `${origin}/${file ?? ""}` };
+  return file === undefined ? {} : { file };
+}
+
+/** A file counts only within an origin, and only if both record it. */
+export function isMoved(stored: InstanceDetails | undefined, next: InstanceDetails | undefined): boolean {
+  if (stored?.origin !== next?.origin) return true;
+  return stored?.origin !== undefined && stored.file !== undefined && stored.file !== (next?.file ?? stored.file);
 }
 
 /** Its definition first. */

@@ -19,7 +19,7 @@ import { route } from "../http/route.ts";
 export function addServiceRoutes(app: FastifyInstance, context: RequestContext, control?: ServerContext): void {
   const { store } = context;
   route(app, "GET /v1/services", ({ query }) => listServices(store, query));
-  route(app, "GET /v1/services/:service", ({ params, query }) => getService(store, params.service, query));
+  route(app, "GET /v1/services/:service", ({ params, query }) => getService(store, params.service, query, control));
   route(app, "GET /v1/services/:service/graph", async ({ params, query }) =>
     pageOf(selectNodes(await listServiceNodes(store, params.service), query), query),
   );

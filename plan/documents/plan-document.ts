@@ -36,6 +36,7 @@ import { type TestTerms, testTermsShape } from "../device-test/terms.ts";
 import { type ComplianceFindings, complianceShape } from "./compliance-findings.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { type TeamConsent, consentShape } from "./team-consent.ts";
+import { type FileEdits, fileEditsShape } from "./file-edits.ts";
 
 export const headerFormat = "tenure-plan/1";
 export const sectionFormat = "tenure-plan-section/1";
@@ -82,6 +83,9 @@ export interface AffectedService {
   readonly because: readonly UnmetRequirement[];
   /** How many more there are. */
   readonly more?: number;
+  /** Of an inconsistent service that the plan does not put. */
+  readonly file?: string;
+  readonly fileEdits?: FileEdits;
 }
 
 export interface UnmetRequirement {
@@ -521,7 +525,7 @@ export const headerShape = objectOf(
             ),
           ),
         },
-        { more: count },
+        { more: count, file: text, fileEdits: fileEditsShape },
       ),
     ),
   },

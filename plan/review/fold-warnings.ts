@@ -6,6 +6,7 @@ import { groupBy } from "./group-by.ts";
 import { inconsistencyText } from "./header-review.ts";
 import type { SharedNote } from "./notes.ts";
 import type { FoldedWarning } from "./review.ts";
+import { fileLines } from "../text/override-text.ts";
 
 /** More warnings of one topic are folded. */
 const MAX_REPEATS = 5;
@@ -44,7 +45,11 @@ function serviceDetails(affected: AffectedService, notes: readonly SharedNote[])
   const more = Math.max(0, (affected.more ?? 0) - statedBeyond);
   const rest = { service: affected.service, status: affected.status, because, ...(more > 0 && { more }) };
   const isStated = notes.length > 0 && because.length + more === 0;
-  return [...sortNaturally(notes.map(warningText), String), ...(isStated ? [] : [inconsistencyText(rest)])];
+  return [
+    ...sortNaturally(notes.map(warningText), String),
+    ...(isStated ? [] : [inconsistencyText(rest)]),
+    ...fileLines(affected),
+  ];
 }
 
 function foldTopic(group: readonly SharedNote[]): readonly FoldedWarning[] {

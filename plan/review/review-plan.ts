@@ -13,6 +13,7 @@ import type { Note, SharedNote } from "./notes.ts";
 import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
 import { type Group, groupBy } from "./group-by.ts";
+import { fileLines } from "../text/override-text.ts";
 
 export function reviewPlan(
   header: PlanHeader,
@@ -38,7 +39,7 @@ export function reviewPlan(
     blocks: blocks.filter(
       (block) => block.lines.length + block.notes.length > 0 || (block.devices.length > 0 && totals.devices > 0),
     ),
-    warnings: [...notes.map(warningText), ...broken.map(inconsistencyText)],
+    warnings: [...notes.map(warningText), ...broken.flatMap((each) => [inconsistencyText(each), ...fileLines(each)])],
     breaks: broken.map(({ service }) => service),
     foldedWarnings: foldWarnings(notes, broken),
     impact: impactOf(sections),

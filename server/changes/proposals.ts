@@ -28,6 +28,7 @@ import { planTarget } from "./plan-target.ts";
 import { compileDecommission } from "../devices/lifecycle/decommission-proposal.ts";
 import { admit } from "../plans/guards.ts";
 import { changesDevice } from "../plans/plan-scope.ts";
+import { fileOf } from "../../services/instance-details.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
@@ -118,7 +119,11 @@ async function storeProposal(
     ...compiled.leftOut,
     explanations: await redacted(context, await schemasFor(context, state), proposal.explanations),
     wishes,
-    statuses: proposal.body.statuses.map(({ service, status }) => ({ service, status: status.kind })),
+    statuses: proposal.body.statuses.map(({ service, status }) => ({
+      service,
+      status: status.kind,
+      ...(status.kind === "inconsistent" && fileOf(state.services.get(service))),
+    })),
     ...validated,
     ...(findings.length === 0 ? {} : { findings }),
     body,

@@ -17,6 +17,7 @@ import type { Repairs } from "../../services/ownership/put-effect.ts";
 import { POOL_PREFIX } from "../../services/pools/extent.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
 import type { DesiredNow } from "../devices/current-desired.ts";
+import { isMoved } from "../../services/instance-details.ts";
 
 export interface ScopeRequest {
   readonly submission: SubmittedFiles;
@@ -127,7 +128,7 @@ function documentComparison(
     stored.definition.document === document &&
     stored.parameters === serialize(instance.parametersJson) &&
     stored.targets.join() === [...targets].sort().join() &&
-    stored.details?.origin === originOf(instance) &&
+    !isMoved(stored.details, originOf(instance)) &&
     isWrittenAs(documents.get(instance.name) ?? instance, stored.details) &&
     hasSameInputs(stored, present);
 }

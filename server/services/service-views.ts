@@ -11,6 +11,11 @@ import { notFound } from "../request-error.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { outdatedServices, writtenTargets } from "./lifecycle/outdated-services.ts";
 import { linkMarks } from "../../services/exclusive/link-marks.ts";
+import { fileOf } from "../../services/instance-details.ts";
+import { isRepairable } from "../../services/overrides/overrides.ts";
+import type { ServerContext } from "../server-context.ts";
+import { fileEdits } from "./overrides/file-edits.ts";
+import { overrideViews } from "./overrides/override-views.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
   const service = await store.service(name, at);
@@ -47,7 +52,12 @@ export async function listServices(store: GraphStore, query: RevisionQuery): Pro
   }));
 }
 
-export async function getService(store: GraphStore, name: string, query: RevisionQuery): Promise<ServiceDetail> {
+export async function getService(
+  store: GraphStore,
+  name: string,
+  query: RevisionQuery,
+  control?: ServerContext,
+): Promise<ServiceDetail> {
   const revision = await revisionOf(store, query);
   const service = await findService(store, name, { revision });
   const names = await deviceNames(store);
@@ -55,6 +65,7 @@ export async function getService(store: GraphStore, name: string, query: Revisio
   const isCurrent = revision === (await store.currentRevision());
   const view = serviceView(service, names, isCurrent);
   const inputs = service.details?.inputs;
+  const { overrides } = await overrideViews(store, [service], names);
   return {
     ...view,
     conditions: isCurrent ? await serviceConditions(store, view) : [],
@@ -63,6 +74,10 @@ export async function getService(store: GraphStore, name: string, query: Revisio
     pinned: inputs && inputs.pinned === true,
     inputsRecorded: inputs !== undefined,
     origin: service.details?.origin,
+    ...fileOf(service),
+    ...(overrides.length > 0 && { overrides }),
+    ...(isCurrent && isRepairable(service, links) && { repairable: true }),
+    fileEdits: isCurrent && control !== undefined ? await fileEdits(control, service) : undefined,
     parameters: JSON.parse(service.parameters) as unknown,
     links: links
       .map(({ device, path, relation, value, scope, kept, insert, chain, ...link }) => {

@@ -11,6 +11,9 @@ import { progressOf, progressText } from "../plans/plan-progress.ts";
 import { isOpen } from "../plans/plan-views.ts";
 import type { RequestContext } from "../request-context.ts";
 import { outdatedServices } from "../services/lifecycle/outdated-services.ts";
+import { overrideViews } from "../services/overrides/override-views.ts";
+
+const SHOWN_OVERRIDES = 20;
 
 export async function serverHealth({ store, temporal, version }: RequestContext): Promise<HealthView> {
   return {
@@ -28,11 +31,13 @@ export async function serverStatus(context: RequestContext, selector: string | u
   const { holders, waiters } = store.locks.list();
   const services = await store.services();
   const lockLine = ({ request, since, token }: LockLine): LockLine => ({ request, since, token });
+  const devices = await listDevices(store, { selector });
   return {
     health: await serverHealth(context),
-    devices: await deviceViews(store, await listDevices(store, { selector })),
+    devices: await deviceViews(store, devices),
     openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
+    ...(await overrideViews(store, services, new Map(devices.map(({ id, name }) => [id, name])), SHOWN_OVERRIDES)),
     outdatedServices: [...(await outdatedServices(store, services))].map(([name, outdated]) => ({ name, outdated })),
     pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),
     waitingServices: services.filter((each) => waitingDevices(each).length > 0).map(({ name }) => name),

@@ -56,10 +56,10 @@ async function resourceCandidates(source: ResourceSource | undefined, options: D
   return { candidates, skipped };
 }
 
-function resourceSource(
-  { schema, readRules, metadata }: DiscoveryTarget,
+export function resourceSource(
+  { schema, readRules, metadata }: Pick<DiscoveryTarget, "schema" | "readRules" | "metadata">,
   config: DeviceConfig,
-  { providerConfigs }: DiscoveryOptions,
+  { providerConfigs }: Pick<DiscoveryOptions, "providerConfigs">,
 ): ResourceSource | undefined {
   const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
   if (family === undefined) return undefined;

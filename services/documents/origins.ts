@@ -2,6 +2,7 @@
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../model/path.ts";
 import type { ServiceState } from "../desired-state.ts";
+import type { InstanceDetails } from "../instance-details.ts";
 import type { PutInstance, RemoveInstance } from "../ownership/propose.ts";
 
 export interface SubmittedFiles {
@@ -61,23 +62,26 @@ export function withOrigins(
   changes: readonly PutInstance[],
   services: ReadonlyMap<string, ServiceState>,
 ): readonly PutInstance[] {
-  const originOf = originFinder(submission, services);
+  const placeOf = originFinder(submission, services);
   return changes.map((change) => {
-    const origin = originOf(change);
-    return origin === undefined ? change : { ...change, details: { ...change.details, origin } };
+    const place = placeOf(change);
+    return Object.keys(place).length === 0 ? change : { ...change, details: { ...change.details, ...place } };
   });
 }
 
 export function originFinder(
   submission: SubmittedFiles,
   services: ReadonlyMap<string, ServiceState>,
-): (instance: Pick<PutInstance, "name" | "position">) => string | undefined {
+): (instance: Pick<PutInstance, "name" | "position">) => Pick<InstanceDetails, "origin" | "file"> {
   const directories = new Map(submission.files.map(({ name, directory }) => [name, directory]));
   return ({ name, position }) => {
     const directory = directories.get(position.source);
-    const recorded = services.get(name)?.details?.origin;
+    const recorded = services.get(name)?.details;
     // A single file comes with its absolute directory, which does not say whether it has left a named origin.
-    const follows = isSubmitted(submission, directory) || recorded?.startsWith("/") === true;
-    return follows ? (directory ?? recorded) : recorded;
+    const follows = isSubmitted(submission, directory) || recorded?.origin?.startsWith("/") === true;
+    const origin = follows ? (directory ?? recorded?.origin) : recorded?.origin;
+    const isThere = directory !== undefined && (origin === undefined || origin === directory);
+    const file = isThere ? position.source.split("/").at(-1) : recorded?.file;
+    return { ...(origin !== undefined && { origin }), ...(file !== undefined && { file }) };
   };
 }

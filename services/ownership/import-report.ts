@@ -30,7 +30,11 @@ export interface ImportReport {
    */
   readonly evidence: readonly Evidence[];
   /** Services whose status is another one afterwards. */
-  readonly services: readonly { readonly service: string; readonly status: ServiceStatus["kind"] }[];
+  readonly services: readonly {
+    readonly service: string;
+    readonly status: ServiceStatus["kind"];
+    readonly file?: string;
+  }[];
 }
 
 /** A first import changes everything; nobody reads more than this. */

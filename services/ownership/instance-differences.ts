@@ -2,7 +2,7 @@ import serialize from "canonicalize";
 import type { ServiceState } from "../desired-state.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { KINDS } from "../../resources/families.ts";
-import type { InstanceDetails } from "../instance-details.ts";
+import { type InstanceDetails, isMoved } from "../instance-details.ts";
 import { POOL_PREFIX } from "../pools/extent.ts";
 
 /** What an instance is: all that a put says of it. Targets are a set. */
@@ -23,7 +23,7 @@ export function instanceDifferences(
 }
 
 export function instancesEqual(stored: InstanceContent, next: InstanceContent): boolean {
-  if (instanceDifferences(stored, next).length > 0) return false;
+  if (instanceDifferences(stored, next).length > 0 || isMoved(stored.details, next.details)) return false;
   if (stored.details?.inputs?.team !== next.details?.inputs?.team) return false;
   // An older release recorded no inputs. That alone is worth a plan only for a selector; a resource's is in its document.
   const addsSelector = !KINDS.has(next.definition.name) && next.details?.inputs?.targets.some(isSelector) === true;
@@ -47,6 +47,7 @@ function detailsText({ resources, inputs, documents, ...others }: Compared): str
   }));
   return serialize({
     ...others,
+    file: undefined,
     resources: placeless,
     inputs: inputs && { ...inputs, keyOrders: undefined },
     documents: documents?.filter(({ name }) => !name.startsWith(POOL_PREFIX)),

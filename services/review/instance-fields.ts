@@ -6,7 +6,7 @@ import type { PlannedAllocation, PlannedField } from "../../plan/documents/plan-
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import { documentKind, documentLabel } from "../../plan/review/services/document-label.ts";
 import { KINDS } from "../../resources/families.ts";
-import { type Allocation, type UsedDocument, documentsOf } from "../instance-details.ts";
+import { type Allocation, type UsedDocument, documentsOf, isMoved } from "../instance-details.ts";
 import type { InstanceContent } from "../ownership/instance-differences.ts";
 
 type NameOf = (device: string) => string;
@@ -33,6 +33,9 @@ export function changedFields(
       ? []
       : [
           ...field("origin", quoted(before.details?.origin), quoted(after.details?.origin)),
+          ...(before.details?.file !== undefined && isMoved(before.details, after.details)
+            ? field("file", quoted(before.details.file), quoted(after.details?.file))
+            : []),
           ...checkFields(before, after, nameOf),
           ...metadataFields(before, after, nameOf),
         ]),

@@ -46,9 +46,9 @@ export function proposalText(proposal: ProposalDocument): string {
       lines.push(`  ${explanationText(each)}`);
   }
   const waiting = waitingInstances(proposal.instances);
-  for (const { service, status } of sortNaturally(proposal.statuses, (each) => each.service))
+  for (const { service, status, file } of sortNaturally(proposal.statuses, (each) => each.service))
     lines.push(
-      `service ${service} ${status === "consistent" && waiting.has(service) ? "is waiting" : `becomes ${status}`}`,
+      `service ${service} ${status === "consistent" && waiting.has(service) ? "is waiting" : `becomes ${status}`}${file === undefined ? "" : ` (${file})`}`,
     );
   for (const text of definitionWarnings(proposal, ABRIDGED)) lines.push(`Warning: ${text}`);
   for (const each of proposal.findings ?? []) lines.push(findingText(each));

@@ -30,7 +30,9 @@ export function importReportLines(
     ),
     ...part(
       `${name}: services`,
-      report.services.map(({ service, status }) => `${service} becomes ${status}`),
+      report.services.map(
+        ({ service, status, file }) => `${service} becomes ${status}${file === undefined ? "" : ` (${file})`}`,
+      ),
       report.services.length,
     ),
   ];

@@ -1,7 +1,6 @@
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { Command } from "commander";
 import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
-import { type Inconsistency, MANUAL_EDIT } from "../../../services/desired-state.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
 import { serviceStates } from "../../../services/service-states.ts";
@@ -20,6 +19,7 @@ import { outdatedText } from "./outdated-text.ts";
 import { addServiceLifecycle } from "./service-lifecycle.ts";
 import { usageError } from "../../cli-error.ts";
 import { namedCommit } from "../ci/named-commit.ts";
+import { unmetLines } from "./override-text.ts";
 
 interface PutFlags {
   readonly adopt?: true;
@@ -174,11 +174,10 @@ function serviceText(detail: ServiceDetail): string {
     ...selectorLines(detail),
     ...(detail.team === undefined ? [] : [`team ${detail.team}`]),
     ...(detail.origin === undefined ? [] : [`origin ${detail.origin}`]),
+    ...(detail.file === undefined || detail.file.endsWith("/") ? [] : [`file ${detail.file}`]),
     `parameters ${JSON.stringify(detail.parameters)}`,
     `status ${statusText(detail)}`,
-    ...(detail.status.kind === "inconsistent"
-      ? detail.status.because.map((each) => `  ${inconsistencyText(each)}`)
-      : []),
+    ...unmetLines(detail),
     ...(detail.outdated ?? []).map((each) => `  outdated: ${each.message}. Run: ${remedyCommand(detail.name, each)}`),
   ];
   const isNesting = detail.links.some(({ chain }) => chain !== undefined);
@@ -200,16 +199,4 @@ function selectorLines({ selectors, inputsRecorded }: ServiceDetail): readonly s
       ? [`inputs unknown: an older release did not record its ${selectors ? "" : "selector, "}labels and variables`]
       : []),
   ];
-}
-
-function inconsistencyText(inconsistency: Inconsistency): string {
-  const { reason, device, path, required, found, by, when, revision } = inconsistency;
-  if (when !== undefined)
-    return `${reason} in revision ${revision}: ${device} ${path} is not sent because its when condition is false: ${when}`;
-  const who = by === undefined ? "" : ` by ${by === MANUAL_EDIT ? "a" : "service"} ${by}`;
-  const requirement = requirementText(inconsistency);
-  if (requirement !== undefined)
-    return `${reason}${who} in revision ${String(revision)}: ${device} ${path} must be ${requirement}`;
-  const now = found === undefined ? "nothing" : valueText(found);
-  return `${reason}${who} in revision ${revision}: ${device} ${path} requires ${valueText(required)}, is ${now}`;
 }

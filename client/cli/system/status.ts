@@ -8,6 +8,8 @@ import { type CliRun, addCommand } from "../command.ts";
 import { syncText, timeText } from "../output/value-text.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { outdatedText } from "../services/outdated-text.ts";
+import { overrideLines } from "../services/override-text.ts";
+import { linesText } from "../output/terminal-text.ts";
 
 export function addStatus(program: Command, cli: CliRun): void {
   addCommand(program, cli, {
@@ -38,6 +40,16 @@ function statusText(status: StatusView): string {
   if (status.inconsistentServices.length > 0)
     parts.push(
       `inconsistent services: ${sortNaturally(status.inconsistentServices, String).join(", ")} (for details: tenure service show NAME)\n`,
+    );
+  const { overrides = [], overrideCount = 0 } = status;
+  if (overrides.length > 0)
+    parts.push(
+      linesText([
+        "overridden nodes",
+        ...overrideLines(overrides, ({ service }) => service),
+        ...(overrideCount > overrides.length ? [`  and ${overrideCount - overrides.length} more`] : []),
+        "  To list all of a service and see how to settle them: tenure service show NAME",
+      ]),
     );
   const outdated = outdatedText(status.outdatedServices ?? []).trimStart();
   if (outdated !== "") parts.push(outdated);

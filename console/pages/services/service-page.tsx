@@ -16,6 +16,9 @@ import { useRole } from "../identity/session.ts";
 import { hideSecrets } from "./secret-parameters.ts";
 import { ServiceGraph } from "./service-graph.tsx";
 import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
+import { fileEditsText, repairText } from "../../../plan/text/override-text.ts";
+import { overridesOf } from "../../../services/overrides/overrides.ts";
+import { OverrideTable } from "./overrides.tsx";
 
 export function ServicePage(): ReactNode {
   const { name = "" } = useParams();
@@ -32,7 +35,9 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): R
 }
 
 export function Service({ service }: { readonly service: ServiceDetail }): ReactNode {
-  const { name, status, definition, outdated = [], selectors = [] } = service;
+  const { name, status, definition, outdated = [], selectors = [], overrides, fileEdits } = service;
+  const overridden = new Set(overrides && overridesOf(service));
+  const unmet = status.kind === "consistent" ? [] : status.because.filter((each) => !overridden.has(each));
   // A resource document is its own definition, and has no form. A kind has capitals; the name of a definition has none.
   const hasForm = /^[a-z][a-z0-9-]*$/u.test(definition.name);
   const form = useRoute("GET /v1/service-form", { query: { service: name } }, { enabled: hasForm });
@@ -46,14 +51,25 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
           </Link>
         )}
       </PageHeader>
-      {status.kind === "inconsistent" && (
-        <Notice tone="warn" title="Unmet requirements" lines={status.because.slice(0, 20).map(requirementText)} />
-      )}
+      <Notice tone="warn" title="Unmet requirements" lines={unmet.slice(0, 20).map(requirementText)} />
       <Notice
         tone="warn"
         title="Outdated"
         lines={outdated.map((each) => `${each.message}. Run: ${remedyCommand(name, each)}`)}
       />
+      {overrides !== undefined && (
+        <Card title="Overridden nodes">
+          <OverrideTable overrides={overrides} />
+          <Notice
+            tone="warn"
+            title="How to settle them"
+            lines={[
+              ...(fileEdits ? [`To keep the present values, edit ${fileEditsText(service.file, fileEdits)}`] : []),
+              ...(service.repairable === true ? [repairText(name)] : []),
+            ]}
+          />
+        </Card>
+      )}
       <ServiceGraph service={name} />
       <div className="columns">
         <Card title="Parameters">
@@ -79,6 +95,7 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
               Devices: <Links to="devices" names={service.targets} />,
               ...(selectors.length > 0 && { Selectors: <Lines lines={selectors} /> }),
               Origin: service.origin,
+              File: service.file?.endsWith("/") === true ? undefined : service.file,
               Changed: <RevisionLink revision={service.revision} />,
             }}
           />

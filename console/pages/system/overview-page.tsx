@@ -12,6 +12,7 @@ import { deviceStates } from "../devices/device-status.tsx";
 import { RevisionTable } from "../history/revisions-page.tsx";
 import { shownState } from "../plans/plan-labels.ts";
 import { PlanTable, useInbox } from "../plans/plans-page.tsx";
+import { OverrideTable } from "../services/overrides.tsx";
 
 interface Count<Data> {
   readonly label: string;
@@ -77,6 +78,7 @@ export function OverviewPage(): ReactNode {
   const revisions = useRoute("GET /v1/revisions", { query: { limit: 5 } }, { refetchInterval: 10_000 });
   const inbox = useInbox();
   const known = status.isSuccess ? status.data : undefined;
+  const { overrides = [], overrideCount = 0 } = known ?? {};
   const failedTasks = known?.upkeep?.flatMap(({ task, error }) => (error === undefined ? [] : `${task}: ${error}`));
   return (
     <>
@@ -115,6 +117,16 @@ export function OverviewPage(): ReactNode {
           <Loaded query={inbox}>
             {(all) => inbox.isSuccess && <PlanTable plans={all} size={5} empty="No plan needs your approval." />}
           </Loaded>
+        </Card>
+      )}
+      {overrides.length > 0 && (
+        <Card title="Overridden nodes" tools={<Link to="/services?state=inconsistent">Inconsistent services</Link>}>
+          <OverrideTable overrides={overrides} showsService />
+          {overrideCount > overrides.length && (
+            <p className="muted">
+              And {overrideCount - overrides.length} more. The page of a service lists all of its own.
+            </p>
+          )}
         </Card>
       )}
       <Card title="Recent changes" tools={<Link to="/revisions">All revisions</Link>}>

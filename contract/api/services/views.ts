@@ -5,6 +5,7 @@ import { type Findings, SKIP_REASONS } from "../../../services/discovery/finding
 import { conditionLine, resourceConditionShape, strings, value } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
 import { OUTDATED_KINDS, type OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
+import { REVISION_KINDS } from "../../../plan/documents/revision-facts.ts";
 
 export const linkRelation = z.enum(["owns", "depends"]).meta({ id: "LinkRelation" });
 
@@ -19,29 +20,42 @@ export const placement = schemaOf<Placement>()(
   }),
 ).meta({ id: "Placement", description: "The position of an entry in a user-ordered list." });
 
+const inconsistency = z.object({
+  reason: z.enum(["overridden", "missing", "contradicted"]),
+  device: z.string(),
+  path: z.string(),
+  required: value.optional(),
+  found: value.optional(),
+  absent,
+  exclusive: z.literal(true).optional().describe("The path is a foreign entry of an exclusive list."),
+  insert: placement.optional(),
+  by: z.string().optional().describe("The service that overrode the value."),
+  when: z.string().optional().describe("The false `when` condition that keeps the node off the device."),
+  revision: z.int(),
+});
+
 export const serviceStatus = schemaOf<ServiceStatus>()(
   z.discriminatedUnion("kind", [
     z.object({ kind: z.literal("consistent") }),
     z.object({
       kind: z.literal("inconsistent"),
-      because: z.array(
-        z.object({
-          reason: z.enum(["overridden", "missing", "contradicted"]),
-          device: z.string(),
-          path: z.string(),
-          required: value.optional(),
-          found: value.optional(),
-          absent,
-          exclusive: z.literal(true).optional().describe("The path is a foreign entry of an exclusive list."),
-          insert: placement.optional(),
-          by: z.string().optional().describe("The service that overrode the value."),
-          when: z.string().optional().describe("The false `when` condition that keeps the node off the device."),
-          revision: z.int(),
-        }),
-      ),
+      because: z.array(inconsistency),
     }),
   ]),
 ).meta({ id: "ServiceStatus" });
+
+export const overrideView = inconsistency
+  .extend({
+    service: z.string(),
+    time: z.string().optional(),
+    kind: z.enum(REVISION_KINDS).optional(),
+    plan: z.string().optional(),
+    author: z.string().optional(),
+    approvers: strings.optional(),
+    comment: z.string().optional().describe("The author's comment, else their title, else an approver's comment."),
+  })
+  .meta({ id: "Override", description: "A node of a service that a later revision changed. Pruned facts are absent." });
+export type OverrideView = Output<typeof overrideView>;
 
 const serviceUse = z
   .object({ service: z.string(), relation: linkRelation, absent, exclusive })
@@ -137,6 +151,16 @@ export type ServiceView = Output<typeof serviceView>;
 export const serviceDetail = serviceView
   .extend({
     origin: z.string().optional().describe("The directory that it was put from."),
+    file: z.string().optional().describe("The file that it was put from, or its directory with a final slash."),
+    overrides: z.array(overrideView).optional().describe("Newest first. Absent if there are none."),
+    repairable: z.literal(true).optional().describe("It owns an overridden node, which a repair restores."),
+    fileEdits: z
+      .object({
+        edits: z.array(z.object({ field: z.string(), value: z.string().optional().describe("YAML. Absent: remove.") })),
+        remaining: z.int().describe("The number of nodes that would still differ."),
+      })
+      .optional()
+      .describe("The edits that make its document agree with the overrides. Absent if none was found."),
     selectors: strings.optional().describe("The selectors among its targets. Absent if they are unknown."),
     pinned: z.boolean().optional().describe("Whether a refresh keeps its version. Absent if that is unknown."),
     inputsRecorded: z.boolean().optional().describe("False if it was put by a release that recorded no inputs."),

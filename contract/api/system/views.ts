@@ -5,7 +5,7 @@ import { strings } from "../common.ts";
 import { deviceView } from "../devices/views.ts";
 import { planSummary } from "../plans/views.ts";
 import { type Output, schemaOf } from "../schema.ts";
-import { outdatedReason } from "../services/views.ts";
+import { outdatedReason, overrideView } from "../services/views.ts";
 
 export const healthView = z
   .object({
@@ -57,6 +57,8 @@ export const statusView = z
     devices: z.array(deviceView),
     openPlans: z.array(planSummary),
     inconsistentServices: strings,
+    overrides: z.array(overrideView).optional().describe("The newest 20 on the listed devices."),
+    overrideCount: z.int().optional().describe("The number of all on the listed devices."),
     outdatedServices: z.array(z.object({ name: z.string(), outdated: z.array(outdatedReason) })).optional(),
     pausedServices: strings,
     waitingServices: strings.optional().describe("Services with a precondition that is not met."),

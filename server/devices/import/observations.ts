@@ -37,6 +37,7 @@ import { deviceChange } from "../../changes/unsent-nodes.ts";
 import type { AcceptedSection } from "../../../contract/planned-devices.ts";
 import { admit } from "../../plans/guards.ts";
 import { desiredItemsFor, isReplaced, recordUncompared, replacedRefusal } from "../lifecycle/replacement.ts";
+import { fileOf } from "../../../services/instance-details.ts";
 
 /** Of the configurations that are imported at once: about 20 of 10,000 leafs. An import holds some 50 bytes for each. */
 const MAX_IMPORTED_CHARACTERS = 4 * 1024 * 1024;
@@ -165,6 +166,8 @@ async function importRead(
   const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
   const report = importReport(before, schema, body);
   const changes = report.changes.map((each) => redactRecord(each, schema, (node) => context.isSecret(record, node)));
+  const stored = new Map((await context.store.services()).map((each) => [each.name, each]));
+  const services = report.services.map((each) => ({ ...each, ...fileOf(stored.get(each.service)) }));
   return {
     kind: "imported",
     device,
@@ -176,7 +179,7 @@ async function importRead(
     unfit: report.totals.unfit,
     affectedServices: affectedServices(report),
     evidence: report.evidence.length,
-    report: await context.store.documents.put(canonicalText({ ...report, changes })),
+    report: await context.store.documents.put(canonicalText({ ...report, changes, services })),
     ...scope,
   };
 }

@@ -17,7 +17,7 @@ import {
   sectionFormat,
 } from "../../../plan/documents/plan-document.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
-import { statusChanges } from "./status-changes.ts";
+import { statusChanges, withFiles } from "./status-changes.ts";
 import { canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { redactedInstanceChanges } from "./instance-changes.ts";
@@ -201,7 +201,7 @@ async function effectsOf(
   const body = JSON.parse(await read(digest)) as RevisionBody;
   const names = new Map((await store.devices()).map(({ id, name }) => [id, name]));
   const { services } = await store.desiredState({ devices: [], services: body.services.map(({ name }) => name) });
-  const affected = statusChanges(body, names);
+  const affected = await withFiles(context, body, statusChanges(body, names));
   const instances = await redactedInstanceChanges(context, body, services);
   const compliance = body.basis.compliance?.accepted;
   // A rollback returns to earlier inputs, which is no change in a source.

@@ -3,9 +3,13 @@ import { compareText } from "../../../model/compare-text.ts";
 import { valueToJson } from "../../../plan/documents/node-json.ts";
 import type { AffectedService, UnmetRequirement } from "../../../plan/documents/plan-document.ts";
 import type { Inconsistency, RevisionBody } from "../../../services/desired-state.ts";
+import { fileOf } from "../../../services/instance-details.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { fileEdits } from "../../services/overrides/file-edits.ts";
 
 /** A service may own thousands of items of one device. */
 const SHOWN_REASONS = 100;
+const SEARCHED_SERVICES = 20;
 
 /** Sorted, so that the same body gives the same bytes. `names` holds device names by id. */
 export function statusChanges(
@@ -27,6 +31,27 @@ export function statusChanges(
       };
     })
     .sort((a, b) => compareText(a.service, b.service));
+}
+
+/** Adds the file of each service that the body overrides, and the edits that make it agree. */
+export async function withFiles(
+  context: ServerContext,
+  body: RevisionBody,
+  affected: readonly AffectedService[],
+): Promise<readonly AffectedService[]> {
+  const put = new Set(body.services.map(({ name }) => name));
+  const statuses = new Map(body.statuses.map(({ service, status }) => [service, status]));
+  const named: AffectedService[] = [];
+  let searched = 0;
+  for (const each of affected) {
+    const status = statuses.get(each.service);
+    const isBroken = status?.kind === "inconsistent" && !put.has(each.service);
+    const stored = isBroken ? await context.store.service(each.service) : undefined;
+    const isSearched = isBroken && stored !== undefined && searched++ < SEARCHED_SERVICES;
+    const edits = isSearched ? await fileEdits(context, { ...stored, status }, body.devices) : undefined;
+    named.push({ ...each, ...fileOf(stored), ...(edits && { fileEdits: edits }) });
+  }
+  return named;
 }
 
 function unmetRequirement(

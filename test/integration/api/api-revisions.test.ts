@@ -308,7 +308,7 @@ describe("the difference of two revisions", () => {
     ])
       expect(out.split("\n")).toContain(line);
     expect((await api.cli("service", "show", "mtu")).out).toContain(
-      `overridden by service other in revision 4: r1 ${MTU_PATH} requires 4000, is nothing\n`,
+      `overridden by service other: r1 ${MTU_PATH} requires 4000, is nothing\n`,
     );
     expect((await api.cli("diff", "4", "9")).code).toBe(1);
   });
