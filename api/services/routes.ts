@@ -10,6 +10,7 @@ import { discoverer } from "../../server/services/discovery.ts";
 import { exportServices } from "../../server/services/lifecycle/export-services.ts";
 import { refreshServices, upgradeServices } from "../../server/services/lifecycle/refresh-requests.ts";
 import { nodeGroups, selectNodes } from "../../server/services/node-groups.ts";
+import { fileEdits } from "../../server/services/overrides/file-edits.ts";
 import { serviceForm } from "../../server/services/service-form.ts";
 import { putServices, removeService, setPaused } from "../../server/services/service-changes.ts";
 import { listServiceNodes } from "../../server/services/service-nodes.ts";
@@ -19,7 +20,9 @@ import { route } from "../http/route.ts";
 export function addServiceRoutes(app: FastifyInstance, context: RequestContext, control?: ServerContext): void {
   const { store } = context;
   route(app, "GET /v1/services", ({ query }) => listServices(store, query));
-  route(app, "GET /v1/services/:service", ({ params, query }) => getService(store, params.service, query, control));
+  route(app, "GET /v1/services/:service", ({ params, query }) =>
+    getService(store, params.service, query, control && ((service) => fileEdits(control, service))),
+  );
   route(app, "GET /v1/services/:service/graph", async ({ params, query }) =>
     pageOf(selectNodes(await listServiceNodes(store, params.service), query), query),
   );

@@ -13,8 +13,6 @@ import { outdatedServices, writtenTargets } from "./lifecycle/outdated-services.
 import { linkMarks } from "../../services/exclusive/link-marks.ts";
 import { fileOf } from "../../services/instance-details.ts";
 import { isRepairable } from "../../services/overrides/overrides.ts";
-import type { ServerContext } from "../server-context.ts";
-import { fileEdits } from "./overrides/file-edits.ts";
 import { overrideViews } from "./overrides/override-views.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
@@ -56,7 +54,7 @@ export async function getService(
   store: GraphStore,
   name: string,
   query: RevisionQuery,
-  control?: ServerContext,
+  editsOf?: (service: ServiceState) => Promise<ServiceDetail["fileEdits"]>,
 ): Promise<ServiceDetail> {
   const revision = await revisionOf(store, query);
   const service = await findService(store, name, { revision });
@@ -77,7 +75,7 @@ export async function getService(
     ...fileOf(service),
     ...(overrides.length > 0 && { overrides }),
     ...(isCurrent && isRepairable(service, links) && { repairable: true }),
-    fileEdits: isCurrent && control !== undefined ? await fileEdits(control, service) : undefined,
+    fileEdits: isCurrent ? await editsOf?.(service) : undefined,
     parameters: JSON.parse(service.parameters) as unknown,
     links: links
       .map(({ device, path, relation, value, scope, kept, insert, chain, ...link }) => {

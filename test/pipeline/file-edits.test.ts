@@ -57,6 +57,21 @@ kind: BGPPeer\nname: acme\ntargets: [r1]\nspec:\n  address: 10.0.0.2\n  peerAs: 
   expect(await site.service("acme")).toMatchObject({ status: { kind: "consistent" } });
 });
 
+test("the family reads a value that the document lacks: an entry of an exclusive list", async () => {
+  const site = await overrideSite();
+  const initialConfigXml = `<system xmlns="urn:test:openconfig-system"><dns><servers><server><address>192.0.2.1</address>
+    <config><address>192.0.2.1</address></config></server></servers></dns></system>`;
+  const [r1] = await site.imported(["r1"], { modules: SMALL_MODULES, initialConfigXml });
+  const text = "kind: DNS\nname: s\ntargets: [r1]\nexclusive: true\nspec: { servers: [{ address: 192.0.2.1 }] }\n";
+  await site.submit(text, { mode: "record" });
+  r1.edit(initialConfigXml.replaceAll("192.0.2.1", "192.0.2.2"));
+  await site.tenure("import", "r1");
+  expect(await edits(site)).toEqual({
+    edits: [{ field: "spec.servers", value: '[{"address":"192.0.2.1"},{"address":"192.0.2.2"}]' }],
+    remaining: 0,
+  });
+});
+
 test("a parameter of several targets is offered only when all of them have the value", async () => {
   const site = await overrideSite();
   const [, r2] = await site.imported(["r1", "r2"]);
