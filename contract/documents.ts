@@ -5,8 +5,9 @@ import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
 import type { ScopeReport } from "../plan/device/scope/scope-report.ts";
 import type { PlannedDefinition, PlannedInstance, PlannedUpgrade } from "../plan/documents/plan-document.ts";
+import type { PutNotes } from "../plan/documents/difference.ts";
 import type { Explanation } from "../services/ownership/explanation.ts";
-import type { DeviceWish } from "../services/ownership/propose.ts";
+import type { DeviceWish } from "../services/ownership/device-wish.ts";
 import type { SealedValue } from "../model/value.ts";
 import type { SubmittedFiles } from "../services/documents/origins.ts";
 
@@ -37,7 +38,9 @@ export interface SubmissionDocument extends SubmittedFiles {
   readonly format: "tenure-submission/1";
   /** Stored instances to compile again where they wait for a precondition. */
   readonly retry?: readonly string[] | undefined;
-  /** Puts every instance on all its targets, also where desired state stays the same. */
+  /** The services whose overrides and known drift are corrected. Absent: all submitted ones. */
+  readonly repair?: boolean | readonly string[] | undefined;
+  /** Reads all their targets, also where no drift is known. If `repair` is false, those of every instance. */
   readonly allTargets?: boolean | undefined;
   /** The digest that each instance's exported document must have. Without one, the instance must not exist. */
   readonly expect?: readonly { readonly service: string; readonly digest?: string | undefined }[] | undefined;
@@ -59,7 +62,7 @@ export interface EditDocument {
 export const EDIT_PLACE = { device: "", path: "/" } as const;
 
 /** What a person reads of a proposal before any plan: what changes, goes and stays, and why. */
-export interface ProposalDocument {
+export interface ProposalDocument extends PutNotes {
   readonly format: "tenure-proposal/1";
   readonly kind: "put" | "remove" | "rollback" | "edit";
   /** Revision that a rollback returns to. */
@@ -73,6 +76,8 @@ export interface ProposalDocument {
   readonly unchanged?: UnchangedServices | undefined;
   /** Ids of the targets of submitted instances that are left out. Absent: none. */
   readonly skippedDevices?: readonly string[] | undefined;
+  /** The new services whose documents say `adopt: true`. Absent: none. */
+  readonly adopted?: readonly string[] | undefined;
   readonly explanations: readonly Explanation[];
   /** Digest of the wish of each device, by device id. */
   readonly wishes: readonly { readonly device: string; readonly name: string; readonly wish: string }[];

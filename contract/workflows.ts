@@ -148,6 +148,8 @@ export type PlanSource =
       readonly keys: readonly string[];
       /** Kept with the plan, so that a refresh can compile it again. */
       readonly submission?: Submission | undefined;
+      /** Present if only a repair needs some devices. If one cannot be read, the submission is compiled again with this. */
+      readonly recompile?: Pick<ChangeServiceInput, "submissionId" | "scope">;
     }
   | {
       readonly kind: "drift";

@@ -1,4 +1,4 @@
-import type { InstancePath } from "../model/path.ts";
+import { type InstancePath, listPath } from "../model/path.ts";
 import type { Operation, OperationCause } from "./operation.ts";
 import { PathIndex } from "./path-index.ts";
 import { compareText } from "../model/compare-text.ts";
@@ -7,6 +7,8 @@ import { compareText } from "../model/compare-text.ts";
 export interface Attribution {
   readonly path: InstancePath;
   readonly cause: OperationCause;
+  /** It says nothing about the nodes below the path. */
+  readonly nodeOnly?: boolean;
 }
 
 /**
@@ -21,19 +23,27 @@ export function attributeOperations(
   const index = new PathIndex<Attribution>();
   for (const attribution of attributions) index.add(attribution.path, attribution);
   return operations.map((operation) => {
-    const own = [...index.at(operation.path), ...index.below(operation.path)];
-    const found = own.length > 0 ? own : index.atOrAbove(operation.path);
+    const { op, path } = operation;
+    const own = [...index.at(path), ...(op === "move" ? [] : index.below(path))];
+    const list = index.at(listPath(path));
+    const above = (): readonly Attribution[] => index.atOrAbove(path).filter(({ nodeOnly }) => nodeOnly !== true);
+    const exact = op === "move" ? [...list, ...own.filter(({ nodeOnly }) => nodeOnly !== true)] : own;
+    const found = [exact, above(), list].find((each) => each.length > 0) ?? [];
     const causes = found.length > 0 ? found.map(({ cause }) => cause) : [otherwise];
     const byText = new Map(causes.map((cause) => [causeText(cause), cause] as const));
     return { ...operation, causes: [...byText].sort(([a], [b]) => compareText(a, b)).map(([, cause]) => cause) };
   });
 }
 
+const REPAIRS = { override: "repair of ", drift: "corrects drift of " } as const;
+
 /** For people, and the order in which causes stand. */
 export function causeText(cause: OperationCause): string {
   switch (cause.kind) {
     case "service-put":
-      return `service ${cause.service}`;
+      return `${cause.repair ? REPAIRS[cause.repair] : ""}service ${cause.service}`;
+    case "implied":
+      return "follows from the other changes";
     case "service-remove":
       return `removal of service ${cause.service}`;
     case "edit":

@@ -18,7 +18,10 @@ import type { Value } from "../model/value.ts";
  * the goal returns to that database revision.
  */
 export type OperationCause =
-  | { readonly kind: "service-put"; readonly service: string }
+  /** With `repair`, no document changed: the operation undoes an override, or corrects drift. */
+  | { readonly kind: "service-put"; readonly service: string; readonly repair?: "override" | "drift" }
+  /** Other operations need it, such as those that make the `when` of a desired node true. */
+  | { readonly kind: "implied" }
   | { readonly kind: "service-remove"; readonly service: string }
   /** `tenure set`, `delete` or `load`. */
   | { readonly kind: "edit" }

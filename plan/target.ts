@@ -30,6 +30,8 @@ export interface DeviceChange {
   readonly clear?: readonly string[];
   /** Lists whose other entries are deleted in the same way. */
   readonly only?: readonly ExclusiveList[];
+  /** Desired nodes that belong in an entry if the change has to create it again. */
+  readonly standing?: readonly string[];
 }
 
 /** `remove`, and the observed nodes that `clear` and `only` delete. */

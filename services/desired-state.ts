@@ -25,7 +25,7 @@ export const MANUAL_EDIT = "manual edit";
 /** The position of an entry in a user-ordered list. `listed`: only the order among the given entries counts. */
 export interface Placement {
   readonly where: "first" | "last" | "before" | "after" | "listed";
-  /** Segment key of the entry that `before` and `after` refer to. */
+  /** Segment key of the entry that `before` and `after` refer to, or that a listed entry follows. */
   readonly anchor?: string | undefined;
   /** How many entries of the service share `first` or `last`. */
   readonly count?: number | undefined;
@@ -173,6 +173,8 @@ export type ServiceWrite =
       readonly parameters: string;
       readonly targets: readonly DeviceId[];
       readonly details?: InstanceDetails;
+      /** The same body removes the instance of that name. */
+      readonly renamedFrom?: string;
     }
   | { readonly kind: "remove"; readonly name: string };
 

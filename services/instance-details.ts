@@ -23,6 +23,9 @@ export interface InstanceDetails {
   readonly allocations?: readonly Allocation[];
 }
 
+/** What becomes of an instance's nodes when it leaves a device, if they are not deleted. */
+export type Removal = "keep" | "restore";
+
 /** What an instance was compiled from, besides documents and parameters. */
 export interface InstanceInputs {
   /** Device names and selectors, as written. Sorted. */
@@ -32,6 +35,7 @@ export interface InstanceInputs {
   readonly description?: string;
   /** A group of the approval policy. */
   readonly team?: string;
+  readonly onRemove?: Removal;
   /** The paths, as in `spellings`, of the integers that are stored as text. */
   readonly integers?: readonly string[];
   /** By path, as in `spellings`: the keys of each parameter map whose written order is not the stored one. */

@@ -17,7 +17,12 @@ import { requirementsOf } from "./exclusive/foreign-entries.ts";
 
 export type StatusCause =
   /** `writers` gives the service that last wrote a path, or ended its case, in the submission. */
-  | { readonly kind: "submission"; readonly writers: (device: DeviceId, path: string) => string | undefined }
+  | {
+      readonly kind: "submission";
+      readonly writers: (device: DeviceId, path: string) => string | undefined;
+      /** The earlier decision that the submission leaves in effect against this link, if any. */
+      readonly decisions?: ((link: ServiceLink) => Pick<Inconsistency, "by" | "revision"> | undefined) | undefined;
+    }
   | { readonly kind: "observation" };
 
 /** Inconsistencies on devices without a draft stay as they are. */
@@ -50,6 +55,10 @@ export function statusesEqual(a: ServiceStatus, b: ServiceStatus): boolean {
   if (a.kind === "consistent" || b.kind === "consistent") return a.kind === b.kind;
   const said = new Set(b.because);
   return a.because.length === b.because.length && a.because.every((each) => said.has(each));
+}
+
+export function reasonsIn(status: ServiceStatus | undefined): readonly Inconsistency[] {
+  return status?.kind === "inconsistent" ? status.because : [];
 }
 
 function reasonKey(place: Pick<ServiceLink, "device" | "path">, required: ServiceLink["value"]): string {
@@ -136,7 +145,8 @@ function earlierWords(
 
 function newWords(link: ServiceLink, problem: Unmet, service: string, cause: StatusCause): Inconsistency {
   const writer = cause.kind === "submission" ? cause.writers(link.device, link.path) : undefined;
-  const by = writer === service ? undefined : writer;
+  const decision = cause.kind === "submission" && writer === undefined ? cause.decisions?.(link) : undefined;
+  const by = writer === service ? undefined : (writer ?? decision?.by);
   return {
     reason: by !== undefined ? "overridden" : problem.kind === "missing" ? "missing" : "contradicted",
     device: link.device,
@@ -147,6 +157,6 @@ function newWords(link: ServiceLink, problem: Unmet, service: string, cause: Sta
     ...(problem.insert && { insert: problem.insert }),
     found: problem.found,
     by,
-    revision: 0,
+    revision: decision?.revision ?? 0,
   };
 }

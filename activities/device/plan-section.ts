@@ -101,13 +101,17 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   const { schema } = observed.tree;
   const load = (digest: string): Promise<DataTree> => loadTree((each) => documents.get(each), schema, digest);
   const goalBefore = await load(target.goalBefore);
-  const change = (await optional<WishDocument>(documents, target.wish, "tenure-wish/1")) ?? { put: [], remove: [] };
+  const wish = await optional<WishDocument>(documents, target.wish, "tenure-wish/1");
+  const change = wish ?? { put: [], remove: [] };
+  const includeDrift = options.includeDrift === "include";
+  const stated = wish?.stated?.filter(({ repair }) => !(includeDrift && repair)) ?? [];
+  const known = attributions(schema, proposal, { ...wish, stated });
   if (target.goalBefore === observed.content && cachedTree(schema, target.goalAfter) === undefined)
     cacheLikelyGoal(observed, change);
   const earlier = target.earlier && { since: target.earlier.since, text: await documents.get(target.earlier.goal) };
   return {
     direction,
-    includeDrift: options.includeDrift === "include",
+    includeDrift,
     paths: request.paths.map((path) => pathOf(goalBefore, path)),
     allowDeleteUnmanaged: options.allowDeleteUnmanaged ?? [],
     protocol: target.device.provider,
@@ -122,8 +126,8 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
     change,
     earlier: earlier && { since: earlier.since, goal: () => treeOfContent(schema, earlier.text) },
     seal: (tree) => documents.redact(target.device, profile, tree),
-    attributions: attributions(schema, proposal, target.device.id),
-    cause: causeOfAll(proposal),
+    attributions: known,
+    cause: proposal && causeOfAll(proposal, known),
   };
 }
 

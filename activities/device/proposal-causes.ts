@@ -2,35 +2,46 @@
 import type { ProposalDocument } from "../../contract/documents.ts";
 import type { Schema } from "../../model/schema.ts";
 import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
-import type { Attribution } from "../../plan/attribute.ts";
+import { type Attribution, causeText } from "../../plan/attribute.ts";
 import type { SectionService } from "../../plan/documents/plan-document.ts";
 import type { Finding } from "../../plan/finding.ts";
 import type { OperationCause } from "../../plan/operation.ts";
+import type { DeviceWish } from "../../services/ownership/device-wish.ts";
 import type { Explanation } from "../../services/ownership/explanation.ts";
 import { serviceLines } from "./service-lines.ts";
 import { MANUAL_EDIT } from "../../services/desired-state.ts";
 
+/** Needs a proposal with the explanations of this device only. */
 export function attributions(
   schema: Schema,
   proposal: ProposalDocument | undefined,
-  device: string,
+  { stated = [], clear = [] }: Pick<DeviceWish, "stated" | "clear">,
 ): readonly Attribution[] {
-  if (proposal === undefined) return [];
-  const effects = new Map(proposal.services.map((service) => [service.name, service.effect]));
-  return proposal.explanations.flatMap((explanation): readonly Attribution[] => {
-    const cause = explanation.device === device ? causeOf(explanation, effects) : undefined;
-    if (cause === undefined) return [];
-    const parsed = parseCanonicalPath(schema, explanation.path);
-    return parsed.kind === "ok" ? [{ path: parsed.value.path, cause }] : [];
+  const effects = new Map(proposal?.services.map((service) => [service.name, service.effect]));
+  const cleared = new Set(clear);
+  const at = (text: string, rest: Omit<Attribution, "path">): Attribution | [] => {
+    const parsed = parseCanonicalPath(schema, text);
+    return parsed.kind === "ok" ? { path: parsed.value.path, ...rest } : [];
+  };
+  const explained = (proposal?.explanations ?? []).flatMap((explanation) => {
+    const cause = causeOf(explanation, effects);
+    return cause === undefined ? [] : at(explanation.path, { cause });
   });
+  const unchanged = stated.flatMap(({ service, paths, repair }) => {
+    const cause: OperationCause = { kind: "service-put", service, ...(repair && { repair: "drift" }) };
+    return paths.flatMap((path) => at(path, { cause, nodeOnly: !cleared.has(path) }));
+  });
+  return [...explained, ...unchanged];
 }
 
 /** Of what a change brings along without an explanation of its own: a node that waited for a condition which is true from now on. */
-export function causeOfAll(proposal: ProposalDocument | undefined): OperationCause | undefined {
-  if (proposal?.to !== undefined) return { kind: "rollback", revision: proposal.to };
-  if (proposal?.kind === "edit") return { kind: "edit" };
-  const service = proposal?.services[0];
-  return service && { kind: service.effect === "put" ? "service-put" : "service-remove", service: service.name };
+export function causeOfAll(proposal: ProposalDocument, known: readonly Attribution[]): OperationCause {
+  if (proposal.to !== undefined) return { kind: "rollback", revision: proposal.to };
+  if (proposal.kind === "edit") return { kind: "edit" };
+  // Only a change of desired state can change a condition in it.
+  const changes = known.filter(({ cause }) => cause.kind !== "service-put" || cause.repair !== "drift");
+  const [only, other] = new Map(changes.map(({ cause }) => [causeText(cause), cause])).values();
+  return only !== undefined && other === undefined ? only : { kind: "implied" };
 }
 
 /** Undefined where the explanation is of something that stays, or of ownership alone. */
@@ -58,7 +69,7 @@ function causeOf(
       if (explanation.service === MANUAL_EDIT) return { kind: "edit" };
       return effects.get(explanation.service) === "removed"
         ? { kind: "service-remove", service: explanation.service }
-        : { kind: "service-put", service: explanation.service };
+        : { kind: "service-put", service: explanation.service, ...(explanation.repair && { repair: "override" }) };
   }
 }
 

@@ -19,6 +19,8 @@ export interface CompiledProposal {
   readonly definitions: readonly string[];
   /** True when desired state would not change at all. */
   readonly empty: boolean;
+  /** Present if only a repair needs some of the devices. */
+  readonly hasOptionalDevices?: true;
 }
 
 export interface StorePlanRequest {
@@ -96,6 +98,8 @@ export interface PlanControl {
     readonly submission: Submission;
     readonly actor: string;
     readonly scope?: readonly ScopedRole[] | undefined;
+    /** Devices that could not be read. They get no repair. */
+    readonly unread?: PlannedDevices["unreachable"];
   }): Promise<CompiledProposal>;
   storePlan(
     request: Omit<StorePlanRequest, "sections" | "unreachable"> & Pick<PlannedDevices, "sections" | "unreachable">,

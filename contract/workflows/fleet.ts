@@ -17,6 +17,8 @@ export interface PlanJob {
   readonly options: PlanOptions;
   readonly paths: readonly string[];
   readonly decisionMs: number;
+  /** A device that cannot be read is reported, also under the policy all-or-nothing. */
+  readonly reportsUnread?: true;
 }
 export type ImportJob = Omit<ImportDevicesInput, "devices"> & { readonly kind: "import" };
 export type DriftJob = Omit<CheckDriftInput, "devices"> & { readonly kind: "drift"; readonly isWatch?: true };

@@ -39,6 +39,8 @@ export interface DesiredReads {
   ): Promise<DesiredState>;
   services(at?: AtRevision): Promise<readonly ServiceState[]>;
   service(name: string, at?: AtRevision): Promise<ServiceState | undefined>;
+  /** By name, the newest revision that replaced or removed a version of the instance. Pruned ones are absent. */
+  serviceEnds(at?: AtRevision): Promise<ReadonlyMap<string, number>>;
   /** What an instance owns and depends on, on all devices. */
   linksOf(service: string, at?: AtRevision): Promise<readonly ServiceLink[]>;
   definitions(at?: AtRevision): Promise<readonly DefinitionState[]>;
@@ -159,6 +161,11 @@ export function createDesiredReads(
       }),
     services: (at) => lookAt(at, servicesAt),
     service: (name, at) => lookAt(at, (revision) => serviceAt(name, revision)),
+    serviceEnds: (at) =>
+      lookAt(at, async (revision) => {
+        const found = await rows(statements.SERVICE_ENDS, { revision });
+        return new Map(found.map((row) => [String(row["service"]), Number(row["revision"])]));
+      }),
     linksOf: (name, at) =>
       lookAt(at, async (revision) => {
         const parameters = { service: name, revision };

@@ -77,6 +77,8 @@ export const SERVICE_AT =
 /** Newest revision that changed an instance or its status. */
 export const SERVICE_REVISION =
   "MATCH (s:Service {id: $service})-[h:HAS_VERSION]->(n:ServiceVersion) HINT (s JOIN h) JOIN n RETURN max(n.valid_from) AS revision";
+export const SERVICE_ENDS =
+  "MATCH (n:ServiceVersion) WHERE n.valid_to <= $revision RETURN n.service AS service, max(n.valid_to) AS revision";
 export const KNOWN_SERVICES = "UNWIND $ids AS id MATCH (s:Service {id: id}) RETURN s.id AS service";
 export const DEFINITIONS_AT =
   "MATCH (n:Definition) WHERE n.valid_from <= $revision AND n.valid_to > $revision RETURN n.id AS id, n.name AS name, n.form AS form ORDER BY n.name";

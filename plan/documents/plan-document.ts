@@ -35,6 +35,7 @@ import { type Rollout, rolloutShape } from "../rollout/rollout.ts";
 import { type TestTerms, testTermsShape } from "../device-test/terms.ts";
 import { type ComplianceFindings, complianceShape } from "./compliance-findings.ts";
 import { compareText } from "../../model/compare-text.ts";
+import { type PutNotes, putNotesShape } from "./difference.ts";
 import { type TeamConsent, consentShape } from "./team-consent.ts";
 import { type FileEdits, fileEditsShape } from "./file-edits.ts";
 
@@ -108,7 +109,7 @@ export interface UnchangedServices {
   readonly unread: number;
 }
 
-export interface PlanHeader {
+export interface PlanHeader extends PutNotes {
   readonly format: typeof headerFormat;
   readonly direction: PlanDirection;
   readonly policy: TransactionPolicy;
@@ -159,6 +160,8 @@ export interface PlanHeader {
 /** Without `before` it is new, without `after` it goes. */
 export interface PlannedInstance {
   readonly service: string;
+  /** `before` is that service, which the plan does not list as removed. */
+  readonly renamedFrom?: string;
   readonly before?: InstanceText;
   readonly after?: InstanceText;
   /** The failed preconditions of its resources, each with the devices on which the instance therefore changes nothing. */
@@ -466,6 +469,7 @@ export const headerShape = objectOf(
         objectOf(
           { service: text },
           {
+            renamedFrom: text,
             before: instanceShape,
             after: instanceShape,
             waiting: arrayOf(text),
@@ -507,6 +511,7 @@ export const headerShape = objectOf(
     ownershipOnly: described(oneOf(["adopt", "keep"]), "Made by `service put --adopt` or `service remove --keep`."),
     decommissioned: described(arrayOf(text), "Devices that are removed from Tenure without being contacted."),
     notRestored: described(recordOf(arrayOf(text)), "Rollbacks: decommissioned devices, with their former services."),
+    ...putNotesShape,
     sources: sourceChangesShape,
     rollout: rolloutShape,
     test: testTermsShape,
@@ -532,7 +537,8 @@ export const headerShape = objectOf(
 );
 
 const causeShape = unionOf("kind", {
-  "service-put": objectOf({ kind: text, service: text }),
+  "service-put": objectOf({ kind: text, service: text }, { repair: oneOf(["override", "drift"]) }),
+  implied: objectOf({ kind: text }),
   "service-remove": objectOf({ kind: text, service: text }),
   edit: objectOf({ kind: text }),
   rollback: objectOf({ kind: text, revision: count }),

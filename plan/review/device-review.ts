@@ -3,6 +3,7 @@ import { sortNaturally } from "../../model/natural-order.ts";
 import { isWithin, parentPathText } from "../../model/path.ts";
 import { causeText } from "../attribute.ts";
 import { type PlanDirection, type PlanSection, disruptivePaths } from "../documents/plan-document.ts";
+import type { OperationDocument } from "../documents/operation-json.ts";
 import type { SourceChange } from "../documents/source-change.ts";
 import { type Finding, findingPaths } from "../finding.ts";
 import { IMPACT_CLASSES, type ImpactClass } from "../operation.ts";
@@ -22,6 +23,8 @@ export interface DeviceReview extends Pick<ReviewBlock, "cause" | "lines"> {
   readonly kinds: readonly ChangeKind[];
   /** `lines` with the URLs of NetBox objects, which only a block of one device can show. */
   readonly linkedLines?: ReviewBlock["lines"] | undefined;
+  /** The changes that no document asked for. They are not among `lines`. */
+  readonly repairs?: Pick<ReviewBlock, "cause" | "lines">;
 }
 
 type Drift = Extract<Finding, { readonly kind: "drift" }>;
@@ -29,7 +32,6 @@ type Drift = Extract<Finding, { readonly kind: "drift" }>;
 interface Changes {
   readonly cause: string | undefined;
   readonly changes: readonly Change[];
-  readonly notes: readonly Note[];
 }
 
 const RISKS: Readonly<Partial<Record<ImpactClass, { readonly label: string; readonly text: string }>>> = {
@@ -44,8 +46,13 @@ export function reviewDevice(
   orders?: ListOrders,
   sources: readonly SourceChange[] = [],
 ): DeviceReview {
-  const { cause, changes, notes } = direction === "accept" ? accepted(section) : written(section, direction);
-  const objects = objectsBehind(section, sources);
+  const isRepair = ({ causes }: OperationDocument): boolean =>
+    causes.length > 0 && causes.every((each) => "repair" in each);
+  const requested = { ...section, operations: section.operations.filter((each) => !isRepair(each)) };
+  const repairs = written({ ...section, operations: section.operations.filter(isRepair) });
+  const { cause, changes } = direction === "accept" ? accepted(section) : written(requested);
+  const all = [...changes, ...repairs.changes];
+  const objects = objectsBehind(requested, sources);
   const linesWith = (text: (object: NamedObject) => string): ReviewBlock["lines"] =>
     nestedDiff(
       changes.map((change, index) => {
@@ -61,13 +68,16 @@ export function reviewDevice(
     cause,
     lines: linesWith(objectText),
     linkedLines: objects.length === 0 ? undefined : linesWith((object) => `${objectText(object)} ${object.url}`),
-    kinds: withImpliedDeletes(changes).map(changeKind),
+    ...(repairs.changes.length > 0 && {
+      repairs: { cause: repairs.cause, lines: nestedDiff(repairs.changes, orders) },
+    }),
+    kinds: withImpliedDeletes(all).map(changeKind),
     notes: [
       ...sourceNotes(sources),
       ...sortNaturally(section.services, ({ service }) => service).flatMap(({ service, lines }) =>
         sortNaturally(lines, ({ path }) => path).flatMap((line) => ownershipNote(service, line) ?? []),
       ),
-      ...notes,
+      ...(direction === "accept" ? acceptedNotes(section) : findingNotes(section, direction, all)),
       ...(section.effects ?? []).map(({ kind, message }) => warning(`${message}.`, `effects on ${kind} resources`)),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
@@ -76,8 +86,8 @@ export function reviewDevice(
   };
 }
 
-function written(section: PlanSection, direction: PlanDirection): Changes {
-  const { operations, findings } = section;
+function written(section: PlanSection): Changes {
+  const { operations } = section;
   const disruptive = disruptivePaths(section);
   const causes = operations.map((operation) => operation.causes.map(causeText).join(" and "));
   const cause = new Set(causes).size === 1 ? causes[0] : undefined;
@@ -86,8 +96,16 @@ function written(section: PlanSection, direction: PlanDirection): Changes {
     risk: riskLabel(operation.impact, disruptive.has(operation.path)),
     remark: cause === undefined ? causes[index] : undefined,
   }));
+  return { cause, changes };
+}
+
+function findingNotes(
+  { findings }: PlanSection,
+  direction: PlanDirection,
+  changes: readonly Change[],
+): readonly Note[] {
   const isWritten = touches(findings.some(isTouchedDrift) ? changes : []);
-  const notes = inDisplayOrder(findings).map((finding) => {
+  return inDisplayOrder(findings).map((finding) => {
     if (direction !== "change" || !isTouchedDrift(finding) || finding.op === "move" || isWritten(finding.path))
       return findingNote(finding);
     const path = pathWords(finding.path);
@@ -95,7 +113,6 @@ function written(section: PlanSection, direction: PlanDirection): Changes {
       ? note(`Already absent from the device: ${path}`)
       : note(`Already on the device: ${path} ${valueText(finding.found)}`);
   });
-  return { cause, changes, notes };
 }
 
 function inDisplayOrder(findings: readonly Finding[]): readonly Finding[] {
@@ -122,15 +139,15 @@ function isTouchedDrift(finding: Finding): finding is Drift & { readonly scope: 
 
 function accepted({ findings }: PlanSection): Changes {
   const drift = findings.filter(isTouchedDrift);
-  const discards = drift.some(({ undoes }) => undoes !== undefined);
-  return {
-    cause: drift.length === 0 ? undefined : "accepted drift",
-    changes: drift.map(acceptedChange),
-    notes: [
-      ...inDisplayOrder(findings).flatMap((finding) => (isTouchedDrift(finding) ? [] : findingNote(finding))),
-      ...(discards ? [warning("discards recorded changes that were never sent to the device.")] : []),
-    ],
-  };
+  return { cause: drift.length === 0 ? undefined : "accepted drift", changes: drift.map(acceptedChange) };
+}
+
+function acceptedNotes({ findings }: PlanSection): readonly Note[] {
+  const discards = findings.filter(isTouchedDrift).some(({ undoes }) => undoes !== undefined);
+  return [
+    ...inDisplayOrder(findings).flatMap((finding) => (isTouchedDrift(finding) ? [] : findingNote(finding))),
+    ...(discards ? [warning("discards recorded changes that were never sent to the device.")] : []),
+  ];
 }
 
 /** A finding has the operation that would correct the device; desired state takes the opposite one. */

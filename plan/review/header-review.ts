@@ -14,6 +14,7 @@ import { type Abridged, definitionLines, definitionWarnings } from "./services/d
 import { complianceWarnings } from "./services/compliance-warnings.ts";
 import { groupBy } from "./group-by.ts";
 import { testTermsText } from "../device-test/terms.ts";
+import { putWarnings } from "./services/difference-text.ts";
 import { consentTerms } from "./services/consent-terms.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
@@ -80,6 +81,7 @@ export function headerWarnings(header: PlanHeader, cut?: Abridged): readonly Sha
     ...Object.entries(header.notRestored ?? {}).map(([name, services]) => notRestoredText(name, services)),
     ...Object.entries(header.importedLater ?? {}).map(([name, revision]) => importedLaterText(name, revision)),
     ...definitionWarnings(header, cut),
+    ...putWarnings(header),
   ];
   return [
     ...texts.map((text) => ({ names: [], text })),
@@ -142,10 +144,11 @@ function goalLines({ op, path, before, after }: GoalChange): readonly DiffLine[]
 }
 
 export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
-  const { service, before, after, fields = [], allocations = [] } = instance;
+  const { service, renamedFrom, before, after, fields = [], allocations = [] } = instance;
   if (after === undefined) return [line("delete", 0, `service ${service}`), ...allocations.map(allocationLine)];
   const [old, next] = [parameterTexts(before?.parameters), parameterTexts(after.parameters)];
   const details = [
+    ...fieldLines("name", renamedFrom ?? service, service),
     ...fieldLines("definition", before?.definition, after.definition),
     ...targetLines("create", after.targets, before?.targets ?? []),
     ...targetLines("delete", before?.targets ?? [], after.targets),
@@ -154,8 +157,10 @@ export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
     ...allocations.map(allocationLine),
   ];
   // A redacted parameter looks the same before and after a change.
-  const secret = [...next.values()].some((text) => text.includes("(redacted)")) ? "a secret parameter or " : "";
-  const remark = details.length === 0 ? `${secret}the rules of ${after.definition} changed` : undefined;
+  const secret = [...next.values()].some((text) => text.includes("(redacted)"))
+    ? ", possibly in a secret parameter"
+    : "";
+  const remark = details.length === 0 ? `its document changed${secret}` : undefined;
   return [{ ...line(before === undefined ? "create" : "update", 0, `service ${service}`), remark }, ...details];
 }
 

@@ -152,7 +152,7 @@ export function ownershipNote(service: string, line: ServiceLine): Note | undefi
       return line.existedSince === undefined
         ? undefined
         : warning(
-            `deletes ${path}, which existed${value} before service ${service}.`,
+            `deletes ${path}, which existed${value} before service ${service}. With onRemove: restore, a removal brings back what existed.`,
             "nodes that existed before their service are deleted",
           );
     }

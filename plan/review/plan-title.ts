@@ -19,7 +19,7 @@ export function defaultTitle({
   if (scope.kind === "host") return `export the goal file of host ${scope.host}`;
   if (decommissioned !== undefined) return `decommission ${namesText(decommissioned)}`;
   if (direction !== "change") return direction === "accept" ? "accept drift" : "enforce desired state";
-  const services = (["create", "update", "remove"] as const).flatMap((verb) => {
+  const services = (["create", "rename", "update", "remove"] as const).flatMap((verb) => {
     const names = instances
       .filter((each) => verbOf(each) === verb)
       .map(({ service }) => service)
@@ -38,7 +38,8 @@ export function defaultTitle({
   return documents.length === 0 ? "change configuration" : `${verb} ${documents.join("; ")}`;
 }
 
-function verbOf({ before, after }: PlannedInstance): string {
+function verbOf({ renamedFrom, before, after }: PlannedInstance): string {
+  if (renamedFrom !== undefined) return "rename";
   return before === undefined ? "create" : after === undefined ? "remove" : "update";
 }
 

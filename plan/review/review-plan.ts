@@ -12,6 +12,7 @@ import { changeKind } from "./nested-diff.ts";
 import type { Note, SharedNote } from "./notes.ts";
 import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
+import { notCorrectedLines } from "./services/difference-text.ts";
 import { type Group, groupBy } from "./group-by.ts";
 import { fileLines } from "../text/override-text.ts";
 
@@ -25,9 +26,15 @@ export function reviewPlan(
   const devices = sections
     .map((section) => reviewDevice(section, header.direction, orders[section.moduleSet], sources.get(section.name)))
     .sort((a, b) => compareNames(a.name, b.name));
-  const groups = groupBy(devices, ({ cause, lines }) => JSON.stringify([cause, lines]));
+  const blocksOf = (parts: readonly DeviceReview[]): readonly ReviewBlock[] =>
+    groupBy(parts, ({ cause, lines }) => JSON.stringify([cause, lines])).map(deviceBlock);
+  const requested = devices.filter(({ lines, repairs }) => lines.length > 0 || repairs === undefined);
+  const repairs = devices.flatMap(({ name, kinds, lines, notes, repairs: part }) =>
+    part === undefined ? [] : { name, kinds, notes: lines.length === 0 ? notes : [], ...part },
+  );
+  const notCorrected = { title: "Not corrected", devices: [], lines: [], notes: notCorrectedLines(header) };
   const totals = totalsOf(header, devices);
-  const blocks = [...headerBlocks(header, cut), ...groups.map(deviceBlock)];
+  const blocks = [...headerBlocks(header, cut), ...blocksOf(requested), ...blocksOf(repairs), notCorrected];
   // The most serious come last, beside the totals.
   const notes = [...sharedNotes(devices, "warning"), ...sharedNotes(devices, "risk"), ...headerWarnings(header, cut)];
   const broken = (header.affected ?? [])

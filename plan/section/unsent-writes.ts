@@ -27,7 +27,7 @@ export function unsentWrites(
   { change, cause }: PlanningInput,
   { operations, findings }: Comparison,
 ): readonly Diagnostic[] {
-  if (cause?.kind !== "service-put" && cause?.kind !== "edit") return [];
+  if (cause === undefined || cause.kind === "rollback" || cause.kind === "service-remove") return [];
   const unsent = new Map<string, string | undefined>();
   for (const { path } of operations.flatMap(impliedDeletes)) unsent.set(formatInstancePath(path), undefined);
   for (const finding of findings) if (finding.kind === "when-false") unsent.set(finding.path, finding.when);

@@ -1,6 +1,8 @@
 /** The unordered operations and findings of each plan direction, within the managed scope. */
 import { itemsOf } from "../../codec/items.ts";
+import type { Item } from "../../model/item.ts";
 import { formatInstancePath, isWithin } from "../../model/path.ts";
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
 import { valuesEqual } from "../../model/value.ts";
 import type { WhenRules } from "../compare/when-rules.ts";
@@ -54,7 +56,7 @@ function changeOnly(planning: Planning): Comparison {
   const { input, scope, whens, options } = planning;
   const observed = input.observed.tree;
   const before = whens.possible(planning.goalBefore);
-  const put = input.change.put.filter(({ path }) => scope.index.covering(path) === undefined);
+  const put = withLostContent(planning).filter(({ path }) => scope.index.covering(path) === undefined);
   const change = withAwakened(planning, { put, remove: removedPaths(observed, input.change) }, before.findings);
   const target = withoutImportedState(changeTarget(observed, change), {
     protocol: input.protocol,
@@ -67,6 +69,20 @@ function changeOnly(planning: Planning): Comparison {
     (each) => each.kind !== "left-alone" || !alone.has(each.path),
   );
   return { operations, findings: [...findings, ...drift] };
+}
+
+/** A changed leaf in an entry that the device lacks must not create a part of it, such as a BGP peer without its policy. */
+function withLostContent({ input: { change, observed }, goalAfter }: Planning): readonly Item[] {
+  const { put, standing = [] } = change;
+  if (standing.length === 0) return put;
+  const lost = new Set(
+    put.flatMap(({ kind, path }) => {
+      const parsed = kind === "entry" || kind === "container" ? parseInstancePath(goalAfter.schema, path) : undefined;
+      return parsed?.kind === "ok" && findNode(observed.tree, parsed.value.path) === undefined ? path : [];
+    }),
+  );
+  const wanted = new Set(standing.filter((path) => isWithin(path, lost)));
+  return wanted.size === 0 ? put : [...put, ...itemsOf(goalAfter).filter(({ path }) => wanted.has(path))];
 }
 
 /** A deactivated node leaves the desired configuration. Other unmanaged nodes and unchanged secrets stay as stored. */

@@ -6,6 +6,7 @@ import type { Diagnostic, Result } from "../../model/diagnostic.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
+import type { PutNotes } from "../../plan/documents/difference.ts";
 import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 import type { DesiredState, DeviceId } from "../../services/desired-state.ts";
 import type { Proposal } from "../../services/ownership/propose.ts";
@@ -27,8 +28,8 @@ export interface CompiledSubmission {
   readonly state: DesiredState;
   readonly proposal: Proposal;
   readonly warnings?: readonly ProposalFinding[];
-  /** What a put leaves out because it is unchanged. */
-  readonly leftOut?: Pick<ProposalDocument, "unchanged" | "skippedDevices">;
+  /** What a put leaves out, undoes and adopts. */
+  readonly terms?: Pick<ProposalDocument, "unchanged" | "skippedDevices" | "adopted" | keyof PutNotes>;
 }
 
 export async function schemasFor(

@@ -1,10 +1,13 @@
-/** `service put --adopt` and `service remove --keep` change ownership only. These checks refuse everything else. */
+/** `service put --adopt`, `adopt: true` and `service remove --keep` change ownership only. These checks refuse everything else. */
 import type { ChangeOptions } from "../../contract/api/changes/requests.ts";
 import type { StorePlanRequest } from "../../contract/activities/plan.ts";
 import type { Submission } from "../../contract/workflows.ts";
+import type { ProposalDocument } from "../../contract/documents.ts";
+import { sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
+import { subtreeRoots } from "../../model/path.ts";
 import { type PlanHeader, type PlanSection, sectionFormat } from "../../plan/documents/plan-document.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import { type ChangedNode, changedNodes } from "../../services/ownership/changed-nodes.ts";
@@ -60,8 +63,12 @@ export function refuseWriteOptions(submission: Submission, options: ChangeOption
 /** Refuses an adoption that changes desired configuration, or in which a service would wait. Values may be secrets, and are not shown. */
 export async function refuseDesiredChanges(
   context: CompileContext,
-  { state, proposal: { body, explanations } }: CompiledSubmission,
+  { state, proposal: { body, explanations }, terms }: CompiledSubmission,
+  isWhole: boolean,
 ): Promise<void> {
+  const adopted = new Set(terms?.adopted);
+  if (!isWhole && adopted.size === 0) return;
+  const flag = isWhole ? "the same command without --adopt" : "a put without adopt: true";
   const schemas = await schemasFor(context, state);
   const writers = new Map(
     explanations.flatMap((each) => ("service" in each ? [[`${each.device} ${each.path}`, each.service] as const] : [])),
@@ -69,8 +76,17 @@ export async function refuseDesiredChanges(
   const changes = body.devices.flatMap((writes) => {
     const [device, schema] = [state.devices.get(writes.device), schemas.get(writes.device)];
     if (device === undefined || schema === undefined) throw new RangeError(`no state of device ${writes.device}`);
-    return changedNodes(device, schema, writes).map(({ op, path }) => {
-      const service = writers.get(`${writes.device} ${path}`);
+    // Of two services that write one node, only the first is named as its writer.
+    const adopters = new Map(
+      writes.putLinks
+        .filter(({ service, relation }) => adopted.has(service) && relation === "owns")
+        .flatMap(({ service, path }) => subtreeRoots(path).map((root) => [root, service] as const)),
+    );
+    return changedNodes(device, schema, writes).flatMap(({ op, path }) => {
+      const service =
+        (op === "create" || op === "replace" ? adopters.get(path) : undefined) ??
+        writers.get(`${writes.device} ${path}`);
+      if (!isWhole && !adopted.has(service ?? "")) return [];
       return {
         device: device.name,
         path,
@@ -82,20 +98,22 @@ export async function refuseDesiredChanges(
     throw refusal(
       "adopt-changes-device",
       (devices) =>
-        `cannot adopt: the configuration of ${devices} would change. Make the files match it, or review the changes with the same command without --adopt`,
+        `cannot adopt: the configuration of ${devices} would change. Make the files match it, or review the changes with ${flag}`,
       changes,
     );
   const waiting = body.services.flatMap((write) =>
-    (write.kind === "put" ? waitingConditions(write) : []).map(({ device, message, source }) => ({
-      device: state.devices.get(device)?.name ?? device,
-      text: `service ${write.name} would wait: ${message} (${source})`,
-    })),
+    (write.kind === "put" && (isWhole || adopted.has(write.name)) ? waitingConditions(write) : []).map(
+      ({ device, message, source }) => ({
+        device: state.devices.get(device)?.name ?? device,
+        text: `service ${write.name} would wait: ${message} (${source})`,
+      }),
+    ),
   );
   if (waiting.length > 0)
     throw refusal(
       "adopt-would-wait",
       (devices) =>
-        `cannot adopt: a service would wait on ${devices} and change the configuration later. Correct its targets or resources, or put it without --adopt`,
+        `cannot adopt: a service would wait on ${devices} and change the configuration later. Correct its targets or resources, or use ${flag}`,
       waiting,
     );
 }
@@ -103,17 +121,20 @@ export async function refuseDesiredChanges(
 /** Refuses an ownership-only plan that has operations, and an adoption on a device that could not be read. */
 export async function refuseOperations(
   { read }: ServerContext,
-  { submission }: Pick<StorePlanRequest, "submission">,
+  { submission, proposal }: Pick<StorePlanRequest, "submission" | "proposal">,
   sections: readonly { readonly name: string; readonly section: string; readonly operations: number }[],
   unread: readonly string[],
 ): Promise<void> {
   const mode = ownershipMode(submission);
-  if (mode === undefined) return;
-  const action = mode === "adopt" ? "adopt" : "keep the configuration";
+  const document = proposal === undefined ? undefined : await sharedDocument<ProposalDocument>(read, proposal);
+  const adopted = new Set(document?.adopted);
+  if (mode === undefined && adopted.size === 0) return;
+  const action = mode === "keep" ? "keep the configuration" : "adopt";
   const operations: Obstacle[] = [];
   for (const { name, section } of sections.filter((each) => each.operations > 0))
-    for (const { op, path } of (await readFormat<PlanSection>(read, section, sectionFormat)).operations)
-      operations.push({ device: name, path, text: `the plan would ${VERBS[op]} this node` });
+    for (const { op, path, causes } of (await readFormat<PlanSection>(read, section, sectionFormat)).operations)
+      if (mode !== undefined || causes.some((cause) => "service" in cause && adopted.has(cause.service)))
+        operations.push({ device: name, path, text: `the plan would ${VERBS[op]} this node` });
   if (operations.length > 0)
     throw refusal(
       "adopt-changes-device",
@@ -121,9 +142,13 @@ export async function refuseOperations(
         `cannot ${action}: the running configuration of ${devices} differs from desired state. Review it with tenure drift, then import or correct it, and try again`,
       operations,
     );
-  if (mode === "adopt" && unread.length > 0)
+  const targets = new Set(
+    document?.instances?.flatMap(({ service, after }) => (adopted.has(service) ? (after?.targets ?? []) : [])),
+  );
+  const unverified = unread.filter((name) => mode === "adopt" || targets.has(name));
+  if (unverified.length > 0)
     throw new RefusedError(
-      `cannot adopt: ${deviceRanges(unread)} could not be read. Try again when reachable, or change the targets`,
+      `cannot adopt: ${deviceRanges(unverified)} could not be read. Try again when reachable, or change the targets`,
       [],
     );
 }

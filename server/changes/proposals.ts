@@ -3,7 +3,8 @@ import type { GraphActivities } from "../../contract/activities.ts";
 import type { CompiledProposal } from "../../contract/activities/plan.ts";
 import type { ProposalDocument, SubmissionDocument, WishDocument } from "../../contract/documents.ts";
 import type { Submission } from "../../contract/workflows.ts";
-import type { ScopedRole } from "../../model/scoped-roles.ts";
+import { FailureType } from "../../contract/failure.ts";
+import { RefusedError } from "../refused-error.ts";
 import type { DesiredState, RevisionBody } from "../../services/desired-state.ts";
 import { statusesEqual } from "../../services/status.ts";
 import { type CompiledSubmission, schemasFor } from "./compile-context.ts";
@@ -16,14 +17,15 @@ import { type JudgedDevice, findingsOf, judgeProposal, refuseByPolicy } from "..
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import { compileRevert } from "./revert.ts";
 import { redacted } from "../devices/import/imported-changes.ts";
-import { storeList } from "../../graph/documents/stored-list.ts";
+import { loadList, storeList } from "../../graph/documents/stored-list.ts";
 import { compileStoredEdit } from "./edit.ts";
 import { withUnsentNodes } from "./unsent-nodes.ts";
 import { inGroups } from "../in-groups.ts";
 import { refuseDesiredChanges } from "./ownership-only.ts";
-import { knownRepairs } from "./known-repairs.ts";
+import { knownDrift } from "./known-drift.ts";
 import { definitionChanges } from "../plans/planning/definition-changes.ts";
 import { redactedInstanceChanges } from "../plans/planning/instance-changes.ts";
+import { changedStatuses } from "../plans/planning/status-changes.ts";
 import { planTarget } from "./plan-target.ts";
 import { compileDecommission } from "../devices/lifecycle/decommission-proposal.ts";
 import { admit } from "../plans/guards.ts";
@@ -33,8 +35,8 @@ import { fileOf } from "../../services/instance-details.ts";
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
     async compileProposal(request) {
-      const { submission, actor, scope } = request;
-      const proposed = await withUnsentNodes(context, submission, await compile(context, submission, actor, scope));
+      const { submission } = request;
+      const proposed = await withUnsentNodes(context, submission, await compile(context, request));
       const compiled = await admit(context, proposed, request);
       const policy = context.validationPolicy;
       const judged = await judgeProposal(
@@ -54,15 +56,19 @@ export function proposalSteps(context: ServerContext): Pick<GraphActivities, "co
 
 async function compile(
   context: ServerContext,
-  submission: Submission,
-  actor: string,
-  roles: readonly ScopedRole[] | undefined,
+  request: Parameters<GraphActivities["compileProposal"]>[0],
 ): Promise<CompiledSubmission> {
+  const { submission, actor, scope: roles } = request;
   switch (submission.kind) {
     case "put": {
       const document = await readFormat<SubmissionDocument>(context.read, submission.document, "tenure-submission/1");
-      const compiled = await compilePut(context, document, (services) => knownRepairs(context, services), { roles });
-      if (submission.adopt === true) await refuseDesiredChanges(context, compiled);
+      const unread = await loadList(context.store, request.unread ?? []);
+      const compiled = await compilePut(context, document, { driftOf: (id) => knownDrift(context, id), roles, unread });
+      const [silent] = unread;
+      // Such a request asked for nothing but this repair.
+      if (silent && document.repair === undefined && compiled.proposal.body.services.length === 0)
+        throw new RefusedError(`${silent.name}: ${silent.message}`, [], FailureType.unreachable);
+      await refuseDesiredChanges(context, compiled, submission.adopt === true);
       return compiled;
     }
     case "remove":
@@ -116,10 +122,10 @@ async function storeProposal(
     services: services.map(({ name, kind }) => ({ name, effect: kind === "put" ? "put" : "removed" })),
     ...(await definitionChanges(context, proposal.body, state)),
     ...(instances.length === 0 ? {} : { instances }),
-    ...compiled.leftOut,
+    ...compiled.terms,
     explanations: await redacted(context, await schemasFor(context, state), proposal.explanations),
     wishes,
-    statuses: proposal.body.statuses.map(({ service, status }) => ({
+    statuses: changedStatuses(proposal.body, submission).map(({ service, status }) => ({
       service,
       status: status.kind,
       ...(status.kind === "inconsistent" && fileOf(state.services.get(service))),
@@ -142,6 +148,7 @@ async function storeProposal(
       ]),
     ].sort(),
     empty: changesNothing(proposal.body, state),
+    ...(proposal.repairOnly && { hasOptionalDevices: true }),
   };
 }
 

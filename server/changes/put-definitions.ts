@@ -1,48 +1,25 @@
 /** The definitions that a put uses and stores. */
 import { digestOf } from "../../graph/canonical-json.ts";
-import type { Diagnostic } from "../../model/diagnostic.ts";
-import { getOrCreate } from "../../model/grouped.ts";
-import type { DefinitionWrite } from "../../services/desired-state.ts";
-import { findDefinition } from "../../services/documents/find-definition.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
-import { type DesiredNow } from "../devices/current-desired.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import type { DefinitionWrite, ServiceState } from "../../services/desired-state.ts";
+import type { DefinitionDocument } from "../../services/documents/document-types.ts";
+import { inputsOf } from "../../services/inputs/record-inputs.ts";
+import type { SubmittedInstance } from "../../services/inputs/same-output.ts";
+import type { DefinitionLibrary } from "../../services/nested/submission-nesting.ts";
+import type { DesiredNow } from "../devices/current-desired.ts";
 import { storedDefinition } from "../services/definitions.ts";
-import type { DefinitionDocument, InstanceDocument } from "../../services/documents/document-types.ts";
-import { type KnownDefinition } from "../../services/compile/prepare-instances.ts";
-import { collect } from "./compile-context.ts";
-import { withNested } from "../../services/nested/submission-nesting.ts";
+import { storedJson } from "../services/lifecycle/stored-instance.ts";
 
-export async function definitionsOf(
+export async function definitionLibrary(
   store: DesiredNow,
   given: readonly DefinitionDocument[],
-  instances: readonly InstanceDocument[],
-  errors: Diagnostic[],
-): Promise<ReadonlyMap<InstanceDocument, KnownDefinition>> {
-  const sources = { given, stored: await store.definitions(), services: await store.services() };
-  const read = definitionReader(store);
-  const known = new Map<InstanceDocument, KnownDefinition>();
-  for (const instance of instances) {
-    const found = collect(findDefinition(instance, sources), errors);
-    switch (found?.kind) {
-      case undefined:
-        break;
-      case "given":
-        known.set(instance, {
-          definition: found.definition,
-          document: await digestOfGiven(store, found.definition, instance),
-        });
-        break;
-      case "stored": {
-        const { document } = found;
-        known.set(instance, { definition: await read(document, instance.definition.name), document });
-      }
-    }
-  }
-  return withNested(
-    known,
-    { ...sources, read, digestOf: ({ json }) => digestOf(canonicalText(json as object)) },
-    errors,
-  );
+  services: readonly ServiceState[],
+): Promise<DefinitionLibrary> {
+  return {
+    ...{ given, services, stored: await store.definitions(), read: definitionReader(store) },
+    digestOf: ({ json }) => digestOf(canonicalText(json as object)),
+  };
 }
 
 /** Parses each stored document once. */
@@ -68,15 +45,22 @@ export async function definitionWrites(
   return writes;
 }
 
-const digests = new WeakMap<DefinitionDocument, string>();
-
-/** A resource's own definition is not among the definition writes, so it is stored here. */
-async function digestOfGiven(
-  store: DesiredNow,
-  definition: DefinitionDocument,
-  instance: InstanceDocument,
-): Promise<string> {
-  const text = (): string => canonicalText(definition.json as object);
-  if (instance.ownDefinition !== undefined) return store.documents.put(text());
-  return getOrCreate(digests, definition, () => digestOf(text()));
+/**
+ * Stores the document of a resource, which is its own definition. The stored one stays if the two differ only in how
+ * they name the same targets, as they do after a device was decommissioned or renamed.
+ */
+export async function withOwnDocument(
+  { documents }: DesiredNow,
+  submitted: SubmittedInstance,
+  stored: ServiceState | undefined,
+): Promise<SubmittedInstance> {
+  const { prepared, written } = submitted;
+  const json = prepared.instance.ownDefinition?.json as object | undefined;
+  if (json === undefined || prepared.document === stored?.definition.document) return submitted;
+  const textOf = (document: object): string => canonicalText({ ...document, targets: undefined });
+  const isSame =
+    stored?.details?.inputs?.targets.join() === inputsOf(written, []).targets.join() &&
+    textOf(await storedJson(documents, stored.definition.document)) === textOf(json);
+  const document = isSame ? stored.definition.document : await documents.put(canonicalText(json));
+  return { ...submitted, prepared: { ...prepared, document } };
 }

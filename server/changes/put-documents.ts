@@ -1,19 +1,29 @@
-/** The documents of a put: its files, and the stored instances that it refreshes or upgrades. */
+/** The first stage of a put: reads its files, or the stored instances that it refreshes, and checks what they name. */
 import type { SubmissionDocument } from "../../contract/documents.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import { errorsOf, prepareSubmission } from "../../services/compile/submission-stages.ts";
 import type { DefinitionWrite, ServiceState } from "../../services/desired-state.ts";
+import type { DefinitionDocument } from "../../services/documents/document-types.ts";
 import { type Submission, readSubmission } from "../../services/documents/documents.ts";
+import { pendingRenames } from "../../services/documents/intents.ts";
+import { prunedInstances, skippedInstanceErrors } from "../../services/documents/origins.ts";
+import { refreshedTargets, submittedTargets, withRecordedTargets } from "../../services/inputs/instance-targets.ts";
 import type { PresentInputs } from "../../services/inputs/outdated.ts";
+import type { SubmittedInstance } from "../../services/inputs/same-output.ts";
 import type { VersionFields } from "../../services/inputs/stored-text.ts";
-import type { DesiredNow } from "../devices/current-desired.ts";
+import { type DesiredNow, desiredNow } from "../devices/current-desired.ts";
 import { RefusedError } from "../refused-error.ts";
 import { definitionVersions } from "../services/lifecycle/definition-versions.ts";
+import { readPresentInputs } from "../services/lifecycle/outdated-services.ts";
 import { storedInstanceText } from "../services/lifecycle/stored-instance.ts";
 import { readFiles } from "../services/read-files.ts";
-import { orRefuse } from "./compile-context.ts";
-import type { Result } from "../../model/diagnostic.ts";
-import type { InstanceDocument } from "../../services/documents/document-types.ts";
-import { refreshedTargets, submittedTargets, withRecordedTargets } from "../../services/inputs/instance-targets.ts";
+import { type CompileContext, collect, orRefuse, refusal } from "./compile-context.ts";
+import { definitionLibrary, definitionWrites, withOwnDocument } from "./put-definitions.ts";
+import { refuseUnexpected } from "./put-expectations.ts";
+import { refuseInvalidRules } from "./put-rules.ts";
+import { refuseNotImported, unknownTargets, withoutDecommissioned } from "./put-targets.ts";
 
 export interface DocumentSources {
   readonly history: GraphStore;
@@ -21,33 +31,80 @@ export interface DocumentSources {
   readonly present: PresentInputs;
 }
 
-export interface SubmittedDocuments extends Pick<Submission, "definitions"> {
-  /** The instances with the targets to record. */
-  readonly written: readonly InstanceDocument[];
-  /** The same with their devices. */
-  readonly targeted: readonly Result<InstanceDocument>[];
+export interface PutDocuments extends DocumentSources {
+  readonly submission: SubmissionDocument;
+  readonly records: readonly DeviceRecord[];
+  readonly definitions: readonly DefinitionDocument[];
+  /** The definitions that are new or changed. */
+  readonly writes: readonly DefinitionWrite[];
+  readonly instances: readonly SubmittedInstance[];
+  /** The former name of each instance that is to be renamed. */
+  readonly renames: ReadonlyMap<string, string>;
+  /** Every stored service. One that is to be renamed has its new name. */
+  readonly stored: ReadonlyMap<string, ServiceState>;
+  /** The instances of the submitted directories that no file defines. */
+  readonly pruned: readonly string[];
+  readonly warnings: readonly Diagnostic[];
 }
 
-export async function submittedDocuments(
-  submission: SubmissionDocument,
-  sources: DocumentSources,
-): Promise<SubmittedDocuments> {
-  const { store, present } = sources;
-  const { definitions, instances } = await readDocuments(submission, sources);
-  const stored = new Map((await store.services()).map((each) => [each.name, each]));
-  return {
-    definitions,
-    written: instances.map((each) => withRecordedTargets(each, stored.get(each.name), present)),
-    targeted: instances.map((each) =>
-      submission.refresh === undefined
-        ? submittedTargets(each, stored.get(each.name), present)
-        : refreshedTargets(each, present),
-    ),
-  };
+/** Reports all errors of the first step that has any: syntax; renames; definitions, devices and parameters; the rest. */
+export async function readDocuments(context: CompileContext, submission: SubmissionDocument): Promise<PutDocuments> {
+  const history = context.store;
+  const store = await desiredNow(history);
+  const present = await readPresentInputs(history, store);
+  const sources = { history, store, present };
+  await refuseUnexpected(submission, sources);
+  const { definitions, instances: all } = await parseDocuments(submission, sources);
+  const isDirectory = submission.directories !== undefined || submission.repair !== undefined;
+  const live = isDirectory ? await withoutDecommissioned(history, all) : { instances: all, warnings: [] };
+  const services = new Map((await store.services()).map((each) => [each.name, each]));
+  const pending = pendingRenames(live.instances, services);
+  const renames = orRefuse(pending);
+  const stored = withNewNames(services, renames);
+
+  const errors: Diagnostic[] = [];
+  const targeted = live.instances.flatMap((each) => {
+    const result = submission.refresh
+      ? refreshedTargets(each, present)
+      : submittedTargets(each, stored.get(each.name), present);
+    return collect(result, errors) ?? [];
+  });
+  const prepared = await prepareSubmission(targeted, await definitionLibrary(store, definitions, [...stored.values()]));
+  errors.push(...errorsOf(prepared), ...(await unknownTargets(store, targeted)));
+  if (errors.length > 0) throw refusal(errors);
+  const records = await store.devices();
+  const ids = new Map(records.map(({ name, id }) => [name, id]));
+  refuseNotImported(targeted, (name) => present.isImported(ids.get(name) ?? ""));
+  const pruned = prunedInstances(submission, all, [...stored.values()]);
+  const skipped = skippedInstanceErrors(submission, pruned, [...stored.values()]);
+  if (skipped.length > 0) throw refusal(skipped);
+  const writes = await definitionWrites(store, definitions);
+  await refuseInvalidRules(context, definitions, writes);
+
+  const documents = new Map(live.instances.map((each) => [each.name, each]));
+  const instances: SubmittedInstance[] = [];
+  for (const each of orRefuse(prepared)) {
+    const { name, targets } = each.instance;
+    const written = withRecordedTargets(documents.get(name) ?? each.instance, stored.get(name), present);
+    const submitted = { prepared: each, written, targets: targets.flatMap((target) => ids.get(target.name) ?? []) };
+    instances.push(await withOwnDocument(store, submitted, stored.get(name)));
+  }
+  const warnings = [...live.warnings, ...(pending.kind === "ok" ? pending.warnings : [])];
+  const names = pruned.map(({ name }) => name);
+  return { ...sources, submission, records, definitions, writes, instances, renames, stored, pruned: names, warnings };
+}
+
+function withNewNames(
+  services: ReadonlyMap<string, ServiceState>,
+  renames: ReadonlyMap<string, string>,
+): ReadonlyMap<string, ServiceState> {
+  const names = new Map([...renames].map(([name, old]) => [old, name]));
+  const renamed = [...services.values()].map((each) => ({ ...each, name: names.get(each.name) ?? each.name }));
+  return new Map(renamed.map((each) => [each.name, each]));
 }
 
 /** Stored instances are read at each compile, so that `plan refresh` gets their present parameters. */
-async function readDocuments(
+async function parseDocuments(
   { files, refresh, upgrade }: SubmissionDocument,
   { history, store, present }: DocumentSources,
 ): Promise<Submission> {

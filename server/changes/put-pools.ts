@@ -12,20 +12,22 @@ import { reservedValues } from "../pools/reserved-values.ts";
 import { readUsage, storedPools } from "../pools/stored-pools.ts";
 import { type CompileContext, refusal } from "./compile-context.ts";
 
-interface PutDocuments {
+interface PoolUsers {
   /** The definitions and pools of the submission. */
   readonly given: readonly DefinitionDocument[];
   /** The definitions of its instances. */
   readonly used: readonly DefinitionDocument[];
   /** It may compile stored instances that wait. */
   readonly retries: boolean;
+  /** Every stored service, under the name that it has after the put. */
+  readonly services: readonly Holder[];
 }
 
 /** Refuses pools that overlap, or whose `inUse` paths no device has. */
 export async function allocatorFor(
   context: CompileContext,
   store: DesiredNow,
-  { given, used, retries }: PutDocuments,
+  { given, used, retries, services }: PoolUsers,
 ): Promise<Allocator> {
   const stored = await storedPools(store, await store.definitions());
   const changed = given.flatMap(({ pool, version, json }) =>
@@ -47,7 +49,7 @@ export async function allocatorFor(
   if (errors.length > 0) throw refusal(errors);
   return new Allocator({
     pools,
-    services: await store.services(),
+    services,
     reserved: allocates && pools.size > 0 ? await reservedValues(context.store) : [],
     usesOf: ({ name }) => {
       const found = usage.get(name);

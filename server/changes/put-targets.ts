@@ -1,7 +1,11 @@
 /** The devices that the instances of a put target. */
 import { FailureType } from "../../contract/failure.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import type { Diagnostic, SourcePosition } from "../../model/diagnostic.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { selects } from "../../model/device-selector.ts";
+import { type Diagnostic, type SourcePosition, sourceError } from "../../model/diagnostic.ts";
+import type { Target } from "../../services/documents/targets.ts";
+import { Inventory } from "../../services/inputs/inventory.ts";
 import type { Schema } from "../../model/schema.ts";
 import { acceptsLiteral } from "../../plan/device/secrets/secret-rule.ts";
 import { CompileBudget } from "../../services/compile/compile-budget.ts";
@@ -14,53 +18,84 @@ import type { InstanceDocument } from "../../services/documents/document-types.t
 import { type InstanceTarget } from "../../services/compile/prepare-instances.ts";
 import { type CompileContext } from "./compile-context.ts";
 
-interface TargetDevice {
-  readonly record: DeviceRecord;
-  readonly isImported: boolean;
-}
-
-export async function targetDevices(
+export async function unknownTargets(
   store: DesiredNow,
   instances: readonly InstanceDocument[],
-  errors: Diagnostic[],
-): Promise<ReadonlyMap<string, TargetDevice>> {
-  const all = new Map((await store.devices()).map((device) => [device.name, device]));
-  const devices = new Map<string, TargetDevice>();
-  for (const { name, position } of instances.flatMap((instance) => instance.targets)) {
-    if (devices.has(name)) continue;
-    const record = all.get(name);
-    if (record === undefined) {
-      const former = (await store.everyDevice()).find(
-        (each) => each.name === name && each.decommissionedAt !== undefined,
-      )?.decommissionedAt;
-      errors.push(
-        former !== undefined
-          ? decommissionedTarget(name, former, position)
-          : {
-              code: "unknown-device",
-              severity: "error",
-              message: `no device ${name}`,
-              places: [{ kind: "source", position }],
-              expected: someOf(name, [...all.keys()].sort()) ?? "a device from tenure device list",
-            },
-      );
-    } else devices.set(name, { record, isImported: (await store.desiredDevice(record.id)) !== undefined });
-  }
-  return devices;
+): Promise<readonly Diagnostic[]> {
+  const names = new Set((await store.devices()).map(({ name }) => name));
+  const unknown = instances.flatMap(({ targets }) => targets).filter(({ name }) => !names.has(name));
+  const former = unknown.length === 0 ? [] : await decommissioned(store);
+  return unknown.map(({ name, position }): Diagnostic => {
+    const device = former.find((each) => each.name === name);
+    if (device !== undefined) return decommissionedTarget(device, position);
+    const expected = someOf(name, [...names].sort()) ?? "a device from tenure device list";
+    return { ...sourceError("unknown-device", `no device ${name}`, position), expected };
+  });
 }
 
-function decommissionedTarget(name: string, revision: number, position: SourcePosition): Diagnostic {
+/** The latest first. */
+async function decommissioned(store: Pick<DesiredNow, "everyDevice">): Promise<readonly DeviceRecord[]> {
+  return (await store.everyDevice())
+    .filter(({ decommissionedAt }) => decommissionedAt !== undefined)
+    .sort((a, b) => (b.decommissionedAt ?? 0) - (a.decommissionedAt ?? 0));
+}
+
+function decommissionedTarget({ name, decommissionedAt = 0 }: DeviceRecord, position: SourcePosition): Diagnostic {
   return {
-    code: "unknown-device",
-    severity: "error",
-    message: `device ${name} was decommissioned in revision ${String(revision)}`,
-    places: [{ kind: "source", position }],
+    ...sourceError("unknown-device", `device ${name} was decommissioned in revision ${decommissionedAt}`, position),
     remedy: "remove it from the targets, or delete the document if it has no other target",
   };
 }
 
-export function refuseNotImported(devices: ReadonlyMap<string, TargetDevice>): void {
-  const names = [...devices].flatMap(([name, { isImported }]) => (isImported ? [] : [name]));
+/**
+ * Leaves out the targets that mean only devices from which the instance was taken by decommissioning them, and the
+ * instances that have no other. A document that newly names such a device stays an error.
+ */
+export async function withoutDecommissioned(
+  history: GraphStore,
+  instances: readonly InstanceDocument[],
+): Promise<{ readonly instances: readonly InstanceDocument[]; readonly warnings: readonly Diagnostic[] }> {
+  const former = await decommissioned(history);
+  if (former.length === 0) return { instances, warnings: [] };
+  const inventory = new Inventory(await history.devices());
+  const warnings: Diagnostic[] = [];
+  const remaining: InstanceDocument[] = [];
+  for (const instance of instances) {
+    const targets: Target[] = [];
+    for (const target of instance.targets) {
+      const gone =
+        inventory.resolve(target.name, []).length > 0 ? [] : former.filter((each) => selects(target.name, each));
+      const device = await firstTargeted(history, gone, [instance.name, instance.renamedFrom?.name ?? instance.name]);
+      if (device === undefined) targets.push(target);
+      else warnings.push({ ...decommissionedTarget(device, target.position), severity: "warning" });
+    }
+    if (targets.length > 0) remaining.push({ ...instance, targets });
+  }
+  return { instances: remaining, warnings };
+}
+
+/** The first of the devices that one of the services targeted until it was decommissioned, or may have. */
+async function firstTargeted(
+  history: GraphStore,
+  devices: readonly DeviceRecord[],
+  names: readonly string[],
+): Promise<DeviceRecord | undefined> {
+  for (const device of devices) {
+    const revision = (device.decommissionedAt ?? 1) - 1;
+    if (revision < ((await history.prunedAt())?.revision ?? 0)) return device;
+    for (const name of new Set(names)) {
+      const then = await history.service(name, { revision });
+      // It may have been renamed since.
+      const known = then ?? (await history.service(name));
+      if (then ? then.targets.includes(device.id) : known !== undefined) return device;
+    }
+  }
+  return undefined;
+}
+
+export function refuseNotImported(instances: readonly InstanceDocument[], isImported: (name: string) => boolean): void {
+  const all = new Set(instances.flatMap(({ targets }) => targets.map(({ name }) => name)));
+  const names = [...all].filter((name) => !isImported(name));
   if (names.length === 0) return;
   throw new RefusedError(
     `not imported yet: ${names.join(", ")}. Run: tenure import ${names.join(" ")}`,

@@ -23,7 +23,7 @@ export async function changeDigest(store: GraphStore, headerDigest: string, perm
   }
   return jsonDigest({
     format: "tenure-change/1",
-    header: without(header, ["proposal", "revisionBody", "sections", "unchanged"]),
+    header: without(header, ["proposal", "revisionBody", "sections", "unchanged", "notCorrected"]),
     sections,
     desired: await desiredChanges(store, header.revisionBody),
     permissions,

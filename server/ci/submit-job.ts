@@ -35,7 +35,7 @@ interface Put extends Omit<ChangeRequest, "change"> {
 export async function submitJob(context: CiContext, job: CiJob, { content, commit, ...start }: Put): Promise<CiJob> {
   try {
     if ("problem" in content) throw new RequestError(400, { code: "ci-files", message: content.problem });
-    const { files, skipped, allTargets, options } = content;
+    const { files, skipped, allTargets, repair = false, options } = content;
     const { directory, kind } = job;
     const outside = files.find(({ name }) => directory !== "." && !name.startsWith(`${directory}/`));
     if (outside !== undefined) throw badRequest(`${outside.name} is not in ${directory}`);
@@ -47,6 +47,7 @@ export async function submitJob(context: CiContext, job: CiJob, { content, commi
       skipped: skipped?.map((each) => originOf(context, each)),
       prune: true,
       allTargets,
+      repair,
     };
     const { submission } = await startPut(context, request, { ...start, commit: await commit() });
     const permissions = permissionsOf(content);

@@ -34,6 +34,7 @@ export async function startPut(
     expect,
     adopt,
     allTargets,
+    repair,
     ...change
   }: Omit<PutServicesRequest, "commit" | "allowDiverged">,
   { commit: named, ...start }: Omit<ChangeRequest, "change"> & { readonly commit: NamedCommit | undefined },
@@ -50,6 +51,7 @@ export async function startPut(
     prune,
     skipped,
     expect,
+    repair: allTargets === true && repair === false ? true : repair,
     allTargets: change.includeDrift === "include" || allTargets,
   };
   const content = { directories: directories ?? [], services: read.value.instances.map(({ name }) => name) };

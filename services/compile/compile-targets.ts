@@ -9,9 +9,8 @@ import type { PutInstance } from "../ownership/propose.ts";
 import { sealYields } from "./secret-values.ts";
 import { addResources } from "../resources/add-resources.ts";
 import { type DeviceResult, byDevice } from "./device-results.ts";
-import type { CompileOptions, InstanceTarget, PreparedInstance } from "./prepare-instances.ts";
+import { type CompileOptions, type InstanceTarget, type PreparedInstance, targetFor } from "./prepare-instances.ts";
 import { withAllocations } from "../pools/with-allocations.ts";
-import { watchedBy } from "../inputs/input-log.ts";
 import type { InstanceDetails } from "../instance-details.ts";
 import { hasAny, overParts } from "../nested/parts.ts";
 import { usedDefinitions } from "../nested/used-definitions.ts";
@@ -35,10 +34,7 @@ async function compileInOrder(
     const { instance, definition, document } = each;
     const targets = instance.targets
       .flatMap(({ name }) => targetOf(name) ?? [])
-      .map((target) => ({
-        ...watchedBy(options.inputLog, instance.name, target),
-        allocate: options.allocator?.of(instance.name),
-      }));
+      .map((target) => targetFor(instance.name, target, options));
     const yields = await compileOnTargets(each, targets, breathe);
     if (yields.kind === "error") {
       errors.push(...yields.diagnostics);

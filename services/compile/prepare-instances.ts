@@ -1,4 +1,5 @@
 /** The input of a compilation: instances with checked parameters, their targets and the options. */
+import type { DeviceMetadata } from "../../model/device-metadata.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import type { CompileTarget } from "./yield.ts";
 import type { DesiredDevice, DeviceId } from "../desired-state.ts";
@@ -8,7 +9,7 @@ import type { ReadRules } from "../../plan/device/profile/read-rules.ts";
 import type { DefinitionDocument, InstanceDocument, ProviderConfig } from "../documents/document-types.ts";
 import type { Change } from "../ownership/propose.ts";
 import type { Allocator } from "../pools/allocator.ts";
-import type { InputLog } from "../inputs/input-log.ts";
+import { type InputLog, watchedBy } from "../inputs/input-log.ts";
 
 /** A definition, and the digest of its canonical document. */
 export interface KnownDefinition {
@@ -67,4 +68,13 @@ export interface ResourceOptions {
   readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
   /** Changes of the same proposal that are already compiled. */
   readonly alongside?: readonly Change[];
+  /** Default: the target's present labels and variables. */
+  readonly metadataOf?: (service: string, target: InstanceTarget) => DeviceMetadata;
+}
+
+/** The target as the expressions of one instance see it. */
+export function targetFor(service: string, target: InstanceTarget, options: ResourceOptions): InstanceTarget {
+  const { inputLog, allocator, metadataOf } = options;
+  const own = metadataOf ? { ...target, metadata: metadataOf(service, target) } : target;
+  return { ...watchedBy(inputLog, service, own), allocate: allocator?.of(service) };
 }

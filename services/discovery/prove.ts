@@ -8,7 +8,7 @@ import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
 import { counted } from "../../plan/text/value-text.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
-import { compileInstances } from "../compile/compile-targets.ts";
+import { compileSubmission } from "../compile/submission-stages.ts";
 import { type InstanceTarget, type PreparedInstance, prepareInstances } from "../compile/prepare-instances.ts";
 import type { SecretKeeper } from "../compile/secret-values.ts";
 import type { DesiredDevice, DesiredState } from "../desired-state.ts";
@@ -137,7 +137,7 @@ class Proof {
   async #objections(trials: readonly Trial[]): Promise<Objections> {
     const { breathe, providerConfigs = new Map() } = this.#options;
     const target = { ...this.#target, secrets: NO_SECRETS, budget: new CompileBudget() };
-    const compiled = await compileInstances(
+    const compiled = await compileSubmission(
       trials.map(({ prepared }) => prepared),
       { targetOf: () => target, canonicalText: () => "", breathe: everyFew(breathe), providerConfigs },
     );

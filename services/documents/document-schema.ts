@@ -107,7 +107,16 @@ const team = name
   .optional()
   .describe("A group of the approval policy. With an `owners` rule, it approves changes to the service and its nodes.");
 
-export const resourceSchema = resourceRule.extend({ name, description, team, targets: targetsSchema });
+const intents = {
+  renamedFrom: name.optional().describe("Its former name. It takes over that service's nodes and pool values."),
+  adopt: z.boolean().optional().describe("Refuse to create the service if that would change a device."),
+  onRemove: z
+    .enum(["delete", "keep", "restore"])
+    .optional()
+    .describe("When the service is removed: delete its nodes (default), keep them, or restore the earlier values."),
+};
+
+export const resourceSchema = resourceRule.extend({ name, description, team, ...intents, targets: targetsSchema });
 
 export const providerConfigSchema = z.strictObject({
   kind: z.literal("providerConfig"),
@@ -252,6 +261,7 @@ export const instanceSchema = z
       .describe("With `version`: a refresh still moves the instance to the newest version."),
     description,
     team,
+    ...intents,
     parameters: z.record(z.string(), z.unknown()).default({}),
     targets: targetsSchema,
   })

@@ -3,6 +3,7 @@ import type { PositionedEntry, PositionedValue } from "../../codec/yaml/read-yam
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { ComplianceRule } from "../compliance/rule-types.ts";
 import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
+import type { Removal } from "../instance-details.ts";
 import type { Pool } from "../pools/pool-types.ts";
 import type { Target } from "./targets.ts";
 import type { RuleInsert, RuleValue } from "./rule-fields.ts";
@@ -60,7 +61,14 @@ export interface DefinitionDocument {
   readonly json: unknown;
 }
 
-export interface InstanceDocument {
+/** Only `onRemove` is stored. The others act once, while no service has the instance's name. */
+export interface Intents {
+  readonly renamedFrom?: { readonly name: string; readonly position: SourcePosition } | undefined;
+  readonly adopt?: true | undefined;
+  readonly onRemove?: Removal | undefined;
+}
+
+export interface InstanceDocument extends Intents {
   readonly kind: "service";
   readonly name: string;
   readonly definition: { readonly name: string; readonly version: string | undefined };

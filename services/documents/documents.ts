@@ -30,6 +30,7 @@ import {
   resourceSchema,
 } from "./document-schema.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
+import { contradictoryRenames, readIntents } from "./intents.ts";
 import { readTargets } from "./targets.ts";
 import { ruleInsert, ruleValue, withValuesAsTyped } from "./rule-fields.ts";
 import { fieldHint, jinjaWarnings } from "./common-mistakes.ts";
@@ -142,15 +143,10 @@ export function readSubmission(
     errors.push(
       tooMuch(`a submission of ${String(documents.length)} documents`, SERVICE_LIMITS.documents, beyond.position),
     );
-  errors.push(...duplicatesIn(documents));
+  const instances = documents.filter((each) => each.kind === "service");
+  errors.push(...duplicatesIn(documents), ...contradictoryRenames(instances));
   if (errors.length > 0) return failure(errors);
-  return ok(
-    {
-      definitions: documents.filter((each) => each.kind === "definition"),
-      instances: documents.filter((each) => each.kind === "service"),
-    },
-    warnings,
-  );
+  return ok({ definitions: documents.filter((each) => each.kind === "definition"), instances }, warnings);
 }
 
 function duplicatesIn(documents: readonly ServiceDocument[]): readonly Diagnostic[] {
@@ -331,6 +327,7 @@ function instanceOf(value: PositionedValue): Result<InstanceDocument> {
     pinned: data.pinned,
     description: data.description,
     team: data.team,
+    ...readIntents(value, data),
     definitionPosition: positionAt(value, ["definition"]),
     versionPosition: positionAt(value, [data.version === undefined ? "definition" : "version"]),
     parameters: data.parameters,

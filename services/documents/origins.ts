@@ -15,7 +15,7 @@ export interface SubmittedFiles {
 }
 
 /** A hidden subdirectory is not read with its parent, so its instances are not gone. */
-function isSubmitted({ directories = [] }: SubmittedFiles, directory: string | undefined): boolean {
+export function isSubmitted({ directories = [] }: SubmittedFiles, directory: string | undefined): boolean {
   return (
     directory !== undefined &&
     directories.some((root) => isAtOrBelow(directory, root) && !directory.includes("/.", root.length))

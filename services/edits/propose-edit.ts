@@ -15,6 +15,7 @@ import { endOtherCases } from "../ownership/draft/end-other-cases.ts";
 import type { Explanation } from "../ownership/explanation.ts";
 import { structuralOverrides } from "../ownership/checks/overrides.ts";
 import { placeEntries, placedLists } from "../ownership/draft/placement.ts";
+import type { DeviceRequest } from "../ownership/device-wish.ts";
 import { type Proposal, proposalOf } from "../ownership/propose.ts";
 import { editProblem } from "./compile-edit.ts";
 import type { CompiledEdit } from "./edit.ts";
@@ -29,7 +30,7 @@ export function* proposeEdit(
 ): Steps<Result<Proposal>> {
   const drafts = draftsOf(state, schemas);
   const explained: (readonly Explanation[])[] = [];
-  const asserted = new Map<DeviceId, readonly string[]>();
+  const requests = new Map<DeviceId, DeviceRequest>();
   for (const [id, draft] of drafts) {
     const edit = edits.get(id);
     if (edit === undefined) continue;
@@ -37,18 +38,17 @@ export function* proposeEdit(
     const applied = applyEdit(draft, edit, { kind: "edit", actor });
     if (applied.kind === "error") return applied;
     explained.push(applied.value);
-    asserted.set(id, [...edit.yields.map(({ text }) => text), ...placedLists(edit.yields), ...edit.clear]);
+    const asserted = [...edit.yields.map(({ text }) => text), ...placedLists(edit.yields), ...edit.clear];
+    if (asserted.length + draft.touched().length > 0) requests.set(id, { asserted, clear: edit.clear });
   }
   const explanations = explained.flat();
   const [first] = edits.values();
   if (explanations.length === 0 && first?.yields.length === 0) return failure([nothingToDo(first)]);
-  const cleared = (id: DeviceId): readonly string[] => edits.get(id)?.clear ?? [];
   return ok(
     yield* proposalOf(state, {
       drafts,
       explanations,
-      asserted,
-      cleared,
+      requests,
       writers: () => MANUAL_EDIT,
       changes: [],
       definitions: [],

@@ -43,6 +43,22 @@ export function valueText(map: Readonly<Record<string, unknown>>, name: string):
   return serialize(Object.hasOwn(map, name) ? map[name] : null) ?? "null";
 }
 
+/** The labels and variables as an instance read them. Those that it did not read have their present values. */
+export function recordedMetadata(present: DeviceMetadata = {}, read: Partial<DeviceInputs> = {}): DeviceMetadata {
+  const asRead = <T>(now: Readonly<Record<string, T>> = {}, texts: DeviceInputs["labels"] = {}, isWhole = false) =>
+    Object.fromEntries([
+      ...Object.entries(now).filter(([name]) => !isWhole && !Object.hasOwn(texts, name)),
+      ...Object.entries(texts).flatMap(([name, text]) =>
+        text === "null" ? [] : [[name, JSON.parse(text) as T] as const],
+      ),
+    ]);
+  return {
+    ...present,
+    labels: asRead(present.labels, read.labels, read.allLabels),
+    variables: asRead(present.variables, read.variables, read.allVariables),
+  };
+}
+
 /** What one instance read of one device. */
 export class DeviceReads {
   readonly labels = new MapReads();

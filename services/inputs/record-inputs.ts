@@ -5,10 +5,10 @@ import { compareText } from "../../model/compare-text.ts";
 import type { DefinitionWrite } from "../desired-state.ts";
 import type { InstanceDocument } from "../documents/document-types.ts";
 import { keyOrderEntries, largeIntegerPaths, spellingEntries } from "../documents/parameter-spellings.ts";
-import type { InstanceDetails, InstanceInputs, UsedDocument } from "../instance-details.ts";
+import type { DeviceInputs, InstanceDetails, InstanceInputs, UsedDocument } from "../instance-details.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { CONFIG_PREFIX } from "../resources/resource-documents.ts";
-import { InputLog } from "./input-log.ts";
+import type { InputLog } from "./input-log.ts";
 
 export interface InputSources {
   /** The documents, with their selectors not yet expanded. */
@@ -35,7 +35,7 @@ export function withInputs(
     const spellings = data === undefined ? [] : spellingEntries(data);
     const details = {
       ...put.details,
-      inputs: inputsOf(instance, log),
+      inputs: inputsOf(instance, log.metadataOf(put.name)),
       ...(documents.length > 0 && { documents }),
       ...(spellings.length > 0 && { spellings: Object.fromEntries(spellings) }),
     };
@@ -43,12 +43,14 @@ export function withInputs(
   });
 }
 
-/** Whether these details were recorded from this document, as far as they do not depend on devices. */
-export function isWrittenAs(instance: InstanceDocument, { inputs, spellings = {} }: InstanceDetails = {}): boolean {
+/** Whether the data of the document is written as recorded, in the ways that its JSON does not show. */
+export function isSpelledAs(instance: InstanceDocument, { inputs, spellings = {} }: InstanceDetails = {}): boolean {
   const data = writtenData(instance);
+  const { integers, keyOrders } = inputsOf(instance, []);
   return (
-    serialize([{ ...inputs, metadata: undefined }, spellings]) ===
-    serialize([inputsOf(instance, new InputLog()), Object.fromEntries(data === undefined ? [] : spellingEntries(data))])
+    inputs !== undefined &&
+    serialize([inputs.integers ?? [], inputs.keyOrders ?? {}, spellings]) ===
+      serialize([integers ?? [], keyOrders ?? {}, Object.fromEntries(data === undefined ? [] : spellingEntries(data))])
   );
 }
 
@@ -56,9 +58,8 @@ function writtenData({ ownDefinition, parametersSource }: InstanceDocument): Pos
   return ownDefinition?.resources?.[0]?.spec ?? parametersSource;
 }
 
-function inputsOf(instance: InstanceDocument, log: InputLog): InstanceInputs {
-  const { name, targets, definition, ownDefinition, description, team } = instance;
-  const metadata = log.metadataOf(name);
+export function inputsOf(instance: InstanceDocument, metadata: readonly DeviceInputs[]): InstanceInputs {
+  const { targets, definition, ownDefinition, description, team, onRemove } = instance;
   const data = writtenData(instance);
   const integers = data === undefined ? [] : largeIntegerPaths(data).sort();
   const keyOrders = ownDefinition === undefined && data !== undefined ? keyOrderEntries(data) : [];
@@ -69,6 +70,7 @@ function inputsOf(instance: InstanceDocument, log: InputLog): InstanceInputs {
       instance.pinned !== false && { pinned: true }),
     ...(description !== undefined && { description }),
     ...(team !== undefined && { team }),
+    ...(onRemove !== undefined && { onRemove }),
     ...(integers.length > 0 && { integers }),
     ...(keyOrders.length > 0 && { keyOrders: Object.fromEntries(keyOrders) }),
     ...(metadata.length > 0 && { metadata }),

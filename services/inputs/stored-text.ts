@@ -9,7 +9,18 @@ import type { Inventory } from "./inventory.ts";
 type Service = Pick<ServiceState, "name" | "definition" | "parameters" | "targets" | "details">;
 type Fields = Readonly<Record<string, unknown>>;
 
-const FIELD_ORDER = ["kind", "name", "definition", "version", "pinned", "description", "team", "targets", "parameters"];
+const FIELD_ORDER = [
+  "kind",
+  "name",
+  "definition",
+  "version",
+  "pinned",
+  "description",
+  "team",
+  "onRemove",
+  "targets",
+  "parameters",
+];
 
 export function documentYaml(document: Fields): string {
   const rank = (key: string): number => (FIELD_ORDER.includes(key) ? FIELD_ORDER.indexOf(key) : FIELD_ORDER.length);
@@ -49,6 +60,7 @@ export function instanceYaml(
     pinned,
     description: details?.inputs?.description,
     team: details?.inputs?.team,
+    onRemove: details?.inputs?.onRemove,
     targets:
       written === undefined
         ? service.targets.flatMap((id) => inventory.device(id)?.name ?? []).sort()

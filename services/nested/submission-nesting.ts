@@ -58,7 +58,7 @@ function nestingFor(
     const found = findDefinition({ ...rule, name: instance }, library);
     if (found.kind === "error") return found;
     if (found.value.kind === "given") return ok(given(found.value.definition));
-    return ok(await stored(library, found.value.document, rule.definition.name));
+    return ok(await storedIn(library, found.value.document, rule.definition.name));
   });
 }
 
@@ -66,7 +66,7 @@ function nestingFor(
 async function deepenedOutside(nesting: Nesting, library: DefinitionLibrary): Promise<readonly Diagnostic[]> {
   const replaced = new Set(library.given.map(({ name }) => name));
   for (const { name, document } of library.stored)
-    if (!replaced.has(name) && !name.includes(".")) await nesting.resolve(await stored(library, document, name));
+    if (!replaced.has(name) && !name.includes(".")) await nesting.resolve(await storedIn(library, document, name));
   return nesting.errors.filter(
     ({ code, places }) =>
       code === "definition-depth" &&
@@ -76,7 +76,7 @@ async function deepenedOutside(nesting: Nesting, library: DefinitionLibrary): Pr
   );
 }
 
-async function stored({ read }: DefinitionLibrary, document: string, name: string): Promise<KnownDefinition> {
+export async function storedIn({ read }: DefinitionLibrary, document: string, name: string): Promise<KnownDefinition> {
   if (read === undefined) throw new RangeError(`cannot read the stored definition ${name}`);
   return { definition: await read(document, name), document };
 }

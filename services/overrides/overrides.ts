@@ -9,12 +9,12 @@ export function overridesOf({ status, revision }: Pick<ServiceState, "status" | 
   );
 }
 
-/** A repair does not restore a node that the service only depends on. */
+/** A repair does not restore a node that a rule only depends on. A resource depends on a default until it is overridden. */
 export function isRepairable(service: ServiceState, links: readonly ServiceLink[]): boolean {
   const overrides = overridesOf(service);
   const nodes = new Set(overrides.map(linkedNode));
   return (
-    overrides.some(({ exclusive }) => exclusive) ||
+    overrides.some(({ exclusive, required }) => exclusive ?? (required && service.details?.resources)) ||
     links.some((link) => link.relation === "owns" && nodes.has(linkedNode(link)))
   );
 }

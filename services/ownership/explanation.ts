@@ -9,7 +9,10 @@ export interface Keeper {
   readonly path: string;
 }
 
-export type Explanation =
+/** `repair`: it undoes an override, and no document asked for it. */
+export type Explanation = Reason & { readonly repair?: true };
+
+type Reason =
   | {
       readonly kind: "set";
       readonly device: DeviceId;

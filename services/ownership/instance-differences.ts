@@ -25,6 +25,7 @@ export function instanceDifferences(
 export function instancesEqual(stored: InstanceContent, next: InstanceContent): boolean {
   if (instanceDifferences(stored, next).length > 0 || isMoved(stored.details, next.details)) return false;
   if (stored.details?.inputs?.team !== next.details?.inputs?.team) return false;
+  if (stored.details?.inputs?.onRemove !== next.details?.inputs?.onRemove) return false;
   // An older release recorded no inputs. That alone is worth a plan only for a selector; a resource's is in its document.
   const addsSelector = !KINDS.has(next.definition.name) && next.details?.inputs?.targets.some(isSelector) === true;
   const ignored =

@@ -4,12 +4,10 @@
  */
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { compareText } from "../../model/compare-text.ts";
-import type { Item } from "../../model/item.ts";
-import { parentPathText } from "../../model/path.ts";
+import { grouped } from "../../model/grouped.ts";
 import type { Schema } from "../../model/schema.ts";
 import { type Steps, mapInSteps, withoutPauses } from "../../model/steps.ts";
 import type { InstanceDetails } from "../instance-details.ts";
-import { assertYields } from "./draft/assert-yields.ts";
 import { basisInSteps } from "./basis.ts";
 import type { Yield } from "../compile/yield.ts";
 import { type SubmittedYield, conflictsOf } from "./checks/conflicts.ts";
@@ -20,7 +18,6 @@ import type {
   RevisionBody,
   ServiceLink,
   ServiceWrite,
-  StatusWrite,
 } from "../desired-state.ts";
 import {
   type DependencyDiagnosticCode,
@@ -31,16 +28,11 @@ import { type DeviceDraft, draftsOf, writtenPaths } from "./draft/device-draft.t
 import type { Explanation } from "./explanation.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { missingParents } from "./checks/missing-parents.ts";
-import { keepNodes } from "./draft/keep-nodes.ts";
-import { release } from "./draft/release.ts";
-import { judgedPaths, servicesNear, statusOf, statusesEqual, unmetRequirement } from "../status.ts";
-import { deleteNodes } from "./draft/delete-nodes.ts";
-import { structuralOverrides } from "./checks/overrides.ts";
-import { placeEntries } from "./draft/placement.ts";
-import { type Repairs, assertedPaths, effectivePuts } from "./put-effect.ts";
-import type { ExclusiveList } from "../../model/exclusive-list.ts";
-import { enforceLists, enforcedLists } from "../exclusive/enforce-lists.ts";
-import { keyProblems } from "./checks/key-references.ts";
+import { judgedPaths } from "../status.ts";
+import { type DeviceChange, type Repairs, applyChanges, changesOn, effectiveYields } from "./apply-changes.ts";
+import { type DeviceRequest, type DeviceWish, type Effect, effectOf, wishOf } from "./device-wish.ts";
+import { instancesEqual } from "./instance-differences.ts";
+import { type SubmissionCause, brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts";
 
 /** One instance of the submission, compiled on each target. */
 export interface PutInstance {
@@ -54,6 +46,12 @@ export interface PutInstance {
   /** Targets on which the instance keeps its present links and changes nothing. */
   readonly waitingOn?: ReadonlySet<DeviceId>;
   readonly position: SourcePosition;
+  /** It takes the links and the status of this instance, which the same submission removes. */
+  readonly renamedFrom?: string | undefined;
+  /** What its earlier document outputs besides its links. Repeating that is no request. */
+  readonly earlier?: ReadonlyMap<DeviceId, readonly ServiceLink[]>;
+  /** The revision that reverted its last put. */
+  readonly reverted?: number | undefined;
 }
 export interface RemoveInstance {
   readonly kind: "remove";
@@ -66,23 +64,12 @@ export type Change = PutInstance | RemoveInstance;
 export interface Proposal {
   readonly body: RevisionBody;
   readonly explanations: readonly Explanation[];
-  /** Devices whose desired configuration changes or is asserted. */
+  /** The devices to read: their desired configuration or ownership changes, or is asserted. A rename needs none. */
   readonly devices: readonly DeviceId[];
-  /**
-   * What the proposal wants of each of these devices, whether or not desired state said so before: a put asserts every
-   * value it yields. Items sorted by path, with the entries and presence containers they stand in.
-   */
+  /** Those of them that only a repair needs. */
+  readonly repairOnly?: readonly DeviceId[];
+  /** One for each of these devices. */
   readonly wishes: readonly DeviceWish[];
-}
-
-export interface DeviceWish {
-  readonly device: DeviceId;
-  readonly put: readonly Item[];
-  readonly remove: readonly string[];
-  /** Subtrees in which the device must have nothing but `put`, whatever was added out of band. */
-  readonly clear?: readonly string[];
-  /** Lists in which the device must have no other entries. */
-  readonly only?: readonly ExclusiveList[];
 }
 
 export type ProposeDiagnosticCode = "conflict" | "unknown-service" | "parent-missing" | DependencyDiagnosticCode;
@@ -94,6 +81,10 @@ export interface ProposeOptions {
   readonly configuration?: "known" | "unknown";
   /** Narrows the proposal to what changes, and to these repairs. Default: every put is asserted on all its targets. */
   readonly repairs?: Repairs | undefined;
+  /** Devices of `state` to read even if nothing changes on them. */
+  readonly alsoRead?: ReadonlySet<DeviceId> | undefined;
+  /** The instances whose documents must hold afterwards, with their positions. Default: the puts. */
+  readonly submitted?: ReadonlyMap<string, SourcePosition>;
 }
 
 /**
@@ -108,118 +99,120 @@ export interface ProposeOptions {
 export function* proposeInSteps(
   state: DesiredState,
   schemas: ReadonlyMap<DeviceId, Schema>,
-  submitted: readonly Change[],
+  given: readonly Change[],
   definitions: readonly DefinitionWrite[],
-  { linksElsewhere = [], configuration = "known", repairs }: ProposeOptions = {},
+  options: ProposeOptions = {},
 ): Steps<Result<Proposal>> {
-  const refused = [...unknownServices(state, submitted), ...conflictsOf(submittedYields(state, schemas, submitted))];
-  if (refused.length > 0) return failure(refused);
-  const changes = [...submitted].sort((a, b) => compareText(a.name, b.name));
-  const explanations: Explanation[] = [];
+  const { repairs, alsoRead } = options;
+  const changes = [...given].sort((a, b) => compareText(a.name, b.name));
   const drafts = draftsOf(state, schemas);
-  const writers = new Map<string, string>();
-  const applied = yield* mapInSteps(drafts.values(), (draft) => applyChanges(draft, changes, writers, explanations));
-  const misplaced = applied.flat();
-  if (misplaced.length > 0) return failure(misplaced);
-  const cycles = dependencyCycles({
-    links: [...[...drafts.values()].flatMap((draft) => [...draft.links()]), ...linksElsewhere],
-    submitted: changes.flatMap(dependenciesOf),
-    deviceName: (id) => state.devices.get(id)?.name ?? id,
-  });
-  if (cycles.length > 0) return failure(cycles);
+  const onDevices = new Map(
+    yield* mapInSteps(drafts, ([id, draft]) => [id, changesOn(draft, changes, state, repairs)]),
+  );
+  const on = (id: DeviceId): readonly DeviceChange[] => onDevices.get(id) ?? [];
+  const refused = [...unknownServices(state, given), ...conflictsOf(submittedYields(drafts, given, on))];
+  if (refused.length > 0) return failure(refused);
+  const applied = new Map(yield* mapInSteps(drafts, ([id, draft]) => [id, applyChanges(draft, on(id))]));
+  const misplaced = [...applied.values()].flatMap(({ errors }) => errors);
+  const unmet = misplaced.length > 0 ? misplaced : yield* dependencyErrors(drafts, changes, on, options);
+  if (unmet.length > 0) return failure(unmet);
 
-  const parents = yield* mapInSteps(configuration === "known" ? drafts : [], ([id, draft]) =>
-    missingParents(
-      draft,
-      state.devices.get(id)?.name ?? id,
-      changes.flatMap((change) =>
-        change.kind === "remove" ? [] : [{ yields: change.yields.get(id) ?? [], instance: change.position }],
-      ),
-    ),
-  );
-  const missing = parents.flat();
-  if (missing.length > 0) return failure(missing);
-  const effective = repairs === undefined ? changes : effectiveChanges(state, drafts, changes, repairs);
-  return ok(
-    yield* proposalOf(state, {
-      drafts,
-      changes: effective,
-      definitions,
-      explanations,
-      asserted: new Map([...drafts.keys()].map((id) => [id, assertedPaths(yieldsOn(id, effective))])),
-      cleared: (id) => absentPaths(yieldsOn(id, effective)),
-      writers: (device, path) => writers.get(`${device} ${path}`),
-    }),
-  );
+  const effects = new Map(yield* mapInSteps(drafts, ([id, draft]) => [id, effectOf(draft, on(id), !repairs)]));
+  const read = [...effects].filter(([id, { services }]) => services.length > 0 || alsoRead?.has(id) === true);
+  const proposal = yield* proposalOf(state, {
+    drafts,
+    changes: repairs ? effectiveChanges(state, changes, effects.values()) : changes,
+    definitions,
+    explanations: [...applied.values()].flatMap(({ explanations }) => explanations),
+    requests: new Map(read.map(([id, { request }]) => [id, request])),
+    writers: (device, path) => applied.get(device)?.writers.get(path),
+    decisions: decisionFinder(state, drafts, changes, onDevices),
+  });
+  const { submitted = new Map(changes.flatMap((each) => (each.kind === "put" ? [[each.name, each.position]] : []))) } =
+    options;
+  const broken = brokenDocuments(proposal.body.statuses, drafts, submitted, onDevices);
+  if (broken.length > 0) return failure(broken);
+  const repairOnly = read.flatMap(([id, { isRequested }]) => (isRequested || !repairs ? [] : id));
+  return ok(repairOnly.length === 0 ? proposal : { ...proposal, repairOnly });
 }
 
 export function propose(...request: Parameters<typeof proposeInSteps>): Result<Proposal> {
   return withoutPauses(proposeInSteps(...request));
 }
 
-function effectiveChanges(
-  state: DesiredState,
+function* dependencyErrors(
   drafts: ReadonlyMap<DeviceId, DeviceDraft>,
   changes: readonly Change[],
-  repairs: Repairs,
-): readonly Change[] {
-  const puts = changes.filter((change) => change.kind === "put");
-  const effective = new Map(effectivePuts(state, drafts, puts, repairs).map((put) => [put.name, put]));
-  return changes.flatMap((change): Change | [] =>
-    change.kind === "put" ? (effective.get(change.name) ?? []) : change,
+  on: (device: DeviceId) => readonly DeviceChange[],
+  { linksElsewhere = [], configuration = "known" }: ProposeOptions,
+): Steps<readonly Diagnostic[]> {
+  const cycles = dependencyCycles({
+    links: [...[...drafts.values()].flatMap((draft) => [...draft.links()]), ...linksElsewhere],
+    submitted: changes.flatMap(dependenciesOf),
+    deviceName: (id) => drafts.get(id)?.base.name ?? id,
+  });
+  if (cycles.length > 0 || configuration === "unknown") return cycles;
+  const missing = yield* mapInSteps(drafts, ([id, draft]) =>
+    missingParents(
+      draft,
+      draft.base.name,
+      on(id).flatMap((change) =>
+        change.instance ? { yields: effectiveYields(change), instance: change.instance } : [],
+      ),
+    ),
   );
+  return missing.flat();
 }
 
-interface Drafted {
+/** Without the puts that equal the stored instance and change nothing on any device. */
+function effectiveChanges(
+  state: DesiredState,
+  changes: readonly Change[],
+  effects: Iterable<Effect>,
+): readonly Change[] {
+  const active = new Set([...effects].flatMap(({ services }) => services));
+  return changes.filter((change) => {
+    const stored = state.services.get(change.name);
+    if (change.kind === "remove" || stored === undefined || active.has(change.name)) return true;
+    return !instancesEqual(stored, { ...change, targets: [...change.yields.keys()] });
+  });
+}
+
+interface Drafted extends Omit<SubmissionCause, "kind"> {
   readonly drafts: ReadonlyMap<DeviceId, DeviceDraft>;
   readonly changes: readonly Change[];
   readonly definitions: readonly DefinitionWrite[];
   readonly explanations: readonly Explanation[];
-  /** Paths that the change states, whether or not their values change. */
-  readonly asserted: ReadonlyMap<DeviceId, readonly string[]>;
-  readonly cleared: (device: DeviceId) => readonly string[];
-  readonly writers: (device: DeviceId, path: string) => string | undefined;
+  /** For each device to read. */
+  readonly requests: ReadonlyMap<DeviceId, DeviceRequest>;
 }
 
 export function* proposalOf(state: DesiredState, drafted: Drafted): Steps<Proposal> {
-  const { drafts, changes, definitions, explanations, asserted, cleared, writers } = drafted;
-  const touched = new Map<DeviceId, readonly string[]>();
-  for (const [id, draft] of drafts) {
-    const paths = [...(asserted.get(id) ?? []), ...writtenPaths(draft)];
-    if (paths.length > 0) touched.set(id, paths);
-    yield;
-  }
-  const statusWrites = statuses(state, drafts, changes, writers);
-  const names = [
-    ...new Set([...changes.map((change) => change.name), ...statusWrites.map((each) => each.service)]),
-  ].sort();
-  const keepsAll = changes.length > 0 && changes.every(isKeeping);
+  const { drafts, changes, definitions, explanations, requests, writers, decisions } = drafted;
+  const statuses = statusWrites(state, drafts, changes, { kind: "submission", writers, decisions });
+  const names = [...new Set([...changes.map(({ name }) => name), ...statuses.map(({ service }) => service)])].sort();
   const judged = new Map<DeviceId, Judged>();
+  const written: DeviceDraft[] = [];
+  const wishes: DeviceWish[] = [];
   for (const [id, draft] of drafts) {
-    const paths = [...(touched.get(id) ?? []), ...judgedPaths(names, draft)];
+    const request = requests.get(id);
+    const touched = [...(request?.asserted ?? []), ...writtenPaths(draft)];
+    const paths = [...touched, ...judgedPaths(names, draft)];
     if (paths.length > 0) judged.set(id, judgedBy(draft, draft.writes(), paths));
+    if (request !== undefined || touched.length > 0) written.push(draft);
+    if (request !== undefined) wishes.push(wishOf(draft, request));
     yield;
   }
-  const devices = [...touched.keys()].sort();
-  const wishes = yield* mapInSteps(devices, (id) =>
-    // Releasing a node asks nothing of the device, even if the node has drifted.
-    keepsAll
-      ? { device: id, put: [], remove: [] }
-      : withLists(
-          wishOf(draftOf(drafts, id), asserted.get(id) ?? [], cleared(id)),
-          enforcedLists(draftOf(drafts, id), yieldsOn(id, changes)),
-        ),
-  );
   return {
     explanations,
     wishes,
-    devices,
+    devices: wishes.map(({ device }) => device),
     body: {
       format: "tenure-revision/1",
-      devices: yield* mapInSteps(devices, (id) => draftOf(drafts, id).writes()),
+      devices: yield* mapInSteps(written, (draft) => draft.writes()),
       services: changes.map((change) => serviceWrite(change)),
       definitions: [...definitions].sort((a, b) => compareText(a.name, b.name)),
-      statuses: statusWrites,
+      statuses,
       evidence: [],
       basis: yield* basisInSteps(state, judged, {
         services: names,
@@ -229,10 +222,6 @@ export function* proposalOf(state: DesiredState, drafted: Drafted): Steps<Propos
   };
 }
 
-function isKeeping(change: Change): boolean {
-  return change.kind === "remove" && change.keep === true;
-}
-
 function dependenciesOf(change: Change): readonly SubmittedDependencies[] {
   if (change.kind === "remove") return [];
   const { name, position, yields } = change;
@@ -240,45 +229,6 @@ function dependenciesOf(change: Change): readonly SubmittedDependencies[] {
     all.filter((each) => each.relation === "depends").map((each) => ({ device, path: each.text, writer: each.writer })),
   );
   return [{ name, position, depends }];
-}
-
-/** What the writes of a draft and the asserted paths want of the device, with what these stand in. */
-export function wishOf(draft: DeviceDraft, asserted: readonly string[], clear: readonly string[] = []): DeviceWish {
-  const writes = draft.writes();
-  const put = new Map<string, Item>(writes.put.map((each) => [each.item.path, each.item]));
-  for (const path of asserted) {
-    if (draft.item(path) === undefined) continue;
-    for (let at = path; at !== "/"; at = parentPathText(at)) {
-      const item = draft.item(at)?.item;
-      if (item !== undefined) put.set(at, item);
-    }
-  }
-  return {
-    device: draft.base.device,
-    put: [...put.values()].sort((a, b) => compareText(a.path, b.path)),
-    remove: writes.remove,
-    ...(clear.length === 0 ? {} : { clear: [...new Set(clear)].sort() }),
-  };
-}
-
-function withLists(wish: DeviceWish, only: readonly ExclusiveList[]): DeviceWish {
-  return only.length === 0 ? wish : { ...wish, only };
-}
-
-function yieldsOn(device: DeviceId, changes: readonly Change[]): readonly Yield[] {
-  return changes.flatMap((change) => (change.kind === "put" ? (change.yields.get(device) ?? []) : []));
-}
-
-function absentPaths(yields: readonly Yield[]): readonly string[] {
-  return yields
-    .filter(({ absent, exclusive, relation }) => absent === true && exclusive === undefined && relation === "owns")
-    .map(({ text }) => text);
-}
-
-function draftOf(drafts: ReadonlyMap<DeviceId, DeviceDraft>, id: DeviceId): DeviceDraft {
-  const draft = drafts.get(id);
-  if (draft === undefined) throw new RangeError(`no state of device ${id}`);
-  return draft;
 }
 
 function definitionNames(changes: readonly Change[]): readonly string[] {
@@ -294,84 +244,8 @@ function serviceWrite(change: Change): ServiceWrite {
     parameters: change.parameters,
     targets: [...change.yields.keys()].sort(),
     ...(change.details && { details: change.details }),
+    ...(change.renamedFrom !== undefined && { renamedFrom: change.renamedFrom }),
   };
-}
-
-/** Rules 1, 2, 4, 5, 8. Lets go of what is no longer yielded only after everything new is asserted, so that nothing goes and comes back. */
-function applyChanges(
-  draft: DeviceDraft,
-  changes: readonly Change[],
-  writers: Map<string, string>,
-  explanations: Explanation[],
-): readonly Diagnostic[] {
-  const device = draft.base.device;
-  const released: ServiceLink[] = [];
-  const explained = explanations.length;
-  const submitted = yieldsOn(device, changes);
-  for (const change of changes) {
-    if (change.kind === "put" && change.waitingOn?.has(device) === true) continue;
-    const before = draft.linksOf(change.name);
-    const yields = yieldsOn(device, [change]);
-    if (before.length + yields.length === 0) continue;
-    for (const path of absentPaths(yields))
-      deleteNodes(draft, draft.subtree(path), { kind: "service", service: change.name }, explanations);
-    const after = assertYields(draft, change.name, yields, explanations);
-    for (const link of before) draft.removeLink(link);
-    for (const link of after) draft.putLink(link);
-    const kept = new Set(after.map((link) => `${link.relation} ${link.path}`));
-    if (isKeeping(change)) keepNodes(draft, before, explanations);
-    else released.push(...before.filter((link) => !kept.has(`${link.relation} ${link.path}`)));
-    for (const each of yields)
-      if (each.relation === "owns" && each.implied !== true) writers.set(`${device} ${each.text}`, change.name);
-  }
-  for (const each of explanations.slice(explained))
-    if (each.kind === "case-ended") writers.set(`${device} ${each.path}`, each.service);
-  release(draft, released, explanations);
-  const refused = [...keyProblems(draft, submitted), ...enforceLists(draft, submitted, explanations)];
-  if (refused.length > 0) return refused;
-  const errors = placeEntries(draft, submitted, (service) => ({ kind: "service", service }), explanations);
-  for (const each of structuralOverrides(draft, explanations.slice(explained))) {
-    writers.set(`${device} ${each.path}`, each.service);
-    explanations.push(each);
-  }
-  explainUnmet(draft, changes, explanations);
-  return errors;
-}
-
-function explainUnmet(draft: DeviceDraft, changes: readonly Change[], explanations: Explanation[]): void {
-  const { device } = draft.base;
-  for (const change of changes) {
-    for (const link of draft.linksOf(change.name)) {
-      const unmet = link.relation === "depends" && link.absent !== true ? unmetRequirement(draft, link) : undefined;
-      if (unmet === undefined) continue;
-      const { path, service, value: required } = link;
-      explanations.push({ kind: "missing", device, path, service, required, found: unmet.found });
-    }
-  }
-}
-
-function statuses(
-  state: DesiredState,
-  drafts: ReadonlyMap<DeviceId, DeviceDraft>,
-  changes: readonly Change[],
-  writers: Drafted["writers"],
-): readonly StatusWrite[] {
-  const removed = new Set(changes.filter((change) => change.kind === "remove").map((change) => change.name));
-  const submitted = new Set(changes.map((change) => change.name));
-  const affected = new Set([...submitted, ...servicesNear(drafts)]);
-  const cause = { kind: "submission", writers } as const;
-  const writes: StatusWrite[] = [];
-  for (const service of [...affected].sort()) {
-    if (removed.has(service)) continue;
-    const before = state.services.get(service)?.status ?? { kind: "consistent" as const };
-    const status = statusOf(service, drafts, before, cause);
-    // A put makes an instance consistent unless its write says otherwise, even in words that were said before.
-    const said = submitted.has(service)
-      ? status.kind === "consistent" && before.kind === "consistent" && state.services.has(service)
-      : statusesEqual(status, before);
-    if (!said) writes.push({ service, status });
-  }
-  return writes;
 }
 
 function unknownServices(state: DesiredState, changes: readonly Change[]): readonly Diagnostic[] {
@@ -386,19 +260,19 @@ function unknownServices(state: DesiredState, changes: readonly Change[]): reado
     }));
 }
 
+/** In the order of the submission. An output that stays overridden is written by nobody. */
 function submittedYields(
-  state: DesiredState,
-  schemas: ReadonlyMap<DeviceId, Schema>,
+  drafts: ReadonlyMap<DeviceId, DeviceDraft>,
   changes: readonly Change[],
+  on: (device: DeviceId) => readonly DeviceChange[],
 ): readonly SubmittedYield[] {
-  return changes.flatMap((change) =>
-    change.kind === "remove"
-      ? []
-      : [...change.yields].flatMap(([id, yields]) => {
-          const schema = schemas.get(id);
-          if (schema === undefined) throw new RangeError(`no schema of device ${id}`);
-          const device = state.devices.get(id)?.name ?? id;
-          return yields.map((each) => ({ device, schema, yield: each, instance: change.position }));
-        }),
+  const all = [...drafts].flatMap(([id, { base, schema }]) =>
+    on(id).flatMap((change) => {
+      const { instance } = change;
+      const yields = effectiveYields(change);
+      return instance ? yields.map((each) => ({ device: base.name, schema, yield: each, instance })) : [];
+    }),
   );
+  const byService = grouped(all, (each) => each.yield.service);
+  return changes.flatMap(({ name }) => byService.get(name) ?? []);
 }

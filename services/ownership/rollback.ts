@@ -29,7 +29,8 @@ import { type DeviceDraft, draftsOf, linksEqual, writtenPaths } from "./draft/de
 import type { Explanation } from "./explanation.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { linkText } from "./link-index.ts";
-import { type Proposal, wishOf } from "./propose.ts";
+import { wishOf } from "./device-wish.ts";
+import type { Proposal } from "./propose.ts";
 import { release } from "./draft/release.ts";
 import { retypeDevice, retypeWords } from "./retype.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual } from "../status.ts";
@@ -108,12 +109,7 @@ function proposalOf(request: RollbackRequest, restored: Restored): Proposal {
     const paths = writtenPaths(draft);
     if (paths.length > 0) {
       writes.push(written);
-      wishes.push(
-        wishOf(
-          draft,
-          written.put.map((each) => each.item.path),
-        ),
-      );
+      wishes.push(wishOf(draft, { asserted: written.put.map((each) => each.item.path) }));
     }
     const all = [...paths, ...judgedPaths(names, draft)];
     if (all.length > 0) judged.set(id, judgedBy(draft, written, all));

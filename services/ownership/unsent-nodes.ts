@@ -27,7 +27,7 @@ import type {
   ServiceLink,
   ServiceStatus,
 } from "../desired-state.ts";
-import { statusesEqual } from "../status.ts";
+import { reasonsIn, statusesEqual } from "../status.ts";
 import { linkedNode } from "./link-index.ts";
 
 interface ChangeInput {
@@ -178,7 +178,7 @@ export function withUnsentStatuses(
   links: UnsentLinks,
   mode: "begin-and-end" | "end-only",
 ): RevisionBody {
-  const earlier = new Map([...state.services].map(([name, { status }]) => [name, reasonsOf(status).filter(isUnsent)]));
+  const earlier = new Map([...state.services].map(([name, { status }]) => [name, reasonsIn(status).filter(isUnsent)]));
   const unsent = new Map<string, Map<string, Inconsistency>>();
   for (const [name, reasons] of earlier) {
     const elsewhere = reasons.filter(({ device }) => !links.has(device));
@@ -216,7 +216,7 @@ function withReasons(
   const basis = new Map(body.basis.services.map((each) => [each.name, each]));
   for (const [name, reasons] of unsent) {
     const before = state.services.get(name);
-    const others = reasonsOf(statuses.get(name) ?? before?.status).filter((each) => !isUnsent(each));
+    const others = reasonsIn(statuses.get(name) ?? before?.status).filter((each) => !isUnsent(each));
     const places = new Set(others.map(linkedNode));
     const because = [...others, ...[...reasons.values()].filter((each) => !places.has(linkedNode(each)))];
     const status: ServiceStatus = because.length === 0 ? { kind: "consistent" } : { kind: "inconsistent", because };
@@ -232,10 +232,6 @@ function withReasons(
     statuses: [...statuses].sort(([a], [b]) => compareText(a, b)).map(([service, status]) => ({ service, status })),
     basis: { ...body.basis, services: [...basis.values()].sort((a, b) => compareText(a.name, b.name)) },
   };
-}
-
-function reasonsOf(status: ServiceStatus | undefined): readonly Inconsistency[] {
-  return status?.kind === "inconsistent" ? status.because : [];
 }
 
 function isUnsent({ when }: Inconsistency): boolean {

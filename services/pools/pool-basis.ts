@@ -14,8 +14,10 @@ export type PoolState = Pick<DesiredState, "services" | "definitions">;
 /** Undefined if the body changes no pool and no allocation. */
 export function poolBasisOf(state: PoolState, body: RevisionBody): PoolBasis | undefined {
   const written = new Set(body.devices.map(({ device }) => device));
+  const renamed = new Set(body.services.map((write) => (write.kind === "put" ? write.renamedFrom : undefined)));
   const moves = body.services.flatMap((write) => {
-    const [before, after] = [state.services.get(write.name), write.kind === "put" ? write : undefined];
+    const after = write.kind === "put" ? write : undefined;
+    const before = renamed.has(write.name) ? undefined : state.services.get(after?.renamedFrom ?? write.name);
     const [takes, frees] = [heldOnlyBy(after, before), heldOnlyBy(before, after)];
     if (takes.length + frees.length === 0) return [];
     const targets = new Set([...(before?.targets ?? []), ...(after?.targets ?? [])]);

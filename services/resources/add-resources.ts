@@ -14,13 +14,13 @@ import { waitingDevices } from "./conditions.ts";
 import { distinctYields, mapDevice } from "./device-resources.ts";
 import { type ExpandedResource, expandResources } from "./expand-resources.ts";
 import { resourceError } from "./resource-yields.ts";
-import type {
-  CompileOptions,
-  InstanceTarget,
-  PreparedInstance,
-  ResourceOptions,
+import {
+  type CompileOptions,
+  type InstanceTarget,
+  type PreparedInstance,
+  type ResourceOptions,
+  targetFor,
 } from "../compile/prepare-instances.ts";
-import { watchedBy } from "../inputs/input-log.ts";
 import { providerConfigNames } from "./provider-config.ts";
 import { inChain } from "../nested/chain.ts";
 import { hasAny } from "../nested/parts.ts";
@@ -63,15 +63,15 @@ interface PlacedResources {
 /** Instance by instance, because that is the order in which they allocate. */
 async function expandInOrder(
   prepared: readonly PreparedInstance[],
-  { targetOf, inputLog, allocator, breathe }: CompileOptions,
+  options: CompileOptions,
 ): Promise<readonly PlacedResources[]> {
+  const { targetOf, breathe } = options;
   const placed: PlacedResources[] = [];
   for (const each of prepared.filter((one) => hasAny(one, "resources"))) {
     const service = each.instance.name;
     for (const target of each.instance.targets.flatMap(({ name }) => targetOf(name) ?? [])) {
       if (placed.length % 100 === 99) await breathe();
-      const own = { ...watchedBy(inputLog, service, target), allocate: allocator?.of(service) };
-      placed.push({ name: target.device, resources: expandResources(each, own) });
+      placed.push({ name: target.device, resources: expandResources(each, targetFor(service, target, options)) });
     }
   }
   return placed;

@@ -14,6 +14,7 @@ import {
 } from "../../model/diagnostic.ts";
 import { FAMILIES, KINDS } from "../../resources/families.ts";
 import { providerConfigSchema, resourceSchema } from "../documents/document-schema.ts";
+import { readIntents, withoutIntents } from "../documents/intents.ts";
 import { roundsOf } from "../documents/round-fields.ts";
 import { readTargets } from "../documents/targets.ts";
 import { literalErrors, readSpec } from "./resource-spec.ts";
@@ -72,8 +73,9 @@ export function resourceInstance(
     kind: "service",
     name: data.name,
     team: data.team,
+    ...readIntents(value, data),
     definition,
-    ownDefinition: { ...emptyDefinition(value), ...definition, resources: [rule] },
+    ownDefinition: { ...emptyDefinition(withoutIntents(value)), ...definition, resources: [rule] },
     definitionPosition: position,
     versionPosition: position,
     parameters: {},

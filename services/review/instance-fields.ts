@@ -28,6 +28,7 @@ export function changedFields(
     ...field("version", old?.pinned && "pinned", next?.pinned && "pinned"),
     ...field("description", quoted(old?.description), quoted(next?.description)),
     ...field("team", old?.team, next?.team),
+    ...field("onRemove", old?.onRemove, next?.onRemove),
     ...documentFields(before, after),
     ...(before === undefined
       ? []

@@ -17,6 +17,10 @@ const NEVER = [
   "defaultsMode report-all",
   // Needs a service that was removed with --keep; see pipeline-adoption.test.ts.
   "reason released",
+  // Need a put with repairs, or of several services; see test/pipeline/directory-puts.test.ts.
+  "repair drift",
+  "repair override",
+  "causes implied",
 ];
 
 const members = (schema: JsonSchema, name: string): Readonly<Record<string, JsonSchema>> =>

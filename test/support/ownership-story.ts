@@ -16,6 +16,7 @@ import type { DataTree } from "../../model/tree.ts";
 import { type Value, displayValue } from "../../model/value.ts";
 import { compare } from "../../plan/compare/compare.ts";
 import { acceptDrift } from "../../plan/drift.ts";
+import type { Repairs } from "../../services/ownership/apply-changes.ts";
 import { checkBasis } from "../../services/ownership/basis.ts";
 import { compileInstance } from "../../services/compile/compile-instance.ts";
 import type { Yield } from "../../services/compile/yield.ts";
@@ -63,6 +64,8 @@ export interface DeviceEdit {
 }
 
 export class OwnershipStory {
+  /** Undefined: every put is asserted whole. */
+  repairs: Repairs | undefined;
   readonly #schema: Schema;
   /** By module set. */
   readonly #known: Map<string, Schema>;
@@ -131,7 +134,7 @@ export class OwnershipStory {
       version: each.version,
       document: documentDigest(each),
     }));
-    return propose(this.#state, this.#schemas(), changes.value, writes);
+    return propose(this.#state, this.#schemas(), changes.value, writes, { repairs: this.repairs });
   }
 
   /** Commits a proposal that was made before, as long as what it was made from still holds. */

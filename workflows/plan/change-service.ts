@@ -24,8 +24,7 @@ import { graph } from "../activity-proxies.ts";
 import { planAndApply } from "./plan-and-apply.ts";
 import { withLocks } from "../with-locks.ts";
 import { keywordList } from "../keyword-list.ts";
-import { originLocks } from "../../contract/commit.ts";
-import { makePlan } from "./make-plan.ts";
+import { changeSource, makePlan } from "./make-plan.ts";
 import { newPlanRun } from "./plan-run.ts";
 
 export async function changeService(input: ChangeServiceInput): Promise<ChangeServiceResult> {
@@ -41,11 +40,7 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     TenureDevice: keywordList(compiled.devices),
   });
   const commit = input.submission.kind === "put" ? input.submission.commit : undefined;
-  const keys = [
-    ...compiled.services.map((name) => `instance/${name}`),
-    ...compiled.definitions.map((name) => `definition/${name}`),
-    ...originLocks(commit),
-  ];
+  const source = changeSource(compiled, input.submission, input.options);
   // A put of what desired state says already may still have something to write to a device; a record of it has not, nor
   // has a rollback to what stands.
   const onlyDesired =
@@ -56,7 +51,7 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     const request = {
       request: `record/${input.submissionId}`,
       devices: compiled.devices,
-      keys,
+      keys: source.keys,
       workflowId: workflowInfo().workflowId,
       transaction: undefined,
     };
@@ -86,14 +81,9 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
   const planInput: PlanAndApplyInput = {
     plan: input.plan,
     actor: input.actor,
-    source: {
-      kind: "change",
-      proposal: compiled.proposal,
-      body: compiled.empty || input.options.test !== undefined ? undefined : compiled.body,
-      devices: compiled.devices,
-      keys,
-      submission: input.submission,
-    },
+    source: compiled.hasOptionalDevices
+      ? { ...source, recompile: { submissionId: input.submissionId, scope: input.scope } }
+      : source,
     follows: input.follows,
     options: input.options,
     timing: input.timing ?? DEFAULT_TIMING,

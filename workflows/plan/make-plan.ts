@@ -1,12 +1,15 @@
 /** Planning: every device is read and compared with what it shall become; the plan is stored under its digest. */
 import { ApplicationFailure } from "@temporalio/workflow";
-import type { StoredPlan } from "../../contract/activities/plan.ts";
+import type { CompiledProposal, StoredPlan } from "../../contract/activities/plan.ts";
+import { originLocks } from "../../contract/commit.ts";
+import type { PlanAndApplyInput, PlanOptions, Submission } from "../../contract/workflows.ts";
+import type { PlanJob } from "../../contract/workflows/fleet.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
 import type { PlanRun } from "./plan-run.ts";
 import { type List, headOf, isStored } from "../../contract/list.ts";
-import { type UnreadDevice, groupPlanned } from "../../contract/planned-devices.ts";
+import { type PlannedDevices, type UnreadDevice, groupPlanned } from "../../contract/planned-devices.ts";
 import { readEach } from "../read/read-devices.ts";
 
 export interface MadePlan {
@@ -21,19 +24,11 @@ export interface MadePlan {
 /** Throws an ApplicationFailure that names the device when an all-or-nothing plan cannot read one, or any plan none. */
 export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
   const { input } = run;
-  const { source, options } = input;
-  const direction = source.kind === "drift" ? source.direction : "change";
-  const paths = source.kind === "drift" ? source.paths : [];
-  const proposal = source.kind === "change" ? source.proposal : undefined;
-  const decisionMs = input.timing.confirmWindowMs - input.timing.reserveMs;
-  const planned = await readEach(
-    { kind: "plan", plan: input.plan, direction, proposal, options, paths, decisionMs },
-    source.devices,
+  const { options } = input;
+  const { source, direction, paths, proposal, sections, unreachable, accepted, emptyPath } = await readPlan(
+    run,
+    input.source,
   );
-  for (const { device, name } of headOf(planned)) run.names.set(device, name);
-  const { sections, unreachable, accepted, emptyPath } = isStored(planned)
-    ? await graph.groupPlanned({ planned, paths })
-    : groupPlanned(planned, paths);
   const [silent] = headOf(unreachable);
   if (sections.length === 0 && silent !== undefined)
     throw ApplicationFailure.nonRetryable(
@@ -71,4 +66,39 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
   run.stored = stored;
   run.approvals = stored.approvals;
   return { stored, body, keys, devices: sections, unreachable };
+}
+
+type Source = PlanAndApplyInput["source"];
+type ReadPlan = PlannedDevices & Pick<PlanJob, "direction" | "paths" | "proposal"> & { readonly source: Source };
+
+/** A repair never blocks a change: if a device cannot be read, the plan is made again without the repairs on it. */
+async function readPlan(run: PlanRun, source: Source): Promise<ReadPlan> {
+  const { plan, actor, options, timing } = run.input;
+  const change = source.kind === "change" ? source : undefined;
+  const { direction, paths } = source.kind === "drift" ? source : { direction: "change" as const, paths: [] };
+  const { proposal, submission, recompile } = change ?? {};
+  const decisionMs = timing.confirmWindowMs - timing.reserveMs;
+  const planned = await readEach(
+    { kind: "plan", plan, direction, proposal, options, paths, decisionMs, ...(recompile && { reportsUnread: true }) },
+    source.devices,
+  );
+  for (const { device, name } of headOf(planned)) run.names.set(device, name);
+  const read = isStored(planned) ? await graph.groupPlanned({ planned, paths }) : groupPlanned(planned, paths);
+  if (recompile === undefined || submission === undefined || read.unreachable.length === 0)
+    return { ...read, source, direction, paths, proposal };
+  const compiled = await graph.compileProposal({ ...recompile, submission, actor, unread: read.unreachable });
+  return readPlan(run, changeSource(compiled, submission, options));
+}
+
+export function changeSource(
+  { proposal, body, devices, services, definitions, empty }: CompiledProposal,
+  submission: Submission,
+  { test }: PlanOptions,
+): Extract<Source, { readonly kind: "change" }> {
+  const keys = [
+    ...services.map((name) => `instance/${name}`),
+    ...definitions.map((name) => `definition/${name}`),
+    ...originLocks(submission.kind === "put" ? submission.commit : undefined),
+  ];
+  return { kind: "change", proposal, body: empty || test !== undefined ? undefined : body, devices, keys, submission };
 }

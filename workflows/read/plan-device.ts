@@ -8,6 +8,8 @@ import { failureText } from "../failure-text.ts";
 import { recordUnreachable } from "../devices/record-reach.ts";
 import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";
 
+const PER_DEVICE = "The requested change concerns this device; --policy per-device plans the others without it";
+
 /** Throws if the request is refused, or if the plan is all-or-nothing and the device cannot be read. */
 export async function planDevice(job: PlanJob, device: string, pace: Pace = "normal"): Promise<PlannedDevice> {
   const { proposal, direction, options, paths, decisionMs } = job;
@@ -22,8 +24,10 @@ export async function planDevice(job: PlanJob, device: string, pace: Pace = "nor
     const failure = failureText(error);
     // An invalid path says nothing about the device's reachability.
     const words = failure.type === FailureType.refused ? failure : await recordUnreachable(device, error);
-    if (options.policy === "all-or-nothing" || words.type === FailureType.refused)
-      throw ApplicationFailure.nonRetryable(`${name}: ${words.message}`, words.type, words.details);
+    const isRefused = words.type === FailureType.refused;
+    const remedy = isRefused || proposal === undefined ? "" : `. ${PER_DEVICE}`;
+    if (isRefused || (options.policy === "all-or-nothing" && job.reportsUnread !== true))
+      throw ApplicationFailure.nonRetryable(`${name}: ${words.message}${remedy}`, words.type, words.details);
     return { device, name, message: cutText(words.message, 200) };
   }
 }

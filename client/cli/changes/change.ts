@@ -19,6 +19,25 @@ export interface ChangeFlags extends PermissionFlags {
   readonly wait: boolean;
 }
 
+export interface RepairFlags {
+  readonly repair?: true | readonly string[];
+  readonly allTargets?: true;
+}
+
+export const repairOption = (): Option =>
+  option("--repair [services...]", "also undo the overrides and known drift of all services, or of these");
+
+export const repairFlags = (): readonly Option[] => [
+  repairOption(),
+  option("--all-targets", "repair, and read every target to find its drift"),
+];
+
+/** A request that names its services, by file or by name, repairs them. */
+export function repairOf({ repair }: RepairFlags, namesServices: boolean): boolean | string[] | undefined {
+  if (repair === undefined) return namesServices ? undefined : false;
+  return repair === true || [...repair];
+}
+
 export const changeFlags = (defaultPolicy = "all-or-nothing"): readonly Option[] => [
   option("--preview", "show the change to desired state without creating a plan").conflicts("record"),
   option("--record", "change desired state now; a later plan updates the devices"),

@@ -15,6 +15,7 @@ import {
 import { diffLineText } from "../../../plan/review/review-text.ts";
 import { CHANGE_MARKS, type DiffLine } from "../../../plan/review/review.ts";
 import { type Abridged, definitionLines, definitionWarnings } from "../../../plan/review/services/definition-lines.ts";
+import { notCorrectedLines, putWarnings } from "../../../plan/review/services/difference-text.ts";
 
 const ABRIDGED: Abridged = { showAll: "--json shows all" };
 
@@ -43,14 +44,17 @@ export function proposalText(proposal: ProposalDocument): string {
   for (const device of devices) {
     lines.push(`device ${nameOf(device)}`);
     for (const each of inDisplayOrder(explained.filter((one) => one.device === device)))
-      lines.push(`  ${explanationText(each)}`);
+      lines.push(`  ${explanationText(each)}${each.repair ? " [repair]" : ""}`);
   }
   const waiting = waitingInstances(proposal.instances);
   for (const { service, status, file } of sortNaturally(proposal.statuses, (each) => each.service))
     lines.push(
       `service ${service} ${status === "consistent" && waiting.has(service) ? "is waiting" : `becomes ${status}`}${file === undefined ? "" : ` (${file})`}`,
     );
-  for (const text of definitionWarnings(proposal, ABRIDGED)) lines.push(`Warning: ${text}`);
+  const notCorrected = notCorrectedLines(proposal);
+  if (notCorrected.length > 0) lines.push("Not corrected", ...notCorrected.map((text) => `  ${text}`));
+  for (const text of [...definitionWarnings(proposal, ABRIDGED), ...putWarnings(proposal)])
+    lines.push(`Warning: ${text}`);
   for (const each of proposal.findings ?? []) lines.push(findingText(each));
   if (proposal.moreFindings !== undefined)
     lines.push(`and ${String(proposal.moreFindings)} more violated YANG constraints`);

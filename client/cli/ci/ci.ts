@@ -1,6 +1,6 @@
 import type { Command, Option } from "commander";
 import { usageError } from "../../cli-error.ts";
-import { changeFlags } from "../changes/change.ts";
+import { changeFlags, repairFlags } from "../changes/change.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followApply, followPreview, showPreview } from "./follow-job.ts";
@@ -11,7 +11,7 @@ const NOT_IN_CI = ["--preview", "--record", "--apply", "--title", "--comment", "
 
 const jobFlags = (): readonly Option[] => [
   option("--repository <name>", "its name in config.yaml (default: the one of the Git remote, or the only one)"),
-  option("--all-targets", "also read and correct the devices on which nothing changes"),
+  ...repairFlags(),
   ...changeFlags().filter(({ long = "" }) => !NOT_IN_CI.includes(long)),
 ];
 

@@ -4,14 +4,13 @@ import { posix, relative, sep } from "node:path";
 import type { CiApplyRequest, CiContent } from "../../../contract/api/ci/requests.ts";
 import type { CiJobView } from "../../../contract/api/ci/views.ts";
 import { CliError, usageError } from "../../cli-error.ts";
-import { type ChangeFlags, changeOptions } from "../changes/change.ts";
+import { type ChangeFlags, type RepairFlags, changeOptions, repairOf } from "../changes/change.ts";
 import { readServiceFiles } from "../services/service-files.ts";
 import type { Session } from "../session.ts";
 import { openClone, readCheckout, refuseOtherFiles } from "./git-checkout.ts";
 
-export interface JobFlags extends ChangeFlags {
+export interface JobFlags extends ChangeFlags, RepairFlags {
   readonly repository?: string;
-  readonly allTargets?: true;
 }
 
 /** If the files cannot be sent, the problem is, so that the pull request does not keep an earlier success. */
@@ -43,6 +42,7 @@ export async function startJob(
       skipped: skipped?.map((each) => posix.normalize(each)),
       options,
       allTargets: flags.allTargets,
+      ...(flags.repair && { repair: repairOf(flags, false) }),
     };
   } catch (error) {
     if (error instanceof CliError) return sendProblem(error);

@@ -18,23 +18,16 @@ import { noQuirks } from "../../../plan/device/device-quirks.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
 import { CompileBudget } from "../../../services/compile/compile-budget.ts";
-import { compileDefinition } from "../../../services/compile/compile-definition.ts";
-import { compileInstances } from "../../../services/compile/compile-targets.ts";
-import {
-  type InstanceTarget,
-  type KnownDefinition,
-  prepareInstances,
-} from "../../../services/compile/prepare-instances.ts";
+import type { InstanceTarget } from "../../../services/compile/prepare-instances.ts";
+import { compileSubmission, prepareSubmission } from "../../../services/compile/submission-stages.ts";
 import type { DesiredDevice, DesiredState, RevisionBody } from "../../../services/desired-state.ts";
-import type { DefinitionDocument, InstanceDocument } from "../../../services/documents/document-types.ts";
+import type { DefinitionDocument } from "../../../services/documents/document-types.ts";
 import type { Submission } from "../../../services/documents/documents.ts";
-import { findDefinition } from "../../../services/documents/find-definition.ts";
 import { type Proposal, type ProposeOptions, type PutInstance, propose } from "../../../services/ownership/propose.ts";
 import { DesiredChange } from "../../../services/ownership/unsent-nodes.ts";
 import type { Allocator } from "../../../services/pools/allocator.ts";
 import { offlineAllocator } from "../../../services/pools/offline-allocator.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
-import { withNested } from "../../../services/nested/submission-nesting.ts";
 import { CliError } from "../../cli-error.ts";
 import { offlineSecrets } from "./marked-secrets.ts";
 import { type OfflineRuleCheck, offlineCompliance } from "./services/offline-compliance.ts";
@@ -121,30 +114,13 @@ async function compileChanges(
   state: DesiredState,
   allocator: Allocator,
 ): Promise<readonly PutInstance[]> {
-  const errors: Diagnostic[] = [];
-  const known = new Map<InstanceDocument, KnownDefinition>();
-  for (const definition of definitions) {
-    const compiled = compileDefinition(definition);
-    if (compiled.kind === "error") errors.push(...compiled.diagnostics);
-  }
-  for (const instance of instances) {
-    const found = findDefinition(instance, { given: definitions, stored: [], services: [] });
-    if (found.kind === "error") errors.push(...found.diagnostics);
-    else if (found.value.kind === "given") {
-      const { definition } = found.value;
-      known.set(instance, { definition, document: digestOf(definition.json) });
-    }
-  }
   const library = {
     given: definitions,
     stored: [],
     services: [],
     digestOf: ({ json }: DefinitionDocument) => digestOf(json),
   };
-  const prepared = prepareInstances(await withNested(known, library, errors));
-  if (prepared.kind === "error") errors.push(...prepared.diagnostics);
-  if (errors.length > 0 || prepared.kind === "error")
-    throw refusal([...new Map(errors.map((each) => [JSON.stringify(each), each])).values()]);
+  const prepared = accepted(await prepareSubmission(instances, library));
   const budget = new CompileBudget();
   const targetOf = (name: string): InstanceTarget | undefined => {
     const device = devices.get(name);
@@ -162,7 +138,7 @@ async function compileChanges(
     );
   };
   return accepted(
-    await compileInstances(prepared.value, {
+    await compileSubmission(prepared, {
       targetOf,
       allocator,
       canonicalText,

@@ -51,6 +51,11 @@ export async function readServiceFiles(
     : { files, directories, prune, ...(prune && skipped.length > 0 && { skipped }) };
 }
 
+export async function hasDirectory(paths: readonly string[]): Promise<boolean> {
+  const kinds = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
+  return kinds.some((kind) => kind?.isDirectory() === true);
+}
+
 /** Loads the parsers only if a file may be a service test. */
 async function withoutTests(
   files: SubmittedFile[],

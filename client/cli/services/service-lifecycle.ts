@@ -3,7 +3,16 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { counted } from "../../../plan/text/value-text.ts";
 import { usageError } from "../../cli-error.ts";
-import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
+import {
+  type ChangeFlags,
+  type RepairFlags,
+  changeFlags,
+  changeOptions,
+  followChange,
+  repairFlags,
+  repairOf,
+  repairOption,
+} from "../changes/change.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { reportWarnings } from "../offline/findings.ts";
@@ -12,36 +21,43 @@ import { EXPORT_MARKER } from "./service-files.ts";
 import { writeNewFiles } from "./write-new-files.ts";
 
 export function addServiceLifecycle(service: Command, cli: CliRun): void {
-  addCommand<ChangeFlags & { readonly all?: true; readonly allTargets?: true }>(service, cli, {
+  addCommand<ChangeFlags & RepairFlags & { readonly all?: true }>(service, cli, {
     usage: "refresh [names...]",
     summary: "Compile stored services again with the present devices, labels, variables and definitions, as one plan.",
     examples: ["tenure service refresh ntp", "tenure service refresh --all --preview"],
-    options: [
-      option("--all", "all outdated services"),
-      option("--all-targets", "also read and correct the devices on which nothing changes"),
-      ...changeFlags(),
-    ],
+    options: [option("--all", "all outdated services"), ...repairFlags(), ...changeFlags()],
     run: async ({ session, args, options }) => {
       if ((options.all === true) === args.length > 0) throw usageError("give either service names or --all");
-      const body = { ...(await changeOptions(options)), services: givenNames(args), allTargets: options.allTargets };
+      const body = {
+        ...(await changeOptions(options)),
+        services: givenNames(args),
+        allTargets: options.allTargets,
+        repair: repairOf(options, args.length > 0),
+      };
       const started = await session.api.call("POST /v1/service-refreshes", { body });
       reportWarnings(session, started.warnings ?? []);
       return followChange(session, started, options);
     },
   });
 
-  addCommand<ChangeFlags & { readonly to: string }>(service, cli, {
+  addCommand<ChangeFlags & RepairFlags & { readonly to: string }>(service, cli, {
     usage: "upgrade <definition> [names...]",
     summary: "Plan to move all or the named instances of a definition to another stored version.",
     examples: ["tenure service upgrade customer --to 2", "tenure service upgrade customer acme --to 2 --preview"],
     options: [
       option("--to <version>", "the version; it may be an earlier one").makeOptionMandatory(),
+      repairOption(),
       ...changeFlags(),
     ],
     run: async ({ session, args, options }) => {
       const started = await session.api.call("POST /v1/definitions/:definition/upgrade", {
         params: { definition: argument(args, 0) },
-        body: { ...(await changeOptions(options)), to: options.to, services: givenNames(args.slice(1)) },
+        body: {
+          ...(await changeOptions(options)),
+          to: options.to,
+          services: givenNames(args.slice(1)),
+          repair: repairOf(options, args.length > 1),
+        },
       });
       reportWarnings(session, started.warnings ?? []);
       return followChange(session, started, options);

@@ -1,7 +1,15 @@
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { Command } from "commander";
 import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
-import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
+import {
+  type ChangeFlags,
+  type RepairFlags,
+  changeFlags,
+  changeOptions,
+  followChange,
+  repairFlags,
+  repairOf,
+} from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
 import { serviceStates } from "../../../services/service-states.ts";
 import { addServiceCompile } from "../offline/service-compile.ts";
@@ -9,7 +17,7 @@ import { addServiceTest } from "../offline/service-tests/service-test.ts";
 import { table } from "../output/table.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, option } from "../command.ts";
 import { conditionsText, valueText } from "../output/value-text.ts";
-import { type DirectoryOptions, readServiceFiles } from "./service-files.ts";
+import { type DirectoryOptions, hasDirectory, readServiceFiles } from "./service-files.ts";
 import { reportWarnings } from "../offline/findings.ts";
 import { requirementText } from "../../../services/ownership/draft/list-order.ts";
 import { linesText } from "../output/terminal-text.ts";
@@ -21,9 +29,8 @@ import { usageError } from "../../cli-error.ts";
 import { namedCommit } from "../ci/named-commit.ts";
 import { unmetLines } from "./override-text.ts";
 
-interface PutFlags {
+interface PutFlags extends RepairFlags {
   readonly adopt?: true;
-  readonly allTargets?: true;
   readonly commit?: string;
   readonly allowDiverged?: true;
 }
@@ -40,13 +47,14 @@ export function addService(program: Command, cli: CliRun): void {
       "tenure service put mtu.yaml",
       "tenure service put network/ --prune",
       "tenure service put network/ --prune --origin network --commit HEAD",
+      "tenure service put network/ --repair acme",
       "tenure service put found/ --adopt",
       "tenure service put definition.yaml instance.yaml --preview",
       "tenure service put mtu.yaml --policy per-device --json",
     ],
     options: [
       option("--adopt", "only take ownership; refuse if any device would change"),
-      option("--all-targets", "also read and correct the devices on which nothing changes"),
+      ...repairFlags(),
       option(
         "--prune",
         "also remove instances that came from these directories and are gone; definitions and rules stay",
@@ -69,6 +77,7 @@ export function addService(program: Command, cli: CliRun): void {
         allowDiverged,
         adopt: options.adopt,
         allTargets: options.allTargets,
+        repair: repairOf(options, !(await hasDirectory(args))),
       };
       const started = await session.api.call("POST /v1/services", { body });
       reportWarnings(session, started.warnings ?? []);

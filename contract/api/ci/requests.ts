@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { changeOptionsShape } from "../changes/requests.ts";
+import { changeOptionsShape, repairShape } from "../changes/requests.ts";
 import type { Output } from "../schema.ts";
 import { allowDiverged, checkout, commitId } from "./commits.ts";
 
@@ -15,7 +15,10 @@ const content = z.strictObject({
   files: z.array(z.strictObject({ name: path, text: z.string() })),
   skipped: z.array(path).optional().describe("Subdirectories whose files were left out because they hold tests."),
   options: z.strictObject(changeOptionsShape).omit({ mode: true, title: true, comment: true }),
-  allTargets: z.boolean().optional(),
+  allTargets: repairShape.allTargets,
+  repair: repairShape.repair.describe(
+    "The services whose overrides and known drift are corrected. The default is none.",
+  ),
 });
 export type CiContent = Output<typeof content>;
 

@@ -1,11 +1,9 @@
 import { z } from "zod";
 import { revisionQuery } from "../history/requests.ts";
-import { changeOptionsShape } from "../changes/requests.ts";
+import { changeOptionsShape, repairShape } from "../changes/requests.ts";
 import { pageQuery } from "../common.ts";
 import type { Output } from "../schema.ts";
 import { allowDiverged, checkout } from "../ci/commits.ts";
-
-const allTargets = z.boolean().optional().describe("Also read and correct the devices on which nothing changes.");
 
 export const putServicesRequest = z
   .strictObject({
@@ -23,7 +21,7 @@ export const putServicesRequest = z
       .describe(
         "Refuse the request unless each service has this `digest` in its form. Without one, it must not exist.",
       ),
-    allTargets,
+    ...repairShape,
     commit: checkout.optional().describe("The Git commit of the files."),
     allowDiverged,
     ...changeOptionsShape,
@@ -41,7 +39,7 @@ const serviceNames = z.array(z.string().min(1)).min(1).optional();
 
 export const refreshServicesRequest = z.strictObject({
   services: serviceNames.describe("The default is all outdated services."),
-  allTargets,
+  ...repairShape,
   ...changeOptionsShape,
 });
 export type RefreshServicesRequest = Output<typeof refreshServicesRequest>;
@@ -49,6 +47,7 @@ export type RefreshServicesRequest = Output<typeof refreshServicesRequest>;
 export const upgradeServicesRequest = z.strictObject({
   to: z.string().min(1).describe("A version that is stored, in use or in the history."),
   services: serviceNames.describe("The default is all instances of the definition."),
+  repair: repairShape.repair,
   ...changeOptionsShape,
 });
 export type UpgradeServicesRequest = Output<typeof upgradeServicesRequest>;

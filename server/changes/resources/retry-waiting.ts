@@ -1,7 +1,7 @@
 /** Compiles stored instances again on the devices where they wait for a precondition. */
 import type { ProposalFinding } from "../../../contract/documents.ts";
 import { storedParameters } from "../../../services/inputs/stored-text.ts";
-import { type Result, mapOk, ok } from "../../../model/diagnostic.ts";
+import { type Result, mapOk } from "../../../model/diagnostic.ts";
 import { KINDS } from "../../../resources/families.ts";
 import { compileInstances } from "../../../services/compile/compile-targets.ts";
 import type { DesiredState, DeviceId, ServiceState } from "../../../services/desired-state.ts";
@@ -73,8 +73,7 @@ async function retry(
   options: RetryOptions,
 ): Promise<PutInstance | undefined> {
   const names = devices.flatMap((id) => options.state.devices.get(id)?.name ?? []);
-  const stored = prepareStored(await options.store.documents.getText(service.definition.document), service, names);
-  const prepared = stored.kind === "ok" ? await withItsNested(stored.value, service, options.store) : stored;
+  const prepared = await preparedAsStored(options.store, service, names);
   const compiled = prepared.kind === "ok" ? await compileInstances(prepared.value, options) : prepared;
   const [put] = compiled.kind === "ok" ? compiled.value : [];
   const ready = new Set(devices.filter((id) => put?.yields.has(id) === true && put.waitingOn?.has(id) !== true));
@@ -93,13 +92,16 @@ async function retry(
   return options.allocator?.record(retried) ?? retried;
 }
 
-async function withItsNested(
-  prepared: readonly PreparedInstance[],
-  { details, targets }: ServiceState,
+/** The instance with the documents of its last put, for the named devices. */
+export async function preparedAsStored(
   store: DesiredNow,
+  service: ServiceState,
+  devices: readonly string[],
 ): Promise<Result<readonly PreparedInstance[]>> {
-  const [only] = prepared;
-  if (only?.definition.nested === undefined) return ok(prepared);
+  const { definition, details, targets } = service;
+  const prepared = prepareStored(await store.documents.getText(definition.document), service, devices);
+  const [only] = prepared.kind === "ok" ? prepared.value : [];
+  if (only?.definition.nested === undefined) return prepared;
   const ids = new Set(targets);
   const allTargets = (await store.devices()).flatMap(({ id, name }) => (ids.has(id) ? name : []));
   const known = await withRecordedNested(only, details?.documents ?? [], definitionReader(store));

@@ -26,15 +26,18 @@ export function instanceChanges(
     parameters: JSON.parse(parameters) as PlainJson,
     targets: targets.map((id) => names.get(id) ?? id).sort(compareText),
   });
+  const renamed = new Set(services.map((write) => (write.kind === "put" ? write.renamedFrom : undefined)));
   return services
+    .filter(({ name }) => !renamed.has(name))
     .flatMap((write): readonly PlannedInstance[] => {
-      const before = present.get(write.name);
-      const was = before === undefined ? {} : { before: textOf(before) };
+      const renamedFrom = write.kind === "put" ? write.renamedFrom : undefined;
+      const before = present.get(renamedFrom ?? write.name);
+      const was = before === undefined ? {} : { before: textOf(before), ...(renamedFrom && { renamedFrom }) };
       const allocations = changedAllocations(before, write.kind === "put" ? write : undefined);
       const common = { service: write.name, ...was, ...(allocations.length > 0 && { allocations }) };
       if (write.kind === "remove") return [common];
       const fields = changedFields(before, write, (id) => names.get(id) ?? id);
-      const isSame = before !== undefined && instanceDifferences(before, write).length === 0;
+      const isSame = before?.name === write.name && instanceDifferences(before, write).length === 0;
       if (isSame && fields.length + allocations.length === 0) return [];
       return [{ ...common, after: textOf(write), ...(fields.length > 0 && { fields }), ...waitingOf(write, names) }];
     })
@@ -66,7 +69,8 @@ export async function redactedInstanceChanges(
   const put = new Map(body.services.flatMap((write) => (write.kind === "put" ? [[write.name, write] as const] : [])));
   const changes: PlannedInstance[] = [];
   for (const { service, before, after, ...rest } of instanceChanges(body, present, names)) {
-    const secrets = new Set([...(await secretsOf(present.get(service))), ...(await secretsOf(put.get(service)))]);
+    const stored = present.get(rest.renamedFrom ?? service);
+    const secrets = new Set([...(await secretsOf(stored)), ...(await secretsOf(put.get(service)))]);
     const redact = (text: InstanceText): InstanceText => ({
       ...text,
       parameters: redactParameters(text.parameters, secrets),

@@ -16,8 +16,9 @@ import {
   planHeader,
   sectionFormat,
 } from "../../../plan/documents/plan-document.ts";
+import type { PutNotes } from "../../../plan/documents/difference.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
-import { statusChanges, withFiles } from "./status-changes.ts";
+import { changedStatuses, statusChanges, withFiles } from "./status-changes.ts";
 import { canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { redactedInstanceChanges } from "./instance-changes.ts";
@@ -201,7 +202,11 @@ async function effectsOf(
   const body = JSON.parse(await read(digest)) as RevisionBody;
   const names = new Map((await store.devices()).map(({ id, name }) => [id, name]));
   const { services } = await store.desiredState({ devices: [], services: body.services.map(({ name }) => name) });
-  const affected = await withFiles(context, body, statusChanges(body, names));
+  const affected = await withFiles(
+    context,
+    body,
+    statusChanges({ statuses: changedStatuses(body, submission) }, names),
+  );
   const instances = await redactedInstanceChanges(context, body, services);
   const compliance = body.basis.compliance?.accepted;
   // A rollback returns to earlier inputs, which is no change in a source.
@@ -217,13 +222,12 @@ async function effectsOf(
 async function proposalTerms(
   context: ServerContext,
   { proposal }: StorePlanRequest,
-): Promise<Pick<PlanHeader, "definitions" | "importedLater" | "notRestored" | "unchanged" | "upgrades">> {
+): Promise<
+  Pick<PlanHeader, "definitions" | "importedLater" | "notRestored" | "unchanged" | "upgrades" | keyof PutNotes>
+> {
   if (proposal === undefined) return {};
-  const { definitions, explanations, unchanged, upgrades } = await readFormat<ProposalDocument>(
-    context.read,
-    proposal,
-    "tenure-proposal/1",
-  );
+  const { definitions, explanations, unchanged, upgrades, notCorrected, undone, notices } =
+    await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
   const removed = explanations.flatMap((each) =>
     each.kind === "left-alone" && each.services !== undefined ? [[each.name, each.services] as const] : [],
   );
@@ -234,6 +238,9 @@ async function proposalTerms(
     ...(definitions.length === 0 ? {} : { definitions }),
     ...(unchanged && { unchanged }),
     ...(upgrades && { upgrades }),
+    ...(notCorrected && { notCorrected }),
+    ...(undone && { undone }),
+    ...(notices && { notices }),
     ...(removed.length === 0 ? {} : { notRestored: Object.fromEntries(removed) }),
     ...(later.length === 0 ? {} : { importedLater: Object.fromEntries(later) }),
   };

@@ -1,8 +1,9 @@
 /** The services whose status a plan changes, for review. */
+import type { Submission } from "../../../contract/workflows.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import { valueToJson } from "../../../plan/documents/node-json.ts";
 import type { AffectedService, UnmetRequirement } from "../../../plan/documents/plan-document.ts";
-import type { Inconsistency, RevisionBody } from "../../../services/desired-state.ts";
+import type { Inconsistency, RevisionBody, StatusWrite } from "../../../services/desired-state.ts";
 import { fileOf } from "../../../services/instance-details.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { fileEdits } from "../../services/overrides/file-edits.ts";
@@ -10,6 +11,17 @@ import { fileEdits } from "../../services/overrides/file-edits.ts";
 /** A service may own thousands of items of one device. */
 const SHOWN_REASONS = 100;
 const SEARCHED_SERVICES = 20;
+
+/** Without those that only repeat what earlier revisions broke. A rollback brings back such reasons, so all its statuses count. */
+export function changedStatuses(
+  { statuses }: RevisionBody,
+  submission: Submission | undefined,
+): readonly StatusWrite[] {
+  if (submission?.kind === "rollback" || submission?.kind === "revert") return statuses;
+  return statuses.filter(
+    ({ status }) => status.kind === "consistent" || status.because.some(({ revision }) => revision === 0),
+  );
+}
 
 /** Sorted, so that the same body gives the same bytes. `names` holds device names by id. */
 export function statusChanges(

@@ -15,7 +15,7 @@ import { outdatedServices, writtenTargets } from "./outdated-services.ts";
 
 export async function refreshServices(
   context: ChangeContext,
-  { services: names, allTargets, ...change }: RefreshServicesRequest,
+  { services: names, allTargets, repair, ...change }: RefreshServicesRequest,
   actor: string,
 ): Promise<StartedSubmission> {
   const { store } = context;
@@ -37,13 +37,14 @@ export async function refreshServices(
     if ((await writtenTargets(store, service)) === undefined) warnings.push(selectorUnknown(name));
   }
   if (unknown.length > 0) warnings.push(inputsUnknown(unknown));
-  return start(context, { refresh, allTargets }, { change, actor }, warnings);
+  const repaired = allTargets === true && repair === false ? true : repair;
+  return start(context, { refresh, allTargets, repair: repaired }, { change, actor }, warnings);
 }
 
 export async function upgradeServices(
   context: ChangeContext,
   definition: string,
-  { to: version, services: names, ...change }: UpgradeServicesRequest,
+  { to: version, services: names, repair, ...change }: UpgradeServicesRequest,
   actor: string,
 ): Promise<StartedSubmission> {
   const { store } = context;
@@ -71,12 +72,12 @@ export async function upgradeServices(
   const paused = new Set(names === undefined ? behind.filter((each) => each.paused) : []);
   const refresh = behind.filter((each) => !paused.has(each)).map(({ name }) => name);
   const warnings = [...paused].map(({ name }) => leftPaused(name));
-  return start(context, { refresh, upgrade: { definition, version } }, { change, actor }, warnings);
+  return start(context, { refresh, repair, upgrade: { definition, version } }, { change, actor }, warnings);
 }
 
 async function start(
   context: ChangeContext,
-  fields: Pick<SubmissionDocument, "refresh" | "upgrade" | "allTargets">,
+  fields: Pick<SubmissionDocument, "refresh" | "upgrade" | "allTargets" | "repair">,
   request: ChangeRequest,
   warnings: readonly Diagnostic[],
 ): Promise<StartedSubmission> {

@@ -5,12 +5,8 @@ import { digestOf } from "../../../graph/canonical-json.ts";
 import { ok } from "../../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../../model/path.ts";
 import type { FileEdits } from "../../../plan/documents/file-edits.ts";
-import { compileInstances } from "../../../services/compile/compile-targets.ts";
-import {
-  type CompileOptions,
-  type PreparedInstance,
-  prepareInstances,
-} from "../../../services/compile/prepare-instances.ts";
+import type { CompileOptions, PreparedInstance } from "../../../services/compile/prepare-instances.ts";
+import { compileSubmission, prepareSubmission } from "../../../services/compile/submission-stages.ts";
 import type { SecretKeeper } from "../../../services/compile/secret-values.ts";
 import type { DesiredDevice, DeviceWrites, Inconsistency, ServiceState } from "../../../services/desired-state.ts";
 import { resourceSource } from "../../../services/discovery/discover-device.ts";
@@ -28,7 +24,7 @@ import { Allocator } from "../../../services/pools/allocator.ts";
 import { SubmissionView } from "../../../services/resources/desired-view.ts";
 import { changedAllocations } from "../../../services/review/instance-fields.ts";
 import { schemasFor } from "../../changes/compile-context.ts";
-import { definitionsOf } from "../../changes/put-definitions.ts";
+import { definitionLibrary } from "../../changes/put-definitions.ts";
 import { targetFinder } from "../../changes/put-targets.ts";
 import { providerConfigs } from "../../changes/resources/provider-configs.ts";
 import { type DesiredNow, desiredNow } from "../../devices/current-desired.ts";
@@ -100,7 +96,7 @@ async function searchEdits(
     compile: async (edited) => {
       const prepared = await prepare(edited, service, store, present);
       const allocator = new Allocator({ pools, services: [service], usesOf: () => ok([]) });
-      const puts = prepared && (await compileInstances([prepared], { ...options, allocator }));
+      const puts = prepared && (await compileSubmission([prepared], { ...options, allocator }));
       const [put] = puts?.kind === "ok" ? puts.value : [];
       // This allocator does not know which values are free.
       return changedAllocations(service, put && { ...put, targets: [] }).some(({ effect }) => effect === "taken")
@@ -120,11 +116,9 @@ async function prepare(
   const [written] = read.kind === "ok" ? read.value.instances : [];
   const targeted = written && submittedTargets(written, service, present);
   if (targeted?.kind !== "ok") return undefined;
-  const { value: instance } = targeted;
-  const prepared = prepareInstances(
-    instance.ownDefinition === undefined
-      ? await definitionsOf(store, [], [instance], [])
-      : [[instance, { definition: instance.ownDefinition, document: "" }]],
+  const prepared = await prepareSubmission(
+    [targeted.value],
+    await definitionLibrary(store, [], await store.services()),
   );
   return prepared.kind === "ok" ? prepared.value[0] : undefined;
 }

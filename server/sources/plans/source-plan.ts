@@ -65,7 +65,12 @@ async function openPlan(
   if (due.services.length === 0) return remember(undefined).then(() => ({}));
   const ids = newSubmission();
   await remember({ ...ids, changes: due.changes });
-  const refresh: SubmissionDocument = { format: "tenure-submission/1", files: [], refresh: due.services };
+  const refresh: SubmissionDocument = {
+    format: "tenure-submission/1",
+    files: [],
+    refresh: due.services,
+    repair: false,
+  };
   const document = await context.store.documents.put(canonicalJson(refresh));
   const title = `sync ${settings.name}: refresh ${someNames(due.services)}`.slice(0, 120);
   await startChange(

@@ -1,5 +1,5 @@
 /**
- * A put asserts every value that the instance's rules output, changed or not. The newer write wins regardless of
+ * Writes the values that an instance's rules output. The newer write wins regardless of
  * creation order (rule 2). Conflicts within a submission (rule 3) were checked earlier.
  */
 import type { Item } from "../../../model/item.ts";
@@ -17,13 +17,15 @@ import { widerExclusion } from "../../../model/exclusive-list.ts";
 
 /**
  * Writes the rule outputs of one instance on one device into the draft. Returns its links: to the items that its rules
- * name, and (`implied`) to the entries and presence containers created for them.
+ * name, and (`implied`) to the entries and presence containers created for them. The outputs with a `held`
+ * path get their links and are not written.
  */
 export function assertYields(
   draft: DeviceDraft,
   service: string,
   yields: readonly Yield[],
   explain: Explanation[],
+  held: ReadonlySet<string> = new Set(),
 ): readonly ServiceLink[] {
   const links = new Map<string, ServiceLink>();
   const earlier = new Map(
@@ -49,16 +51,22 @@ export function assertYields(
   // Parents come first, so that an entry with its own rule is created by that rule.
   const owns = oneEach(yields, "owns")
     .filter(needsNode)
-    .filter((each) => each.implied !== true || earlier.has(`owns ${each.text}`) || lacksKeyTarget(draft, each))
+    .filter(
+      (each) =>
+        each.implied !== true ||
+        earlier.has(`owns ${each.text}`) ||
+        (!held.has(each.text) && lacksKeyTarget(draft, each)),
+    )
     .sort((a, b) => a.path.length - b.path.length);
   for (const each of owns) {
+    const isHeld = held.has(each.text);
     for (const [index, schema] of schemaAlong(draft.schema, each.path).slice(0, -1).entries()) {
       if (!existsByItself(schema)) continue;
       const ancestor = each.path.slice(0, index + 1);
       const text = formatInstancePath(ancestor);
       const known = earlier.get(`owns ${text}`);
       // An ancestor shared by several instances of a submission is created by all of them, in any order.
-      if (draft.isNew(text))
+      if (draft.isNew(text) && !isHeld)
         addLink(
           ownLink(service, device, text, {
             scope: "subtree",
@@ -68,12 +76,12 @@ export function assertYields(
           }),
         );
       else if (known?.implied === true) addLink(withChainOf(each, known));
-      if (draft.item(text) !== undefined) continue;
+      if (isHeld || draft.item(text) !== undefined) continue;
       draft.put(structuralItem(draft, ancestor, schema), setBy);
       draft.reorder(ancestor, "append", setBy);
       explain.push({ kind: "created", device, path: text, service });
     }
-    for (const path of endOtherCases(draft, each.path))
+    for (const path of isHeld ? [] : endOtherCases(draft, each.path))
       explain.push({ kind: "case-ended", device, path, service, by: each.text });
     const before = draft.item(each.text);
     const others = draft.linksAt(each.text).filter((link) => link.service !== service);
@@ -89,6 +97,7 @@ export function assertYields(
       ...chainOf(each),
       ...(known?.kept && { kept: true }),
     });
+    if (isHeld) continue;
     draft.put(yieldItem(draft, each), setBy);
     if (before === undefined) draft.reorder(each.path, "append", setBy);
     explainPut(device, each, before?.item, others, explain);

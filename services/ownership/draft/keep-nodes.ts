@@ -1,5 +1,5 @@
 /**
- * `service remove --keep`: the service's links end and its nodes stay. Afterwards the removal of another service deletes
+ * `service remove --keep` and `onRemove: keep`: the service's links end and its nodes stay. Afterwards the removal of another service deletes
  * none of these nodes, just as if the service still owned them.
  */
 import { parentPathText } from "../../../model/path.ts";
@@ -9,7 +9,12 @@ import { itemValue, needsNode } from "./assert-yields.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 
 /** Takes links that were already taken out of the draft. */
-export function keepNodes(draft: DeviceDraft, ended: readonly ServiceLink[], explain: Explanation[]): void {
+export function keepNodes(
+  draft: DeviceDraft,
+  ended: readonly ServiceLink[],
+  explain: Explanation[],
+  reason: "released" | "on-remove-keep",
+): void {
   const links = ended.filter((link) => needsNode(link) && draft.item(link.path) !== undefined);
   const owned = links.filter(({ relation }) => relation === "owns");
   // A retained node would be deleted by the next removal near it.
@@ -29,7 +34,7 @@ export function keepNodes(draft: DeviceDraft, ended: readonly ServiceLink[], exp
       device,
       path,
       service,
-      reason: keepers.length > 0 ? "linked" : "released",
+      reason: keepers.length > 0 ? "linked" : reason,
       keepers,
       referrers: [],
       value: present && itemValue(present.item),

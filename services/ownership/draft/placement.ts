@@ -3,12 +3,13 @@ import type { Diagnostic } from "../../../model/diagnostic.ts";
 import { listPathText, segmentKey } from "../../../model/path.ts";
 import { ruleProblem } from "../../compile/rule-problem.ts";
 import type { Yield } from "../../compile/yield.ts";
-import type { Setter } from "../../desired-state.ts";
+import type { Placement, ServiceLink, Setter } from "../../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 import type { Explanation } from "../explanation.ts";
 import { type Block, entryPath, indexIn, isBlockPlaced, placementText, withBlock } from "./list-order.ts";
 
 interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
+  readonly id: string;
   readonly list: string;
 }
 
@@ -16,15 +17,20 @@ interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
 const MAX_PASSES = 16;
 const SHOWN_ENTRIES = 12;
 
-/** Returns the errors: missing anchors, and positions that cannot all hold. */
+/** Returns the errors: missing anchors, and positions that cannot all hold. The blocks with a `held` id are not moved. */
 export function placeEntries(
   draft: DeviceDraft,
   yields: readonly Yield[],
   setterOf: (service: string) => Setter,
   explain: Explanation[],
+  held: ReadonlySet<string> = new Set(),
 ): readonly Diagnostic[] {
   keepLastEntries(draft);
-  const blocks = blocksOf(yields);
+  const all = blocksOf(yields);
+  const blocks = all.flatMap((block) => {
+    const keys = block.keys.filter((key) => draft.item(entryPath(block.list, key)) !== undefined);
+    return held.has(block.id) || keys.length === 0 ? [] : { ...block, keys };
+  });
   const errors = blocks.flatMap((block) => anchorError(draft, block) ?? []);
   if (errors.length > 0) return errors;
   let open = blocks;
@@ -36,7 +42,8 @@ export function placeEntries(
     }
     open = blocks.filter((block) => !isBlockPlaced(draft.order(block.list), block));
   }
-  for (const block of blocks) record(draft, block, explain);
+  for (const block of blocks) explainMove(draft, block, explain);
+  for (const block of all) record(draft, block);
   return [...new Set(open.map(({ list }) => list))].map((list) => conflict(draft, list, blocks));
 }
 
@@ -45,14 +52,14 @@ export function placedLists(yields: readonly Yield[]): readonly string[] {
   return [...new Set(blocksOf(yields).map(({ list }) => list))];
 }
 
-function blocksOf(yields: readonly Yield[]): readonly ListBlock[] {
+export function blocksOf(yields: readonly Yield[]): readonly ListBlock[] {
   const blocks = new Map<string, Omit<ListBlock, "keys"> & { readonly keys: Set<string> }>();
   for (const { insert, relation, service, writer, path, text } of yields) {
     const entry = path.at(-1);
     if (insert === undefined || relation !== "owns" || entry === undefined) continue;
     const list = listPathText(text);
     const id = JSON.stringify([service, list, insert.where, insert.anchor]);
-    const block = blocks.get(id) ?? { list, insert, service, writer, keys: new Set() };
+    const block = blocks.get(id) ?? { id, list, insert, service, writer, keys: new Set() };
     block.keys.add(segmentKey(entry));
     blocks.set(id, block);
   }
@@ -93,21 +100,36 @@ function anchorError(draft: DeviceDraft, { list, keys, insert, writer }: ListBlo
   );
 }
 
-/** Explains a change of position, and stores a required position on the service's links. */
-function record(draft: DeviceDraft, block: ListBlock, explain: Explanation[]): void {
+function wasPlaced({ base }: DeviceDraft, block: ListBlock): boolean | undefined {
+  const before = base.items.get(block.list)?.item;
+  return before?.kind === "order" ? isBlockPlaced(before.order, block) : undefined;
+}
+
+function explainMove(draft: DeviceDraft, block: ListBlock, explain: Explanation[]): void {
   const { list, keys, service, insert } = block;
-  const { device, items } = draft.base;
-  const before = items.get(list)?.item;
-  const isChanged = before?.kind === "order" && !isBlockPlaced(before.order, block);
-  if (insert.where === "listed") {
-    if (isChanged) explain.push({ kind: "placed", device, path: list, service, insert });
-    return;
-  }
-  const required = insert.anchor === undefined ? { where: insert.where, count: keys.length } : insert;
-  for (const path of keys.map((key) => entryPath(list, key))) {
-    if (isChanged) explain.push({ kind: "placed", device, path, service, insert });
-    const link = draft.linksAt(path).find((each) => each.service === service && each.relation === "owns");
-    if (link !== undefined) draft.putLink({ ...link, insert: required });
+  if (wasPlaced(draft, block) !== false) return;
+  for (const path of insert.where === "listed" ? [list] : keys.map((key) => entryPath(list, key)))
+    explain.push({ kind: "placed", device: draft.base.device, path, service, insert });
+}
+
+/** The position that each entry requires, by path. Of listed entries, each follows the one before it. */
+export function positionsOf({ list, keys, insert }: ListBlock): ReadonlyMap<string, Placement> {
+  const { where } = insert;
+  if (where === "listed")
+    return new Map(keys.slice(1).map((key, index) => [entryPath(list, key), { where, anchor: keys[index] }]));
+  const required = insert.anchor === undefined ? { where, count: keys.length } : insert;
+  return new Map(keys.map((key) => [entryPath(list, key), required]));
+}
+
+/** Stores the required positions on the service's links. */
+function record(draft: DeviceDraft, block: ListBlock): void {
+  const isOwn = ({ service, relation }: ServiceLink): boolean => service === block.service && relation === "owns";
+  // Before release 0.5, links had no listed position. That alone is no reason to write them again.
+  const isSettled = block.insert.where === "listed" && wasPlaced(draft, block) === true;
+  for (const [path, insert] of positionsOf(block)) {
+    if (isSettled && draft.ownersBefore(path).some((each) => isOwn(each) && each.insert === undefined)) continue;
+    const link = draft.linksAt(path).find(isOwn);
+    if (link !== undefined) draft.putLink({ ...link, insert });
   }
 }
 

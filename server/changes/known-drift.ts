@@ -1,39 +1,27 @@
-/** Where unchanged services are put again: where they are inconsistent, or the last read of a device lacks their nodes. */
+/** The services whose nodes the last recorded read of a device lacks. Contacts no device. */
 import { isBackendError, isStoreError } from "../../graph/store-error.ts";
-import { getOrCreate } from "../../model/grouped.ts";
 import { formatInstancePath, isWithin, listPathText, subtreeRoots } from "../../model/path.ts";
 import type { Operation } from "../../plan/operation.ts";
-import type { DeviceId, ServiceLink, ServiceState } from "../../services/desired-state.ts";
-import type { Repairs } from "../../services/ownership/put-effect.ts";
+import type { DeviceId, ServiceLink } from "../../services/desired-state.ts";
 import { compareStoredRead } from "../devices/comparable-goal.ts";
 import { IN_SYNC } from "../devices/device-views.ts";
 import type { ServerContext } from "../server-context.ts";
 
-/** Contacts no device. A paused device or service may not be written, so it gets no repair that would block the plan. */
-export async function knownRepairs(context: ServerContext, services: readonly ServiceState[]): Promise<Repairs> {
-  const paused = new Set((await context.store.devices()).flatMap(({ id, state }) => (state === "paused" ? [id] : [])));
-  const drifted = new Map<DeviceId, ReadonlySet<string>>();
-  const repairs = new Map<string, Set<DeviceId>>();
-  for (const { name, targets, status } of services.filter((each) => !each.paused)) {
-    const inconsistent = new Set(status.kind === "consistent" ? [] : status.because.map(({ device }) => device));
-    for (const device of targets.filter((id) => !paused.has(id))) {
-      const names = drifted.get(device) ?? (await driftedServices(context, device));
-      drifted.set(device, names);
-      if (inconsistent.has(device) || names.has(name)) getOrCreate(repairs, name, () => new Set()).add(device);
-    }
-  }
-  return repairs;
+export interface KnownDrift {
+  readonly services: ReadonlySet<string>;
+  /** `unverified`: the state of the device is unknown, so every service that owns a node on it is named. */
+  readonly reason: "drift" | "unverified";
 }
 
-/** If the state of the device is unknown, every service that owns a node on it. */
-async function driftedServices(context: ServerContext, device: DeviceId): Promise<ReadonlySet<string>> {
+export async function knownDrift(context: ServerContext, device: DeviceId): Promise<KnownDrift> {
   const { store } = context;
   const sync = await store.condition({ kind: "device", id: device }, IN_SYNC);
-  if (sync?.status === "true" && sync.describes === "current") return new Set();
+  if (sync?.status === "true" && sync.describes === "current") return { services: new Set(), reason: "drift" };
   const observation = sync?.status === "unknown" ? undefined : sync?.observation;
   const operations = observation === undefined ? undefined : await differences(context, observation);
   const owned = ((await store.desiredDevice(device))?.links ?? []).filter(({ relation }) => relation === "owns");
-  return new Set((operations === undefined ? owned : brokenLinks(owned, operations)).map(({ service }) => service));
+  const broken = operations === undefined ? owned : brokenLinks(owned, operations);
+  return { services: new Set(broken.map(({ service }) => service)), reason: operations ? "drift" : "unverified" };
 }
 
 async function differences(context: ServerContext, observation: string): Promise<readonly Operation[] | undefined> {

@@ -1,0 +1,37 @@
+/** The differences that a put leaves or undoes, as sentences. */
+import type { Difference, PutNotes } from "../../documents/difference.ts";
+import { revisionText } from "../../text/revision-text.ts";
+import { counted, namesText, valueText } from "../../text/value-text.ts";
+import { deviceRanges } from "../device-ranges.ts";
+import { pathWords } from "../path-words.ts";
+
+function differenceText(difference: Difference): string {
+  const { service, reason, devices = [], path = "", requirement, required, found, more, decision } = difference;
+  const [subject, where, when] = [`service ${service}`, deviceRanges(devices), decision && revisionText(decision)];
+  const values =
+    requirement === undefined ? `is ${valueText(found)}, not ${valueText(required)}` : `is not ${requirement}`;
+  const others = more === undefined ? "" : `, and ${counted(more, "more node")} changed`;
+  return {
+    override: `${subject} on ${where}: ${pathWords(path)} ${values}${others}, since ${when ?? ""}`,
+    revert: `${subject} differs from its file since ${when ?? ""}`,
+    drift: `${subject} on ${where}: the running configuration differed at the last read`,
+    unverified: `${subject} on ${where}: the running configuration is not known`,
+    unreadable: `${subject} is not repaired on ${where}, which could not be read`,
+    paused: `${subject} is outdated, but paused`,
+  }[reason];
+}
+
+export function notCorrectedLines({ notCorrected = [] }: PutNotes): readonly string[] {
+  const listed = notCorrected.filter(({ reason }) => reason !== "unreadable");
+  const names = new Set(listed.flatMap(({ service, reason }) => (reason === "paused" ? [] : service)));
+  const remedy = `To correct ${namesText([...names])}, add --repair SERVICE. A paused service or device is not repaired.`;
+  return [...listed.map(differenceText), ...(names.size === 0 ? [] : [remedy])];
+}
+
+export function putWarnings({ notCorrected = [], undone = [], notices = [] }: PutNotes): readonly string[] {
+  return [
+    ...notices,
+    ...notCorrected.filter(({ reason }) => reason === "unreadable").map((each) => `${differenceText(each)}.`),
+    ...undone.map((each) => `undoes an earlier decision: ${differenceText(each)}.`),
+  ];
+}

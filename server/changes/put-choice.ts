@@ -1,0 +1,157 @@
+/** The second stage of a put: chooses the instances to compile and the repairs to make. The others stay as stored. */
+import type { UnreadDevice } from "../../contract/planned-devices.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import type { ScopedRole } from "../../model/scoped-roles.ts";
+import type { Difference } from "../../plan/documents/difference.ts";
+import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
+import { withOrigins } from "../../services/documents/origins.ts";
+import { type PresentInputs, presentInputs } from "../../services/inputs/outdated.ts";
+import { type SubmittedInstance, hasSameDocument, hasSameOutput, restated } from "../../services/inputs/same-output.ts";
+import type { Repair, Repairs } from "../../services/ownership/apply-changes.ts";
+import { instancesEqual } from "../../services/ownership/instance-differences.ts";
+import type { PutInstance } from "../../services/ownership/propose.ts";
+import { waitingDevices } from "../../services/resources/conditions.ts";
+import { reasonsIn } from "../../services/status.ts";
+import { RefusedError } from "../refused-error.ts";
+import type { KnownDrift } from "./known-drift.ts";
+import type { PutDocuments } from "./put-documents.ts";
+import { type RevertedPut, revertFinder } from "./reverted-puts.ts";
+
+export interface PutTerms {
+  /** Without it, every target counts as drifted. */
+  readonly driftOf?: (device: DeviceId) => Promise<KnownDrift>;
+  /** The submitter's roles, if they are limited to selectors. */
+  readonly roles?: readonly ScopedRole[] | undefined;
+  /** Devices that could not be read, and so get no repair. */
+  readonly unread?: readonly UnreadDevice[] | undefined;
+}
+
+export interface PutChoice extends Choice {
+  readonly repairs: Repairs;
+  /** `--include-drift` reads these, although it repairs no service. */
+  readonly alsoRead: ReadonlySet<DeviceId>;
+  /** The inputs as they are after the put. */
+  readonly inputs: PresentInputs;
+}
+
+interface Choice {
+  readonly compiled: SubmittedInstance[];
+  /** Their output stays as it is, but their name, place or other details change. */
+  readonly restated: PutInstance[];
+  readonly removed: string[];
+  /** The compiled instances whose last put was reverted and stays so. */
+  readonly reverted: Map<string, RevertedPut>;
+  /** With device ids, not names. */
+  readonly notCorrected: Difference[];
+  readonly undone: Difference[];
+}
+
+export async function chooseChanges(documents: PutDocuments, terms: PutTerms): Promise<PutChoice> {
+  const { submission, instances, stored, renames, records } = documents;
+  const inputs = presentInputs(records, [...(await documents.store.definitions()), ...documents.writes]);
+  const isRepaired = repairTest(documents);
+  const revertOf = revertFinder(documents);
+  const choice: Choice = { compiled: [], restated: [], removed: [], reverted: new Map(), notCorrected: [], undone: [] };
+  const unchanged: PutInstance[] = [];
+  const note = (list: Difference[], service: string, { decision }: RevertedPut): void => {
+    list.push({ service, reason: "revert", decision });
+  };
+  for (const each of instances) {
+    const { name } = each.written;
+    const service = stored.get(name);
+    const isSame = service !== undefined && hasSameOutput(each, service, inputs);
+    const isPaused = service?.paused === true && hasSameDocument(each, service);
+    if (isPaused && !isSame) choice.notCorrected.push({ service: name, reason: "paused" });
+    const former = renames.get(name);
+    const revert = (isSame || isPaused) && !former ? undefined : await revertOf(name, former);
+    const isKept = isPaused || (isSame && !isRepaired(name) && !revert && !(await mayChange(documents, service)));
+    if (service && isKept) {
+      unchanged.push(restated(each, service));
+      continue;
+    }
+    const isLastPut = revert?.last?.name === name && hasSameOutput(each, revert.last, inputs);
+    if (isLastPut && !isRepaired(name)) {
+      note(choice.notCorrected, name, revert);
+      continue;
+    }
+    choice.compiled.push(each);
+    if (revert?.last === undefined) continue;
+    if (service && !isRepaired(name)) choice.reverted.set(name, revert);
+    else note(choice.undone, name, revert);
+  }
+  for (const name of documents.pruned) {
+    const revert = await revertOf(name);
+    const isRestored = revert !== undefined && revert.last === undefined;
+    if (isRestored) note(isRepaired(name) ? choice.undone : choice.notCorrected, name, revert);
+    if (!isRestored || isRepaired(name)) choice.removed.push(name);
+  }
+  for (const put of withOrigins(submission, unchanged, stored)) {
+    const service = stored.get(put.name);
+    const isStored = service && instancesEqual(service, { ...put, targets: service.targets });
+    if (isStored !== true || renames.has(put.name)) choice.restated.push(put);
+  }
+  return { ...choice, ...(await chooseRepairs(documents, terms, isRepaired, choice.notCorrected)), inputs };
+}
+
+/** A request that does not say what to repair, repairs its services. */
+function repairTest({
+  submission: { repair = true },
+  instances,
+  pruned,
+  stored,
+}: PutDocuments): (name: string) => boolean {
+  const submitted = new Set([...instances.map(({ written }) => written.name), ...pruned]);
+  const names = typeof repair === "boolean" ? new Set(repair ? submitted : []) : new Set(repair);
+  const unknown = [...names].filter((name) => !submitted.has(name));
+  if (unknown.length > 0)
+    throw new RefusedError(`cannot repair ${unknown.join(", ")}: no submitted document defines such a service`, []);
+  return (name) => names.has(name) && stored.get(name)?.paused !== true;
+}
+
+/** The same document can give another output if a precondition is met now, or the value behind a `secretRef` changed. */
+async function mayChange({ store, renames }: PutDocuments, service: ServiceState): Promise<boolean> {
+  if (waitingDevices(service).length > 0) return true;
+  for (const id of service.targets) {
+    const links = (await store.desiredDevice(id))?.links ?? [];
+    const owners = getOrCreate(
+      secretOwners,
+      links,
+      () => new Set(links.flatMap((link) => (link.value?.kind === "sealed" ? link.service : []))),
+    );
+    if (owners.has(renames.get(service.name) ?? service.name)) return true;
+  }
+  return false;
+}
+
+const secretOwners = new WeakMap<object, ReadonlySet<string>>();
+
+/** A service is repaired where it is inconsistent or known to have drifted. Adds the other known drift to `left`. */
+async function chooseRepairs(
+  { submission, instances, stored, renames, records }: PutDocuments,
+  { driftOf, unread = [] }: PutTerms,
+  isRepaired: (name: string) => boolean,
+  left: Difference[],
+): Promise<Pick<PutChoice, "repairs" | "alsoRead">> {
+  const paused = new Set(records.flatMap(({ id, state }) => (state === "paused" ? id : [])));
+  const dead = new Set(unread.map(({ device }) => device));
+  const drifts = new Map<DeviceId, Promise<KnownDrift | undefined> | undefined>();
+  const repairs = new Map<string, Repair>();
+  const alsoRead = new Set<DeviceId>();
+  for (const { written, targets } of instances) {
+    const { name } = written;
+    const inconsistent = new Set(reasonsIn(stored.get(name)?.status).map(({ device }) => device));
+    for (const id of targets) {
+      const mayRepair = isRepaired(name) && !paused.has(id);
+      const isAsked = submission.allTargets === true && (mayRepair || submission.repair === false);
+      const drift = isAsked || !stored.has(name) ? undefined : await getOrCreate(drifts, id, () => driftOf?.(id));
+      const hasDrift = drift?.services.has(renames.get(name) ?? name) === true;
+      const isDue = isAsked || hasDrift || inconsistent.has(id) || driftOf === undefined;
+      if (dead.has(id) && (mayRepair ? isDue : isAsked))
+        left.push({ service: name, reason: "unreadable", devices: [id] });
+      else if (mayRepair && !dead.has(id)) repairs.set(`${name} ${id}`, isDue ? "always" : "if-changed");
+      else if (isAsked && !paused.has(id)) alsoRead.add(id);
+      else if (hasDrift) left.push({ service: name, reason: drift.reason, devices: [id] });
+    }
+  }
+  return { repairs: (service, device) => repairs.get(`${service} ${device}`), alsoRead };
+}

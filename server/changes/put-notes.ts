@@ -1,0 +1,117 @@
+/** The last stage of a put: what its plan says besides the changes. */
+import { compareText } from "../../model/compare-text.ts";
+import { formatPlace } from "../../model/diagnostic.ts";
+import { grouped } from "../../model/grouped.ts";
+import { isWithin, listPathText, parentPathText, subtreeRoots } from "../../model/path.ts";
+import type { Difference } from "../../plan/documents/difference.ts";
+import { valueToJson } from "../../plan/documents/node-json.ts";
+import type { RevisionFacts } from "../../plan/documents/revision-facts.ts";
+import type { Inconsistency } from "../../services/desired-state.ts";
+import { requirementText } from "../../services/ownership/draft/list-order.ts";
+import { linkedNode } from "../../services/ownership/link-index.ts";
+import type { Proposal } from "../../services/ownership/propose.ts";
+import { reasonsIn } from "../../services/status.ts";
+import { revisionFacts } from "../history/revision-facts.ts";
+import type { CompiledSubmission } from "./compile-context.ts";
+import type { PutChoice } from "./put-choice.ts";
+import type { PutDocuments } from "./put-documents.ts";
+
+/** Of each service and decision. */
+const SHOWN_NODES = 10;
+
+export async function putNotes(
+  documents: PutDocuments,
+  choice: PutChoice,
+  proposal: Proposal,
+): Promise<NonNullable<CompiledSubmission["terms"]>> {
+  const { instances, stored, warnings } = documents;
+  const { body, devices } = proposal;
+  const [put, planned] = [new Set(body.services.map(({ name }) => name)), new Set(devices)];
+  const unchanged = instances.filter(({ written }) => !put.has(written.name));
+  const theirs = [...new Set(unchanged.flatMap(({ targets }) => targets))];
+  const unread = theirs.filter((id) => !planned.has(id)).length;
+  const { left, undone } = overrides(documents, proposal);
+  // The section of a device that is read lists its drift.
+  const drift = choice.notCorrected.filter(
+    ({ devices: [id = ""] = [], reason }) => reason === "unreadable" || !planned.has(id),
+  );
+  const lists = {
+    skippedDevices: [...new Set(instances.flatMap(({ targets }) => targets))].filter((id) => !planned.has(id)).sort(),
+    adopted: instances.flatMap(({ written: { name, adopt } }) =>
+      adopt && put.has(name) && !stored.has(name) ? name : [],
+    ),
+    notCorrected: merged([...(await described(documents, left)), ...drift], choice),
+    undone: merged([...(await described(documents, undone)), ...choice.undone], choice),
+    notices: warnings.map(
+      ({ message, places, remedy = "" }) => `${places.map(formatPlace).join(", ")}: ${message}; ${remedy}.`,
+    ),
+  };
+  return {
+    ...(unchanged.length > 0 && { unchanged: { services: unchanged.length, devices: theirs.length, unread } }),
+    ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)),
+  };
+}
+
+type Override = Inconsistency & { readonly service: string };
+
+/** The unmet requirements of submitted services that earlier revisions caused: those that stay, and those that a write ends. */
+function overrides(
+  { instances, stored }: PutDocuments,
+  { body }: Proposal,
+): { readonly left: readonly Override[]; readonly undone: readonly Override[] } {
+  const statuses = new Map(body.statuses.map(({ service, status }) => [service, status]));
+  const written = new Set(
+    body.devices.flatMap(({ device, put, remove }) =>
+      [...put.map(({ item }) => item.path), ...remove]
+        .flatMap(subtreeRoots)
+        .map((path) => linkedNode({ device, path })),
+    ),
+  );
+  const lists = instances.map(({ written: { name: service } }) => {
+    const before = reasonsIn(stored.get(service)?.status).filter(({ when }) => when === undefined);
+    const after = statuses.has(service) ? reasonsIn(statuses.get(service)) : before;
+    const staying = new Set(after.map(linkedNode));
+    const isWritten = ({ device, path, insert }: Inconsistency): boolean =>
+      written.has(linkedNode({ device, path: insert ? listPathText(path) : path }));
+    const named = (reason: Inconsistency): Override => ({ ...reason, service });
+    return {
+      left: after.filter(({ revision }) => revision !== 0 && revision !== stored.get(service)?.revision).map(named),
+      undone: before.filter((each) => !staying.has(linkedNode(each)) && isWritten(each)).map(named),
+    };
+  });
+  return { left: lists.flatMap(({ left }) => left), undone: lists.flatMap(({ undone }) => undone) };
+}
+
+/** A deleted entry stands for its nodes. */
+async function described({ history }: PutDocuments, all: readonly Override[]): Promise<readonly Difference[]> {
+  const differences: Difference[] = [];
+  const facts = new Map<number, RevisionFacts>();
+  for (const group of grouped(all, ({ service, device, revision }) => `${service} ${device} ${revision}`).values()) {
+    const missing = new Set(group.flatMap(({ path, reason }) => (reason === "missing" ? path : [])));
+    const tops = group.filter(({ path }) => !isWithin(parentPathText(path), missing));
+    for (const [index, override] of tops.slice(0, SHOWN_NODES).entries()) {
+      const { service, device, path, required, found, revision } = override;
+      const decision = facts.get(revision) ?? (await revisionFacts(history, revision));
+      facts.set(revision, decision);
+      const requirement = requirementText(override) ?? (required === undefined ? "present" : undefined);
+      differences.push({
+        ...{ service, reason: "override", devices: [device], path, decision },
+        ...(requirement !== undefined && { requirement }),
+        ...(required && { required: valueToJson(required) }),
+        ...(found && { found: valueToJson(found) }),
+        ...(index === SHOWN_NODES - 1 && tops.length > SHOWN_NODES && { more: tops.length - SHOWN_NODES }),
+      });
+    }
+  }
+  return differences;
+}
+
+/** Devices with the same difference share an entry, and get their names. */
+function merged(all: readonly Difference[], { inputs: { inventory } }: PutChoice): readonly Difference[] {
+  return [...grouped(all, (each) => JSON.stringify({ ...each, devices: undefined })).values()]
+    .flatMap((group) => {
+      const devices = group.flatMap((each) => each.devices ?? []).map((id) => inventory.device(id)?.name ?? id);
+      return group.slice(0, 1).map((first) => (devices.length === 0 ? first : { ...first, devices: devices.sort() }));
+    })
+    .sort((a, b) => compareText(a.service, b.service));
+}

@@ -1,0 +1,64 @@
+/**
+ * The pure stages of a put, shared by the server, the offline commands and discovery: `readSubmission`, then
+ * `prepareSubmission`, `compileSubmission` and `propose`. Each reports all its errors.
+ */
+import { type Diagnostic, type Result, failure, mapOk } from "../../model/diagnostic.ts";
+import type { DefinitionDocument, InstanceDocument } from "../documents/document-types.ts";
+import { findDefinition } from "../documents/find-definition.ts";
+import { InputLog } from "../inputs/input-log.ts";
+import { type InputSources, withInputs } from "../inputs/record-inputs.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import { type DefinitionLibrary, storedIn, withNested } from "../nested/submission-nesting.ts";
+import type { PutInstance } from "../ownership/propose.ts";
+import { compileDefinition } from "./compile-definition.ts";
+import { compileInstances } from "./compile-targets.ts";
+import { withEmptyMark } from "./empty-instance.ts";
+import {
+  type CompileOptions,
+  type KnownDefinition,
+  type PreparedInstance,
+  prepareInstances,
+} from "./prepare-instances.ts";
+
+/** Checks the given definitions, finds each instance's own and nested ones, and checks its parameters. */
+export async function prepareSubmission(
+  instances: readonly InstanceDocument[],
+  library: DefinitionLibrary,
+): Promise<Result<readonly PreparedInstance[]>> {
+  const errors: Diagnostic[] = library.given.map(compileDefinition).flatMap(errorsOf);
+  const digests = new Map<DefinitionDocument, string>();
+  const known = new Map<InstanceDocument, KnownDefinition>();
+  for (const instance of instances) {
+    const found = findDefinition(instance, library);
+    if (found.kind === "error") errors.push(...found.diagnostics);
+    else if (found.value.kind === "stored")
+      known.set(instance, await storedIn(library, found.value.document, instance.definition.name));
+    else {
+      const { definition } = found.value;
+      known.set(instance, {
+        definition,
+        document: getOrCreate(digests, definition, () => library.digestOf(definition)),
+      });
+    }
+  }
+  const prepared = prepareInstances(await withNested(known, library, errors));
+  // An invalid definition is reported again by each of its instances.
+  const distinct = new Map([...errors, ...errorsOf(prepared)].map((each) => [JSON.stringify(each), each]));
+  return distinct.size > 0 ? failure([...distinct.values()]) : prepared;
+}
+
+export function errorsOf(result: Result<unknown>): readonly Diagnostic[] {
+  return result.kind === "error" ? result.diagnostics : [];
+}
+
+/** The output of each instance on all its targets. With `sources`, also the inputs that it was compiled from. */
+export async function compileSubmission(
+  prepared: readonly PreparedInstance[],
+  options: CompileOptions,
+  sources?: Omit<InputSources, "log">,
+): Promise<Result<readonly PutInstance[]>> {
+  const log = new InputLog();
+  return mapOk(await compileInstances(prepared, sources ? { ...options, inputLog: log } : options), (puts) =>
+    sources ? withInputs(puts.map(withEmptyMark), { ...sources, log }) : puts,
+  );
+}

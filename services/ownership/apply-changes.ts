@@ -1,0 +1,179 @@
+/** Applies the puts and removals of a submission to the draft of one device. */
+import type { Diagnostic, SourcePosition } from "../../model/diagnostic.ts";
+import { grouped } from "../../model/grouped.ts";
+import { subtreeRoots } from "../../model/path.ts";
+import type { Yield } from "../compile/yield.ts";
+import type { DesiredState, DeviceId, ServiceLink } from "../desired-state.ts";
+import { enforceLists } from "../exclusive/enforce-lists.ts";
+import type { Removal } from "../instance-details.ts";
+import { unmetRequirement } from "../status.ts";
+import { keyProblems } from "./checks/key-references.ts";
+import { structuralOverrides } from "./checks/overrides.ts";
+import { assertYields } from "./draft/assert-yields.ts";
+import { deleteNodes } from "./draft/delete-nodes.ts";
+import { type DeviceDraft, linkText, linksEqual } from "./draft/device-draft.ts";
+import { keepNodes } from "./draft/keep-nodes.ts";
+import { type ComparedOutput, NOTHING_OVERRIDDEN, type Overridden, compareOutput } from "./draft/overridden.ts";
+import { placeEntries, placedLists } from "./draft/placement.ts";
+import { release } from "./draft/release.ts";
+import { restoreNodes } from "./draft/restore-nodes.ts";
+import type { Explanation } from "./explanation.ts";
+import type { Change } from "./propose.ts";
+
+/** Whether a service is put whole on a device, overrides and drift included: in any case, or if it changes there. */
+export type Repair = "always" | "if-changed";
+export type Repairs = (service: string, device: DeviceId) => Repair | undefined;
+
+/** One put or removal on one device. */
+export interface DeviceChange extends ComparedOutput {
+  readonly service: string;
+  /** Of the document; undefined for a removal. */
+  readonly instance: SourcePosition | undefined;
+  readonly yields: readonly Yield[];
+  /** Its links until now. */
+  readonly before: readonly ServiceLink[];
+  readonly repair: Repair | undefined;
+  /** The overrides that stay in effect. */
+  readonly held: Overridden;
+  readonly removal: Removal | "released" | undefined;
+}
+
+/** Renames links, and changes no configuration. Without `repairs`, every output counts as requested. */
+export function changesOn(
+  draft: DeviceDraft,
+  changes: readonly Change[],
+  { services }: Pick<DesiredState, "services">,
+  repairs: Repairs | undefined,
+): readonly DeviceChange[] {
+  const { device } = draft.base;
+  for (const change of changes)
+    for (const link of change.kind === "put" && change.renamedFrom ? draft.linksOf(change.renamedFrom) : []) {
+      draft.removeLink(link);
+      draft.putLink({ ...link, service: change.name });
+    }
+  const here = changes.flatMap((change) => {
+    const put = change.kind === "put" ? change : undefined;
+    const [before, yields] = [draft.linksOf(change.name), put?.yields.get(device) ?? []];
+    return put?.waitingOn?.has(device) === true || before.length + yields.length === 0
+      ? []
+      : { change, put, before, yields };
+  });
+  // An output that moves from one service to another is not new.
+  const givenUp = grouped(
+    here.flatMap(({ before, yields }) => {
+      const paths = new Set(yields.map(({ text }) => text));
+      return before.filter(({ path, implied }) => !implied && !paths.has(path));
+    }),
+    ({ path }) => path,
+  );
+  return here.map(({ change, put, before, yields }) => {
+    const taken = yields.flatMap(({ text }) => givenUp.get(text) ?? []);
+    const compared = repairs
+      ? compareOutput(draft, yields, ownedIn([...before, ...(put?.earlier?.get(device) ?? []), ...taken]))
+      : { requested: ownedIn(yields), lists: placedLists(yields), overridden: NOTHING_OVERRIDDEN };
+    const repair = put && repairs?.(change.name, device);
+    const removal = (put ?? services.get(change.name))?.details?.inputs?.onRemove;
+    const staysHere = removal === "keep" && put?.yields.has(device) === true;
+    return {
+      ...{ ...compared, service: change.name, instance: put?.position, yields, before, repair },
+      held: repair === undefined ? compared.overridden : NOTHING_OVERRIDDEN,
+      removal: change.kind === "remove" && change.keep ? "released" : staysHere ? undefined : removal,
+    };
+  });
+}
+
+export function ownedIn<T extends Pick<Yield, "relation">>(all: readonly T[]): readonly T[] {
+  return all.filter(({ relation }) => relation === "owns");
+}
+
+/** Without the outputs that stay overridden. */
+export function effectiveYields({ yields, held }: DeviceChange): readonly Yield[] {
+  return held.outputs.size === 0 ? yields : yields.filter(({ text }) => !held.outputs.has(text));
+}
+
+export function absentPaths(yields: readonly Yield[]): readonly string[] {
+  return ownedIn(yields).flatMap(({ absent, exclusive, text }) => (absent && exclusive === undefined ? text : []));
+}
+
+/** The links of the service that are new, changed or gone. */
+export function changedLinks(draft: DeviceDraft, { service, before }: DeviceChange): readonly ServiceLink[] {
+  const gone = new Map(before.map((link) => [linkText(link), link]));
+  const changed = draft.linksOf(service).filter((link) => {
+    const earlier = gone.get(linkText(link));
+    gone.delete(linkText(link));
+    return !linksEqual(earlier, link);
+  });
+  return [...changed, ...gone.values()];
+}
+
+export interface Applied {
+  readonly errors: readonly Diagnostic[];
+  readonly explanations: readonly Explanation[];
+  /** By path, the service that last wrote it or ended its case. */
+  readonly writers: ReadonlyMap<string, string>;
+}
+
+/** Rules 1, 2, 4, 5, 8. Releases what is no longer yielded only after everything new is asserted, so that nothing is deleted and created again. */
+export function applyChanges(draft: DeviceDraft, changes: readonly DeviceChange[]): Applied {
+  const explain: Explanation[] = [];
+  const writers = new Map<string, string>();
+  const ended = changes.map((change) => {
+    const { service, yields, before, held, removal } = change;
+    const effective = effectiveYields(change);
+    for (const path of absentPaths(effective))
+      deleteNodes(draft, draft.subtree(path), { kind: "service", service }, explain);
+    const after = assertYields(draft, service, yields, explain, held.outputs);
+    for (const link of before) draft.removeLink(link);
+    for (const link of after) draft.putLink(link);
+    for (const each of ownedIn(effective)) if (each.implied !== true) writers.set(each.text, service);
+    const kept = new Set(after.map(linkText));
+    return { removal, links: before.filter((link) => !kept.has(linkText(link))) };
+  });
+  for (const each of explain) if (each.kind === "case-ended") writers.set(each.path, each.service);
+  const released = ended.flatMap(({ links, removal }) => {
+    if (removal === undefined) return links;
+    if (removal === "restore") return restoreNodes(draft, links, explain);
+    keepNodes(draft, links, explain, removal === "keep" ? "on-remove-keep" : removal);
+    return [];
+  });
+  release(draft, released, explain);
+  const effective = changes.flatMap(effectiveYields);
+  const refused = [...keyProblems(draft, effective), ...enforceLists(draft, effective, explain)];
+  if (refused.length > 0) return { errors: refused, explanations: [], writers };
+  const errors = placeEntries(
+    draft,
+    changes.flatMap(({ yields }) => yields),
+    (service) => ({ kind: "service", service }),
+    explain,
+    new Set(changes.flatMap(({ held }) => [...held.positions])),
+  );
+  const overrides = structuralOverrides(draft, explain);
+  for (const each of overrides) writers.set(each.path, each.service);
+  const explanations = withRepairs([...explain, ...overrides, ...unmetDependencies(draft, changes)], changes);
+  return { errors, explanations, writers };
+}
+
+function unmetDependencies(draft: DeviceDraft, changes: readonly DeviceChange[]): readonly Explanation[] {
+  return changes
+    .flatMap(({ service }) => draft.linksOf(service))
+    .flatMap((link): Explanation | [] => {
+      const unmet = link.relation === "depends" && link.absent !== true ? unmetRequirement(draft, link) : undefined;
+      const { device, path, service, value: required } = link;
+      return unmet === undefined ? [] : { kind: "missing", device, path, service, required, found: unmet.found };
+    });
+}
+
+function withRepairs(explanations: readonly Explanation[], changes: readonly DeviceChange[]): readonly Explanation[] {
+  const undone = new Map(changes.flatMap(({ service, repair, overridden }) => (repair ? [[service, overridden]] : [])));
+  return explanations.map((each) => {
+    const overridden = "service" in each ? undone.get(each.service) : undefined;
+    const path = each.kind === "case-ended" ? each.by : each.path;
+    const isRepair = each.kind === "placed" ? overridden?.positions.has(path) : isUnder(path, overridden);
+    return isRepair === true ? { ...each, repair: true } : each;
+  });
+}
+
+/** A root may be a whole list. */
+export function isUnder(path: string, { roots }: Overridden = NOTHING_OVERRIDDEN): boolean {
+  return roots.size > 0 && subtreeRoots(path).some((root) => roots.has(root));
+}

@@ -1,0 +1,29 @@
+/** `onRemove: restore`: a released node returns to what it was before the service. */
+import { sameText } from "../../../model/value.ts";
+import type { ServiceLink } from "../../desired-state.ts";
+import type { Explanation } from "../explanation.ts";
+import { itemValue, needsNode } from "./assert-yields.ts";
+import type { DeviceDraft } from "./device-draft.ts";
+
+/**
+ * Takes links that were already taken out of the draft, and returns those whose nodes the service created. A leaf gets
+ * the value of a remaining owner, else its earlier one. It stays as it is if it was overridden, or is still required so.
+ */
+export function restoreNodes(
+  draft: DeviceDraft,
+  ended: readonly ServiceLink[],
+  explain: Explanation[],
+): readonly ServiceLink[] {
+  for (const { device, path, service, relation, value, existedBefore } of ended.filter(needsNode)) {
+    const item = draft.item(path)?.item;
+    const before = item && itemValue(item);
+    if (relation !== "owns" || item?.kind !== "leaf" || !before || !value || !sameText(before, value)) continue;
+    const others = draft.linksAt(path).flatMap((link) => (link.value ? [{ ...link, value: link.value }] : []));
+    const owner = others.find((link) => link.relation === "owns");
+    const after = owner?.value ?? existedBefore?.value;
+    if (!after || sameText(after, before) || others.some((link) => sameText(link.value, before))) continue;
+    draft.put({ ...item, value: after }, { kind: "service", service: owner?.service ?? service });
+    explain.push({ kind: "set", device, path, service, before, after });
+  }
+  return ended.filter(({ existedBefore }) => existedBefore === undefined);
+}

@@ -1,0 +1,105 @@
+/** The statuses of services after puts and removals. */
+import type { Diagnostic, SourcePosition } from "../../model/diagnostic.ts";
+import { grouped } from "../../model/grouped.ts";
+import { listPathText, subtreeRoots } from "../../model/path.ts";
+import { displayValue } from "../../model/value.ts";
+import type { DesiredState, DeviceId, ServiceLink, StatusWrite } from "../desired-state.ts";
+import { type StatusCause, reasonsIn, servicesNear, statusOf, statusesEqual } from "../status.ts";
+import { type DeviceChange, isUnder } from "./apply-changes.ts";
+import { type DeviceDraft, optionalValuesEqual } from "./draft/device-draft.ts";
+import { requirementText } from "./draft/list-order.ts";
+import { linkedNode } from "./link-index.ts";
+import type { Change } from "./propose.ts";
+
+type Drafts = ReadonlyMap<DeviceId, DeviceDraft>;
+export type SubmissionCause = Extract<StatusCause, { readonly kind: "submission" }>;
+
+export function statusWrites(
+  state: DesiredState,
+  drafts: Drafts,
+  changes: readonly Change[],
+  cause: SubmissionCause,
+): readonly StatusWrite[] {
+  const submitted = new Map(changes.map((change) => [change.name, change]));
+  const writes: StatusWrite[] = [];
+  for (const service of [...new Set([...submitted.keys(), ...servicesNear(drafts)])].sort()) {
+    const change = submitted.get(service);
+    if (change?.kind === "remove") continue;
+    const stored = state.services.get(change?.renamedFrom ?? service);
+    const before = stored?.status ?? { kind: "consistent" as const };
+    const status = statusOf(service, drafts, before, cause);
+    // A put makes an instance consistent unless its write says otherwise, even with reasons that it had before.
+    const isImplied = change ? status.kind === "consistent" && stored?.status.kind === "consistent" : undefined;
+    if (!(isImplied ?? statusesEqual(status, before))) writes.push({ service, status });
+  }
+  return writes;
+}
+
+/** Finds the revision behind an override that a put leaves in effect, if the service's own status does not name it. */
+export function decisionFinder(
+  { services }: DesiredState,
+  drafts: Drafts,
+  changes: readonly Change[],
+  onDevices: ReadonlyMap<DeviceId, readonly DeviceChange[]>,
+): SubmissionCause["decisions"] {
+  const reasons = grouped(
+    changes.flatMap(({ name }) => reasonsIn(services.get(name)?.status)),
+    linkedNode,
+  );
+  const reverts = new Map(changes.map((change) => [change.name, change.kind === "put" ? change.reverted : undefined]));
+  const isHeld = heldTest(onDevices);
+  return (link) => {
+    const { device, path, service, insert } = link;
+    const draft = drafts.get(device);
+    if (draft === undefined || !isHeld(link)) return undefined;
+    const nodes = [...(insert ? [listPathText(path)] : []), ...draft.subtree(path)];
+    const reason = [...subtreeRoots(path), ...nodes].flatMap((at) => reasons.get(`${device} ${at}`) ?? [])[0];
+    const [written] = draft.item(path) || link.absent ? nodes.flatMap((at) => draft.item(at)?.since ?? []) : [];
+    const revision = reason?.revision ?? written ?? reverts.get(service);
+    return revision === undefined ? undefined : { revision, by: reason?.by };
+  };
+}
+
+type Requirement = Pick<ServiceLink, "service" | "device" | "path">;
+
+function heldTest(onDevices: ReadonlyMap<DeviceId, readonly DeviceChange[]>): (link: Requirement) => boolean {
+  const overrides = new Map(
+    [...onDevices].flatMap(([id, all]) => all.map(({ service, held }) => [`${id} ${service}`, held] as const)),
+  );
+  return ({ service, device, path }) => {
+    const held = overrides.get(`${device} ${service}`);
+    return isUnder(path, held) || held?.positions.has(path) === true;
+  };
+}
+
+/** Every submitted document must hold after the put, also one that was not compiled because it is unchanged. */
+export function brokenDocuments(
+  statuses: readonly StatusWrite[],
+  drafts: Drafts,
+  submitted: ReadonlyMap<string, SourcePosition>,
+  onDevices: ReadonlyMap<DeviceId, readonly DeviceChange[]>,
+): readonly Diagnostic[] {
+  const isHeld = heldTest(onDevices);
+  return statuses.flatMap(({ service, status }) =>
+    (submitted.has(service) ? reasonsIn(status) : []).flatMap((reason): Diagnostic | [] => {
+      const { device, path, by, required, found } = reason;
+      const draft = drafts.get(device);
+      const links = draft?.linksAt(reason.exclusive ? listPathText(path) : path) ?? [];
+      const isOwned = links.some(
+        (link) => link.service === service && link.relation === "owns" && optionalValuesEqual(link.value, required),
+      );
+      if (reason.revision !== 0 || !isOwned || (by === undefined && isHeld({ service, device, path }))) return [];
+      const wanted = requirementText(reason) ?? (required === undefined ? "present" : displayValue(required));
+      const result = found === undefined ? "would break that" : `would leave ${displayValue(found)}`;
+      return {
+        code: "conflict",
+        severity: "error",
+        message: `${draft?.base.name ?? device} ${path}: service ${service} requires it to be ${wanted}, but ${by === undefined ? "this put" : `service ${by}`} ${result}`,
+        places: [by, service]
+          .flatMap((name) => submitted.get(name ?? "") ?? [])
+          .map((position) => ({ kind: "source", position })),
+        remedy: "make the documents agree, or submit them separately; the later put then overrides the earlier",
+      };
+    }),
+  );
+}

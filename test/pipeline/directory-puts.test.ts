@@ -1,0 +1,198 @@
+/** What a put of a directory contains, beside overrides, drift, reverts, pauses and dead devices. */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { DirectoryLab, ruled } from "../support/directory-lab.ts";
+import { type Site, interfaceXml, mtuOn, startSite } from "../support/pipeline-site.ts";
+
+let site: Site;
+beforeAll(async () => {
+  site = await startSite({ engine: "in-process", skipsPauses: true });
+});
+afterAll(() => site.stop());
+
+const MTU = "/interfaces/interface[name=eth0]/mtu";
+const mtu = (value: number): object => ({ path: MTU, value });
+const contact = (value: string): object => ({ path: "/system/contact", value });
+const vlan = (id: number, name: string): object => ({ path: `/vlans/vlan[id=${id}]`, value: { name } });
+
+describe("drift and dead devices", () => {
+  test("cases 368, 369: drift is listed, corrected on request under its own cause, and blocks nothing", async () => {
+    const [, drifted] = await site.imported(["a1", "a2"]);
+    const lab = new DirectoryLab(site, "a");
+    await lab.write("one.yaml", ...ruled("a-one", ["a1"], [contact("x")]));
+    await lab.write("two.yaml", ...ruled("a-two", ["a2"], [mtu(9000)]));
+    await lab.put();
+    drifted.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    await lab.tenure(3, "drift", "a2");
+    await drifted.setNetwork("unreachable");
+
+    await lab.write("one.yaml", ...ruled("a-one", ["a1"], [contact("y")]));
+    const plain = await lab.put();
+    expect(plain.header.notCorrected).toEqual([{ service: "a-two", reason: "drift", devices: ["a2"] }]);
+
+    await lab.write("one.yaml", ...ruled("a-one", ["a1"], [contact("z")]));
+    const without = await lab.put("--repair");
+    expect(Object.keys(without.header.sections)).toEqual(["a1"]);
+    expect(without.text).toContain("Warning: service a-two is not repaired on a2, which could not be read.");
+    expect(await lab.tenure(1, "service", "put", `${lab.path}/two.yaml`)).toContain("not reachable");
+
+    await drifted.setNetwork("reachable");
+    await lab.write("one.yaml", ...ruled("a-one", ["a1"], [contact("w")]));
+    expect((await lab.put("--repair", "a-two")).text).toMatch(
+      /a1 +service a-one\n.*a2 +corrects drift of service a-two\n/su,
+    );
+    expect(mtuOn(drifted)).toBe("9000");
+    expect(await lab.refusedPut("--repair", "a-three")).toContain("cannot repair a-three");
+  });
+
+  test("case 302: a device that missed a change blocks no later put", async () => {
+    const [, dead] = await site.imported(["b1", "b2"]);
+    const lab = new DirectoryLab(site, "b");
+    await dead.setNetwork("unreachable");
+    await lab.write("one.yaml", ...ruled("b-one", ["b1", "b2"], [mtu(9000)]));
+    expect(await lab.refusedPut()).toContain("--policy per-device");
+    await site.apply(await lab.plan("service", "put", lab.path, "--policy", "per-device"));
+    await lab.write("two.yaml", ...ruled("b-two", ["b1"], [contact("x")]));
+    const plan = await lab.put();
+    expect(plan.operations).toBe(1);
+    expect(plan.text).toMatch(/Not corrected\n +service b-one on b2/u);
+  });
+
+  test("a change of one field leaves the drift of another, but does not create a part of a lost entry", async () => {
+    const [device] = await site.imported(["c1"]);
+    const lab = new DirectoryLab(site, "c");
+    const server = (port: number): object => ({
+      path: "/system/syslog/server[host=log]",
+      value: { port, severity: "info" },
+    });
+    await lab.write("one.yaml", ...ruled("c-one", ["c1"], [mtu(9000), server(1514)]));
+    await lab.put();
+    device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    device.edit(
+      '<system xmlns="urn:tenure:demo:system"><syslog><server xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="delete"><host>log</host></server></syslog></system>',
+    );
+    await lab.write("one.yaml", ...ruled("c-one", ["c1"], [mtu(9000), server(2514)]));
+    expect((await lab.put()).text).toContain("not corrected by this plan");
+    expect(mtuOn(device)).toBe("1400");
+    expect(device.configXml("running")).toMatch(/2514.*info/su);
+    expect((await lab.put("--include-drift")).operations).toBe(1);
+  });
+});
+
+describe("overrides", () => {
+  test("case 362: an unchanged, paused service adds nothing, whatever is asked", async () => {
+    const [desk] = await site.imported(["d1", "d2"]);
+    const lab = new DirectoryLab(site, "d");
+    await lab.write("desk.yaml", ...ruled("d-desk", ["d1"], [mtu(9000)]));
+    await lab.put();
+    await lab.apply("set", "d1", MTU, "1400");
+    await lab.tenure(0, "service", "pause", "d-desk");
+    for (const options of [[], ["--repair"], ["--all-targets"]]) {
+      await lab.write("other.yaml", ...ruled("d-other", ["d2"], [contact(`x${options.join()}`)]));
+      expect(Object.keys((await lab.put(...options)).header.sections)).toEqual(["d2"]);
+    }
+    expect((await lab.apply("service", "put", `${lab.path}/desk.yaml`)).operations).toBe(0);
+    expect(mtuOn(desk)).toBe("1400");
+  });
+
+  test("--include-drift undoes no override; a put of the file, or a changed value, does and says whose", async () => {
+    const [device] = await site.imported(["e1"]);
+    const lab = new DirectoryLab(site, "e");
+    await lab.write("one.yaml", ...ruled("e-one", ["e1"], [mtu(9000)]));
+    await lab.put();
+    await lab.apply("set", "e1", MTU, "1400", "--comment", "tunnel");
+    expect((await lab.put("--include-drift")).operations).toBe(0);
+    expect(await lab.tenure(0, "service", "put", lab.path, "--preview")).toMatch(/Not corrected\n.*"tunnel"/u);
+    expect((await lab.plan("service", "put", `${lab.path}/one.yaml`)).text).toMatch(/undoes an earlier .*"tunnel"/u);
+    await lab.write("one.yaml", ...ruled("e-one", ["e1"], [mtu(9100)]));
+    expect((await lab.put()).text).toMatch(/undoes an earlier .*"tunnel"/u);
+    expect(mtuOn(device)).toBe("9100");
+  });
+
+  test("a changed file may not break an unchanged one", async () => {
+    await site.imported(["f1"]);
+    const lab = new DirectoryLab(site, "f");
+    await lab.write("one.yaml", ...ruled("f-one", ["f1"], [mtu(9000)]));
+    await lab.put();
+    await lab.write("two.yaml", ...ruled("f-two", ["f1"], [mtu(1400)]));
+    expect(await lab.refusedPut()).toContain(
+      "service f-one requires it to be 9000, but service f-two would leave 1400",
+    );
+  });
+});
+
+describe("case 360: reverts", () => {
+  const instance = (name: string, device: string, parameters: object): object[] => [
+    {
+      ...{ kind: "definition", name, version: "1", parameters: { type: "object", additionalProperties: true } },
+      rules: [{ path: MTU, value: "${params.mtu}" }, contact("${params.contact}")],
+    },
+    { kind: "service", name, definition: name, targets: [device], parameters },
+  ];
+
+  test("a reverted change is not applied again, also when another field changes", async () => {
+    const [device] = await site.imported(["g1"]);
+    const lab = new DirectoryLab(site, "g");
+    const write = (value: number, text: string) =>
+      lab.write("one.yaml", ...instance("g-one", "g1", { mtu: value, contact: text }));
+    await write(1500, "a");
+    await lab.put();
+    await write(9000, "a");
+    await lab.apply("plan", "revert", (await lab.put()).plan, "--comment", "broke OSPF");
+    for (let round = 0; round < 2; round++)
+      expect((await lab.put()).text).toMatch(
+        /g-one differs from its file since revision \d+ \(revert\) by anna: "broke OSPF"/u,
+      );
+    await write(9000, "b");
+    const other = await lab.put();
+    expect([other.operations, mtuOn(device)]).toEqual([1, "1500"]);
+    expect(other.text).toMatch(/mtu is 1500, not 9000, since .*"broke OSPF"/u);
+    await lab.put("--repair");
+    expect(mtuOn(device)).toBe("9000");
+  });
+
+  test("once the file has agreed with the revert, the same change is a new request", async () => {
+    const [device] = await site.imported(["h1"]);
+    const lab = new DirectoryLab(site, "h");
+    const write = (value: number) => lab.write("one.yaml", ...instance("h-one", "h1", { mtu: value, contact: "a" }));
+    await write(1500);
+    await lab.put();
+    await write(9000);
+    await lab.apply("plan", "revert", (await lab.put()).plan);
+    await write(1500);
+    await lab.put();
+    await write(9000);
+    await lab.put();
+    expect(mtuOn(device)).toBe("9000");
+  });
+
+  test("a reverted creation, removal or rename stays reverted until it is repaired", async () => {
+    const [device] = await site.imported(["i1"]);
+    const lab = new DirectoryLab(site, "i");
+    const [definition = {}, service] = ruled("i-one", ["i1"], [mtu(9000)]);
+    const staysReverted = async (value: string | undefined): Promise<void> => {
+      await lab.apply("plan", "revert", (await lab.put()).plan);
+      const held = await lab.put();
+      expect([held.header.instances, held.header.notCorrected?.[0]?.reason]).toEqual([undefined, "revert"]);
+      expect(mtuOn(device)).toBe(value);
+      expect((await lab.put("--repair")).header.undone).toMatchObject([{ reason: "revert" }]);
+    };
+    await lab.write("one.yaml", definition, { ...service });
+    await staysReverted(undefined);
+    await lab.write("one.yaml", definition, { ...service, name: "i-two", renamedFrom: "i-one" });
+    await staysReverted("9000");
+    await lab.write("one.yaml", definition);
+    await staysReverted("9000");
+    expect(mtuOn(device)).toBeUndefined();
+  });
+
+  test("a changed file is refused while it lacks what the revert restored", async () => {
+    await site.imported(["j1"]);
+    const lab = new DirectoryLab(site, "j");
+    await lab.write("one.yaml", ...ruled("j-one", ["j1"], [mtu(9000), vlan(7, "x")]));
+    await lab.put();
+    await lab.write("one.yaml", ...ruled("j-one", ["j1"], [mtu(9000)]));
+    await lab.apply("plan", "revert", (await lab.put()).plan);
+    await lab.write("one.yaml", ...ruled("j-one", ["j1"], [mtu(9100)]));
+    expect(await lab.refusedPut()).toMatch(/vlan\[id='7'\] is not in the document of service j-one, but was restored/u);
+  });
+});
