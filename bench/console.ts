@@ -19,7 +19,7 @@ export const consoleBench: Bench = {
 
 async function measure({ runs, leafs }: BenchOptions): Promise<readonly Figure[]> {
   if (missingChromium !== undefined) throw new Error(missingChromium);
-  const site = await startSite();
+  const site = await startSite({ engine: "temporal" });
   try {
     const browser = await launchChromium();
     site.atEnd(() => browser.close());

@@ -26,7 +26,9 @@ export class Lab {
 
   static async start(windowSeconds: number, options: Pick<WorldOptions, "temporalStorage"> = {}): Promise<Lab> {
     const transaction = { confirmWindow: windowSeconds * SLOWDOWN, heartbeatTimeout: 8 * SLOWDOWN };
-    return new Lab(await startSite({ ...options, transaction, config: { locks: { reapEvery: 2 } } }));
+    return new Lab(
+      await startSite({ engine: "temporal", ...options, transaction, config: { locks: { reapEvery: 2 } } }),
+    );
   }
 
   /** Adds and imports the devices of a cell and plans its change. */

@@ -10,7 +10,7 @@ const RULES = [
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ engine: "temporal" });
 });
 afterAll(() => site.stop());
 

@@ -84,7 +84,11 @@ export async function openCrashWorlds(count: number, devices: readonly string[])
 
 /** Starts a world with imported devices and one applied change, so that every later change is of the same shape. */
 async function openCrashWorld(devices: readonly string[]): Promise<CrashWorld> {
-  const world = await startWorld({ devices, transaction: { confirmWindow: 120, reserve: 20, heartbeatTimeout: 4 } });
+  const world = await startWorld({
+    engine: "temporal",
+    devices,
+    transaction: { confirmWindow: 120, reserve: 20, heartbeatTimeout: 4 },
+  });
   try {
     const connection = await Connection.connect({ address: world.temporal.address });
     const client = new Client({ connection });

@@ -42,7 +42,7 @@ export interface WorldOptions {
   /** Further settings of `config.yaml`. */
   readonly config?: Readonly<Record<string, unknown>>;
   /**
-   * `in-process`: everything runs in this process, without Temporal (`engine/`). `temporal`: a Temporal server, and the
+   * `in-process`, the default: everything runs in this process, without Temporal (`engine/`). `temporal`: a Temporal server, and the
    * worker as a process that can be killed.
    */
   readonly engine?: "in-process" | "temporal";
@@ -147,7 +147,7 @@ async function assemble(
     ),
   );
   for (const device of devices) closers.push(() => device.stop());
-  const host = await (options.engine === "in-process" ? inProcess(folder, options) : onTemporal(folder, options));
+  const host = await (options.engine === "temporal" ? onTemporal(folder, options) : inProcess(folder, options));
   closers.push(host.stop);
   const { start, idle } = host;
   let worker = await start();

@@ -28,7 +28,7 @@ export class Fleet {
 
   static async start(): Promise<Fleet> {
     const transaction = { confirmWindow: 600, heartbeatTimeout: 8 };
-    return new Fleet(await startSite({ role: "graph", transaction }));
+    return new Fleet(await startSite({ engine: "temporal", role: "graph", transaction }));
   }
 
   async startWorker(role: Role): Promise<WorkerProcess> {

@@ -28,7 +28,7 @@ const service = (device: string, mtu: number) =>
 
 beforeAll(async () => {
   receiver = await startReceiver();
-  site = await startSite({ config: { webhooks: [receiver.settings] } });
+  site = await startSite({ engine: "temporal", config: { webhooks: [receiver.settings] } });
   const connection = await Connection.connect({ address: site.temporal.address });
   site.atEnd(() => connection.close());
   temporal = new Client({ connection });

@@ -25,7 +25,7 @@ let folder: string;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "tenure-approvals-"));
   await writeFile(join(folder, "approvals.yaml"), POLICY);
-  site = await startSite({ config: { approval: { policy: join(folder, "approvals.yaml") } } });
+  site = await startSite({ engine: "temporal", config: { approval: { policy: join(folder, "approvals.yaml") } } });
 });
 afterAll(async () => {
   await site.stop();

@@ -19,7 +19,7 @@ let plain: Simulator;
 let other: Simulator;
 
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ engine: "temporal" });
   temporal = new Client({ connection: Connection.lazy({ address: site.temporal.address }) });
   site.atEnd(() => temporal.connection.close());
   [netconf, other] = await site.imported(["r1", "other"], { offer: { notifications: "offered" } });

@@ -14,7 +14,7 @@ let site: Site;
 let folder: string;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "tenure-hosts-"));
-  site = await startSite({ config: { approval: { author: "may-not-approve" } } });
+  site = await startSite({ engine: "temporal", config: { approval: { author: "may-not-approve" } } });
 });
 afterAll(async () => {
   await site.stop();

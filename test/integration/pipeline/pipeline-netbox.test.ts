@@ -32,7 +32,10 @@ beforeAll(async () => {
   const newDevices = { credentials, provider: "netconf", port: sw1.port, acceptNewHostKey: true };
   const webhook = { secret: await netbox.secretFile("hook", HOOK_SECRET), debounce: 1 };
   const empty = { ...netbox.source, name: "empty", filters: { name: "no-such-device" }, every: "1h" };
-  site = await startSite({ config: { sources: [{ ...netbox.source, newDevices, webhook }, empty] } });
+  site = await startSite({
+    engine: "temporal",
+    config: { sources: [{ ...netbox.source, newDevices, webhook }, empty] },
+  });
 }, 240_000);
 
 afterAll(async () => {

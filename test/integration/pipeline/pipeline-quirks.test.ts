@@ -35,7 +35,7 @@ let folder: string;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "tenure-quirks-"));
   await writeFile(join(folder, "box.yaml"), PROFILE);
-  site = await startSite({ config: { profiles: [join(folder, "box.yaml")] } });
+  site = await startSite({ engine: "temporal", config: { profiles: [join(folder, "box.yaml")] } });
 });
 afterAll(async () => {
   await site.stop();

@@ -21,7 +21,7 @@ const systemXml = (secret: string) =>
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ engine: "temporal" });
 });
 afterAll(() => site.stop());
 

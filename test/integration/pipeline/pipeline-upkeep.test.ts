@@ -10,7 +10,7 @@ import { startSite } from "../../support/pipeline-site.ts";
 test("the settings switch the schedules on and off", async () => {
   const directory = testFolder();
   const upkeep = { backup: { every: "1d", offset: "2h", directory }, prune: { every: "7d", keepDays: 30 } };
-  const site = await startSite({ config: { upkeep } });
+  const site = await startSite({ engine: "temporal", config: { upkeep } });
   onTestFinished(() => site.stop());
   const temporal = new Client({ connection: Connection.lazy({ address: site.temporal.address }) });
   site.atEnd(() => temporal.connection.close());

@@ -12,7 +12,7 @@ import { runInProcess } from "../../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite({ transaction: { confirmWindow: 300, reserve: 60 } });
+  site = await startSite({ engine: "temporal", transaction: { confirmWindow: 300, reserve: 60 } });
 });
 afterAll(() => site.stop());
 

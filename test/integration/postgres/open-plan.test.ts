@@ -7,7 +7,7 @@ import { mtuOn, mtuService, startSite } from "../../support/pipeline-site.ts";
 import { lacksPostgres, sql, startPostgres } from "../../support/postgres/server.ts";
 
 it.skipIf(lacksPostgres)("a plan that waits during tenure store move is applied after it", async () => {
-  const [postgres, site] = await Promise.all([startPostgres(), startSite()]);
+  const [postgres, site] = await Promise.all([startPostgres(), startSite({ engine: "temporal" })]);
   onTestFinished(() => site.stop().finally(() => postgres.close()));
   const url = await postgres.createDatabase();
   const [device] = await site.imported(["r1"]);

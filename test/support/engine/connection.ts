@@ -1,10 +1,10 @@
-/** Temporal's gRPC service as the SDK's client sees it, answered by an engine. It has no Schedules, histories or lists. */
+/** Temporal's gRPC service as the SDK's client sees it, answered by an engine. It has no histories or lists, and cannot describe or change a Schedule. */
 import { status } from "@grpc/grpc-js";
 import type { Connection } from "@temporalio/client";
-import { msToTs } from "@temporalio/common";
+import { msToTs, tsToMs } from "@temporalio/common";
 import proto, { type temporal } from "@temporalio/proto";
 import type { Engine } from "./engine.ts";
-import type { End, Execution } from "./execution.ts";
+import type { End, Execution, Start } from "./execution.ts";
 
 type Target = temporal.api.common.v1.IWorkflowExecution | null | undefined;
 
@@ -34,17 +34,22 @@ function serviceOf(engine: Engine) {
   const running = (target: Target): Execution => engine.running(target!.workflowId!) ?? missing();
   return {
     describeNamespace: () => ({}),
-    deleteSchedule: missing,
+    createSchedule({ scheduleId, schedule }: temporal.api.workflowservice.v1.ICreateScheduleRequest) {
+      if (engine.schedules.has(scheduleId!)) refuse(status.ALREADY_EXISTS, "exists");
+      const everyMs = tsToMs(schedule!.spec!.interval![0]!.interval);
+      engine.schedule(scheduleId!, startOf(schedule!.action!.startWorkflow!), everyMs);
+      return { conflictToken: new Uint8Array() };
+    },
+    deleteSchedule({ scheduleId }: temporal.api.workflowservice.v1.IDeleteScheduleRequest) {
+      clearInterval(engine.schedules.get(scheduleId!) ?? missing());
+      engine.schedules.delete(scheduleId!);
+      return {};
+    },
     describeTaskQueue: ({ taskQueue }: temporal.api.workflowservice.v1.IDescribeTaskQueueRequest) => ({
       pollers: engine.workers.has(taskQueue!.name!) ? [{}] : [],
     }),
     startWorkflowExecution(request: temporal.api.workflowservice.v1.IStartWorkflowExecutionRequest) {
-      const start = {
-        workflowId: request.workflowId!,
-        workflowType: request.workflowType!.name!,
-        taskQueue: request.taskQueue!.name!,
-        args: request.input!.payloads!,
-      };
+      const start = startOf(request);
       return engine.start(start, request.workflowIdReusePolicy)?.run.info ?? refuse(status.ALREADY_EXISTS, "exists");
     },
     describeWorkflowExecution: ({ execution }: { execution: Target }) => describe(known(execution)),
@@ -75,6 +80,20 @@ function serviceOf(engine: Engine) {
       const { success, failure } = await known(execution).query(query!.queryType!);
       return { queryResult: success ?? refuse(status.INVALID_ARGUMENT, failure?.message ?? "") };
     },
+  };
+}
+
+function startOf({
+  workflowId,
+  workflowType,
+  taskQueue,
+  input,
+}: temporal.api.workflow.v1.INewWorkflowExecutionInfo): Start {
+  return {
+    workflowId: workflowId!,
+    workflowType: workflowType!.name!,
+    taskQueue: taskQueue!.name!,
+    args: input!.payloads!,
   };
 }
 

@@ -15,6 +15,8 @@ export class Engine {
   readonly failures: string[] = [];
   /** The latest execution of each workflow id. */
   readonly executions = new Map<string, Execution>();
+  /** The timers of Schedules, by id. */
+  readonly schedules = new Map<string, NodeJS.Timeout>();
   readonly #open = new Set<Execution>();
   readonly #events = new EventEmitter().setMaxListeners(0);
 
@@ -30,6 +32,15 @@ export class Engine {
     this.executions.set(start.workflowId, execution);
     this.#open.add(execution);
     return execution;
+  }
+
+  /** Starts the workflow now and at each interval, unless its last run is still open. */
+  schedule(id: string, start: Start, everyMs: number): void {
+    this.start(start);
+    this.schedules.set(
+      id,
+      setInterval(() => this.start(start), everyMs),
+    );
   }
 
   running(workflowId: string): Execution | undefined {
@@ -52,6 +63,7 @@ export class Engine {
   }
 
   stop(): void {
+    for (const timer of this.schedules.values()) clearInterval(timer);
     for (const execution of this.#open) execution.terminate("the test has ended");
     this.executions.clear();
   }

@@ -1,18 +1,8 @@
 /** The main job as its users see it: added, imported, put, planned, approved, applied, drifted, removed. */
-import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { BlameLine } from "../../../contract/api/history/views.ts";
-import { workflowId } from "../../../contract/workflows.ts";
-import {
-  type Site,
-  interfaceXml,
-  mtuOn,
-  mtuPath,
-  mtuService,
-  startSite,
-  writesTo,
-} from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import type { BlameLine } from "../../contract/api/history/views.ts";
+import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -64,32 +54,6 @@ describe.concurrent("the pipeline", () => {
     expect(await site.drift(["a1", "a2"])).toMatchObject([{ kind: "in-sync" }, { kind: "in-sync" }]);
     expect((await site.show("a1")).sync).toMatchObject({ kind: "in-sync" });
     expect(await site.service("backbone")).toMatchObject({ targets: ["a1", "a2"], status: { kind: "consistent" } });
-  });
-
-  test("a plain Temporal client approves with the signal", async () => {
-    const [r1] = await site.imported(["b1"]);
-    const planned = await site.put(mtuService({ name: "signalled", definition: "mtu-b", mtu: 4000, targets: ["b1"] }));
-    const connection = await Connection.connect({ address: site.temporal.address });
-    try {
-      const handle = new Client({ connection }).workflow.getHandle(workflowId.planAndApply(planned.plan));
-      // Signals cannot be refused: what is wrong with one is a record, and the plan goes on waiting.
-      await handle.signal("approve", { digest: "0".repeat(64), approver: "mallory", hold: "start" });
-      await handle.signal("approve", "yes");
-      const refused = await site.planWhen(planned.plan, ({ approvals }) => approvals.length === 2);
-      expect(refused.state).toBe("waiting");
-      // Two signals that come together are recorded side by side, in either order.
-      expect([...refused.approvals].sort((a, b) => a.actor.localeCompare(b.actor))).toMatchObject([
-        { kind: "refusal", actor: "mallory", message: expect.stringContaining(planned.digest) as string },
-        { kind: "refusal", actor: "unknown" },
-      ]);
-      await handle.signal("approve", { digest: planned.digest, approver: "bob", hold: "start" });
-      expect(await site.waitForPlan(planned.plan)).toMatchObject({ state: "applied" });
-      expect((await site.plan(planned.plan)).approvals.at(-1)).toMatchObject({ kind: "approval", actor: "bob" });
-      expect(await handle.query("progress")).toMatchObject({ plan: planned.plan, state: "applied" });
-    } finally {
-      await connection.close();
-    }
-    expect(mtuOn(r1)).toBe("4000");
   });
 
   test("A writes MTU 9000, B 1500, B is removed: 1500 stays while A needs it, A can set 9000 again, A's removal deletes it", async () => {

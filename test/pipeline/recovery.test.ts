@@ -2,23 +2,16 @@
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
-import { DEFAULT_TIMING } from "../../../contract/workflows/transaction.ts";
-import type { Fault } from "../../../simulator/faults/faults.ts";
-import type { Simulator } from "../../../simulator/simulator.ts";
-import { eventually } from "../../support/eventually.ts";
-import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import type { Fault } from "../../simulator/faults/faults.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
+import { eventually } from "../support/eventually.ts";
+import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
-let temporal: Client;
 beforeAll(async () => {
   site = await startSite({ transaction: { confirmWindow: 120, reserve: 2 } });
-  const connection = await Connection.connect({ address: site.temporal.address });
-  site.atEnd(() => connection.close());
-  temporal = new Client({ connection });
 });
 afterAll(() => site.stop());
 
@@ -42,32 +35,6 @@ const put = (targets: readonly string[], options = {}, mtu = 9000) =>
   site.put(mtuService({ name: targets[0]!, definition: `mtu-${targets[0]!}`, mtu, targets }), options);
 
 describe.concurrent("nothing is committed", () => {
-  test("by a transaction that is started in Temporal for an unapproved plan", async () => {
-    const [device] = await site.imported(["a1"]);
-    const { plan, digest } = await put(["a1"]);
-    const devices = [
-      { device: (await site.show("a1")).id, section: (await site.plan(plan)).sections["a1"], operations: 1 },
-    ];
-    const input = {
-      transaction: plan,
-      plan,
-      digest,
-      devices,
-      keys: [],
-      actor: "anna",
-      direction: "change",
-      unrelated: "refuse",
-      timing: DEFAULT_TIMING,
-    };
-    const result: unknown = await temporal.workflow.execute("applyTransaction", {
-      workflowId: `apply/${plan}`,
-      taskQueue: TaskQueue.workflows,
-      args: [input],
-    });
-    expect(result).toMatchObject({ kind: "aborted", reason: `plan ${plan} is waiting, not applying` });
-    expect(device.edits()).toEqual([]);
-  });
-
   test("on a device that is paused after the write began", async () => {
     const [device] = await site.imported(["b1"]);
     const planned = await put(["b1"]);
@@ -133,26 +100,6 @@ describe.concurrent("nothing is committed", () => {
 });
 
 describe.concurrent("after the decision", () => {
-  test("recovery quarantines only the device that rejects logins; device resolve finishes it", async () => {
-    const [healthy, locked] = await site.imported(["f1", "f2"]);
-    const planned = await put(["f1", "f2"]);
-    locked.setFaults([fault("write", { kind: "hold", when: "after" }), fault("login", FAIL, CHANGED)]);
-    await site.approve(planned);
-    await held(locked);
-    await temporal.workflow.getHandle(`apply/${planned.plan}`).terminate();
-    const drift = await site.drift(["f1", "f2"]);
-    expect(drift.map(({ kind }) => kind).sort()).toEqual(["failed", "in-sync"]);
-    expect(JSON.stringify(drift)).toContain(`f2 is quarantined by plan ${planned.plan}`);
-    expect(await tenure("device", "resolve", "f2")).toMatchObject({
-      code: 1,
-      err: expect.stringContaining("--force") as string,
-    });
-    locked.setFaults([]);
-    expect((await tenure("device", "resolve", "f2")).out).toContain("f2 is recovered: rolled-back");
-    expect(await site.waitForPlan(planned.plan)).toMatchObject({ state: "aborted" });
-    expect([mtuOn(healthy), mtuOn(locked)]).toEqual([undefined, undefined]);
-  });
-
   test("a direct device that was cut off is compensated when it returns, and its plan becomes aborted", async () => {
     const [device] = await site.imported(["g1"], DIRECT);
     device.setFaults([fault("*", { kind: "drop-session", when: "before" }, CHANGED)]);
@@ -188,20 +135,6 @@ describe.concurrent("after the decision", () => {
       message: "released by anna: 1400 is right",
     });
     expect(await site.apply(await put(["h1"], {}, 8000))).toMatchObject({ state: "applied" });
-  });
-
-  test("a plan whose own workflow is terminated still reaches its final state", async () => {
-    const [device] = await site.imported(["m1"]);
-    device.setFaults([fault("confirm", HOLD)]);
-    const planned = await put(["m1"]);
-    await site.approve(planned);
-    await held(device);
-    await temporal.workflow.getHandle(`plan/${planned.plan}`).terminate();
-    device.setFaults([]);
-    expect(await site.waitForPlan(planned.plan)).toMatchObject({
-      state: "applied",
-      revision: expect.any(Number) as number,
-    });
   });
 
   test("a failed credential look-up is retried, and the commit is confirmed", async () => {

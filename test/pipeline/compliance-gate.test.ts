@@ -1,11 +1,11 @@
 /** The compliance gate on the pipeline. Each test has its own devices and rule. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
-import type { PlanDetail, PlanReviewPage } from "../../../contract/api/plans/views.ts";
-import type { Fault } from "../../../simulator/faults/faults.ts";
-import { eventually } from "../../support/eventually.ts";
-import { type Site, interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import type { PlanDetail, PlanReviewPage } from "../../contract/api/plans/views.ts";
+import type { Fault } from "../../simulator/faults/faults.ts";
+import { eventually } from "../support/eventually.ts";
+import { type Site, interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {

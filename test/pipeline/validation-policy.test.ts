@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { formatPlace } from "../../../model/diagnostic.ts";
+import { formatPlace } from "../../model/diagnostic.ts";
 import {
   type Site,
   TWO_PORTS,
@@ -12,8 +12,8 @@ import {
   mtuService,
   startSite,
   writesTo,
-} from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+} from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 const POLICY = `kind: validation-policy
 name: site

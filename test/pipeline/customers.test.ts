@@ -2,16 +2,16 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import type { PoolDetail } from "../../../contract/api/pools/views.ts";
-import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
-import type { Simulator } from "../../../simulator/simulator.ts";
-import { type Site, startSite } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import type { PlanDetail } from "../../contract/api/plans/views.ts";
+import type { PoolDetail } from "../../contract/api/pools/views.ts";
+import type { PlanHeader } from "../../plan/documents/plan-document.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
+import { type Site, startSite } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 type Plan = PlanDetail & { readonly header: PlanHeader };
 
-const example = (name: string): string => join(import.meta.dirname, "../../../examples/customer", `${name}.yaml`);
+const example = (name: string): string => join(import.meta.dirname, "../../examples/customer", `${name}.yaml`);
 
 let site: Site;
 let devices: readonly Simulator[];

@@ -2,17 +2,17 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { PlanDetail, PlanSummary } from "../../../contract/api/plans/views.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
-import type { StateReport } from "../../../contract/api/devices/run-results.ts";
-import type { CheckSpec } from "../../../services/health/check-spec.ts";
-import { SimulatedNetwork } from "../../../simulator/operational/network.ts";
-import type { Simulator } from "../../../simulator/simulator.ts";
-import { DEVICE_KINDS, type DeviceKind, TWO_PHASE } from "../../faults/device-kinds.ts";
-import { eventually } from "../../support/eventually.ts";
-import { BGP, PORT, ROUTER_MODULES, portXml, routerXml } from "../../support/health/routers.ts";
-import { type Site, failureOf, startSite, writesTo } from "../../support/pipeline-site.ts";
-import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
+import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import type { StateReport } from "../../contract/api/devices/run-results.ts";
+import type { CheckSpec } from "../../services/health/check-spec.ts";
+import { SimulatedNetwork } from "../../simulator/operational/network.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
+import { DEVICE_KINDS, type DeviceKind, TWO_PHASE } from "../faults/device-kinds.ts";
+import { eventually } from "../support/eventually.ts";
+import { BGP, PORT, ROUTER_MODULES, portXml, routerXml } from "../support/health/routers.ts";
+import { type Site, failureOf, startSite, writesTo } from "../support/pipeline-site.ts";
+import { type CliOutcome, runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {

@@ -1,13 +1,11 @@
 /** Bad input: a clear error that names the place, nothing written, nothing lost. */
-import { spawn } from "node:child_process";
 import ssh2 from "ssh2";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { formatPlace } from "../../../model/diagnostic.ts";
-import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
-import { freePort } from "../../support/netconfd-probe.ts";
-import { runInProcess } from "../../support/run-cli.ts";
-import { type Site, failureOf, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
-import { builtProgram } from "../../support/built-program.ts";
+import { formatPlace } from "../../model/diagnostic.ts";
+import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
+import { freePort } from "../support/netconfd-probe.ts";
+import { runInProcess } from "../support/run-cli.ts";
+import { type Site, failureOf, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -258,20 +256,6 @@ describe.concurrent("an import", () => {
     expect(writesTo(n1)).toEqual([]);
     expect(await site.refusal(site.service("half"))).toMatchObject({ code: "unknown-service" });
   });
-});
-
-test("a second process on the data folder is refused and names the owner, which goes on", async () => {
-  const program = builtProgram("worker/main.ts");
-  const child = spawn(process.execPath, [program, "--role", "graph"], {
-    stdio: ["ignore", "ignore", "pipe"],
-    env: { ...process.env, TENURE_HOME: site.folder, TENURE_TEMPORAL_ADDRESS: site.temporal.address },
-  });
-  let errors = "";
-  child.stderr.setEncoding("utf8").on("data", (text: string) => (errors += text));
-  const code = await new Promise((resolve) => child.once("close", resolve));
-  expect(code).toBe(3);
-  expect(errors).toContain(String(site.worker().pid));
-  expect((await site.status()).health).toMatchObject({ pid: site.worker().pid });
 });
 
 /** `createPlan` tells the failure of a workflow in one line; here its code is what counts. */

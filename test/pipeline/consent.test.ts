@@ -3,11 +3,11 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readApiAccess } from "../../../runtime/api/api-access.ts";
-import type { Simulator } from "../../../simulator/simulator.ts";
-import { send } from "../../support/identity/api-with-users.ts";
-import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
+import { send } from "../support/identity/api-with-users.ts";
+import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 const POLICY = `kind: approval-policy
 name: teams

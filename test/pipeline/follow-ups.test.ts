@@ -1,10 +1,10 @@
 /** Retry, refresh, revert and waiting, from the command line against simulated devices. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { PlanDetail, PlanProgressView, PlanSummary } from "../../../contract/api/plans/views.ts";
-import type { RunView } from "../../../contract/api/system/runs.ts";
-import type { StartedRun } from "../../../contract/api/common.ts";
-import type { Fault } from "../../../simulator/faults/faults.ts";
-import { eventually } from "../../support/eventually.ts";
+import type { PlanDetail, PlanProgressView, PlanSummary } from "../../contract/api/plans/views.ts";
+import type { RunView } from "../../contract/api/system/runs.ts";
+import type { StartedRun } from "../../contract/api/common.ts";
+import type { Fault } from "../../simulator/faults/faults.ts";
+import { eventually } from "../support/eventually.ts";
 import {
   type Site,
   TWO_PORTS,
@@ -14,8 +14,8 @@ import {
   mtuService,
   startSite,
   writesTo,
-} from "../../support/pipeline-site.ts";
-import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
+} from "../support/pipeline-site.ts";
+import { type CliOutcome, runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {

@@ -2,10 +2,10 @@
 import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { PlanSummary } from "../../../contract/api/plans/views.ts";
-import { type Site, mtuOn, startSite } from "../../support/pipeline-site.ts";
-import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
-import { storedBytes } from "../../support/stored-bytes.ts";
+import type { PlanSummary } from "../../contract/api/plans/views.ts";
+import { type Site, mtuOn, startSite } from "../support/pipeline-site.ts";
+import { type CliOutcome, runInProcess } from "../support/run-cli.ts";
+import { storedBytes } from "../support/stored-bytes.ts";
 
 let site: Site;
 beforeAll(async () => {

@@ -1,10 +1,10 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type FamilyName, familyNames } from "../../../simulator/families/families.ts";
-import { DESCRIPTION, MainJob, expectSettled, sshOptions } from "../../support/families/main-job.ts";
-import { SAMPLE_SECRET, samples } from "../../support/families/samples.ts";
-import { type World, startWorld } from "../../support/pipeline-world.ts";
+import { type FamilyName, familyNames } from "../../simulator/families/families.ts";
+import { DESCRIPTION, MainJob, expectSettled, sshOptions } from "../support/families/main-job.ts";
+import { SAMPLE_SECRET, samples } from "../support/families/samples.ts";
+import { type World, startWorld } from "../support/pipeline-world.ts";
 
 /** What each device must have done for one change. */
 const expectedEvents: Readonly<Record<FamilyName, readonly string[]>> = {

@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { ApiErrorBody } from "../../../contract/api/common.ts";
-import type { PlanSummary } from "../../../contract/api/plans/views.ts";
-import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
-import { generateHostKey } from "../../../simulator/protocols/netconf/ssh-server.ts";
-import type { Simulator } from "../../../simulator/simulator.ts";
+import type { ApiErrorBody } from "../../contract/api/common.ts";
+import type { PlanSummary } from "../../contract/api/plans/views.ts";
+import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
+import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
 import {
   type Site,
   TWO_PORTS,
@@ -17,9 +17,9 @@ import {
   mtuService,
   startSite,
   writesTo,
-} from "../../support/pipeline-site.ts";
-import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
-import { storedBytes } from "../../support/stored-bytes.ts";
+} from "../support/pipeline-site.ts";
+import { type CliOutcome, runInProcess } from "../support/run-cli.ts";
+import { storedBytes } from "../support/stored-bytes.ts";
 
 let site: Site;
 beforeAll(async () => {

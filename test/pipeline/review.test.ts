@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import { mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 let site;
 beforeAll(async () => {

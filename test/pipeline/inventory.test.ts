@@ -2,9 +2,9 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { InventoryReport } from "../../../client/cli/devices/inventory/inventory-text.ts";
-import { type Site, startSite } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import type { InventoryReport } from "../../client/cli/devices/inventory/inventory-text.ts";
+import { type Site, startSite } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 let file: string;

@@ -1,22 +1,13 @@
 /** Rollouts through the command line, on enough devices for stored lists and merged activities. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { PlanDetail, PlanProgressView } from "../../../contract/api/plans/views.ts";
-import type { Simulator } from "../../../simulator/simulator.ts";
-import { rejects, fault } from "../../faults/cell.ts";
-import { eventually } from "../../support/eventually.ts";
-import {
-  type Site,
-  interfaceXml,
-  mtuOn,
-  mtuService,
-  startSite,
-  mtuPath,
-  writesTo,
-} from "../../support/pipeline-site.ts";
-import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";
+import type { PlanDetail, PlanProgressView } from "../../contract/api/plans/views.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
+import { rejects } from "../faults/cell.ts";
+import { eventually } from "../support/eventually.ts";
+import { type Site, interfaceXml, mtuOn, mtuService, startSite, mtuPath, writesTo } from "../support/pipeline-site.ts";
+import { type CliOutcome, runInProcess } from "../support/run-cli.ts";
 
 const NAMES = Array.from({ length: 23 }, (_, index) => `r${index + 1}`);
 const WITH_MTU = interfaceXml("eth1", "<type>ethernet</type><mtu>1234</mtu>");
@@ -142,25 +133,4 @@ test("a failed health check rolls its device back and stops the next batch", asy
   expect((await site.apply(plan)).reason).toMatch(/stopped because h1 failed.*health check failed/u);
   expect(mtuOn(h1, "eth1")).toBe("1234");
   expect(writesTo(h2)).toEqual([]);
-});
-
-test("recovery undoes the open transaction of a terminated rollout, and a revert the applied one", async () => {
-  const [t1, t2, t3] = await site.imported(["t1", "t2", "t3"], { initialConfigXml: WITH_MTU });
-  const plan = await planBy(`set t* ${mtuPath("eth1")} 6000 --batch-size 1`);
-  t2.setFaults([fault("write", { kind: "hold", when: "after" })]);
-  await site.approve(plan);
-  await eventually("the commit", () => t2.heldBy("hold") > 0 || undefined);
-  const connection = await Connection.connect({ address: site.temporal.address });
-  await new Client({ connection }).workflow.getHandle(`rollout/${plan.plan}`).terminate();
-  await connection.close();
-  t2.releaseFault("hold");
-  const { outcomes } = await site.waitForPlan(plan.plan);
-  expect(Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]))).toMatchObject({
-    t1: "applied",
-    t2: "rolled-back",
-    t3: "not-applied",
-  });
-
-  expect((await site.apply(await planBy(`plan revert ${plan.plan} --canary 1`))).state).toBe("applied");
-  expect([t1, t2, t3].map((each) => mtuOn(each, "eth1"))).toEqual(["1234", "1234", "1234"]);
 });

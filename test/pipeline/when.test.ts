@@ -1,8 +1,8 @@
 /** A device deletes nodes whose condition a change makes false (RFC 7950, 8.2): the plan says so, is applied, and nothing comes back. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { HealthView } from "../../../contract/api/system/views.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
-import { type Site, startSite } from "../../support/pipeline-site.ts";
+import type { HealthView } from "../../contract/api/system/views.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import { type Site, startSite } from "../support/pipeline-site.ts";
 
 const ACCESS_PORT = `<interfaces xmlns="urn:tenure:demo:interfaces"><interface><name>eth0</name><type>ethernet</type>
   <access-vlan xmlns="urn:tenure:demo:vlans">42</access-vlan></interface></interfaces>

@@ -2,10 +2,10 @@
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
-import type { PlanSummary } from "../../../contract/api/plans/views.ts";
-import { type Site, mtuOn, startSite } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
+import type { PlanSummary } from "../../contract/api/plans/views.ts";
+import { type Site, mtuOn, startSite } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {

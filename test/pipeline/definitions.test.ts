@@ -1,7 +1,7 @@
 /** Definitions and their versions on the pipeline: which one an instance gets, and what is said of those there are not. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { formatPlace } from "../../../model/diagnostic.ts";
-import { type Site, failureOf, mtuOn, startSite } from "../../support/pipeline-site.ts";
+import { formatPlace } from "../../model/diagnostic.ts";
+import { type Site, failureOf, mtuOn, startSite } from "../support/pipeline-site.ts";
 
 let site: Site;
 beforeAll(async () => {

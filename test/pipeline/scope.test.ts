@@ -1,10 +1,10 @@
 /** A put's plan has only the devices on which it changes or repairs something. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { PutServicesRequest } from "../../../contract/api/services/requests.ts";
-import type { PlanSummary } from "../../../contract/api/plans/views.ts";
-import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
-import { reviewPlan } from "../../../plan/review/review-plan.ts";
-import { type Site, failureOf, interfaceXml, mtuOn, mtuService, startSite } from "../../support/pipeline-site.ts";
+import type { PutServicesRequest } from "../../contract/api/services/requests.ts";
+import type { PlanSummary } from "../../contract/api/plans/views.ts";
+import type { PlanHeader } from "../../plan/documents/plan-document.ts";
+import { reviewPlan } from "../../plan/review/review-plan.ts";
+import { type Site, failureOf, interfaceXml, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 
 let site: Site;
 beforeAll(async () => {

@@ -4,8 +4,8 @@ import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Simulator } from "../../../simulator/simulator.ts";
-import { testFolder } from "../../support/graph-bodies.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
+import { testFolder } from "../support/graph-bodies.ts";
 import {
   type Site,
   TWO_PORTS,
@@ -15,11 +15,11 @@ import {
   mtuService,
   startSite,
   writesTo,
-} from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
-import { storedBytes } from "../../support/stored-bytes.ts";
+} from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
+import { storedBytes } from "../support/stored-bytes.ts";
 
-const YANG = fileURLToPath(new URL("../../../examples/yang", import.meta.url));
+const YANG = fileURLToPath(new URL("../../examples/yang", import.meta.url));
 const ALL_PROTOCOLS = { gnmi: {}, netconfTls: {}, restconf: {} };
 
 let site: Site;

@@ -1,11 +1,11 @@
 /** Plans that meet a device which moved, refuses, lies or is busy: what is written, what is not, and what is said. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { xmlElement, xmlTextElement } from "../../../codec/xml/xml-element.ts";
-import { type NetconfSession, openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";
-import { editConfig, lock, unlock } from "../../../providers/netconf/client/operations.ts";
-import type { Fault } from "../../../simulator/faults/faults.ts";
-import type { Simulator } from "../../../simulator/simulator.ts";
-import { eventually } from "../../support/eventually.ts";
+import { xmlElement, xmlTextElement } from "../../codec/xml/xml-element.ts";
+import { type NetconfSession, openNetconfSession } from "../../providers/netconf/client/netconf-session.ts";
+import { editConfig, lock, unlock } from "../../providers/netconf/client/operations.ts";
+import type { Fault } from "../../simulator/faults/faults.ts";
+import type { Simulator } from "../../simulator/simulator.ts";
+import { eventually } from "../support/eventually.ts";
 import {
   type Site,
   LOGIN,
@@ -15,7 +15,7 @@ import {
   mtuService,
   startSite,
   writesTo,
-} from "../../support/pipeline-site.ts";
+} from "../support/pipeline-site.ts";
 
 let site: Site;
 /** Gives a device up after 8 seconds. */

@@ -2,12 +2,12 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { ComplianceReport } from "../../../contract/api/compliance/views.ts";
-import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import { readApiAccess } from "../../../runtime/api/api-access.ts";
-import { eventually } from "../../support/eventually.ts";
-import { type Site, mtuService, startSite } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import type { ComplianceReport } from "../../contract/api/compliance/views.ts";
+import type { PlanDetail } from "../../contract/api/plans/views.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
+import { eventually } from "../support/eventually.ts";
+import { type Site, mtuService, startSite } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 const RULE = `kind: compliance
 name: mtu

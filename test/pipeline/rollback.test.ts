@@ -1,10 +1,10 @@
 /** Back to an earlier revision, as its users see it: previewed, planned, approved by digest, applied; recorded; refused. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { BlameLine } from "../../../contract/api/history/views.ts";
-import type { StartedSubmission } from "../../../contract/api/common.ts";
-import type { SubmissionView } from "../../../contract/api/changes/views.ts";
-import type { ProposalDocument } from "../../../contract/documents.ts";
-import { type Site, failureOf, mtuOn, mtuPath, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
+import type { BlameLine } from "../../contract/api/history/views.ts";
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import type { SubmissionView } from "../../contract/api/changes/views.ts";
+import type { ProposalDocument } from "../../contract/documents.ts";
+import { type Site, failureOf, mtuOn, mtuPath, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
 
 let site: Site;
 beforeAll(async () => {
