@@ -15,7 +15,7 @@ definition: host
 targets: [r1]
 `;
 
-test("an unchanged file is compiled again after a restart, because another release may give another result", async () => {
+test("a repair compiles an unchanged file again, because another release may give another result; a directory does not", async () => {
   const options = { dataFolder: testFolder(), reserveBytes: 0 };
   const earlier = new ServiceLab(await openStore(options));
   const { documents } = earlier.store;
@@ -24,11 +24,11 @@ test("an unchanged file is compiled again after a restart, because another relea
   const body = await documents.put((await documents.getText(compiled.body)).replaceAll('"today"', '"earlier"'));
   await earlier.commit({ ...compiled, body });
   await recordCondition(earlier.store, { id: "d-r1", type: "InSync", status: "true", reason: "Applied", message: "" });
-  expect((await earlier.compile(FILES)).empty).toBe(true);
   await earlier.store.close();
 
   const lab = new ServiceLab(await openStore(options));
   onTestFinished(() => lab.store.close());
+  expect((await lab.compile({ files: [{ name: "s.yaml", text: FILES }], repair: false })).empty).toBe(true);
   await lab.record(FILES);
   expect(await lab.value("r1", "/lab:system/hostname")).toBe("today");
 });
