@@ -69,7 +69,7 @@ const nodeOn =
   ({ text }: Yield): string =>
     linkedNode({ device, path: text });
 
-const MAPPING_INPUTS: readonly string[] = ["vendor-document", "provider-config", "family"];
+const MAPPING_INPUTS: readonly string[] = ["vendor-document", "provider-config"];
 
 /**
  * A resource outputs some nodes only where the device differs, such as `enabled` once a peer was shut down. If the stored

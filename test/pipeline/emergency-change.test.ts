@@ -25,14 +25,22 @@ const isDown = (device: Simulator): boolean =>
     .split("</config>")
     .some((text) => text.includes("<peer-as>") && text.includes("<enabled>false<"));
 
+const EXISTING = "<peer-as>64501</peer-as><description>transit</description>";
+/** As in OpenConfig, a peer is enabled by default. */
+const WITH_DEFAULT = SMALL_MODULES.map((each) => ({
+  ...each,
+  text: each.text.replace(/(?<=leaf peer-as \{ type string; \} leaf enabled \{ type string;)/u, " default true;"),
+}));
+
 test.each([
-  ["created", undefined],
-  // Its resource owns no `enabled` leaf, because the peer is up by default.
-  ["adopted", "<peer-as>64501</peer-as><description>transit</description>"],
-])("case 360: a peer (%s) that was shut down stays down until --repair", async (kind, existing) => {
+  ["created", undefined, WITH_DEFAULT],
+  ["adopted", EXISTING, WITH_DEFAULT],
+  // Without a default to require, the resource has no link to `enabled` until it is compiled again.
+  ["unlinked", EXISTING, SMALL_MODULES],
+])("case 360: a peer (%s) that was shut down stays down until --repair", async (kind, existing, modules) => {
   const [edge, other] = [`edge-${kind}`, `other-${kind}`];
   const [router, dead] = await site.imported([edge, other], {
-    modules: SMALL_MODULES,
+    modules,
     initialConfigXml: bgpXml(GLOBAL, existing),
   });
   const lab = new DirectoryLab(site, kind);
@@ -66,7 +74,7 @@ test.each([
   const renamed = await lab.put();
   expect([renamed.operations, renamed.header.sections]).toEqual([0, {}]);
   expect(renamed.text).toContain(`name ${first} -> ${second}`);
-  if (existing === undefined) for (const plan of [unrelated, renamed]) expect(plan.text).toMatch(saysSo);
+  if (modules === WITH_DEFAULT) for (const plan of [unrelated, renamed]) expect(plan.text).toMatch(saysSo);
 
   await dead.setNetwork("reachable");
   await lab.write("bgp/peer.yaml", peer(second, "upstream", { renamedFrom: first }));

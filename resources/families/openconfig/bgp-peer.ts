@@ -190,13 +190,9 @@ function setSession({ peer, levels }: Session, spec: PeerSpec): void {
   set("config/peer-as", spec.peerAs, "peerAs", asPlain);
   peer.set("config/description", spec.description, "description");
   const isCreated = !peer.exists() || peer.isOwn;
-  set(
-    "config/enabled",
-    spec.enabled,
-    "enabled",
-    String,
-    isCreated && peer.supports("config/enabled") ? undefined : "true",
-  );
+  // Where the model has the default, an existing peer requires it, so that a shutdown is seen.
+  const isStated = isCreated ? peer.supports("config/enabled") : peer.effective("config/enabled") === "true";
+  set("config/enabled", spec.enabled, "enabled", String, isStated ? undefined : "true");
   peer.set("config/auth-password", spec.password, "password");
   set(LOCAL_ADDRESS, spec.localAddress, "localAddress", plainAddress);
   const keepalive = keepaliveOf(spec);
