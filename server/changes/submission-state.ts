@@ -4,8 +4,10 @@ import { type ChangeServiceResult, workflowId } from "../../contract/workflows.t
 import { readProgress } from "../devices/import/read-progress.ts";
 import { askUntil } from "../long-poll.ts";
 import { planOfSubmission } from "../new-id.ts";
+import { proposalBlockers } from "../plans/known-blockers.ts";
 import { lockWait } from "../plans/lock-waits.ts";
 import { planDetail } from "../plans/plan-detail.ts";
+import { unlessPruned } from "../plans/stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { failureBody, notFound } from "../request-error.ts";
 
@@ -44,7 +46,16 @@ async function submissionState(context: RequestContext, submission: string): Pro
   if (state.kind === "failed") return { kind: "failed", submission, plan, error: failureBody(state.failure) };
   // A workflow that ended without storing a plan only compiled.
   const { proposal, revision } = state.result as Partial<ChangeServiceResult>;
-  if (proposal !== undefined) return { kind: "compiled", submission, proposal, revision };
+  if (proposal !== undefined) {
+    const blockers = revision === undefined ? await unlessPruned(proposalBlockers(context, proposal)) : undefined;
+    return {
+      kind: "compiled",
+      submission,
+      proposal,
+      revision,
+      blockers: blockers?.length === 0 ? undefined : blockers,
+    };
+  }
   const message = `plan ${plan} ended before it was recorded; repeat the command`;
   return { kind: "failed", submission, plan, error: { code: "Internal", message } };
 }

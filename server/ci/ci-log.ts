@@ -41,7 +41,14 @@ export interface CiJob {
 
 export type JobResult =
   | { readonly kind: "refused"; readonly error: ApiErrorBody }
-  | { readonly kind: "planned"; readonly header: string; readonly digest: string; readonly plan?: string | undefined };
+  | {
+      readonly kind: "planned";
+      readonly header: string;
+      readonly digest: string;
+      readonly plan?: string | undefined;
+      /** Of a preview: what was known to stop the apply. Absent: nothing. */
+      readonly blockers?: readonly string[];
+    };
 
 export interface PullRecord {
   /** See `pullKey`. */

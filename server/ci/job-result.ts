@@ -6,10 +6,14 @@ import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import type { Review } from "../forges/forge.ts";
 import { userOf } from "../forges/settings.ts";
 import { rolesOfUser } from "../identity/scopes/scope-refusal.ts";
+import { inGroups } from "../in-groups.ts";
 import { planOfSubmission } from "../new-id.ts";
 import { approvePlan } from "../plans/decisions/decide.ts";
 import { findPlan } from "../plans/find-plan.ts";
-import { readHeader } from "../plans/plan-document.ts";
+import { previewBlockers } from "../plans/known-blockers.ts";
+import { moveWarnings } from "../plans/moved-services.ts";
+import { readHeader, sectionFacts } from "../plans/plan-document.ts";
+import { unlessPruned } from "../plans/stored-plan.ts";
 import { RequestError, failureBody } from "../request-error.ts";
 import { changeDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
@@ -27,9 +31,25 @@ export async function withResult(context: CiContext, job: CiJob): Promise<CiJob>
   return saveJob(context.log, { ...job, result, notes: [...job.notes, ...notes] });
 }
 
-async function resultOf({ store, temporal }: CiContext, job: CiJob): Promise<JobResult | undefined> {
+/** Also looks at the latest previews of the other directories of the pull request. */
+export async function jobMoveWarnings(
+  { store, log }: CiContext,
+  job: CiJob,
+  header: string,
+): ReturnType<typeof moveWarnings> {
+  const bodyOf = async (digest: string): Promise<string | undefined> =>
+    (await unlessPruned(readHeader(store, digest)))?.revisionBody;
+  const others = new Map<string, string | undefined>();
+  for (const { kind, directory, commit, result } of log.table.jobs)
+    if (kind === "plan" && directory !== job.directory && commit.pullRequest?.url === job.commit.pullRequest?.url)
+      others.set(`the plan for ${directory}`, result?.kind === "planned" ? await bodyOf(result.header) : undefined);
+  return moveWarnings(store, await bodyOf(header), others);
+}
+
+async function resultOf(context: CiContext, job: CiJob): Promise<JobResult | undefined> {
+  const { store, temporal } = context;
   const { submission = "", permissions } = job;
-  const planned = async (header: string, plan?: string): Promise<JobResult> => {
+  const planned = async (header: string, plan?: string): Promise<Extract<JobResult, { readonly kind: "planned" }>> => {
     const digest = await changeDigest(store, header, permissions?.digest ?? "");
     return { kind: "planned", header, digest, plan };
   };
@@ -42,9 +62,16 @@ async function resultOf({ store, temporal }: CiContext, job: CiJob): Promise<Job
   const draft = (run?.result as ChangeServiceResult | undefined)?.draft;
   if (draft === undefined)
     return { kind: "refused", error: { code: "Internal", message: "planning ended without a plan; repeat the job" } };
-  const { unread } = await readHeader(store, draft);
-  if (unread === undefined) return planned(draft);
-  return { kind: "refused", error: { code: "Unreachable", message: `${deviceRanges(unread)} could not be read` } };
+  const { unread, sections: digests, revisionBody } = await readHeader(store, draft);
+  if (unread !== undefined)
+    return { kind: "refused", error: { code: "Unreachable", message: `${deviceRanges(unread)} could not be read` } };
+  const sections = await inGroups(Object.values(digests), async (section) => ({
+    ...(await sectionFacts(store, section)),
+    section,
+  }));
+  const isEmpty = revisionBody === undefined && sections.every(({ operations }) => operations === 0);
+  const blockers = isEmpty ? [] : await previewBlockers(context, { sections });
+  return { ...(await planned(draft)), ...(blockers.length > 0 && { blockers }) };
 }
 
 interface OpenedPlan {
@@ -62,6 +89,8 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
   const record = pullRecord(log, job);
   if ((record.usedBy ?? opened.plan) !== opened.plan)
     return [`No review counts: the reviews were already used for plan ${record.usedBy ?? ""}.`];
+  const { removing } = await jobMoveWarnings(context, job, opened.header);
+  if (removing.length > 0) return removing.map((each) => `No review counts: ${each}.`);
   let read;
   try {
     read = { pull: await forge.pullRequest(number), reviews: await forge.reviews(number) };

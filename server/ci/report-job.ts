@@ -10,6 +10,7 @@ import { jsonDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
 import { type CiJob, type JobResult, pullKey, pullRecord, saveJob, savePull } from "./ci-log.ts";
 import { isAmbiguous } from "./count-reviews.ts";
+import { jobMoveWarnings } from "./job-result.ts";
 import { planChain } from "./plan-chain.ts";
 import {
   type PlanFacts,
@@ -44,7 +45,11 @@ async function reportPreview(context: CiContext, job: CiJob, result: JobResult):
       : previewReport(
           job,
           { review: await reviewOf(store, result.header), digest: result.digest, limit: forge.commentLimit },
-          isAmbiguous(record.shown, showing),
+          {
+            isAmbiguous: isAmbiguous(record.shown, showing),
+            blockers: result.blockers ?? [],
+            moves: Object.values(await jobMoveWarnings(context, job, result.header)).flat(),
+          },
         );
   const last = record.shown.at(-1);
   const isSame = last?.commit === showing.commit && last.digest === digest;

@@ -53,7 +53,17 @@ interface Planned {
   readonly limit: number;
 }
 
-export function previewReport(job: CiJob, { review, digest, limit }: Planned, isAmbiguous: boolean): Report {
+interface Cautions {
+  readonly isAmbiguous: boolean;
+  readonly blockers: readonly string[];
+  readonly moves: readonly string[];
+}
+
+export function previewReport(
+  job: CiJob,
+  { review, digest, limit }: Planned,
+  { isAmbiguous, blockers, moves }: Cautions,
+): Report {
   const terms = [...review.terms, ...(job.permissions?.terms ?? []), `Digest: ${digest}`];
   const warning =
     "another plan, from other files or options, was shown for this commit. Further reviews will not count until a new commit is pushed.";
@@ -62,13 +72,15 @@ export function previewReport(job: CiJob, { review, digest, limit }: Planned, is
     showAll: `tenure ci show ${job.id}`,
     digest,
     title: `Plan for ${subject(job)}`,
-    review: withWarnings({ ...review, terms }, isAmbiguous ? [warning] : []),
+    review: withWarnings({ ...review, terms }, [...blockers, ...moves, ...(isAmbiguous ? [warning] : [])]),
     outcomes: [
       "Nothing is applied yet. After the merge, a review counts as an approval if the digest is still the same.",
     ],
     next: [],
   };
-  return { state: "success", description: review.summary, text: planMarkdown(display, limit).join("\n") };
+  const text = planMarkdown(display, limit).join("\n");
+  if (blockers.length > 0) return { state: "failure", description: `Cannot be applied: ${blockers.join("; ")}`, text };
+  return { state: "success", description: review.summary, text };
 }
 
 export interface PlanFacts extends Pick<PlanSummary, "plan" | "digest" | "state" | "reason" | "waitsFor" | "revision"> {

@@ -9,8 +9,9 @@ import type { ComplianceFinding } from "../../plan/documents/compliance-findings
 import { verdictText } from "../../plan/review/services/compliance-warnings.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { RULE_PREFIX } from "../../services/compliance/rule-types.ts";
-import type { ComplianceBasis, DesiredState, RevisionBody } from "../../services/desired-state.ts";
+import type { ComplianceBasis, RevisionBody } from "../../services/desired-state.ts";
 import { withAssumptions } from "../../services/ownership/basis.ts";
+import type { Proposal } from "../../services/ownership/propose.ts";
 import type { CompiledSubmission } from "../changes/compile-context.ts";
 import { RefusedError } from "../refused-error.ts";
 import { type RuleVerdict, ruleVerdicts } from "./plan-gate-verdicts.ts";
@@ -28,10 +29,9 @@ export async function withCompliance(
   submission: Submission | undefined,
   compiled: CompiledSubmission,
 ): Promise<CompiledSubmission> {
-  const { state } = compiled;
   const isRecovery =
     submission?.kind === "revert" && (await context.store.plan(submission.plan))?.state === PlanState.partial;
-  const proposal = await passGate(context, state, compiled.proposal, isRecovery);
+  const proposal = await passGate(context, compiled, isRecovery);
   const accepted = proposal.body.basis.compliance?.accepted;
   if (accepted === undefined) return { ...compiled, proposal };
   const ids = new Map((await context.store.devices()).map(({ id, name }) => [name, id]));
@@ -49,12 +49,11 @@ export async function withCompliance(
 }
 
 /** Throws Refused. Otherwise adds the findings, and the `unique` rules whose values the body takes, to its basis. */
-async function passGate<Proposed extends { readonly body: RevisionBody }>(
+async function passGate(
   context: RuleContext,
-  state: DesiredState,
-  proposal: Proposed,
+  { state, proposal }: CompiledSubmission,
   isRecovery: boolean,
-): Promise<Proposed> {
+): Promise<Proposal> {
   const verdicts = await ruleVerdicts(context, state, proposal.body, Date.now());
   if (verdicts.length === 0) return proposal;
   const findings = verdicts.flatMap((each) => each.findings);

@@ -29,9 +29,7 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
     await refuseRetiredKeys(context, { body: request.body, sections: [] }, body.devices[0]?.device);
     // A plan has this check in its preflight. Here its devices may be written already.
     const isRepeat = (await context.store.answerTo("revision", request.key)) !== undefined;
-    const reasons = isRepeat
-      ? []
-      : await staleBecause(context, { body, commit: request.commit, reuse: (ask) => ask() });
+    const reasons = isRepeat ? [] : await staleBecause(context, { body, commit: request.commit });
     if (reasons.length > 0) return { kind: "stale", reasons: fewReasons(reasons) };
   }
   const adopted = await Promise.all(

@@ -1,11 +1,9 @@
 /**
  * The guards: the rules that every change must pass, whichever command or integration made it.
  *
- * | Question       | Asked                                                                                   |
- * |----------------|-----------------------------------------------------------------------------------------|
- * | `admit`        | when a put, edit, removal, rollback, revert or accept is compiled, also for a preview   |
- * | `staleBecause` | when an open plan is shown; under the locks after an approval or retry; for `--record`  |
- * | `blockedBy`    | when a preview or an open plan is shown; in the preflight of each transaction           |
+ * - `refuse` and `assume` are asked when a put, edit, removal, rollback, revert or accept is compiled, also for a preview.
+ * - `staleBecause` is asked when an open plan is shown, under the locks after an approval or a retry, and for `--record`.
+ * - `blockedBy` is asked when a preview or an open plan is shown, and in the preflight of each transaction.
  */
 import type { PutCommit } from "../../contract/commit.ts";
 import type { Submission } from "../../contract/workflows.ts";
@@ -17,11 +15,11 @@ import type { CompiledSubmission } from "../changes/compile-context.ts";
 import { commitOf, commitStaleness, refuseDiverged } from "../commits/origins.ts";
 import { complianceStaleness, unversionedInputs, withCompliance } from "../compliance/plan-gate.ts";
 import { refuseOutOfScope } from "../identity/scopes/proposal-scope.ts";
-import { valuesNowReserved, valuesNowTaken, withPoolBasis } from "../pools/pool-guard.ts";
+import { poolStaleness, withPoolBasis } from "../pools/pool-guard.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type PlannedWrites, pausedReasons } from "../transactions/paused-writes.ts";
 import { quarantineReasons } from "../transactions/quarantine.ts";
-import { labelsDigest, raisedRequirement, variableRules } from "./consent/raised-requirement.ts";
+import { raisedRequirement, requirementInputs } from "./consent/raised-requirement.ts";
 import { refuseUnknownTeams } from "./consent/unknown-team.ts";
 import type { GoalContext } from "./staleness/changed-goals.ts";
 
@@ -42,8 +40,6 @@ interface PendingChange {
   readonly commit?: PutCommit | undefined;
   /** Absent for `--record`. `devices` are those still to be written. */
   readonly plan?: { readonly record: PlanRecord; readonly devices: readonly string[] };
-  /** May reuse a result while desired state and the other inputs are unchanged. */
-  readonly reuse: (compute: () => Reasons, otherInputs: () => Promise<string> | string) => Reasons;
 }
 
 interface PendingWrites {
@@ -52,15 +48,17 @@ interface PendingWrites {
   readonly writes: readonly PlannedWrites[];
 }
 
+type Compiled<Answer> = (context: ServerContext, change: CompiledSubmission, request?: ChangeRequest) => Answer;
+
 interface Guard {
-  /** Throws Refused. Returns the change, with what the guard assumes added to its basis. */
-  readonly admit?: (
-    context: ServerContext,
-    change: CompiledSubmission,
-    request?: ChangeRequest,
-  ) => Promise<CompiledSubmission>;
+  /** Throws Refused. */
+  readonly refuse?: Compiled<Promise<void> | void>;
+  /** Adds what the guard assumes to the basis of the change. May throw Refused too. */
+  readonly assume?: Compiled<Promise<CompiledSubmission>>;
   /** Why the change must be planned again. */
   readonly staleBecause?: (context: GoalContext, change: PendingChange) => Reasons;
+  /** A digest of what `staleBecause` reads besides desired state. With it, an answer can be reused. */
+  readonly inputs?: (context: GoalContext) => Promise<string>;
   /** Why the writes must wait, each with the command that lets them pass. */
   readonly blockedBy?: (store: GraphStore, pending: PendingWrites) => Reasons;
 }
@@ -68,81 +66,54 @@ interface Guard {
 /** In the order in which they are asked. */
 const GUARDS: Readonly<Record<string, Guard>> = {
   commits: {
-    async admit({ store }, change, request) {
-      await refuseDiverged(store, commitOf(request?.submission), change);
-      return change;
-    },
+    refuse: ({ store }, change, request) => refuseDiverged(store, commitOf(request?.submission), change),
     staleBecause: ({ store }, { commit }) => commitStaleness(store, commit),
   },
   pools: {
-    admit: withPoolBasis,
-    async staleBecause({ store }, { body, reuse }) {
-      const basis = body?.basis.pools;
-      if (basis === undefined) return [];
-      const taken = await reuse(
-        () => valuesNowTaken(store, basis),
-        () => "pools",
-      );
-      // A reservation ends without a revision, so that result is not reused.
-      return taken.length > 0 ? taken : valuesNowReserved(store, basis);
-    },
+    assume: withPoolBasis,
+    staleBecause: ({ store }, { body }) => poolStaleness(store, body?.basis.pools),
   },
-  // Teams, and the other rules of the approval policy. What they require is fixed when the plan is stored.
-  approvals: {
-    admit({ approvalPolicy }, change) {
-      refuseUnknownTeams(approvalPolicy, change.proposal.body, change.state.services);
-      return Promise.resolve(change);
-    },
-    staleBecause: async (context, { plan, body, reuse }) =>
-      plan === undefined || variableRules(context.approvalPolicy) === undefined
-        ? []
-        : reuse(
-            () => raisedRequirement(context, { ...plan, body }),
-            () => labelsDigest(context.store),
-          ),
-  },
+  // Teams, and the other rules of the approval policy. `planRequirement` fixes what they need when a plan is stored.
+  approvals: { refuse: refuseUnknownTeams, staleBecause: raisedRequirement, inputs: requirementInputs },
   compliance: {
-    admit: (context, change, request) => withCompliance(context, request?.submission, change),
-    staleBecause: async (context, { body, reuse }) =>
-      body === undefined
-        ? []
-        : reuse(
-            () => complianceStaleness(context, body),
-            () => unversionedInputs(context.store),
-          ),
+    assume: (context, change, request) => withCompliance(context, request?.submission, change),
+    staleBecause: async (context, { body }) => (body === undefined ? [] : complianceStaleness(context, body)),
+    inputs: ({ store }) => unversionedInputs(store),
   },
-  // Each decision on a plan checks the roles again, with `planScopeRefusal`.
-  roles: {
-    async admit({ store }, change, request) {
-      if (request?.scope !== undefined)
-        await refuseOutOfScope(store, { ...request, scope: request.scope }, change.proposal);
-      return change;
-    },
-  },
+  // Each decision on a plan checks the roles of the person who makes it, with `planScopeRefusal`.
+  roles: { refuse: ({ store }, { proposal }, request) => request && refuseOutOfScope(store, request, proposal) },
   quarantine: { blockedBy: (store, { devices }) => quarantineReasons(store, devices) },
   pauses: { blockedBy: (store, { writes }) => pausedReasons(store, writes) },
 };
 
-export async function admit(
-  context: ServerContext,
-  compiled: CompiledSubmission,
-  request?: ChangeRequest,
-): Promise<CompiledSubmission> {
+export const admit: Compiled<Promise<CompiledSubmission>> = async (context, compiled, request) => {
   let change = compiled;
-  for (const guard of Object.values(GUARDS)) change = (await guard.admit?.(context, change, request)) ?? change;
+  for (const { refuse, assume } of Object.values(GUARDS)) {
+    await refuse?.(context, change, request);
+    change = (await assume?.(context, change, request)) ?? change;
+  }
   return change;
-}
+};
 
-export function staleBecause(context: GoalContext, change: PendingChange): Reasons {
-  return askAll((guard) => guard.staleBecause?.(context, change));
+/** `reuse` may give an earlier answer with the same key, while desired state is unchanged. */
+export function staleBecause(
+  context: GoalContext,
+  change: PendingChange,
+  reuse?: (ask: () => Reasons, key: string) => Reasons,
+): Reasons {
+  return askAll(async ({ staleBecause: ask, inputs }, name) =>
+    ask && inputs && reuse ? reuse(() => ask(context, change), name + (await inputs(context))) : ask?.(context, change),
+  );
 }
 
 export function blockedBy(store: GraphStore, pending: PendingWrites): Reasons {
   return askAll((guard) => guard.blockedBy?.(store, pending));
 }
 
-async function askAll(ask: (guard: Guard) => Reasons | undefined): Reasons {
+async function askAll(
+  ask: (guard: Guard, name: string) => Promise<readonly string[] | undefined> | undefined,
+): Reasons {
   let reasons: readonly string[] = [];
-  for (const guard of Object.values(GUARDS)) reasons = reasons.concat((await ask(guard)) ?? []);
+  for (const [name, guard] of Object.entries(GUARDS)) reasons = reasons.concat((await ask(guard, name)) ?? []);
   return reasons;
 }

@@ -2,14 +2,15 @@ import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts"
 import { PlanState } from "../../contract/plan-state.ts";
 import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { workflowId } from "../../contract/workflows.ts";
-import { type PlannedWrites, pausedReasons } from "../transactions/paused-writes.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { type SectionCounts, planRemarks } from "../../plan/text/plan-remarks.ts";
+import { knownBlockers } from "./known-blockers.ts";
+import { moveWarnings } from "./moved-services.ts";
 import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
 import { isUndecided, planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
-import { planCommit, planContents, planWindow } from "./stored-plan.ts";
+import { planCommit, planParts, planWindow } from "./stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { nextCommands } from "./follow-ups/next-commands.ts";
 import { knownStaleness } from "./staleness/plan-staleness.ts";
@@ -43,7 +44,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     time === undefined ? undefined : new Date(time).toISOString(),
   );
   const { risks, cautions } = isUndecided(view)
-    ? await remarksOn(store, view, Object.values(sections))
+    ? await remarksOn(context, view, Object.values(sections))
     : { risks: [], cautions: [] };
   if (isUndecided(view) && isLarge(view.plan)) await reviewOf(store, digest);
   return {
@@ -86,18 +87,18 @@ function staleRemarks({ staleBecause, policy }: PlanSummary): readonly string[] 
 }
 
 async function remarksOn(
-  store: GraphStore,
+  context: RequestContext,
   { plan }: PlanView,
   digests: readonly string[],
 ): Promise<Record<"risks" | "cautions", readonly string[]>> {
+  const { store } = context;
   const sections: SectionCounts[] = [];
   // One at a time: all sections together may not fit in memory.
   for (const digest of digests) sections.push(await sectionFacts(store, digest));
-  const written = sections.flatMap(({ device, operations }, index) =>
-    operations === 0 ? [] : [{ device, section: digests[index] ?? "" }],
-  );
+  const written = sections.filter(({ operations }) => operations > 0);
+  const parts = await planParts(store, plan);
   const overrides = (await planCommit(store, plan))?.overrides ?? [];
-  const skipsChecks = written.length > 0 && (await planContents(store, plan)).options.serviceChecks === "skip";
+  const skipsChecks = written.length > 0 && parts?.options.serviceChecks === "skip";
   return {
     risks: planRemarks(sections),
     cautions: [
@@ -106,7 +107,8 @@ async function remarksOn(
       ),
       ...(skipsChecks ? ["the health checks of services are skipped"] : []),
       ...(await transportRemarks(store, written)),
-      ...(await pausedReasons(store, written)),
+      ...(parts === undefined ? [] : await knownBlockers(context, parts, parts.submission?.kind)),
+      ...Object.values(await moveWarnings(store, plan.body)).flat(),
     ],
   };
 }
@@ -116,7 +118,7 @@ const WEAK_TRANSPORTS = [
   ["plaintext", "credentials and configuration are sent unencrypted"],
 ] as const;
 
-async function transportRemarks(store: GraphStore, written: readonly PlannedWrites[]): Promise<readonly string[]> {
+async function transportRemarks(store: GraphStore, written: readonly SectionCounts[]): Promise<readonly string[]> {
   const ids = new Set(written.map(({ device }) => device));
   const devices = (await store.devices()).filter(({ id }) => ids.has(id));
   return WEAK_TRANSPORTS.flatMap(([mode, text]) => {

@@ -4,8 +4,10 @@ import { type ApprovalWindow, commonWindow } from "../../plan/approval/approval-
 import { describeNeeds } from "../../plan/approval/approvals.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../graph/reads.ts";
+import { isLostDocument } from "../../graph/store-error.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { sharedDocument } from "../../graph/documents/shared-documents.ts";
+import type { RevisionBody } from "../../services/desired-state.ts";
 import type { PutCommit } from "../../contract/commit.ts";
 
 /** The request and its sections. The plan's digest does not cover them. */
@@ -16,6 +18,27 @@ export interface PlanContents
 
 export function planContents(store: GraphStore, { contents }: Pick<PlanRecord, "contents">): Promise<PlanContents> {
   return sharedDocument((digest) => store.documents.getText(digest), contents);
+}
+
+/** The contents with the revision body. Undefined for the goal file of a host, which has neither. */
+export async function planParts(
+  store: GraphStore,
+  plan: PlanRecord,
+): Promise<(PlanContents & { readonly body: RevisionBody | undefined }) | undefined> {
+  if (plan.direction === "export") return undefined;
+  return { ...(await planContents(store, plan)), body: await revisionBody(store, plan.body) };
+}
+
+export async function revisionBody(store: GraphStore, digest: string | undefined): Promise<RevisionBody | undefined> {
+  return digest === undefined ? undefined : sharedDocument((each) => store.documents.getText(each), digest);
+}
+
+/** For a read of documents that may have been pruned. */
+export function unlessPruned<T>(reading: Promise<T>): Promise<T | undefined> {
+  return reading.catch((error: unknown) => {
+    if (isLostDocument(error)) return undefined;
+    throw error;
+  });
 }
 
 /** The part of a plan's record that its workflow needs. */

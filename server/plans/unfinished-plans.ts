@@ -1,14 +1,12 @@
 /** The devices that a running or partial plan has left different from desired state. */
 import { PlanState } from "../../contract/plan-state.ts";
-import { sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { PlanView } from "../../graph/reads.ts";
-import { isLostDocument } from "../../graph/store-error.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { DeviceId, RevisionBody } from "../../services/desired-state.ts";
 import { IN_SYNC } from "../devices/device-views.ts";
 import { seenRevision } from "../devices/record-condition.ts";
 import { changesDevice } from "./plan-scope.ts";
-import { committedRevision } from "./stored-plan.ts";
+import { committedRevision, revisionBody, unlessPruned } from "./stored-plan.ts";
 
 interface UnfinishedPlan {
   readonly view: PlanView;
@@ -20,13 +18,8 @@ interface UnfinishedPlan {
 /** Those that change desired state, unless they were pruned. */
 export async function* unfinishedPlans(store: GraphStore): AsyncGenerator<UnfinishedPlan> {
   for (const view of await store.plans([PlanState.applying, PlanState.partial])) {
-    if (view.plan.body === undefined) continue;
-    try {
-      const body = await sharedDocument<RevisionBody>((digest) => store.documents.getText(digest), view.plan.body);
-      yield { view, body, revision: await committedRevision(store, view) };
-    } catch (error) {
-      if (!isLostDocument(error)) throw error;
-    }
+    const body = await unlessPruned(revisionBody(store, view.plan.body));
+    if (body !== undefined) yield { view, body, revision: await committedRevision(store, view) };
   }
 }
 

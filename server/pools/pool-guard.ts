@@ -109,14 +109,13 @@ async function reservationErrors(store: GraphStore, basis: PoolBasis): Promise<r
   return errors;
 }
 
-/** Reasons why a change is stale: a service or a device has a value that it takes. */
-export async function valuesNowTaken(store: GraphStore, basis: PoolBasis): Promise<readonly string[]> {
+/** Reasons why a change is stale: a value that it takes is now held, in use or reserved. */
+export async function poolStaleness(store: GraphStore, basis: PoolBasis | undefined): Promise<readonly string[]> {
+  if (basis === undefined) return [];
   const held = checkPoolBasis(await store.desiredState({ devices: [], services: "all" }), basis);
-  return held.length > 0 ? held : valuesNowInUse(store, basis);
-}
-
-export async function valuesNowReserved(store: GraphStore, basis: PoolBasis): Promise<readonly string[]> {
-  return (await reservationErrors(store, basis)).map(({ message }) => message);
+  if (held.length > 0) return held;
+  const reserved = await reservationErrors(store, basis);
+  return [...(await valuesNowInUse(store, basis)), ...reserved.map(({ message }) => message)];
 }
 
 export async function valuesNowInUse(store: GraphStore, basis: PoolBasis | undefined): Promise<readonly string[]> {

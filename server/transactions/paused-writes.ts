@@ -2,11 +2,17 @@
 import { isAtOrBelow } from "../../model/path.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import type { ServiceLink } from "../../services/desired-state.ts";
 
 /** A device that would be written to, and the digest of its section of the plan. */
-export interface PlannedWrites {
+export type PlannedWrites = { readonly device: string; readonly section: string } | UnreadWrites;
+
+interface UnreadWrites {
   readonly device: string;
-  readonly section: string;
+  readonly changes: readonly { readonly path: string }[];
+  readonly newLinks: readonly ServiceLink[];
+  /** The services that are put or removed. Undefined for an edit or a rollback. */
+  readonly services: ReadonlySet<string> | undefined;
 }
 
 /**
@@ -27,21 +33,27 @@ export async function pausedReasons(store: GraphStore, planned: readonly Planned
   ];
 }
 
-/** Which of these services a section writes for. */
+/** Which of these services the writes are for. */
 async function servedBy(
   store: GraphStore,
-  { device, section }: PlannedWrites,
+  planned: PlannedWrites,
   among: ReadonlySet<string>,
 ): Promise<readonly string[]> {
-  const { operations } = JSON.parse(await store.documents.getText(section)) as Pick<PlanSection, "operations">;
-  const desired = await store.desiredDevice(device);
-  const owned = (desired?.links ?? []).filter(({ relation, service }) => relation === "owns" && among.has(service));
+  const { links = [] } = (await store.desiredDevice(planned.device)) ?? {};
+  const owned = links
+    .concat("section" in planned ? [] : planned.newLinks)
+    .filter(({ relation, service }) => relation === "owns" && among.has(service));
+  // An entry is written with all that is in it.
+  const ownersOf = (path: string): readonly string[] =>
+    owned.filter((link) => isAtOrBelow(link.path, path)).map(({ service }) => service);
+  if (!("section" in planned))
+    return planned.changes.flatMap(({ path }) => ownersOf(path)).filter((name) => planned.services?.has(name) ?? true);
+  const { operations } = JSON.parse(await store.documents.getText(planned.section)) as Pick<PlanSection, "operations">;
   return operations.flatMap(({ path, causes }) =>
     causes.flatMap((cause) => {
       if (cause.kind === "service-put" || cause.kind === "service-remove")
         return among.has(cause.service) ? [cause.service] : [];
-      // An entry is written with all that is in it.
-      return owned.filter((link) => isAtOrBelow(link.path, path)).map(({ service }) => service);
+      return ownersOf(path);
     }),
   );
 }

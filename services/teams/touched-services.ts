@@ -10,6 +10,8 @@ import { SortedPaths } from "../ownership/sorted-paths.ts";
 export interface NodeChange {
   readonly path: string;
   readonly op: "create" | "replace" | "move" | "delete" | "ownership";
+  /** The subtree that the change shuts down, if any. */
+  readonly shutsDown?: string | undefined;
 }
 
 /** Teams by service name. */
@@ -41,7 +43,7 @@ export function touchedOnDevice(
 }
 
 function linksTouchedBy(
-  { path, op }: NodeChange,
+  { path, op, shutsDown }: NodeChange,
   byPath: ReadonlyMap<string, readonly ServiceLink[]>,
 ): readonly ServiceLink[] {
   const at = (each: string): readonly ServiceLink[] => byPath.get(each) ?? [];
@@ -57,6 +59,7 @@ function linksTouchedBy(
     .slice(1)
     .flatMap(at)
     .filter((link) => link.absent === true || link.scope === "subtree" || (holders.has(link.path) && !link.implied));
+  if (shutsDown !== undefined) below.push(...sorted.below(shutsDown), shutsDown);
   return [...at(path), ...below.flatMap(at).filter(({ absent }) => absent !== true), ...above];
 }
 

@@ -73,14 +73,13 @@ export async function followChange(
   const proposal = await fetchProposal(session, view.proposal);
   const isEmpty = flags.preview !== true && view.revision === undefined;
   if (isEmpty) warnOfSkipped(session, proposal);
-  session.result(
-    { submission: view.submission, proposal: view.proposal, revision: view.revision, content: proposal },
-    () => {
-      if (isEmpty) return `${nothingToDo(proposal)}\n`;
-      const head = view.revision === undefined ? "nothing was recorded" : `recorded as revision ${view.revision}`;
-      return `${proposalText(proposal)}${head}\n${view.revision === undefined ? "" : followText(proposal)}`;
-    },
-  );
+  const { submission, revision, blockers } = view;
+  session.result({ submission, proposal: view.proposal, revision, blockers, content: proposal }, () => {
+    if (isEmpty) return `${nothingToDo(proposal)}\n`;
+    const head = view.revision === undefined ? "nothing was recorded" : `recorded as revision ${view.revision}`;
+    const warnings = (blockers ?? []).map((each) => `Warning: ${each}\n`).join("");
+    return `${proposalText(proposal)}${warnings}${head}\n${view.revision === undefined ? "" : followText(proposal)}`;
+  });
   return ExitCode.ok;
 }
 

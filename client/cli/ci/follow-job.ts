@@ -2,6 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { CiJobView } from "../../../contract/api/ci/views.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
+import { withWarnings } from "../../../plan/review/fold-warnings.ts";
 import { reviewPlan } from "../../../plan/review/review-plan.ts";
 import { type TextLine, paragraphs, reviewText } from "../../../plan/review/review-text.ts";
 import { CliError } from "../../cli-error.ts";
@@ -48,7 +49,7 @@ export async function showPreview(session: Session, job: string): Promise<CiJobV
   session.result(view, () =>
     paragraphs<TextLine>([
       [{ text: `Plan for ${view.directory} at ${commitText(view.commit)}`, style: "heading" }],
-      reviewText(reviewPlan(header, sections)),
+      reviewText(withWarnings(reviewPlan(header, sections), view.blockers ?? [])),
       [`Change digest: ${view.digest ?? ""}`, ...(view.comment === undefined ? [] : [`Comment: ${view.comment}`])],
     ]),
   );
@@ -56,8 +57,8 @@ export async function showPreview(session: Session, job: string): Promise<CiJobV
 }
 
 export async function followPreview(session: Session, job: string): Promise<ExitCode> {
-  const { reported, reportError } = await showPreview(session, job);
-  if (reported !== undefined) return ExitCode.ok;
+  const { reported, reportError, blockers } = await showPreview(session, job);
+  if (reported !== undefined) return blockers === undefined ? ExitCode.ok : ExitCode.failed;
   throw new CliError(reportError ?? { code: "forge-timeout", message: "the forge does not show the plan yet" });
 }
 

@@ -15,6 +15,7 @@ export const submissionView = z
         submission,
         proposal: z.string().describe("The digest of the document that lists the changes."),
         revision: z.int().optional().describe("Present if the change was recorded."),
+        blockers: z.array(z.string()).optional().describe("Of a preview: what is known to stop the apply."),
       })
       .meta({ id: "CompiledSubmission", description: "A preview, a recorded change, or no change." }),
     z

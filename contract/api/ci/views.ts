@@ -14,6 +14,9 @@ export const ciJobView = z
     digest: z.string().optional().describe("The change digest, which a review approves."),
     header: z.string().optional().describe("The digest of the document that describes the plan."),
     plan: z.string().optional().describe("Only `apply` opens a plan."),
+    blockers: strings
+      .optional()
+      .describe("What is known to stop the apply. The status of the commit is then a failure."),
     notes: strings.describe("Why reviews do not count."),
     error: errorBody.optional().describe("Why it was refused."),
     comment: z.string().optional().describe("The URL of the comment."),

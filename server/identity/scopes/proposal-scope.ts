@@ -4,7 +4,7 @@ import { type ScopedRole, scopeFor } from "../../../model/scoped-roles.ts";
 import type { Proposal } from "../../../services/ownership/propose.ts";
 import { refusal } from "../../changes/compile-context.ts";
 import { changeReach } from "./reach.ts";
-import { type ScopedActor, rolesOfUser, scopeRefusal } from "./scope-refusal.ts";
+import { rolesOfUser, scopeRefusal } from "./scope-refusal.ts";
 
 type ScopeDiagnosticCode = "out-of-scope";
 
@@ -16,17 +16,26 @@ export function submitterScope(store: GraphStore, actor: string): readonly Scope
 
 export async function refuseOutOfScope(
   store: GraphStore,
-  { submissionId, ...who }: ScopedActor & { readonly submissionId: string },
+  {
+    submissionId,
+    actor,
+    scope,
+  }: { readonly submissionId: string; readonly actor: string; readonly scope?: readonly ScopedRole[] | undefined },
   { devices, body }: Proposal,
 ): Promise<void> {
+  if (scope === undefined) return;
   const unreachable = devices.map((device) => ({ device }));
-  const reason = await scopeRefusal(store, who, await changeReach(store, { sections: [], unreachable, body }));
+  const reason = await scopeRefusal(
+    store,
+    { actor, scope },
+    await changeReach(store, { sections: [], unreachable, body }),
+  );
   if (reason === undefined) return;
   const message = `the change is out of scope: ${reason}`;
   await store.audit.record({
     action: "submission.compile",
     result: "refused",
-    actor: who.actor,
+    actor,
     subject: submissionId,
     code: "forbidden",
     detail: message,

@@ -1,11 +1,10 @@
 /** What a request, a proposal or a plan acts on. */
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
-import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import type { RevisionBody, ServiceState } from "../../../services/desired-state.ts";
+import type { ServiceState } from "../../../services/desired-state.ts";
 import { instancesEqual } from "../../../services/ownership/instance-differences.ts";
 import { type PlanParts, planScope } from "../../plans/plan-scope.ts";
-import { planContents } from "../../plans/stored-plan.ts";
+import { planParts } from "../../plans/stored-plan.ts";
 
 export interface Reach {
   /** Device ids. `service` is set if the device counts only as a target of that service. */
@@ -52,8 +51,6 @@ export async function changeReach(store: GraphStore, parts: PlanParts): Promise<
 }
 
 export async function planReach(store: GraphStore, plan: PlanRecord): Promise<Reach> {
-  if (plan.direction === "export") return fleetReach("the goal file of a host");
-  const read = (digest: string): Promise<string> => store.documents.getText(digest);
-  const body = plan.body === undefined ? undefined : await sharedDocument<RevisionBody>(read, plan.body);
-  return changeReach(store, { ...(await planContents(store, plan)), body });
+  const parts = await planParts(store, plan);
+  return parts === undefined ? fleetReach("the goal file of a host") : changeReach(store, parts);
 }

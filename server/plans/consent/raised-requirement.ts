@@ -2,7 +2,6 @@
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { entriesFor, sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
-import type { GraphStore } from "../../../graph/store.ts";
 import { selectorLabels } from "../../../model/device-selector.ts";
 import { type ApprovalPolicy, asksMore } from "../../../plan/approval/approval-policy.ts";
 import { describeNeeds } from "../../../plan/approval/approvals.ts";
@@ -16,32 +15,36 @@ import { planContents } from "../stored-plan.ts";
 import { planRequirement } from "./plan-requirement.ts";
 import type { ConsentContext } from "./touched-teams.ts";
 
+type PolicyContext = ConsentContext & { readonly approvalPolicy?: ApprovalPolicy };
+
 interface Remaining {
-  readonly record: PlanRecord;
   /** The revision body, if it is still to be committed. All devices count then. */
-  readonly body: RevisionBody | undefined;
-  readonly devices: readonly string[];
+  readonly body?: RevisionBody | undefined;
+  readonly plan?: { readonly record: PlanRecord; readonly devices: readonly string[] };
 }
 
 /** The rules whose outcome can change while a plan is open. Undefined: none. */
-export function variableRules(policy: ApprovalPolicy | undefined): ApprovalPolicy | undefined {
+function variableRules(policy: ApprovalPolicy | undefined): ApprovalPolicy | undefined {
   const rules = (policy?.rules ?? []).filter(
     ({ owners, devices = [] }) => owners !== undefined || devices.some((each) => selectorLabels(each).length > 0),
   );
   return policy === undefined || rules.length === 0 ? undefined : { ...policy, author: "may-approve", rules };
 }
 
-export async function labelsDigest(store: GraphStore): Promise<string> {
-  return digestOf(JSON.stringify(["labels", (await store.devices()).map(({ name, labels }) => [name, labels])]));
+export async function requirementInputs({ store, approvalPolicy }: PolicyContext): Promise<string> {
+  if (variableRules(approvalPolicy) === undefined) return "";
+  return digestOf(JSON.stringify((await store.devices()).map(({ name, labels }) => [name, labels])));
 }
 
 export async function raisedRequirement(
-  context: ConsentContext & { readonly approvalPolicy?: ApprovalPolicy },
-  { record: plan, body, devices }: Remaining,
+  context: PolicyContext,
+  { body, plan: open }: Remaining,
 ): Promise<readonly string[]> {
-  const { approval: fixed, direction } = plan;
   const policy = variableRules(context.approvalPolicy);
-  if (policy === undefined || fixed === undefined || direction === "export") return [];
+  if (policy === undefined || open === undefined) return [];
+  const { record: plan, devices } = open;
+  const { approval: fixed, direction } = plan;
+  if (fixed === undefined || direction === "export") return [];
   const { sections, unreachable, submission } = await planContents(context.store, plan);
   const own = plan.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, plan.body);
   // Once the body is committed, the teams that the plan itself assigned are stored.

@@ -5,6 +5,7 @@ import { grouped } from "../../../model/grouped.ts";
 import type { TouchedService } from "../../../plan/approval/team-consent.ts";
 import { type PlanSection, sectionFormat } from "../../../plan/documents/plan-document.ts";
 import type { DesiredDevice, DeviceWrites, RevisionBody } from "../../../services/desired-state.ts";
+import { subtreeShutDown } from "../../../services/teams/shutdown.ts";
 import {
   type NodeChange,
   type Teams,
@@ -30,11 +31,20 @@ export async function touchedServices(context: ConsentContext, plan: PlanChanges
     const device = await store.desiredDevice(each.device);
     const teams = await teamsOf(context, device?.links.map(({ service }) => service) ?? []);
     if (device === undefined || teams.size === 0) continue;
-    const changes = [
-      ...(await sectionChanges(context, each.section)),
-      ...(await desiredChanges(context, each)),
-      ...(plan.isOwnershipOnly ? ownershipChanges(device, each.writes) : []),
-    ];
+    const schema = await context.schemaOf(device.moduleSet);
+    const values = new Map(
+      each.writes?.put.map(({ item }) => [
+        item.path,
+        item.kind === "leaf" && item.value.kind === "plain" ? item.value.text : "",
+      ]),
+    );
+    const desired = (await desiredChanges(context, each)).map((change) => ({
+      ...change,
+      value: values.get(change.path),
+    }));
+    const changes = [...(await sectionChanges(context, each.section)), ...desired]
+      .map(({ op, path, value }): NodeChange => ({ op, path, shutsDown: subtreeShutDown(schema, path, value) }))
+      .concat(plan.isOwnershipOnly ? ownershipChanges(device, each.writes) : []);
     byNodes.push(...touchedOnDevice(device, changes, teams));
   }
   byNodes.sort((a, b) => compareText(a.device ?? "", b.device ?? ""));
@@ -69,11 +79,14 @@ async function teamsOf({ store }: ConsentContext, names: readonly string[]): Pro
   return teams;
 }
 
-async function sectionChanges({ read }: ConsentContext, digest: string | undefined): Promise<readonly NodeChange[]> {
+async function sectionChanges(
+  { read }: ConsentContext,
+  digest: string | undefined,
+): Promise<readonly (NodeChange & { readonly value?: string | undefined })[]> {
   if (digest === undefined) return [];
   const { operations } = await readFormat<PlanSection>(read, digest, sectionFormat);
-  return operations.flatMap(({ op, path, implied = [] }) => [
-    { op, path },
+  return operations.flatMap(({ op, path, after, implied = [] }) => [
+    { op, path, value: typeof after === "object" ? "" : after?.toString() },
     ...implied.map((gone) => ({ op: "delete" as const, path: gone.path })),
   ]);
 }

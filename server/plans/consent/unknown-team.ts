@@ -2,9 +2,8 @@
 import type { ApprovalPolicy } from "../../../plan/approval/approval-policy.ts";
 import { hasOwnerRules, membersOf } from "../../../plan/approval/team-consent.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
-import type { RevisionBody, ServiceState } from "../../../services/desired-state.ts";
 import { teamOf } from "../../../services/teams/touched-services.ts";
-import { refusal } from "../../changes/compile-context.ts";
+import { type CompiledSubmission, refusal } from "../../changes/compile-context.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
 
 type TeamDiagnosticCode = "unknown-team";
@@ -16,12 +15,11 @@ interface Naming {
 
 /** For the teams that the body gives to services. Without an `owners` rule a team is only a name. */
 export function refuseUnknownTeams(
-  policy: ApprovalPolicy,
-  { services }: RevisionBody,
-  stored: ReadonlyMap<string, ServiceState>,
+  { approvalPolicy: policy }: { readonly approvalPolicy: ApprovalPolicy },
+  { proposal, state: { services: stored } }: CompiledSubmission,
 ): void {
   if (!hasOwnerRules(policy)) return;
-  const errors = services.flatMap((write) => {
+  const errors = proposal.body.services.flatMap((write) => {
     const team = teamOf(write);
     if (team === undefined || team === teamOf(stored.get(write.name)) || membersOf(policy, team) !== undefined)
       return [];

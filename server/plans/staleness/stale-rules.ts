@@ -49,16 +49,14 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
   // A body that is committed needs its whole basis, whichever devices the transaction covers.
   const only = body === undefined && question.devices?.length !== 0 ? question.devices : undefined;
   const changed = change === undefined ? [] : await reuse(undefined, () => changedBasis(context, change, only));
-  const guarded = await staleBecause(context, {
-    commit: pending && (await planCommit(store, view.plan)),
-    // A body cannot be judged against a state that it no longer fits.
-    ...(changed.length === 0 && { body: pending, plan: { record: view.plan, devices } }),
-    async reuse(ask, otherInputs) {
-      const causes = await question.reuse?.(undefined, async () => basisCauses(await ask()), await otherInputs());
-      return causes?.flatMap((cause) => ("text" in cause ? cause.text : [])) ?? ask();
-    },
-  });
-  yield* basisCauses(guarded);
+  const commit = pending && (await planCommit(store, view.plan));
+  // A body cannot be judged against a state that it no longer fits.
+  const asked = changed.length > 0 ? { commit } : { commit, body: pending, plan: { record: view.plan, devices } };
+  const reuseTexts = async (ask: () => Promise<readonly string[]>, key: string): Promise<readonly string[]> =>
+    (await reuse(undefined, async () => basisCauses(await ask()), key)).flatMap((each) =>
+      "text" in each ? each.text : [],
+    );
+  yield* basisCauses(await staleBecause(context, asked, question.reuse && reuseTexts));
   for (const device of devices) {
     for (const text of await removedReasons(store, [device])) yield { kind: "device-changed", device, text };
     if ((await store.condition({ kind: "device", id: device }, IMPORTED))?.status === "false")

@@ -1,11 +1,11 @@
 /** The scope and the guards of a plan, from the command line against simulated devices. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { PlanDetail, PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { Fault } from "../../../simulator/faults/faults.ts";
-import { type Site, interfaceXml, mtuOn, mtuService, startSite } from "../../support/pipeline-site.ts";
+import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 
 const POLICY = `kind: approval-policy
@@ -69,4 +69,67 @@ test("case 300: an unread device keeps its approval rule, also in the plans that
   core1.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
   await site.drift(["core1"]);
   expect((await enforce()).waitsFor).not.toContain("core");
+});
+
+const planOf = async (...args: readonly string[]): Promise<PlanDetail> => {
+  const { plan } = JSON.parse(await tenure(...args, "--json")) as { plan: string | PlanSummary };
+  return site.plan(typeof plan === "string" ? plan : plan.plan);
+};
+
+test("case 362: a preview and a plan name each pause that stops them, and no other", async () => {
+  const [, p2] = await site.imported(["p1", "p2"]);
+  await site.apply(await site.put(mtu("desk", 2000, "p1", "p2")));
+  const changed = file("desk.yaml", mtu("desk", 3000, "p1", "p2"));
+  const preview = (...args: readonly string[]): Promise<string> => tenure(...args, "--preview");
+  expect(await preview("service", "put", changed)).not.toContain("paused");
+  await tenure("service", "pause", "desk");
+  const service = "service desk is paused. Run: tenure service resume desk";
+  expect(await preview("service", "put", changed)).toContain(`Warning: ${service}`);
+  expect(await preview("service", "remove", "desk")).toContain(service);
+  expect(await preview("set", "p1", mtuPath(), "4000")).toContain(service);
+  expect(await preview("set", "p1", mtuPath("eth1"), "4000")).not.toContain("paused");
+  expect(await preview("service", "remove", "desk", "--keep")).not.toContain("paused");
+
+  await tenure("device", "pause", "p2");
+  const device = "p2 is paused. Run: tenure device resume p2";
+  expect(JSON.parse(await preview("service", "put", changed, "--json"))).toMatchObject({ blockers: [device, service] });
+  expect((await planOf("service", "put", changed)).cautions).toEqual([device, service]);
+  p2.setFaults([DOWN]);
+  expect((await planOf("service", "put", changed, "--policy", "per-device")).cautions).toEqual([device, service]);
+  await tenure("import", "p2");
+  expect(await preview("service", "put", changed)).toContain("the last import of p2 failed. Run: tenure import p2");
+});
+
+test("case 383: shutting down a port needs the team that owns a node in it, by an edit or by enforcing", async () => {
+  await site.imported(["s1"]);
+  await site.apply(await site.put(`${mtu("san", 9000, "s1")}team: storage\n`));
+  const enabled = (port: string, value: string): string[] => [
+    "set",
+    "s1",
+    `/interfaces/interface[name=${port}]/enabled`,
+    value,
+  ];
+  const teams = async (...args: readonly string[]) => (await planOf(...args)).consent?.map(({ team }) => team);
+  expect(await teams(...enabled("eth0", "false"))).toEqual(["storage"]);
+  expect(await teams(...enabled("eth1", "false"))).toBeUndefined();
+  await tenure(...enabled("eth0", "false"), "--record");
+  expect(await teams("plan", "create", "--device", "s1")).toEqual(["storage"]);
+  expect(await teams(...enabled("eth0", "true"))).toBeUndefined();
+});
+
+test("case 334: the plan that prunes a moved service and the plan that moves it name each other", async () => {
+  await site.imported(["m1"]);
+  for (const name of ["ams", "fra"]) mkdirSync(join(folder, name));
+  const put = (name: string): Promise<PlanDetail> =>
+    planOf("service", "put", join(folder, name), "--origin", name, "--prune");
+  const moved = file("ams/a.yaml", mtu("roaming", 2000, "m1"));
+  file("ams/b.yaml", mtuService({ name: "staying", definition: "staying", port: "eth1", mtu: 2000, targets: ["m1"] }));
+  await site.apply(await put("ams"));
+  rmSync(moved);
+  file("fra/a.yaml", mtu("roaming", 2000, "m1"));
+  const pruning = await put("ams");
+  expect(pruning.cautions).toEqual([]);
+  const moving = await put("fra");
+  expect(moving.cautions).toEqual([expect.stringContaining(`plan ${pruning.plan} removes service roaming`)]);
+  expect((await site.plan(pruning.plan)).cautions).toEqual([expect.stringContaining(`plan ${moving.plan} moves`)]);
 });

@@ -35,7 +35,11 @@ export async function startCiSite(gitea: Gitea): Promise<CiSite> {
   const mocks = { github: await startMockForge("github"), gitlab: await startMockForge("gitlab") };
   const repositories = [
     { ...repository.settings, users: { ...repository.settings.users, "carol@home.example": "carol" } },
-    ...Object.entries(mocks).map(([name, { settings }]) => ({ ...settings, name, directories: ["net/"] })),
+    ...Object.entries(mocks).map(([name, { settings }]) => ({
+      ...settings,
+      name,
+      directories: ["net/", "ams", "fra"],
+    })),
   ];
   const site = await startSite({ config: { repositories } });
   for (const mock of Object.values(mocks)) site.atEnd(() => mock.close());

@@ -5,6 +5,7 @@ import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { openForge } from "../../../server/forges/open-forge.ts";
 import { eventually } from "../eventually.ts";
 import { mtuOn, mtuService } from "../pipeline-site.ts";
+import { documents } from "../pool-documents.ts";
 import type { CiSite } from "./ci-site.ts";
 
 export function mockedForgeTests(site: () => CiSite): void {
@@ -38,6 +39,7 @@ export function mockedForgeTests(site: () => CiSite): void {
       forge,
       number,
       head,
+      job,
       plan: (mtu: number, more = {}) => job("plan", head, mtu, { pullRequest: number, ...more }),
       apply: (commit: string, mtu: number, options = {}) => job("apply", commit, mtu, {}, options),
       state: async ({ plan = "" }: CiJobView) =>
@@ -91,6 +93,52 @@ export function mockedForgeTests(site: () => CiSite): void {
     await pull.forge.review("bob", pull.number, "approve");
     const job = await pull.apply(await pull.forge.merge("alice", pull.number), 2666);
     expect([await pull.state(job), job.notes]).toEqual(["waiting", [expect.stringContaining("another plan")]]);
+  });
+
+  test("case 362: a pause that would abort the apply is in the comment, and fails the status", async () => {
+    const pull = await pullRequest("github", "paused");
+    const blocker = "r3 is paused. Run: tenure device resume r3";
+    await site().call("/devices/r3/pause", {});
+    const blocked = await pull.plan(2120);
+    await site().call("/devices/r3/resume", {});
+    expect(blocked).toMatchObject({ state: "planned", blockers: [blocker] });
+    expect(await pull.forge.statuses(pull.head)).toMatchObject([
+      { state: "failure", description: expect.stringContaining(blocker) as unknown },
+    ]);
+    expect(await pull.forge.comments(pull.number)).toMatchObject([
+      { body: expect.stringContaining(blocker) as unknown },
+    ]);
+    expect(await pull.plan(2120)).not.toHaveProperty("blockers");
+    expect(await pull.forge.statuses(pull.head)).toMatchObject([{ state: "success" }]);
+  });
+
+  test("case 334: no review approves the prune of a service that the pull request moves to another directory", async () => {
+    const rules = [{ path: "/interfaces/interface[name='eth1']/description", value: "roaming" }];
+    const text = documents(
+      { kind: "definition", name: "roaming", version: "1", rules },
+      { kind: "service", name: "roaming", definition: "roaming", targets: ["r3"] },
+    );
+    const holding = (directory: string, content = text) => ({
+      directory,
+      content: { files: [{ name: `${directory}/a.yaml`, text: content }], options: {} },
+    });
+    const first = await pullRequest("gitlab", "in-ams");
+    await first.plan(0, holding("ams"));
+    await first.forge.review("bob", first.number, "approve");
+    const created = await first.job("apply", await first.forge.merge("alice", first.number), 0, holding("ams"));
+    expect(await first.state(created)).toBe("applied");
+
+    const pull = await pullRequest("gitlab", "to-fra");
+    const emptied = holding("ams", documents({ kind: "definition", name: "roaming", version: "1", rules }));
+    await pull.plan(0, holding("fra"));
+    await pull.plan(0, emptied);
+    const warning = "removes service roaming, which the plan for fra moves";
+    expect((await pull.forge.comments(pull.number)).map(({ body }) => body).join()).toContain(warning);
+    await pull.forge.review("bob", pull.number, "approve");
+    const merged = await pull.forge.merge("alice", pull.number);
+    const pruning = await pull.job("apply", merged, 0, emptied);
+    expect([await pull.state(pruning), pruning.notes]).toEqual(["waiting", [expect.stringContaining(warning)]]);
+    expect(await pull.state(await pull.job("apply", merged, 0, holding("fra")))).toBe("applied");
   });
 
   test("no review counts for a commit whose author is unknown", async () => {
