@@ -74,6 +74,7 @@ export function changedServices(
   stored: ReadonlyMap<string, ServiceState>,
 ): readonly TouchedService[] {
   const releasing = new Set(body.devices.flatMap(({ removeLinks }) => removeLinks.map(({ service }) => service)));
+  const renamed = new Set(body.services.map((write) => (write.kind === "put" ? write.renamedFrom : undefined)));
   return body.services.flatMap((write): readonly TouchedService[] => {
     const before = stored.get(write.name);
     const team = teamOf(before);
@@ -81,7 +82,7 @@ export function changedServices(
     const touch = (change: ConsentReason["change"]): readonly TouchedService[] => [
       { team, service: write.name, change },
     ];
-    if (write.kind === "remove") return touch("service-removed");
+    if (write.kind === "remove") return touch(renamed.has(write.name) ? "service-changed" : "service-removed");
     if (teamOf(write) !== team) return touch("service-team");
     return releasing.has(write.name) || !instancesEqual(before, write) ? touch("service-changed") : [];
   });

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { PlanDetail, PlanSummary } from "../../../contract/api/plans/views.ts";
-import type { Fault } from "../../../simulator/faults/faults.ts";
-import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
-import { runInProcess } from "../../support/run-cli.ts";
+import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
+import type { Fault } from "../../simulator/faults/faults.ts";
+import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 const POLICY = `kind: approval-policy
 name: core
@@ -115,6 +115,17 @@ test("case 383: shutting down a port needs the team that owns a node in it, by a
   await tenure(...enabled("eth0", "false"), "--record");
   expect(await teams("plan", "create", "--device", "s1")).toEqual(["storage"]);
   expect(await teams(...enabled("eth0", "true"))).toBeUndefined();
+});
+
+test("a rename needs the team of the service, as a change of it", async () => {
+  await site.imported(["n1"]);
+  const service = (name: string): string =>
+    `${mtuService({ name, definition: "named", mtu: 9000, targets: ["n1"] })}team: storage\n`;
+  await site.apply(await site.put(service("before")));
+  const { plan } = await site.put(`${service("after")}renamedFrom: before\n`);
+  expect((await site.plan(plan)).consent).toMatchObject([
+    { team: "storage", because: [{ service: "before", change: "service-changed" }] },
+  ]);
 });
 
 test("case 334: the plan that prunes a moved service and the plan that moves it name each other", async () => {
