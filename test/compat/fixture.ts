@@ -5,13 +5,16 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
+import type { Netbox } from "../support/netbox/one-device.ts";
 import { USER } from "../support/pipeline-world.ts";
-import { NETBOX_PORT, type Netbox } from "./netbox.ts";
 
 export const RELEASES = join(import.meta.dirname, "releases");
 
 /** The ports in the stored device addresses. Nothing listens on them: see `redirectTo`. */
 export const PORTS = { r1: 28301, r2: 28302, r3: 28303 };
+const NETBOX_PORT = 28310;
+
+export const SOURCE = { name: "netbox", url: `http://127.0.0.1:${NETBOX_PORT}`, token: "env:TENURE_TEST_NETBOX" };
 
 export function temporaryFolder(): string {
   return mkdtempSync(join(tmpdir(), "tenure-compat-"));

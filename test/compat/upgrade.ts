@@ -1,9 +1,9 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Simulator } from "../../simulator/simulator.ts";
+import { startNetbox } from "../support/netbox/one-device.ts";
 import { redirectTo, startDevices, unpackFixture, writeSecretKey } from "./fixture.ts";
 import { Installation } from "./installation.ts";
-import { startNetbox } from "./netbox.ts";
 import { type StepResult, runSteps } from "./steps.ts";
 
 type Steps = Readonly<Record<"stored" | "online" | "offline", readonly string[]>>;
@@ -41,7 +41,7 @@ export async function runWithServer(
   devices: readonly Simulator[],
   steps: readonly string[],
 ): Promise<StepResult[]> {
-  const netbox = await startNetbox();
+  const netbox = await startNetbox("r1", { array: "san-1" });
   try {
     const stop = await tenure.up(redirectTo(devices, netbox));
     return await runSteps(tenure, steps, devices).finally(stop);

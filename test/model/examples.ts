@@ -1,0 +1,37 @@
+/** Sequences that once failed. They are judged by the model, like the random ones. */
+import type { FileEdit, Planning, Step } from "./steps.ts";
+
+const APPROVED: Planning = { policy: "per-device", fate: "approved", isPreviewed: false };
+const OPEN: Planning = { ...APPROVED, fate: "open" };
+const NONE: FileEdit = { kind: "none" };
+
+const leaf = (name: string, value: string): FileEdit => ({ kind: "leaf", leaf: name, value });
+
+function put(of: "file" | "directory", service: string, edit: FileEdit, planning = APPROVED, repair = false): Step {
+  return { kind: "put", of, service, edit, repair, ...planning };
+}
+
+export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
+  "case 300: a device that is down keeps its approval rule, also when the change is completed": [
+    { kind: "down", device: "core" },
+    put("file", "s1", leaf("a", "2")),
+    { kind: "down", device: "core" },
+    { kind: "refresh-plan", pick: 0, ...APPROVED },
+  ],
+  "case 301: an open plan does not get a reserved value": [
+    put("file", "s3", NONE, OPEN),
+    put("file", "s4", NONE),
+    { kind: "remove", service: "s4", keep: false, ...APPROVED, fate: { down: "e1" } },
+    { kind: "approve", pick: 0 },
+  ],
+  "case 360: moving a file leaves accepted drift": [
+    { kind: "accept", place: "e1 a", value: "2", ...APPROVED },
+    put("directory", "s1", { kind: "move" }),
+    put("directory", "s1", NONE, APPROVED, true),
+  ],
+  "case 362: an unchanged, paused service adds nothing to a plan": [
+    { kind: "edit", place: "core a", value: "2", ...APPROVED },
+    { kind: "pause", subject: "s1" },
+    put("directory", "s2", leaf("c", "2"), APPROVED, true),
+  ],
+};

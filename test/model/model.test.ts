@@ -1,0 +1,62 @@
+/** Random sequences of requests and faults against the whole product. See "Model-based test" in CONTRIBUTING.md. */
+import fc from "fast-check";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { runCount, testSeed } from "../support/seed.ts";
+import { Product } from "./product.ts";
+import { Sequence } from "./sequence.ts";
+import { EXAMPLES } from "./examples.ts";
+import { type Step, THEMES, stepOf } from "./steps.ts";
+
+const SEED = testSeed();
+const SEQUENCES = Number(process.env["TENURE_MODEL_RUNS"] ?? runCount(14, 2000));
+const MAX_STEPS = 12;
+const SHRINKS = process.env["TENURE_MODEL_SHRINK"] !== "0";
+
+let product: Product;
+
+beforeAll(async () => {
+  product = await Product.start();
+});
+
+afterAll(() => product.stop());
+
+function commandOf(step: Step): fc.AsyncCommand<Sequence, undefined> {
+  return {
+    check: (sequence) => sequence.allows(step),
+    run: (sequence) => sequence.take(step),
+    toString: () => JSON.stringify(step),
+  };
+}
+
+async function run(commands: Iterable<fc.AsyncCommand<Sequence, undefined>>): Promise<Sequence> {
+  const sequence = await Sequence.start(product);
+  try {
+    await fc.asyncModelRun(() => ({ model: sequence, real: undefined }), commands);
+    await sequence.check();
+    return sequence;
+  } catch (error) {
+    throw new Error(`${sequence.transcript.join("\n")}\n\n${(error as Error).message}`, { cause: error });
+  }
+}
+
+test.each(Object.entries(EXAMPLES))("%s", async (_, steps) => {
+  const sequence = await run(steps.map(commandOf));
+  expect(sequence.steps).toBe(steps.length);
+});
+
+const themes = Object.entries(THEMES).map(([name, theme], index) => ({ name, theme, index }));
+
+test.each(themes)("random sequences agree with the model: $name", { timeout: 0 }, async ({ name, theme, index }) => {
+  const sequences = fc.commands([stepOf(theme).map(commandOf)], { maxCommands: MAX_STEPS, size: "max" });
+  const numRuns = Math.ceil(SEQUENCES / themes.length);
+  const seed = SEED * themes.length + index;
+  const result = await fc.check(
+    fc.asyncProperty(sequences, async (commands) => void (await run(commands))),
+    { seed, numRuns, unbiased: true, endOnFailure: !SHRINKS },
+  );
+  if (!result.failed) return;
+  const again = `TENURE_MODEL_RUNS=${result.numRuns * themes.length} npm test -- test/model --seed ${SEED} -t '${name}'`;
+  throw new Error(
+    `Seed ${SEED}, sequence ${result.numRuns}, shrunk ${result.numShrinks} times. To repeat: ${again}\n\n${(result.errorInstance as Error).message}\n\nSteps: ${String(result.counterexample)}`,
+  );
+});

@@ -1,0 +1,344 @@
+/** The reference model of desired state: what each request makes of it, as the manual says. It imports nothing of the product. */
+export const DEVICES = ["core", "e1", "e2"] as const;
+/** NetBox has this device and its variable. It is also the one that gets decommissioned. */
+export const SYNCED = "e2";
+export const VLANS = ["100", "101", "102", "103"];
+
+/** A data node on a device, such as `core a` or `e1 vlan=100`. */
+export type Place = string;
+export type Table<T> = Readonly<Record<string, T>>;
+
+export interface Instance {
+  readonly name: string;
+  readonly targets: readonly string[];
+  /** By leaf: `a`, `b` or `c`. */
+  readonly values: Table<string>;
+  /** Takes a VLAN from the pool. */
+  readonly pooled?: true | undefined;
+  /** A nested definition sets leaf `n`. */
+  readonly nested?: true | undefined;
+  /** Sets leaf `v` to a variable of the device. */
+  readonly variable?: true | undefined;
+  readonly team?: string | undefined;
+  readonly onRemove?: "keep" | "restore" | undefined;
+  /** These two are not stored. */
+  readonly renamedFrom?: string | undefined;
+  readonly adopt?: boolean | undefined;
+}
+
+export interface Service {
+  readonly instance: Instance;
+  readonly origin: string | undefined;
+  readonly vlan: string | undefined;
+  readonly output: Table<string>;
+}
+
+export interface Desired {
+  readonly nodes: Table<string>;
+  readonly services: Table<Service>;
+  /** By `SERVICE PLACE`. `kept`: another owner left with `keep`, so the node outlives this one too. `earlier`: its value before any service. */
+  readonly kept: Table<true>;
+  readonly earlier: Table<string>;
+  /** `nested`: the value in the nested definition. `limit`: a compliance rule's maximum for leaf `a`. */
+  readonly documents: Table<string>;
+}
+
+export interface Put {
+  readonly instances: readonly Instance[];
+  readonly documents?: Table<string>;
+  /** Put whole, with `--prune`. */
+  readonly directory?: string | undefined;
+  readonly repair?: boolean | readonly string[] | undefined;
+}
+
+export interface Inputs {
+  readonly variables: Table<string>;
+  /** The service for which a VLAN is reserved. */
+  readonly reserved: Table<string>;
+  readonly paused: ReadonlySet<string>;
+  readonly down: ReadonlySet<string>;
+  /** The services whose last put or removal was reverted or rolled back, as that put left them. */
+  readonly undone: ReadonlyMap<string, Service | undefined>;
+}
+
+export interface Change {
+  readonly next: Desired;
+  /** Why the request must be refused, and why it may be. */
+  readonly refusal?: string | undefined;
+  readonly doubt?: string | undefined;
+  /** Nodes that a document asks for anew, even if desired state has them. */
+  readonly claimed?: readonly Place[];
+  /** Nodes for which a repair was requested. */
+  readonly repairs?: readonly Place[];
+  /** Nodes that the device must have already. */
+  readonly adopted?: readonly Place[];
+  /** Desired state after the renames alone, for which no device is read. */
+  readonly renamed?: Desired;
+}
+
+export const deviceOf = (place: Place): string => place.split(" ")[0]!;
+export const nodeOf = (place: Place): string => place.split(" ")[1]!;
+
+export function same(a: unknown, b: unknown): boolean {
+  if (typeof a !== "object" || typeof b !== "object") return a === b;
+  return differing(a as Table<unknown>, b as Table<unknown>).length === 0;
+}
+
+export function differing<T>(a: Table<T>, b: Table<T>): string[] {
+  return Object.keys({ ...a, ...b }).filter((key) => !same(a[key], b[key]));
+}
+
+/** `table`, in which these keys are as in `source`. */
+export function taking<T>(
+  table: Table<T>,
+  source: Table<T | undefined>,
+  keys: readonly string[] = Object.keys(source),
+): Table<T> {
+  const entries = Object.entries({ ...table, ...Object.fromEntries(keys.map((key) => [key, source[key]])) });
+  return Object.fromEntries(entries.filter((entry): entry is [string, T] => entry[1] !== undefined));
+}
+
+/** `now` with the change from `before` to `after`. */
+export function patched(now: Desired, before: Desired, after: Desired): Desired {
+  const patch = <T>(pick: (desired: Desired) => Table<T>): Table<T> =>
+    taking(pick(now), pick(after), differing(pick(before), pick(after)));
+  return {
+    nodes: patch(({ nodes }) => nodes),
+    services: patch(({ services }) => services),
+    kept: patch(({ kept }) => kept),
+    earlier: patch(({ earlier }) => earlier),
+    documents: patch(({ documents }) => documents),
+  };
+}
+
+export function owners({ services }: Desired, place: Place): string[] {
+  return Object.keys(services)
+    .filter((name) => place in services[name]!.output)
+    .sort();
+}
+
+/** The nodes that make a service inconsistent. */
+export function overrides({ services, nodes }: Desired, name: string): Place[] {
+  const { output } = services[name]!;
+  return Object.keys(output)
+    .filter((place) => nodes[place] !== output[place])
+    .sort();
+}
+
+/** The nodes whose value or owners differ, or what an owner requires of them. */
+export function touched(before: Desired, after: Desired): Place[] {
+  const outputs = Object.keys({ ...before.services, ...after.services }).flatMap((name) =>
+    differing(before.services[name]?.output ?? {}, after.services[name]?.output ?? {}),
+  );
+  return [...new Set([...differing(before.nodes, after.nodes), ...outputs])];
+}
+
+function outputOf(
+  instance: Instance,
+  vlan: string | undefined,
+  documents: Table<string>,
+  { variables }: Inputs,
+): Table<string> {
+  const nodesOn = (device: string): Table<string> => ({
+    ...instance.values,
+    ...(vlan !== undefined && { [`vlan=${vlan}`]: vlan }),
+    ...(instance.nested === true && { n: documents["nested"]! }),
+    ...(instance.variable === true && { v: variables[device]! }),
+  });
+  return Object.fromEntries(
+    instance.targets.flatMap((device) =>
+      Object.entries(nodesOn(device)).map(([node, value]) => [`${device} ${node}`, value]),
+    ),
+  );
+}
+
+/** Decides the fate of the nodes that an owner leaves between `before` and `after`. `keeping` is removed with `--keep`. */
+function released(before: Desired, after: Desired, keeping?: string): Desired {
+  let { nodes, kept, earlier } = after;
+  for (const place of touched(before, after)) {
+    const [former, staying] = [owners(before, place), owners(after, place)];
+    const leaving = former.filter((name) => !staying.includes(name));
+    const key = (name: string): string => `${name} ${place}`;
+    const intent = (name: string): string | undefined =>
+      name === keeping ? "keep" : before.services[name]!.instance.onRemove;
+    const leavesDevice = (name: string): boolean =>
+      after.services[name]?.instance.targets.includes(deviceOf(place)) !== true;
+    const isKept = leaving.some((name) => key(name) in before.kept || (intent(name) === "keep" && leavesDevice(name)));
+    const first =
+      former.length === 0 ? before.nodes[place] : former.map((name) => before.earlier[key(name)]).find(Boolean);
+    const restoring = leaving.filter((name) => intent(name) === "restore");
+    const required = staying.map((name) => after.services[name]!.output[place]);
+    const value = nodes[place];
+    if (restoring.some((name) => before.services[name]!.output[place] === value) && !required.includes(value))
+      nodes = taking(nodes, { [place]: required[0] ?? first ?? value });
+    if (leaving.length > 0 && staying.length === 0 && !isKept && (restoring.length === 0 || first === undefined))
+      nodes = taking(nodes, {}, [place]);
+    [kept, earlier] = [taking(kept, {}, leaving.map(key)), taking(earlier, {}, leaving.map(key))];
+    for (const name of staying) {
+      if (isKept && place in nodes) kept = { ...kept, [key(name)]: true };
+      earlier = taking(earlier, { [key(name)]: first });
+    }
+  }
+  return { ...after, nodes, kept, earlier };
+}
+
+export function remove(before: Desired, name: string, keep: boolean): Change {
+  if (!(name in before.services)) return { next: before, refusal: "no such service" };
+  return {
+    next: released(before, { ...before, services: taking(before.services, {}, [name]) }, keep ? name : undefined),
+  };
+}
+
+function withName(desired: Desired, old: string, name: string): Desired {
+  const rekeyed = <T>(table: Table<T>): Table<T> =>
+    Object.fromEntries(Object.entries(table).map(([key, value]) => [key.replace(old, name), value]));
+  const service = desired.services[old]!;
+  const services = rekeyed({ ...desired.services, [old]: { ...service, instance: { ...service.instance, name } } });
+  return { ...desired, services, kept: rekeyed(desired.kept), earlier: rekeyed(desired.earlier) };
+}
+
+/** Renames first, then leaves out what a revert has undone, then puts the rest. */
+export function put(stored: Desired, request: Put, inputs: Inputs): Change {
+  const { directory, repair = true } = request;
+  const isRepaired = (name: string): boolean =>
+    (repair === true || (repair !== false && repair.includes(name))) && !inputs.paused.has(name);
+  const stays = (name: string): boolean => inputs.undone.has(name) && !isRepaired(name);
+  const documents = { ...stored.documents, ...request.documents };
+  const taken = new Set(Object.values(stored.services).map(({ vlan }) => vlan));
+  const submitted: Record<string, Service> = {};
+  const spared: string[] = [];
+  let renamed = stored;
+  for (const { renamedFrom: old = "", adopt: _, ...instance } of request.instances.toSorted((a, b) =>
+    a.name.localeCompare(b.name),
+  )) {
+    const { name } = instance;
+    const last = inputs.undone.get(name);
+    if (old in stored.services && (name in stored.services || inputs.paused.has(old)))
+      return { next: stored, refusal: "it cannot be renamed" };
+    if (
+      stays(name) &&
+      last !== undefined &&
+      same(last.instance, instance) &&
+      same(last.output, outputOf(instance, last.vlan, documents, inputs))
+    ) {
+      spared.push(name, old);
+      continue;
+    }
+    if (old in stored.services) renamed = withName(renamed, old, name);
+    const present = renamed.services[name];
+    const free = VLANS.filter((each) => !taken.has(each) && (inputs.reserved[each] ?? name) === name);
+    const vlan = instance.pooled === true ? (present?.vlan ?? free[0]) : undefined;
+    if (instance.pooled === true && vlan === undefined) return { next: stored, refusal: "the pool is exhausted" };
+    taken.add(vlan);
+    const isFrozen = inputs.paused.has(name) && same(present?.instance, instance);
+    const output = isFrozen ? present!.output : outputOf(instance, vlan, documents, inputs);
+    submitted[name] = { instance, origin: directory ?? present?.origin, vlan, output };
+  }
+  const pruned = Object.keys(renamed.services).filter(
+    (name) =>
+      directory !== undefined &&
+      renamed.services[name]!.origin === directory &&
+      !spared.includes(name) &&
+      !(stays(name) && !inputs.undone.get(name)),
+  );
+  const after = { ...renamed, documents, services: { ...taking(renamed.services, {}, pruned), ...submitted } };
+  const change = written(renamed, after, Object.keys(submitted), isRepaired, inputs);
+  const adopted = request.instances.flatMap(({ name, adopt }) =>
+    adopt === true && !(name in renamed.services) ? Object.keys(submitted[name]?.output ?? {}) : [],
+  );
+  const isAdoptable = adopted.every((place) => stored.nodes[place] === change.next.nodes[place]);
+  return { ...change, renamed, adopted, ...(!isAdoptable && { refusal: "the adoption would change a device" }) };
+}
+
+/** Law 2: a node is written only if the service's own output for it changes, or on request. */
+function written(
+  before: Desired,
+  after: Desired,
+  names: readonly string[],
+  isRepaired: (name: string) => boolean,
+  inputs: Inputs,
+): Change {
+  const changedDevices = touched(before, after).map(deviceOf);
+  const [claimed, repairs, nodes]: [Place[], Place[], Record<Place, string>] = [[], [], { ...before.nodes }];
+  const wanted: (readonly [Place, string])[] = [];
+  let doubt: string | undefined;
+  for (const name of names) {
+    const { output } = after.services[name]!;
+    const [own = {}, undone = {}] = [
+      before.services[name]?.output,
+      name in before.services ? inputs.undone.get(name)?.output : {},
+    ];
+    if (inputs.undone.has(name) && Object.keys(own).some((place) => !(place in output)))
+      doubt = "the file lacks what a revert restored";
+    for (const [place, value] of Object.entries(output)) {
+      const device = deviceOf(place);
+      const isLeftOut = inputs.paused.has(device) || (inputs.down.has(device) && !changedDevices.includes(device));
+      const isHandedOver = owners(before, place).some(
+        (other) => before.services[other]!.output[place] === value && !owners(after, place).includes(other),
+      );
+      const isNew = own[place] !== value && !isHandedOver && (isRepaired(name) || undone[place] !== value);
+      const isWritten = isNew || (isRepaired(name) && !isLeftOut);
+      if (isWritten || before.nodes[place] === value) wanted.push([place, value]);
+      if (owners(after, place).some((other) => names.includes(other) && after.services[other]!.output[place] !== value))
+        doubt = "two documents disagree";
+      if (!isWritten) continue;
+      (isNew ? claimed : repairs).push(place);
+      nodes[place] = value;
+    }
+  }
+  // Law 3.
+  const refusal = wanted.some(([place, value]) => nodes[place] !== value) ? "two documents set one node" : undefined;
+  return { next: released(before, { ...after, nodes }), claimed, repairs, refusal, doubt };
+}
+
+/** Decommissioning: the services lose the device, and one without another target ends. */
+export function withoutDevice(desired: Desired, device: string): Desired {
+  const elsewhere = <T>(table: Table<T>): Table<T> =>
+    Object.fromEntries(Object.entries(table).filter(([key]) => !key.includes(`${device} `)));
+  const services = Object.entries(desired.services).flatMap(([name, service]) => {
+    const targets = service.instance.targets.filter((each) => each !== device);
+    return targets.length === 0
+      ? []
+      : [[name, { ...service, instance: { ...service.instance, targets }, output: elsewhere(service.output) }]];
+  });
+  const { nodes, kept, earlier } = desired;
+  return {
+    ...desired,
+    nodes: elsewhere(nodes),
+    services: Object.fromEntries(services),
+    kept: elsewhere(kept),
+    earlier: elsewhere(earlier),
+  };
+}
+
+export function edit(before: Desired, place: Place, value: string | undefined): Change {
+  const refusal = value === undefined && !(place in before.nodes) ? "no such node" : undefined;
+  return { next: { ...before, nodes: taking(before.nodes, { [place]: value }) }, repairs: [place], refusal };
+}
+
+/** Undoes the change from `before` to `after`, unless that would overwrite a later one. */
+export function revert(now: Desired, before: Desired, after: Desired): Change {
+  const isOverwritten = <T>(pick: (desired: Desired) => Table<T>): boolean =>
+    differing(pick(before), pick(after)).some(
+      (key) => !same(pick(now)[key], pick(after)[key]) && !same(pick(now)[key], pick(before)[key]),
+    );
+  const isLater = isOverwritten(({ nodes }) => nodes) || isOverwritten(({ services }) => services);
+  return { next: patched(now, after, before), refusal: isLater ? "a later change would be overwritten" : undefined };
+}
+
+/** Law 5: the pool's guard, which holds for every kind of change, when it is planned and when it is committed. */
+export function poolViolation(before: Desired, after: Desired, reserved: Table<string>): string | undefined {
+  const holders = Object.entries(after.services).filter(([, { vlan }]) => vlan !== undefined);
+  if (new Set(holders.map(([, { vlan }]) => vlan)).size < holders.length) return "two services would hold one VLAN";
+  const isTaken = holders.some(
+    ([name, { vlan }]) => before.services[name]?.vlan !== vlan && (reserved[vlan!] ?? name) !== name,
+  );
+  return isTaken ? "the VLAN is reserved for another service" : undefined;
+}
+
+/** Law 5: the same for the compliance rule. */
+export function complianceViolation(before: Desired, after: Desired): string | undefined {
+  const isTooHigh = (place: Place): boolean =>
+    nodeOf(place) === "a" && Number(after.nodes[place]) > Number(after.documents["limit"]);
+  return differing(before.nodes, after.nodes).some(isTooHigh) ? "the change adds a violation of the rule" : undefined;
+}
