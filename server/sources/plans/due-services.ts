@@ -58,7 +58,7 @@ export async function dueServices(
         reason.kind,
         reason.name ?? "",
         device?.id ?? "",
-        inputOf(reason, device),
+        ...inputOf(reason, device),
       ]);
       const document = present.definitions.get(definition.name)?.document;
       due.set(name, digestOf(canonicalJson({ revision, document, inputs })));
@@ -94,10 +94,10 @@ function inactiveDevices(
   ];
 }
 
-/** A new target is compiled with labels and variables that no reason names. */
-function inputOf({ kind, name = "" }: OutdatedReason, device: InventoryDevice | undefined): unknown {
+/** A new target is compiled with labels and variables that no reason names. Empty without a value. */
+function inputOf({ kind, name = "" }: OutdatedReason, device: InventoryDevice | undefined): readonly unknown[] {
   const { labels = {}, variables = {} } = device ?? {};
-  if (kind === "not-covered") return { labels, variables };
+  if (kind === "not-covered") return [{ labels, variables }];
   const values: Readonly<Record<string, unknown>> = kind === "label" ? labels : kind === "variable" ? variables : {};
-  return Object.hasOwn(values, name) ? values[name] : null;
+  return Object.hasOwn(values, name) ? [values[name]] : [];
 }
