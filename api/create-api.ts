@@ -38,8 +38,6 @@ export interface ApiOptions extends RequestOptions, SourceOptions, SystemOptions
   readonly auth?: AuthSettings;
   /** For the routes that need the profiles of devices. */
   readonly control?: ServerContext;
-  /** How long a request waits for a graph that is being opened or rebuilt. */
-  readonly graphPatienceMs?: number;
 }
 
 const MAX_BODY_BYTES = 16 * 1024 * 1024;
@@ -106,7 +104,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   gateOnClaim(app, store.claim);
   addIdentity(app, store, options);
   auditRequests(app, store.audit, logger);
-  gateOnGraph(app, store, options.graphPatienceMs);
+  gateOnGraph(app, store);
   guardScopes(app, context, options);
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));

@@ -7,9 +7,9 @@ const GRAPH_PATIENCE_MS = 5_000;
 const NEEDS_GRAPH = /^\/v1\/(?!openapi\.json)|^\/internal\/v1\/(?:devices|subscriptions)\b/u;
 
 /** While the graph is unavailable, a request that may need it gets 503 before it has any effect. */
-export function gateOnGraph(app: FastifyInstance, { graph }: GraphStore, patienceMs = GRAPH_PATIENCE_MS): void {
+export function gateOnGraph(app: FastifyInstance, { graph }: GraphStore): void {
   app.addHook("preHandler", async ({ routeOptions: { url = "", config } }) => {
     if (!graph.isAvailable() && config.declaration?.role !== "public" && NEEDS_GRAPH.test(url))
-      await graph.requireWithin(patienceMs);
+      await graph.requireWithin(GRAPH_PATIENCE_MS);
   });
 }

@@ -27,10 +27,10 @@ export function isMultiLine(value: PlainJson | undefined): value is string {
   return typeof value === "string" && value.includes("\n");
 }
 
-/** What stands in an entry or container, one line a value, by levels; `keys` stand in its path already. */
-export function contentLines(content: PlainJson, keys: ReadonlySet<string> = new Set()): readonly string[] {
+/** What stands in an entry or container, one line a value, by levels. */
+export function contentLines(content: PlainJson): readonly string[] {
   if (!isContent(content)) return [valueText(content)];
-  return Object.entries(content).flatMap(([name, value]) => (keys.has(name) ? [] : memberLines(name, value)));
+  return Object.entries(content).flatMap(([name, value]) => memberLines(name, value));
 }
 
 function memberLines(name: string, value: PlainJson): readonly string[] {

@@ -76,10 +76,6 @@ export interface RouteFilter {
   readonly otherwise: "accept" | "reject" | "unknown";
 }
 
-export function peerFamilies(spec: PeerSpec): readonly IpVersion[] {
-  return spec.addressFamilies ?? [ipVersionOf(spec.address)];
-}
-
 export function keepaliveOf({ holdTime }: PeerSpec): number | undefined {
   return holdTime === undefined ? undefined : Math.floor(holdTime / 3);
 }

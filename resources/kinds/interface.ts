@@ -87,11 +87,6 @@ export function carriedVlans(port: Switchport): number[] {
   return [...new Set(tagged.concat(port.nativeVlan ?? []))].sort((a, b) => a - b);
 }
 
-/** The MTU for devices that count the Ethernet header and the VLAN tag. */
-export function frameSize(spec: InterfaceSpec): number | undefined {
-  return spec.mtu === undefined ? undefined : spec.mtu + (spec.switchport?.mode === "trunk" ? 18 : 14);
-}
-
 const IANA_TYPES = [
   [/^(?:lo|system)/iu, "softwareLoopback"],
   [/^(?:vlan|irb)/iu, "l3ipvlan"],

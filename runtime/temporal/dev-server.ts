@@ -27,9 +27,8 @@ export interface StartDevServerOptions {
   readonly storage: DevServerStorage;
   /** Registered before anything can start: a workflow that sets an unregistered one hangs. */
   readonly searchAttributes?: Readonly<Record<string, SearchAttributeTypeName>>;
-  /** Fixed ports, for an address that stays; default: free ones. */
+  /** A fixed port, for an address that stays; default: a free one. */
   readonly port?: number;
-  readonly uiPort?: number;
   /** How long it may take to become healthy; default 30 s, normally under one. */
   readonly limitMs?: number;
   /** Receives the server's own log (warnings and errors). */
@@ -96,9 +95,8 @@ type Outcome =
   | { readonly kind: "failed"; readonly reason: string; readonly lastOutput: string };
 
 async function tryStart(options: StartDevServerOptions, claim: DataClaim | undefined): Promise<Outcome> {
-  const [grpc = 0, ui = 0, http = 0, metrics = 0] = await findFreePorts(4);
+  const [grpc = 0, uiPort = 0, http = 0, metrics = 0] = await findFreePorts(4);
   const port = options.port ?? grpc;
-  const uiPort = options.uiPort ?? ui;
   const attributes = Object.entries(options.searchAttributes ?? {});
   const args = [
     ...["server", "start-dev", "--ip", host, "--port", String(port), "--ui-port", String(uiPort)],

@@ -24,7 +24,6 @@ export interface TemporalClientOptions extends TemporalSettings {
   readonly failureConverterPath?: string;
   readonly connectTimeoutMs?: number;
   readonly updateTimeoutMs?: number;
-  readonly queryTimeoutMs?: number;
 }
 
 const CONNECT_TIMEOUT_MS = 10_000;
@@ -72,15 +71,9 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
         ),
       ),
     query: ({ id, name }) =>
-      client
-        .withDeadline(Date.now() + (options.queryTimeoutMs ?? QUERY_TIMEOUT_MS), () => handle(id).query(name))
-        .catch(() => undefined),
+      client.withDeadline(Date.now() + QUERY_TIMEOUT_MS, () => handle(id).query(name)).catch(() => undefined),
     retrying: (id) =>
-      client
-        .withDeadline(Date.now() + (options.queryTimeoutMs ?? QUERY_TIMEOUT_MS), () =>
-          retriedSteps(client, scoped(scope, id)),
-        )
-        .catch(() => []),
+      client.withDeadline(Date.now() + QUERY_TIMEOUT_MS, () => retriedSteps(client, scoped(scope, id))).catch(() => []),
     hasWorkers: (queue) => callTemporal(address, () => hasPollers(client, scoped(scope, queue))),
     close: () => connection.close(),
   };

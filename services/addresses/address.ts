@@ -76,10 +76,6 @@ export function contains(outer: Prefix, inner: Prefix): boolean {
   );
 }
 
-export function overlaps(one: Prefix, other: Prefix): boolean {
-  return contains(one, other) || contains(other, one);
-}
-
 /** How many subnets of `length` the prefix has; 0 if that length is shorter than its own, or too long for its version. */
 export function subnetCount(prefix: Prefix, length: number): bigint {
   return length < prefix.length || length > bitsOf(prefix.version) ? 0n : 1n << BigInt(length - prefix.length);
