@@ -149,3 +149,8 @@ const PREDICATE = /\[(?:[^\]'"]|'[^']*'|"[^"]*")*\]/g;
 export function schemaPathOf(path: string): string {
   return path.replace(PREDICATE, "");
 }
+
+/** A name without its module or prefix. */
+export function localName(name: string): string {
+  return name.slice(name.indexOf(":") + 1);
+}

@@ -12,7 +12,7 @@ import { isDefaultInEffect, requiresDefault } from "./ownership/draft/default-in
 import { isPlaced } from "./ownership/draft/list-order.ts";
 import { linkedNode } from "./ownership/link-index.ts";
 import { byKey } from "../model/compare-text.ts";
-import { appendTo } from "../model/grouped.ts";
+import { grouped } from "../model/grouped.ts";
 import { requirementsOf } from "./exclusive/foreign-entries.ts";
 
 export type StatusCause =
@@ -33,8 +33,8 @@ export function statusOf(
   cause: StatusCause,
 ): ServiceStatus {
   const because = new Map<string, Inconsistency>();
-  const said = wordsByPlace(before);
-  for (const words of before.kind === "consistent" ? [] : before.because)
+  const said = grouped(reasonsIn(before), linkedNode);
+  for (const words of reasonsIn(before))
     if (!drafts.has(words.device)) because.set(reasonKey(words, words.required), words);
   for (const draft of drafts.values()) {
     for (const link of draft.linksOf(service).flatMap((each) => requirementsOf(draft, each))) {
@@ -117,13 +117,6 @@ export function unmetRequirement(
   if (link.value === undefined) return undefined;
   const found = itemValue(item);
   return found !== undefined && sameText(found, link.value) ? undefined : { kind: "differs", found };
-}
-
-function wordsByPlace(status: ServiceStatus): ReadonlyMap<string, readonly Inconsistency[]> {
-  const byPlace = new Map<string, Inconsistency[]>();
-  for (const reason of status.kind === "consistent" ? [] : status.because)
-    appendTo(byPlace, linkedNode(reason), reason);
-  return byPlace;
 }
 
 function earlierWords(

@@ -2,6 +2,7 @@
  * Merges gNMI updates of any granularity into one RFC 7951 document. Nodes that the schema lacks and values of the
  * wrong type are kept, so that the data reader reports them as it does for every protocol.
  */
+import { localName } from "../../model/path.ts";
 import { type JsonMember, type JsonObject, type JsonValue, jsonObject } from "../json/json-value.ts";
 import type { GnmiPath, GnmiPathElem } from "../path/gnmi-path-text.ts";
 import { type GnmiKeyOptions, unquoted } from "../path/gnmi-path.ts";
@@ -16,7 +17,7 @@ import {
 } from "../../model/schema.ts";
 import type { ReadWarning } from "../../model/unmanaged.ts";
 import { LeafValues } from "./leaf-values.ts";
-import { type NameHints, type NodeNames, localName } from "./node-names.ts";
+import type { NameHints, NodeNames } from "./node-names.ts";
 import { MalformedReply } from "./malformed-reply.ts";
 
 /** The children of a container or entry by node id, or the entries of a list by their keys. */

@@ -80,7 +80,3 @@ export class NodeNames {
     return index;
   }
 }
-
-export function localName(name: string): string {
-  return name.slice(name.indexOf(":") + 1);
-}

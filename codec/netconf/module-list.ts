@@ -1,4 +1,5 @@
 import { childElements, findChild, findChildren, textOf, type XmlElement } from "../xml/xml-element.ts";
+import type { ModuleCapability } from "./capabilities.ts";
 import { monitoringNamespace as monitoring, yangLibraryNamespace as library } from "./namespaces.ts";
 
 /** A schema that get-schema can fetch (RFC 6022, 2.1.3). */
@@ -17,13 +18,8 @@ export interface LibrarySubmodule {
 }
 
 /** A module of a YANG library, of 2016 (RFC 7895) or 2019 (RFC 8525). */
-export interface LibraryModule {
-  readonly name: string;
-  readonly revision?: string;
-  readonly namespace: string;
+export interface LibraryModule extends ModuleCapability {
   readonly conformance: "implement" | "import";
-  readonly features: readonly string[];
-  readonly deviations: readonly string[];
   readonly submodules: readonly LibrarySubmodule[];
 }
 

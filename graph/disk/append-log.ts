@@ -1,3 +1,4 @@
+import { errorMessage } from "../../runtime/error-message.ts";
 import { type FileOperations, type OpenFile, writeWhole } from "./files.ts";
 import { StoreError, isBackendError } from "../store-error.ts";
 
@@ -57,7 +58,7 @@ export async function openAppendLog(options: {
         if (file === undefined) await cutBack();
       } catch (error) {
         if (isBackendError(error)) throw error;
-        const message = `cannot recover ${path} after a failed write: ${messageOf(error)}`;
+        const message = `cannot recover ${path} after a failed write: ${errorMessage(error)}`;
         throw new StoreError("stopped", message, {}, error);
       }
       try {
@@ -67,7 +68,7 @@ export async function openAppendLog(options: {
           await cutBack();
         } catch (second) {
           if (isBackendError(error)) throw error;
-          throw new StoreError("stopped", `cannot write or truncate ${path}: ${messageOf(second)}`, {}, error);
+          throw new StoreError("stopped", `cannot write or truncate ${path}: ${errorMessage(second)}`, {}, error);
         }
         throw error;
       }
@@ -80,8 +81,4 @@ export async function openAppendLog(options: {
       await open?.close();
     },
   };
-}
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -6,7 +6,7 @@ import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { Database } from "lbug";
-import { messageOf } from "./append-log.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
 import { type FileOperations, replaceFile } from "./files.ts";
 import { isLockedElsewhere, isUnreadable } from "../database/ladybug.ts";
 import { type HangWatch, watched } from "../database/hang-watch.ts";
@@ -91,23 +91,23 @@ async function lockOrReplace(lockFile: string, infoFile: string, files: FileOper
   try {
     return await openLocked(lockFile);
   } catch (error) {
-    if (isLockedElsewhere(messageOf(error))) throw alreadyOpen(await readHolderInfo(infoFile), lockFile);
+    if (isLockedElsewhere(errorMessage(error))) throw alreadyOpen(await readHolderInfo(infoFile), lockFile);
     // After any other error the file may have a holder, and deleting it would break that lock.
-    if (!isUnreadable(messageOf(error))) throw cannotLock(error);
+    if (!isUnreadable(errorMessage(error))) throw cannotLock(error);
     // Its creation was interrupted: it is empty and has no holder.
     await files.remove(lockFile);
     await files.remove(`${lockFile}.wal`);
     try {
       return await openLocked(lockFile);
     } catch (second) {
-      if (isLockedElsewhere(messageOf(second))) throw alreadyOpen(await readHolderInfo(infoFile), lockFile);
+      if (isLockedElsewhere(errorMessage(second))) throw alreadyOpen(await readHolderInfo(infoFile), lockFile);
       throw cannotLock(second);
     }
   }
 }
 
 function cannotLock(error: unknown): StoreError {
-  return new StoreError("stopped", `cannot lock the data directory: ${messageOf(error)}`, {}, error);
+  return new StoreError("stopped", `cannot lock the data directory: ${errorMessage(error)}`, {}, error);
 }
 
 async function openLocked(lockFile: string): Promise<Database> {

@@ -1,5 +1,5 @@
 /** Lets the store start before its graph: calls of the graph wait, and callers that must not wait can ask first. */
-import { messageOf } from "../disk/append-log.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
 import { StoreError } from "../store-error.ts";
 import type { GraphDatabase } from "./graph-database.ts";
 
@@ -27,7 +27,7 @@ export function whileOpening(opening: Promise<GraphDatabase>): {
   const database = async (): Promise<GraphDatabase> =>
     open ??
     opening.catch((error: unknown) => {
-      throw new StoreError("stopped", `the graph cannot be opened: ${messageOf(error)}`, {}, error);
+      throw new StoreError("stopped", `the graph cannot be opened: ${errorMessage(error)}`, {}, error);
     });
   const outage = (): Promise<unknown> | undefined => (open === undefined ? settled : open.outage());
   const isAvailable = (): boolean => outage() === undefined;

@@ -4,9 +4,9 @@
  */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { errorMessage } from "../../runtime/error-message.ts";
 import { readPriorFromGraph } from "../apply/read-prior.ts";
 import { runChanges } from "../apply/run-changes.ts";
-import { messageOf } from "../disk/append-log.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
@@ -218,7 +218,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
       await applyTo(open, records);
       await foldLog(open);
     } catch (error) {
-      await rebuild(`record ${records.map(({ n }) => n).join(", ")} could not be applied: ${messageOf(error)}`);
+      await rebuild(`record ${records.map(({ n }) => n).join(", ")} could not be applied: ${errorMessage(error)}`);
     }
   }
 
@@ -295,7 +295,7 @@ async function refuseForeign(meta: GraphMeta, journal: Journal): Promise<void> {
 }
 
 function stopped(error: unknown): StoreError {
-  return new StoreError("stopped", `the graph cannot be rebuilt: ${messageOf(error)}`, {}, error);
+  return new StoreError("stopped", `the graph cannot be rebuilt: ${errorMessage(error)}`, {}, error);
 }
 
 function reasonToRebuild(found: Probe, base: number): string {

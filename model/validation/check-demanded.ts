@@ -1,4 +1,5 @@
 /** What has to be there because its parent is: mandatory nodes (RFC 7950 section 7.6.5) and choices (section 7.9). */
+import { localName } from "../path.ts";
 import type { DataSchemaNode } from "../schema.ts";
 import type { ChosenCases } from "./choice-state.ts";
 import { isChosen } from "./choice-state.ts";
@@ -63,8 +64,4 @@ export function checkChoices(
       });
     }
   }
-}
-
-function localName(id: string): string {
-  return id.slice(id.indexOf(":") + 1);
 }

@@ -43,7 +43,7 @@ function instantOf(text: string): string | undefined {
   return `${zone} ${String(minute)}:${String(seconds)}.${fraction.join("")}`;
 }
 
-function daysInMonth(year: number, month: number): number {
+export function daysInMonth(year: number, month: number): number {
   const isLeap = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
   return month === 2 ? (isLeap ? 29 : 28) : [4, 6, 9, 11].includes(month) ? 30 : 31;
 }

@@ -1,5 +1,5 @@
 /** Operations as plan documents hold them and as `tenure compare --as ops` prints them, and back. */
-import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, allOk, failure, ok } from "../../model/diagnostic.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -144,14 +144,7 @@ export function operationsFromDocuments(
   schema: Schema,
   documents: readonly OperationDocument[],
 ): Result<readonly Operation[]> {
-  const operations: Operation[] = [];
-  const problems: Diagnostic[] = [];
-  for (const document of documents) {
-    const read = operationFromDocument(schema, document);
-    if (read.kind === "ok") operations.push(read.value);
-    else problems.push(...read.diagnostics);
-  }
-  return problems.length > 0 ? failure(problems) : ok(operations);
+  return allOk(documents.map((document) => operationFromDocument(schema, document)));
 }
 
 export function insertToJson(insert: Insert): InsertJson {

@@ -1,10 +1,11 @@
 /** A plan does not say how its lists are ordered, nor which leafs of a nested entry are keys. The schema does. */
+import { localName } from "../../model/path.ts";
 import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../model/schema.ts";
 import type { OperationLine } from "../documents/operation-json.ts";
 import type { PlanSection } from "../documents/plan-document.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
 import { isContent } from "../text/value-text.ts";
-import { localName, pathSegments, stepOf } from "./path-words.ts";
+import { pathSegments, stepOf } from "./path-words.ts";
 
 export interface ListOrder {
   readonly orderedBy: "system" | "user";

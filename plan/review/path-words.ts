@@ -1,4 +1,5 @@
 /** Instance paths as a device's command line would show them: `interfaces interface eth0 mtu`. */
+import { localName } from "../../model/path.ts";
 
 export interface Step {
   /** The segment as the path has it. */
@@ -23,10 +24,6 @@ export function stepOf(segment: string): Step {
     ([, key = "", single, double = ""]) => [key, single?.replaceAll("''", "'") ?? double] as const,
   );
   return { segment, name, keys };
-}
-
-export function localName(name: string): string {
-  return name.slice(name.indexOf(":") + 1);
 }
 
 /** Drops the module from each name, unless a sibling has the same local name. */

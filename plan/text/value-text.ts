@@ -11,9 +11,9 @@ export function counted(count: number, noun: string): string {
 const MOST_NAMES = 5;
 
 /** The first few names, and how many more there are: of a thousand devices nobody reads a line. */
-export function namesText(names: readonly string[]): string {
-  const more = names.length - MOST_NAMES;
-  return `${names.slice(0, MOST_NAMES).join(", ")}${more > 0 ? ` and ${String(more)} more` : ""}`;
+export function namesText(names: readonly string[], most: number = MOST_NAMES): string {
+  const more = names.length - most;
+  return `${names.slice(0, most).join(", ")}${more > 0 ? ` and ${String(more)} more` : ""}`;
 }
 
 /** Secrets by the beginning of their fingerprint, everything else as JSON. */

@@ -1,11 +1,11 @@
 /** The modules of a device, from its Capabilities. gNMI serves no module texts. */
 import type { JsonValue } from "../../codec/json/json-value.ts";
 import type { GnmiPathElem } from "../../codec/path/gnmi-path-text.ts";
+import { localName } from "../../model/path.ts";
 import type { CapabilityResponse, Model } from "../../proto/gnmi.ts";
 import type { AdvertisedModule, ModuleList } from "../capability.ts";
 import { ProviderErrorCode, isProviderError } from "../error.ts";
 import { deviceText } from "../transport/device-text.ts";
-import { localName } from "../../codec/gnmi/node-names.ts";
 import { MalformedReply } from "../../codec/gnmi/malformed-reply.ts";
 import { jsonOf, typedValueOf } from "./decode/update-value.ts";
 import { type GnmiSession, readEncoding, requestPath } from "./gnmi-session.ts";

@@ -2,7 +2,7 @@
 import { type JsonValue, formatJson, jsonObject } from "../../codec/json/json-value.ts";
 import type { GnmiPath, GnmiPathElem } from "../../codec/path/gnmi-path-text.ts";
 import { formatDiagnostic } from "../../model/diagnostic.ts";
-import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import { type InstancePath, formatInstancePath, localName } from "../../model/path.ts";
 import { findNode, hasChildren, segmentOf, walkNode } from "../../model/tree.ts";
 import { applyOperations } from "../../plan/compare/apply-operations.ts";
 import { secretReturnOf } from "../../plan/device/secrets/secret-rule.ts";
@@ -10,7 +10,6 @@ import { type GnmiChanges, type GnmiSet, type GnmiUpdate, renderGnmiSet } from "
 import type { SetRequest, Update } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { Change } from "../write.ts";
-import { localName } from "../../codec/gnmi/node-names.ts";
 import { type GnmiSession, pathStyle, requestPath, writeEncoding } from "./gnmi-session.ts";
 import { packSteps, pathCount } from "./set-limit.ts";
 

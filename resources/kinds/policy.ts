@@ -28,7 +28,7 @@ export function lengthBounds(prefix: string, from: number, to: number): Pick<Pre
   return { ...(hasGe && { ge: from }), ...(to !== (hasGe ? longest(prefix) : from) && { le: to }) };
 }
 
-function longest(prefix: string): number {
+export function longest(prefix: string): number {
   return ipVersionOf(prefix) === "ipv4" ? 32 : 128;
 }
 

@@ -1,8 +1,8 @@
 /** The parameters that the console keeps off the screen. */
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import { localName } from "../../model/path.ts";
 import { isSecretName } from "../../plan/device/secrets/possible-secrets.ts";
-import { localName } from "../../plan/review/path-words.ts";
 import { secretParameters } from "../../services/review/document-secrets.ts";
 import { UnknownProfileError } from "../devices/behaviour/profile-of.ts";
 import { secretTest, secretsKey } from "../plans/planning/secret-test.ts";

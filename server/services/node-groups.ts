@@ -4,7 +4,8 @@ import type { ServiceNode, ServiceNodeGroup } from "../../contract/api/services/
 import { digestOf } from "../../graph/canonical-json.ts";
 import { grouped } from "../../model/grouped.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
-import { type Step, keyWord, localName, pathSegments, pathWords, stepOf } from "../../plan/review/path-words.ts";
+import { localName } from "../../model/path.ts";
+import { type Step, keyWord, pathSegments, pathWords, stepOf } from "../../plan/review/path-words.ts";
 import { notFound } from "../request-error.ts";
 
 function byGroup(nodes: readonly ServiceNode[]): ReadonlyMap<string, readonly ServiceNode[]> {

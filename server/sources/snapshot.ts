@@ -2,7 +2,7 @@
 import type { RowDrop, SourceSnapshot } from "../../contract/api/sources/views.ts";
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
 import type { Labels, Variables } from "../../model/device-metadata.ts";
-import { someNames } from "../../services/inputs/outdated-reason.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 
 export interface SourceDevice extends Omit<SourceSnapshot["devices"][number], "labels" | "variables"> {
   readonly labels: Labels;
@@ -41,7 +41,7 @@ export function emptiedDevices(
     Array.isArray(list) ? list.length : 0;
   const empty = new Set(after.filter((device) => count(device) === 0).map(({ id }) => id));
   const emptied = before.filter((device) => empty.has(device.id) && count(device) >= SMALL_DROP);
-  const kind = `interfaces on ${someNames(emptied.map(({ name }) => name))}`;
+  const kind = `interfaces on ${namesText(emptied.map(({ name }) => name))}`;
   return emptied.length === 0 ? [] : [{ kind, before: emptied.reduce((sum, each) => sum + count(each), 0), after: 0 }];
 }
 

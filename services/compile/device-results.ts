@@ -1,4 +1,5 @@
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 import type { DeviceId } from "../desired-state.ts";
 
 export interface DeviceResult<T> {
@@ -32,6 +33,5 @@ export function byDevice<T>(results: readonly DeviceResult<T>[]): Result<Readonl
 }
 
 export function namesOf(names: readonly string[]): string {
-  const more = names.length - MAX_SHOWN;
-  return `${names.slice(0, MAX_SHOWN).join(", ")}${more > 0 ? ` and ${String(more)} more` : ""}`;
+  return namesText(names, MAX_SHOWN);
 }

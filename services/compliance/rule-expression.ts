@@ -2,7 +2,7 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type CelProblem, readCel } from "../compile/cel.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
-import type { StateValue } from "../health/condition.ts";
+import { type StateValue, isList } from "../health/condition.ts";
 
 export const EXPRESSION_FIELDS = ["where", "condition", "uniqueBy"] as const;
 
@@ -52,10 +52,6 @@ export function shownPart(value: StateValue, names: ReadonlySet<string>, isMembe
   const named = Object.entries(value).filter(([name]) => names.has(name));
   if (isMember && named.length === 0) return value;
   return Object.fromEntries(named.map(([name, each]) => [name, shownPart(each, names, true)]));
-}
-
-function isList(value: StateValue): value is readonly StateValue[] {
-  return Array.isArray(value);
 }
 
 /** Equal for equal values, whatever the order of their members. */

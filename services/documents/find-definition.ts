@@ -5,6 +5,7 @@
  */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { nearNames } from "../../model/near-names.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 import type { DefinitionState, ServiceState } from "../desired-state.ts";
 import type { DefinitionDocument, InstanceDocument } from "./document-types.ts";
 import { documentsOf } from "../instance-details.ts";
@@ -103,6 +104,5 @@ export function someOf(name: string, names: readonly string[]): string | undefin
   if (names.length === 0) return undefined;
   const near = nearNames(name, names);
   if (near.length > 0) return near.join(", ");
-  const more = names.length > MAX_SHOWN ? ` and ${String(names.length - MAX_SHOWN)} more` : "";
-  return `${names.slice(0, MAX_SHOWN).join(", ")}${more}`;
+  return namesText(names, MAX_SHOWN);
 }

@@ -72,6 +72,6 @@ export function shownValue(value: StateValue, condition: string): string {
   return `{${named.map(([name, each]) => `${name}: ${shownValue(each, condition)}`).join(", ")}}`;
 }
 
-function isList(value: StateValue): value is readonly StateValue[] {
+export function isList(value: StateValue): value is readonly StateValue[] {
   return Array.isArray(value);
 }

@@ -1,12 +1,19 @@
 /** A device's configuration from which nodes are taken away, and the references that each loss breaks. */
 import { treeFromItems } from "../../codec/items.ts";
 import { appendTo, getOrCreate } from "../../model/grouped.ts";
-import { formatInstancePath, formatSegment, listPathText, parentPathText, subtreeRoots } from "../../model/path.ts";
+import {
+  formatInstancePath,
+  formatSegment,
+  listPathText,
+  localName,
+  parentPathText,
+  subtreeRoots,
+} from "../../model/path.ts";
 import { type Children, type DataNode, type DataTree, hasChildren, pathText, segmentOf } from "../../model/tree.ts";
 import { type ValidationFinding, validateTree } from "../../model/validation/validate-tree.ts";
 import { leafInstances } from "../../plan/order/leaf-instances.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "../../plan/order/schema-references.ts";
-import { localName, pathSegments, stepOf } from "../../plan/review/path-words.ts";
+import { pathSegments, stepOf } from "../../plan/review/path-words.ts";
 import type { Referrers } from "../ownership/checks/referrers.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { ReferenceReason } from "./impact-step.ts";

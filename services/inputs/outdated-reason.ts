@@ -42,10 +42,3 @@ export function remedyCommand(
       return `tenure import ${devices.join(" ")}`;
   }
 }
-
-const SHOWN_NAMES = 5;
-
-export function someNames(names: readonly string[]): string {
-  const more = names.length - SHOWN_NAMES;
-  return `${names.slice(0, SHOWN_NAMES).join(", ")}${more > 0 ? ` and ${String(more)} more` : ""}`;
-}

@@ -1,12 +1,13 @@
 /** Compares what an instance was compiled from with the present devices and documents. */
 import { appendTo } from "../../model/grouped.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 import { FAMILIES, KINDS } from "../../resources/families.ts";
 import type { DefinitionWrite, DeviceId, ServiceState } from "../desired-state.ts";
 import type { UsedDocument } from "../instance-details.ts";
 import { CONFIG_PREFIX } from "../resources/resource-documents.ts";
 import { valueText } from "./input-log.ts";
 import { Inventory, type InventoryDevice } from "./inventory.ts";
-import { type OutdatedReason, someNames } from "./outdated-reason.ts";
+import type { OutdatedReason } from "./outdated-reason.ts";
 
 export interface PresentInputs {
   readonly inventory: Inventory;
@@ -154,5 +155,5 @@ function onDevices(
 ): OutdatedReason[] {
   if (names.length === 0) return [];
   const devices = [...names].sort();
-  return [{ ...reason, devices, message: `${text} ${someNames(devices)}` }];
+  return [{ ...reason, devices, message: `${text} ${namesText(devices)}` }];
 }

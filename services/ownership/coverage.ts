@@ -1,7 +1,8 @@
 /** How much of a device's configuration services own. */
 import { compareText } from "../../model/compare-text.ts";
 import { isConfigured } from "../../model/item.ts";
-import { localName, pathSegments, siblingNames, stepOf } from "../../plan/review/path-words.ts";
+import { localName } from "../../model/path.ts";
+import { pathSegments, siblingNames, stepOf } from "../../plan/review/path-words.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 
 /** Each node is in one class. */

@@ -3,6 +3,7 @@ import { compareText } from "../../model/compare-text.ts";
 import { type SelectableDevice, filterDevices, isSelector, selectDevices } from "../../model/device-selector.ts";
 import type { DesiredState, DeviceId, RevisionBody, ServiceState, ServiceWrite } from "../desired-state.ts";
 import type { InstanceDetails, InstanceInputs } from "../instance-details.ts";
+import { reasonsIn } from "../status.ts";
 import { basisOf } from "./basis.ts";
 
 export interface KnownDevice extends SelectableDevice {
@@ -60,7 +61,7 @@ export function serviceWithout(service: ServiceState, departure: Departure): Ser
   if (targets.length === 0) return undefined;
   const { details: before, status, ...rest } = service;
   const kept = new Set(targets);
-  const because = status.kind === "consistent" ? [] : status.because.filter(({ device }) => kept.has(device));
+  const because = reasonsIn(status).filter(({ device }) => kept.has(device));
   const details = detailsOn(before ?? {}, kept, departure);
   return {
     ...rest,

@@ -1,13 +1,9 @@
 /** Why each item changes, goes or stays: the lines a person reads before approving. */
 import type { Value } from "../../model/value.ts";
-import type { DeviceId, ExistedBefore, LinkRelation, Setter, Placement } from "../desired-state.ts";
+import type { DeviceId, ExistedBefore, LinkKey, LinkRelation, Placement, Setter } from "../desired-state.ts";
 
 /** An edge that keeps an item. */
-export interface Keeper {
-  readonly service: string;
-  readonly relation: LinkRelation;
-  readonly path: string;
-}
+export type Keeper = LinkKey;
 
 /** `repair`: it undoes an override, and no document asked for it. */
 export type Explanation = Reason & { readonly repair?: true };

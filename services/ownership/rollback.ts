@@ -33,7 +33,7 @@ import { wishOf } from "./device-wish.ts";
 import type { Proposal } from "./propose.ts";
 import { release } from "./draft/release.ts";
 import { retypeDevice, retypeWords } from "./retype.ts";
-import { judgedPaths, servicesNear, statusOf, statusesEqual } from "../status.ts";
+import { judgedPaths, reasonsIn, servicesNear, statusOf, statusesEqual } from "../status.ts";
 import { instancesEqual } from "./instance-differences.ts";
 import { documentsOf } from "../instance-details.ts";
 
@@ -344,7 +344,7 @@ function affectedServices(drafts: ReadonlyMap<DeviceId, DeviceDraft>): ReadonlyS
 }
 
 function wordsOf(service: ServiceState | undefined, of: (device: DeviceId) => boolean): readonly Inconsistency[] {
-  return service?.status.kind === "inconsistent" ? service.status.because.filter((each) => of(each.device)) : [];
+  return reasonsIn(service?.status).filter((each) => of(each.device));
 }
 
 /** A put makes an instance consistent unless its write says otherwise, even in words that were said before. */

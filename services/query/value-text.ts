@@ -1,4 +1,4 @@
-import type { StateValue } from "../health/condition.ts";
+import { type StateValue, isList } from "../health/condition.ts";
 
 /** For JSON. An integer beyond 2^53 becomes a decimal string. */
 export function jsonValue(value: StateValue): unknown {
@@ -19,8 +19,4 @@ export function valueKey(value: StateValue): string {
   if (isList(value)) return `[${value.map(valueKey).join()}]`;
   const members = Object.entries(value).map(([name, each]) => `${name}:${valueKey(each)}`);
   return `{${members.sort().join()}}`;
-}
-
-function isList(value: StateValue): value is readonly StateValue[] {
-  return Array.isArray(value);
 }

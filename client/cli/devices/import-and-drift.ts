@@ -18,8 +18,7 @@ import { waitForRun } from "../wait.ts";
 import { nestedDiff } from "../../../plan/review/nested-diff.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
 import { type TextLine, diffText, paragraphs } from "../../../plan/review/review-text.ts";
-import { counted } from "../../../plan/text/value-text.ts";
-import { someNames } from "../../../services/inputs/outdated-reason.ts";
+import { counted, namesText } from "../../../plan/text/value-text.ts";
 
 interface SelectionOptions {
   readonly all?: true;
@@ -116,7 +115,7 @@ async function outdatedHint(session: Session, devices: ReadonlySet<string>): Pro
     .map(({ name }) => name);
   return names.length === 0
     ? []
-    : [`Desired state is behind outdated services: ${someNames(names)}. Run: tenure service list`];
+    : [`Desired state is behind outdated services: ${namesText(names)}. Run: tenure service list`];
 }
 
 const SHOWN_OPERATIONS = 20;

@@ -1,7 +1,8 @@
 /** The outdated services in `service list` and `status`. */
 import type { ServiceView } from "../../../contract/api/services/views.ts";
 import { grouped } from "../../../model/grouped.ts";
-import { type OutdatedReason, remedyCommand, someNames } from "../../../services/inputs/outdated-reason.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import { type OutdatedReason, remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 import { linesText } from "../output/terminal-text.ts";
 
 const SHOWN_REASONS = 20;
@@ -11,7 +12,7 @@ export function outdatedText(services: readonly Pick<ServiceView, "name" | "outd
   const all = services.flatMap(({ name, outdated = [] }) => outdated.map((reason) => ({ name, reason })));
   if (all.length === 0) return "";
   const lines = [...grouped(all, ({ reason }) => reason.message)].map(
-    ([message, found]) => `  ${someNames(found.map(({ name }) => name))}: ${message}`,
+    ([message, found]) => `  ${namesText(found.map(({ name }) => name))}: ${message}`,
   );
   const more = lines.length - SHOWN_REASONS;
   return `\n${linesText([

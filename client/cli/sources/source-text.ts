@@ -8,7 +8,7 @@ import type {
 } from "../../../contract/api/sources/views.ts";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { grouped } from "../../../model/grouped.ts";
-import { someNames } from "../../../services/inputs/outdated-reason.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 
 const SHOWN_CHANGES = 10;
 
@@ -55,7 +55,7 @@ export function syncText(report: SyncReport): readonly string[] {
     `Read from ${source}: ${countsText(counts)}.`,
     ...having("add").map(({ device, changes }) => `+ ${device}: ${changes.join(", ")}`),
     ...having("update").flatMap(updateLines),
-    ...leftOut.map(({ reason, path, devices: names }) => `Not imported (${reason}): ${path} on ${someNames(names)}`),
+    ...leftOut.map(({ reason, path, devices: names }) => `Not imported (${reason}): ${path} on ${namesText(names)}`),
     ...noteLines(notes),
     ...having("failed").map(({ device, changes, error }) => `! ${[device, ...changes, error?.message].join(": ")}`),
     ...(preview && drops.length > 0
@@ -78,7 +78,7 @@ function updateLines({ device, changes }: DeviceChange): readonly string[] {
 }
 
 function planLines({ preview, services, plan: outcome, withdrawn, planError }: SyncReport): readonly string[] {
-  const names = someNames(services);
+  const names = namesText(services);
   const before = withdrawn === undefined ? [] : [`Withdrew plan ${withdrawn}, which was out of date.`];
   if (planError !== undefined)
     return [...before, ...errorLines(`The inventory is updated, but ${names} cannot be planned`, planError)];
@@ -96,7 +96,7 @@ function planLines({ preview, services, plan: outcome, withdrawn, planError }: S
 
 function noteLines(notes: readonly SourceNote[]): readonly string[] {
   return [...grouped(notes, ({ message }) => message)].map(([message, same]) => {
-    const names = someNames(same.map(({ device, service = "" }) => device ?? `service ${service}`));
+    const names = namesText(same.map(({ device, service = "" }) => device ?? `service ${service}`));
     return `${same[0]?.kind === "failed" ? "!" : "Note:"} ${names}: ${message}`;
   });
 }

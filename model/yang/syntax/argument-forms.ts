@@ -1,4 +1,5 @@
 /** The lexical form of each statement's argument (RFC 7950 section 14). */
+import { daysInMonth } from "../../values/instant.ts";
 
 const IDENTIFIER = "[A-Za-z_][A-Za-z0-9_.-]*";
 const NAME = `(?:${IDENTIFIER}:)?${IDENTIFIER}`;
@@ -63,7 +64,5 @@ export function unexpectedArgument(argument: string, form: ArgumentForm): string
 /** `argument` has the form YYYY-MM-DD. */
 function isCalendarDay(argument: string): boolean {
   const [year = 0, month = 0, day = 0] = argument.split("-").map(Number);
-  const leap = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
-  const days = month === 2 ? (leap ? 29 : 28) : [4, 6, 9, 11].includes(month) ? 30 : 31;
-  return day <= days;
+  return day <= daysInMonth(year, month);
 }

@@ -1,6 +1,6 @@
 /** PrefixList and RoutingPolicy. */
 import type { Capability, ResourceRequest } from "../../family.ts";
-import { ipVersionOf, splitPrefix } from "../../kinds/fields.ts";
+import { splitPrefix } from "../../kinds/fields.ts";
 import { named } from "../../kinds/kind.ts";
 import { addressBits, asPlain } from "../../kinds/notation.ts";
 import {
@@ -10,6 +10,7 @@ import {
   type PrefixListSpec,
   lengthBounds,
   lengthRange,
+  longest,
   policyKind,
   prefixListKind,
 } from "../../kinds/policy.ts";
@@ -70,10 +71,6 @@ function listNamed(parent: ConfigNode, name: string): ConfigNode {
 
 function meaningOf(entry: PrefixEntry | undefined): string {
   return entry === undefined ? "" : JSON.stringify([entry.prefix, lengthRange(entry)]);
-}
-
-function longest(prefix: string): number {
-  return ipVersionOf(prefix) === "ipv4" ? 32 : 128;
 }
 
 function matchTypeOf(entry: PrefixEntry): readonly [type: string, value: string] {

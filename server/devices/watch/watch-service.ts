@@ -108,33 +108,22 @@ export class WatchService {
   }
 }
 
+const CONNECTION_FIELDS: readonly (keyof WatchedDevice["record"])[] = [
+  "provider",
+  "host",
+  "port",
+  "credentials",
+  "hostKey",
+  "ssh",
+  "tls",
+  "providerOptions",
+  "chosenProfile",
+  "moduleSet",
+  "announcement",
+];
+
 /** Starting a watch again also changes the version, which retries failed subscriptions at once. */
 function versionOf({ record, watch }: WatchedDevice): string {
-  const {
-    provider,
-    host,
-    port,
-    credentials,
-    hostKey,
-    ssh,
-    tls,
-    providerOptions,
-    chosenProfile,
-    moduleSet,
-    announcement,
-  } = record;
-  const settings = [
-    provider,
-    host,
-    port,
-    credentials,
-    hostKey,
-    ssh,
-    tls,
-    providerOptions,
-    chosenProfile,
-    moduleSet,
-    announcement,
-  ];
+  const settings = CONNECTION_FIELDS.map((field) => record[field]);
   return digestOf(JSON.stringify([watch.since, settings])).slice(0, 12);
 }

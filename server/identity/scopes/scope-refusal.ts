@@ -2,7 +2,7 @@
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type RoleHolder, type ScopedRole, covers, rolesText, scopeFor } from "../../../model/scoped-roles.ts";
-import { someNames } from "../../../services/inputs/outdated-reason.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 import { withImpliedRoles } from "../caller.ts";
 import { type Reach, planReach } from "./reach.ts";
 
@@ -33,10 +33,10 @@ export async function scopeRefusal(store: GraphStore, who: ScopedActor, reach: R
     outside.set(id, `${device?.name ?? id}${service === undefined ? "" : ` (target of service ${service})`}`);
   }
   const reasons = [
-    ...(outside.size === 0 ? [] : [`which does not cover ${someNames([...outside.values()])}`]),
+    ...(outside.size === 0 ? [] : [`which does not cover ${namesText([...outside.values()])}`]),
     ...(reach.fleetWide.length === 0
       ? []
-      : [`but the role without a selector is needed for ${someNames([...new Set(reach.fleetWide)])}`]),
+      : [`but the role without a selector is needed for ${namesText([...new Set(reach.fleetWide)])}`]),
   ];
   return reasons.length === 0 ? undefined : `${scopeText(who)}, ${reasons.join("; ")}`;
 }

@@ -4,8 +4,9 @@ import type { RefreshServicesRequest, UpgradeServicesRequest } from "../../../co
 import type { SubmissionDocument } from "../../../contract/documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
-import { type OutdatedReason, remedyCommand, someNames } from "../../../services/inputs/outdated-reason.ts";
+import { type OutdatedReason, remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 import { isResource } from "../../../services/inputs/stored-text.ts";
 import { type ChangeContext, type ChangeRequest, startChange } from "../../changes/start-change.ts";
 import { badRequest, notFound } from "../../request-error.ts";
@@ -101,7 +102,7 @@ function selectorUnknown(name: string): Diagnostic {
 }
 
 function inputsUnknown(names: readonly string[]): Diagnostic {
-  const message = `left out, because an older release recorded no inputs: ${someNames(names)}. They may be outdated`;
+  const message = `left out, because an older release recorded no inputs: ${namesText(names)}. They may be outdated`;
   return warning("service-inputs-unknown", message, "put their files again, or refresh them by name");
 }
 

@@ -2,9 +2,10 @@
 import type { SourceNote } from "../../../contract/api/sources/views.ts";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
 import type { InventoryDevice } from "../../../services/inputs/inventory.ts";
-import { type OutdatedReason, remedyCommand, someNames } from "../../../services/inputs/outdated-reason.ts";
+import { type OutdatedReason, remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 import { outdatedReasons } from "../../../services/inputs/outdated.ts";
 import { readPresentInputs, writtenTargets } from "../../services/lifecycle/outdated-services.ts";
 import type { Binding } from "../source-files.ts";
@@ -51,7 +52,7 @@ export async function dueServices(
     if (service.paused) note(`outdated, but paused. Run: tenure service resume ${name}`);
     else if (inactive.length > 0)
       note(
-        `not planned, because that could contact ${someNames(inactive)}, which NetBox does not list as active. To plan it: tenure service refresh ${name}`,
+        `not planned, because that could contact ${namesText(inactive)}, which NetBox does not list as active. To plan it: tenure service refresh ${name}`,
       );
     else {
       const inputs = refreshed.map(({ reason, device }) => [

@@ -7,7 +7,7 @@ import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { someNames } from "../../../services/inputs/outdated-reason.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 import { startChange } from "../../changes/start-change.ts";
 import { waitForSubmission } from "../../changes/submission-state.ts";
 import { newSubmission } from "../../new-id.ts";
@@ -72,7 +72,7 @@ async function openPlan(
     repair: false,
   };
   const document = await context.store.documents.put(canonicalJson(refresh));
-  const title = `sync ${settings.name}: refresh ${someNames(due.services)}`.slice(0, 120);
+  const title = `sync ${settings.name}: refresh ${namesText(due.services)}`.slice(0, 120);
   await startChange(
     context,
     { kind: "put", document },

@@ -1,6 +1,7 @@
 /** Builds the parameters of an instance from the rows that belong to it. */
 import { grouped } from "../../../model/grouped.ts";
-import { entriesOf, isCollection } from "../document-text.ts";
+import { member } from "../../review/stored-json.ts";
+import { isCollection } from "../document-text.ts";
 import type { Unknown } from "./patterns.ts";
 import { type Row, rowKey } from "./tables.ts";
 
@@ -42,8 +43,4 @@ function typed(value: unknown, schema: unknown): unknown {
   const types = [member(schema, "type") ?? ["integer", "boolean", "string"]].flat();
   if (/^(?:0|-?[1-9]\d*)$/u.test(text) && (types.includes("integer") || types.includes("number"))) return BigInt(text);
   return /^(?:true|false)$/u.test(text) && types.includes("boolean") ? text === "true" : text;
-}
-
-function member(value: unknown, name: string): unknown {
-  return entriesOf(value).find(([key]) => key === name)?.[1];
 }

@@ -10,6 +10,7 @@ import type { Explanation } from "../../../../services/ownership/explanation.ts"
 import type { PutInstance } from "../../../../services/ownership/propose.ts";
 import { waitingConditions } from "../../../../services/resources/conditions.ts";
 import { effectMessages } from "../../../../services/resources/read-change.ts";
+import { reasonsIn } from "../../../../services/status.ts";
 import type { ChangedDevice, OfflineCompilation } from "../compile-offline.ts";
 import { linkMarks } from "../../../../services/exclusive/link-marks.ts";
 
@@ -80,8 +81,7 @@ export function serviceWarnings(compilation: OfflineCompilation): readonly Diagn
 }
 
 function unmetRequirements({ name }: PutInstance, { proposal }: OfflineCompilation): readonly Inconsistency[] {
-  const status = proposal.body.statuses.find(({ service }) => service === name)?.status;
-  return status?.kind === "inconsistent" ? status.because : [];
+  return reasonsIn(proposal.body.statuses.find(({ service }) => service === name)?.status);
 }
 
 function statusOf(change: PutInstance, compilation: OfflineCompilation): CompiledService["status"] {
