@@ -4,7 +4,7 @@ import { type DataSchemaNode, type ParentSchemaNode, type Schema, childSchemas }
 import { type DataNode, pathText, segmentOf } from "../model/tree.ts";
 import type { Value } from "../model/value.ts";
 import type { DataPlace } from "./data-findings.ts";
-import { appendTo } from "../model/grouped.ts";
+import { getOrCreate, grouped } from "../model/grouped.ts";
 
 /**
  * Where a node stands: the reader's own measure of the text, such as an offset, put into line and column only when
@@ -87,10 +87,7 @@ const indexes = new WeakMap<Schema | ParentSchemaNode, NameIndex>();
 
 /** Built once for each parent: a text names nodes in its own way, and joining names to an id costs more than a look. */
 function namesBelow(schema: Schema, parent: ParentSchemaNode | undefined): NameIndex {
-  const known = indexes.get(parent ?? schema);
-  if (known !== undefined) return known;
-  const index = new Map<string, DataSchemaNode[]>();
-  for (const child of childSchemas(schema, parent).values()) appendTo(index, child.name, child);
-  indexes.set(parent ?? schema, index);
-  return index;
+  return getOrCreate(indexes, parent ?? schema, () =>
+    grouped(childSchemas(schema, parent).values(), ({ name }) => name),
+  );
 }

@@ -32,7 +32,7 @@ import { schemaAlong } from "./schema-along.ts";
 import { type ActiveCases, activeCases, isSet, setSubtree } from "./compare/set-content.ts";
 import { isDemanded, smallestNode } from "./compare/smallest-node.ts";
 import { TreeDraft } from "./compare/tree-draft.ts";
-import { appendTo } from "../model/grouped.ts";
+import { appendTo, getOrCreate } from "../model/grouped.ts";
 
 export interface NarrowRequest {
   /** The side that gives way. */
@@ -252,12 +252,10 @@ class Narrowing {
 
   #levelOf(parent: InstancePath): Level {
     const text = formatInstancePath(parent);
-    const known = this.#levels.get(text);
-    if (known !== undefined) return known;
-    const cases = (tree: DataTree): ActiveCases => activeCases(childrenAt(tree, parent));
-    const level: Level = { from: cases(this.#from), to: cases(this.#to), switched: new Set() };
-    this.#levels.set(text, level);
-    return level;
+    return getOrCreate(this.#levels, text, () => {
+      const cases = (tree: DataTree): ActiveCases => activeCases(childrenAt(tree, parent));
+      return { from: cases(this.#from), to: cases(this.#to), switched: new Set() };
+    });
   }
 
   /** What this brings may refer to something that only `to` has. */

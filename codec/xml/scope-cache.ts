@@ -1,3 +1,4 @@
+import { getOrCreate } from "../../model/grouped.ts";
 import type { XmlScope } from "./xml-element.ts";
 
 /**
@@ -21,11 +22,7 @@ export class ScopeCache {
       if (outer.get(prefix) !== namespace) key += `${prefix}=${namespace}\u0000`;
     }
     if (key === "") return outer;
-    let inner = this.#inner.get(outer);
-    if (inner === undefined) {
-      inner = new Map();
-      this.#inner.set(outer, inner);
-    }
+    const inner = getOrCreate(this.#inner, outer, () => new Map());
     let scope = inner.get(key);
     if (scope === undefined) {
       scope = new Map([...outer, ...declared]);

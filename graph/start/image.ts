@@ -1,3 +1,4 @@
+import { getOrCreate } from "../../model/grouped.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import {
   type Change,
@@ -56,16 +57,9 @@ export function createImage(documents: DocumentStore, base: ImageBase = FROM_FIR
   const serviceOpen = new Map<string, string>();
   const definitionOpen = new Map<string, string>();
 
-  const table = (node: NodeName): Map<PropertyValue, Row> => {
-    const known = nodes.get(node) ?? new Map<PropertyValue, Row>();
-    nodes.set(node, known);
-    return known;
-  };
-  const edgeRows = (edge: EdgeName): Row[] => {
-    const known = edges.get(edge) ?? [];
-    edges.set(edge, known);
-    return known;
-  };
+  const table = (node: NodeName): Map<PropertyValue, Row> =>
+    getOrCreate(nodes, node, () => new Map<PropertyValue, Row>());
+  const edgeRows = (edge: EdgeName): Row[] => getOrCreate(edges, edge, () => []);
   const spanKey = (edge: SpanEdge, from: PropertyValue, to: PropertyValue) => `${edge} ${String(from)} ${String(to)}`;
   table("Meta").set("graph", {
     id: "graph",

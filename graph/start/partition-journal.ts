@@ -11,7 +11,7 @@ import type { JournalRecord } from "../journal/record.ts";
 import { type GraphImage, createImage } from "./image.ts";
 import { bodyOf, writeSetOfBody } from "./replay.ts";
 import type { SpillFile } from "./spill-file.ts";
-import { grouped } from "../../model/grouped.ts";
+import { appendTo, grouped } from "../../model/grouped.ts";
 
 export const DEVICE_NODES: readonly NodeName[] = ["Item", "Version", "Baseline", "BaselinePart"];
 export const DEVICE_EDGES: readonly EdgeName[] = ["deviceVersion", "owns", "dependsOn"];
@@ -44,9 +44,7 @@ export async function partitionJournal(
   const shared = createImage(documents, base && imageBaseOf(base.snapshot.body));
   const histories = new Map<string, DeviceHistory>();
   const setAside = async (device: string, part: DevicePart): Promise<void> => {
-    const history = histories.get(device) ?? [];
-    history.push(await spill.put(part));
-    histories.set(device, history);
+    appendTo(histories, device, await spill.put(part));
   };
   if (base !== undefined)
     await loadSnapshot(base.snapshot.body, documents, async (changes, device) => {

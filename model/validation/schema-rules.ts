@@ -2,6 +2,7 @@
  * What has to be checked below each schema node, worked out when data first reaches it. A walk over data looks at nodes
  * with rules only: most leafs have none, and whole subtrees without any are passed over.
  */
+import { getOrCreate } from "../grouped.ts";
 import { parseValue } from "../values/canonical-value.ts";
 import type {
   ChoiceSchema,
@@ -86,11 +87,7 @@ const known = { config: new WeakMap<Schema, LevelRules>(), all: new WeakMap<Sche
 
 /** The rules of the top level, and through them of everything below. The same object for the same schema. */
 export function rulesOf(schema: Schema, nodes: ValidatedNodes): LevelRules {
-  const cached = known[nodes].get(schema);
-  if (cached !== undefined) return cached;
-  const rules = new RuleCompiler(schema, nodes).level(undefined);
-  known[nodes].set(schema, rules);
-  return rules;
+  return getOrCreate(known[nodes], schema, () => new RuleCompiler(schema, nodes).level(undefined));
 }
 
 class RuleCompiler {

@@ -2,6 +2,7 @@
  * Operations that together replace one case of a choice by another. The device removes the old case at the first create of the new one
  * (RFC 7950, 7.9), so the nodes that go by themselves have to be shown there, wherever ordering puts it.
  */
+import { getOrCreate } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import { type ImpliedDelete, type Operation, withImplied } from "../operation.ts";
@@ -24,9 +25,7 @@ export function caseSwitches(schema: Schema, operations: readonly Operation[]): 
   for (const [index, operation] of operations.entries()) {
     if (operation.op !== "create") continue;
     for (const choice of choicesAlong(operation.path, schemaAlong(schema, operation.path))) {
-      const creates = byChoice.get(choice);
-      if (creates === undefined) byChoice.set(choice, new Set([index]));
-      else creates.add(index);
+      getOrCreate(byChoice, choice, () => new Set()).add(index);
     }
   }
   return carriers.map(([carrier, operation]) => {

@@ -2,6 +2,7 @@
  * Many edits on one tree at once. The codecs' single edits copy the children of every parent on the way, which is right for one edit and
  * quadratic for a plan on a long list; a draft copies each touched parent once and shares everything else with the tree it started from.
  */
+import { getOrCreate } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath, segmentKey } from "../../model/path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import {
@@ -196,13 +197,11 @@ class DraftChildren {
   }
 
   #order(id: string): ListOrder {
-    const known = this.#orders.get(id);
-    if (known !== undefined) return known;
-    const keys: string[] = [];
-    for (const [key, node] of this.#nodes) if (node.schema.id === id) keys.push(key);
-    const order = new ListOrder(keys);
-    this.#orders.set(id, order);
-    return order;
+    return getOrCreate(this.#orders, id, () => {
+      const keys: string[] = [];
+      for (const [key, node] of this.#nodes) if (node.schema.id === id) keys.push(key);
+      return new ListOrder(keys);
+    });
   }
 }
 

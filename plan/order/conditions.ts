@@ -2,6 +2,7 @@
  * Operations that wait for others because of a `when` (RFC 7950, 7.21.5). A device that carries them out one by one refuses a node whose
  * condition is not true yet, and deletes one whose condition is false by then: there is nothing left to delete.
  */
+import { getOrCreate } from "../../model/grouped.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import { type DataSchemaNode, type Schema, childSchemas } from "../../model/schema.ts";
 import { type DataNode, hasChildren } from "../../model/tree.ts";
@@ -85,15 +86,12 @@ const known = new WeakMap<DataSchemaNode, readonly LookedAt[]>();
 
 /** What the conditions of a node look at, besides the nodes that it stands in. Read once, since every plan on the schema asks again. */
 function looksOf(schema: Schema, node: DataSchemaNode): readonly LookedAt[] {
-  let looks = known.get(node);
-  if (looks === undefined) {
+  return getOrCreate(known, node, () => {
     const way = [node, ...ancestorsOf(node)].reverse();
-    looks = node.whens
+    return node.whens
       .flatMap(({ expression, context }) => lookedAt(expression, schema, context === "self" ? node : node.parent))
       .filter((look) => look.shared <= way.indexOf(look.node) || !way.includes(look.node));
-    known.set(node, looks);
-  }
-  return looks;
+  });
 }
 
 /** Finds what is looked at by the operations that may change it. */
@@ -135,7 +133,5 @@ class Watch {
 }
 
 function add<K, V>(map: Map<K, Set<V>>, key: K, value: V): void {
-  const set = map.get(key);
-  if (set === undefined) map.set(key, new Set([value]));
-  else set.add(value);
+  getOrCreate(map, key, () => new Set()).add(value);
 }

@@ -2,6 +2,7 @@
  * Which operations are about the same thing under two names: a leafref and the leaf it points at (RFC 7950, 9.9), an instance-identifier and
  * the node it names (9.13), and plain strings that a profile declares to be references although the schema does not say so.
  */
+import { getOrCreate } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import {
   type Children,
@@ -83,14 +84,12 @@ export class ReferenceReader {
   /** Does anything in the observed tree point at it? */
   isPointedAt(thing: string): boolean {
     const target = thing.slice(0, thing.indexOf(" "));
-    let found = this.#pointedAt.get(target);
-    if (found === undefined) {
+    const found = getOrCreate(this.#pointedAt, target, () => {
       const needing = this.#references.to(target).filter(({ targets }) => targets.get(target) === "needed");
-      found = new Set(
+      return new Set(
         needing.flatMap(({ leaf }) => [...leafInstances(this.#observed, leaf)].map(({ text }) => nameOf(target, text))),
       );
-      this.#pointedAt.set(target, found);
-    }
+    });
     return found.has(thing);
   }
 

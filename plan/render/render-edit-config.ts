@@ -5,6 +5,7 @@
 import { keysToXml, nodeToXml, valueToXml } from "../../codec/xml/data-to-xml.ts";
 import { type XmlAttribute, type XmlElement, textOf, xmlElement } from "../../codec/xml/xml-element.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 import {
   type InstancePath,
   type KeyValue,
@@ -90,12 +91,10 @@ class Renderer {
       const schema = schemas[index];
       if (schema === undefined) return;
       const key = segmentKey(segment);
-      let draft = siblings.get(key);
-      if (draft === undefined) {
+      const draft = getOrCreate(siblings, key, () => {
         const element = this.#wayElement(schema, segment);
-        draft = { schema, element, attributes: [], role: "way", children: new Map() };
-        siblings.set(key, draft);
-      }
+        return { schema, element, attributes: [], role: "way" as const, children: new Map() };
+      });
       if (index === operation.path.length - 1) this.#write(operation, draft, siblings, key);
       siblings = draft.children;
     }

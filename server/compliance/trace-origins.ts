@@ -1,5 +1,5 @@
 /** Walks back through the revisions that wrote a rule's nodes, until each violation is no longer one. */
-import { grouped } from "../../model/grouped.ts";
+import { appendTo, grouped } from "../../model/grouped.ts";
 
 /**
  * A node that counts towards a violation. It is one while its `group` has enough members: a node that fails a
@@ -77,9 +77,7 @@ function steps({ devices, writes, revision, oldest }: Trace): readonly (readonly
   for (const device of devices.keys())
     for (const each of writes.get(device) ?? []) {
       if (each > revision || each <= oldest) continue;
-      const others = written.get(each);
-      if (others === undefined) written.set(each, [device]);
-      else others.push(device);
+      appendTo(written, each, device);
     }
   return [...written].sort(([a], [b]) => b - a);
 }

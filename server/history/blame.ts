@@ -1,6 +1,7 @@
 import type { SubtreeQuery } from "../../contract/api/history/requests.ts";
 import type { BlameLine, ConfigurationNode } from "../../contract/api/history/views.ts";
 import { compareText } from "../../model/compare-text.ts";
+import { grouped } from "../../model/grouped.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
 import { parseDevicePath } from "../../services/edits/device-path.ts";
@@ -38,12 +39,7 @@ async function withCommits({ store }: RequestContext, lines: readonly BlameLine[
 
 /** Includes nodes that a service owns or depends on but that do not exist. */
 function blameLines(desired: DesiredDevice, path: string): readonly BlameLine[] {
-  const linksAt = new Map<string, DesiredDevice["links"][number][]>();
-  for (const link of desired.links) {
-    const at = linksAt.get(link.path);
-    if (at === undefined) linksAt.set(link.path, [link]);
-    else at.push(link);
-  }
+  const linksAt = grouped(desired.links, (link) => link.path);
   const absent = [...linksAt.keys()].filter((each) => !desired.items.has(each));
   return [...desired.items.keys(), ...absent]
     .filter((each) => isInSubtree(each, path))

@@ -2,6 +2,7 @@
  * Misbehaviour on request. A fault is addressed by the name of an operation and by which of its occurrences it hits, counted from the moment
  * it was installed, over all sessions. Everything else about a device (its quirks) is fixed when it starts.
  */
+import { getOrCreate } from "../../model/grouped.ts";
 import type { DatastoreName } from "../datastore/datastores.ts";
 import type { ErrorTag } from "../rpc-error.ts";
 
@@ -95,9 +96,7 @@ export class FaultTable {
   /** Resolves when the fault is released. */
   hold(id: string): Promise<void> {
     return new Promise((resolve) => {
-      const waiting = this.#held.get(id) ?? new Set();
-      waiting.add(resolve);
-      this.#held.set(id, waiting);
+      getOrCreate(this.#held, id, () => new Set()).add(resolve);
     });
   }
 

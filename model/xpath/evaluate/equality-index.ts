@@ -3,6 +3,7 @@
  * with does not. The filtered nodes are put under their values once, and each evaluation looks up instead of comparing,
  * so that constraints over long lists take linear time.
  */
+import { getOrCreate } from "../../grouped.ts";
 import { pathText } from "../../tree.ts";
 import { sortUnique } from "./document-order.ts";
 import type { XPathExpression } from "../expression.ts";
@@ -107,12 +108,7 @@ function belongsToNode(operand: Operand): operand is NodesOperand {
 function bucketsOf(equality: Equality, owner: XPathNode, candidates: () => readonly XPathNode[]): Buckets {
   const { document } = owner;
   const byOwner = document.memo(equality, () => new Map<XPathNode, Buckets>());
-  let buckets = byOwner.get(owner);
-  if (buckets === undefined) {
-    buckets = fill(equality, candidates());
-    byOwner.set(owner, buckets);
-  }
-  return buckets;
+  return getOrCreate(byOwner, owner, () => fill(equality, candidates()));
 }
 
 function fill({ path, probe }: Equality, candidates: readonly XPathNode[]): Buckets {

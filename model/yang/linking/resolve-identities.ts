@@ -1,4 +1,5 @@
 /** Identities of all linked modules with what derives from each (RFC 7950 section 7.18). */
+import { getOrCreate } from "../../grouped.ts";
 import type { Identity } from "../../schema.ts";
 import type { FeatureSet } from "./feature-set.ts";
 import { type Definition, type LinkedModule, findDefinition } from "./linked-module.ts";
@@ -41,9 +42,7 @@ export function resolveIdentities(
         continue;
       }
       const key = identityId(ancestor);
-      const set = derived.get(key) ?? new Set<string>();
-      set.add(id);
-      derived.set(key, set);
+      getOrCreate(derived, key, () => new Set()).add(id);
     }
   }
   const identities = new Map<string, Identity>();

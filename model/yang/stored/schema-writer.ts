@@ -3,6 +3,7 @@
  * place there; a node is an array of numbers. Each row of a table is a text within the text, so that only
  * the parts in use are ever parsed.
  */
+import { getOrCreate } from "../../grouped.ts";
 import type {
   CaseMembership,
   ChoiceSchema,
@@ -111,11 +112,7 @@ class SchemaWriter {
 
   #string(text: string | undefined): number {
     if (text === undefined) return 0;
-    const known = this.#stringPlaces.get(text);
-    if (known !== undefined) return known;
-    const place = this.#strings.push(text);
-    this.#stringPlaces.set(text, place);
-    return place;
+    return getOrCreate(this.#stringPlaces, text, () => this.#strings.push(text));
   }
 
   #list(packed: Packed): number {

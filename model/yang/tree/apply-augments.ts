@@ -1,4 +1,5 @@
 /** Top-level augments, across modules and onto what other augments added (RFC 7950 section 7.17). */
+import { appendTo, getOrCreate } from "../../grouped.ts";
 import { type DraftNode, stepId } from "./draft-node.ts";
 import type { TreeExpander } from "./expand-tree.ts";
 import type { SourceUnit } from "../linking/linked-module.ts";
@@ -32,11 +33,8 @@ export function applyAugments(
     const { statement, unit } = augment;
     const way = walkAbsolutePath(roots, argumentOf(statement), unit);
     if (way.kind === "ends") {
-      const here = waiting.get(way.at) ?? new Map<string, Augment[]>();
-      waiting.set(way.at, here);
-      const others = here.get(way.missing) ?? [];
-      here.set(way.missing, others);
-      others.push(augment);
+      const here = getOrCreate(waiting, way.at, () => new Map());
+      appendTo(here, way.missing, augment);
       continue;
     }
     const context = { scope: unit.scope, module: unit.module };

@@ -1,4 +1,5 @@
 /** PrefixList and RoutingPolicy. */
+import { grouped } from "../../../model/grouped.ts";
 import type { Capability, ResourceRequest } from "../../family.ts";
 import { splitPrefix } from "../../kinds/fields.ts";
 import { named } from "../../kinds/kind.ts";
@@ -99,12 +100,10 @@ function readEntry(item: ConfigNode): PrefixEntry | undefined {
 
 /** Junos tries only the entries with the longest prefix that contains a route, even if their lengths do not match. */
 function hiddenEntry(entries: readonly PrefixEntry[]): string | undefined {
-  const byBits = new Map<string, PrefixEntry[]>();
-  for (const entry of entries) {
+  const byBits = grouped(entries, (entry) => {
     const { address, length } = splitPrefix(entry.prefix);
-    const bits = addressBits(address).slice(0, length);
-    byBits.set(bits, [...(byBits.get(bits) ?? []), entry]);
-  }
+    return addressBits(address).slice(0, length);
+  });
   for (const [bits, inner] of byBits) {
     const ranges = inner.map(lengthRange);
     for (let shorter = 0; shorter < bits.length; shorter++) {

@@ -1,4 +1,5 @@
 /** Newer releases bind filters to subinterfaces in `/acl/interface`, older ones in the subinterface. */
+import { appendTo } from "../../../model/grouped.ts";
 import type { AclSpec } from "../../kinds/acl.ts";
 import { IP_VERSIONS } from "../../kinds/fields.ts";
 import { splitName } from "../../kinds/interface.ts";
@@ -28,9 +29,7 @@ export function bindingsByFilter(root: ConfigNode): Map<string, Binding[]> {
     for (const direction of ["in", "out"] as const)
       for (const version of IP_VERSIONS)
         for (const node of filtersAt(holder.at(`${direction}put`), version)) {
-          const list = bindings.get(`${version} ${node.key}`) ?? [];
-          list.push({ subinterface, direction, node });
-          bindings.set(`${version} ${node.key}`, list);
+          appendTo(bindings, `${version} ${node.key}`, { subinterface, direction, node });
         }
   return bindings;
 }

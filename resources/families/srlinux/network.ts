@@ -1,4 +1,5 @@
 /** Network instances: VRFs, and MAC-VRFs as VLANs. */
+import { appendTo } from "../../../model/grouped.ts";
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../family.ts";
 import { splitName } from "../../kinds/interface.ts";
 import type { VlanSpec, VrfSpec } from "../../kinds/network.ts";
@@ -71,9 +72,7 @@ export class Instances {
       const id = idInName(instance.key) ?? common(tags);
       if (id === undefined) continue;
       this.#ids.set(instance.key, id);
-      const claims = this.#claims.get(id) ?? [];
-      claims.push(instance.key);
-      this.#claims.set(id, claims);
+      appendTo(this.#claims, id, instance.key);
     }
   }
 

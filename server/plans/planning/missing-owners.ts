@@ -1,5 +1,6 @@
 /** Names the services that own what a device lacks. Drift plans have no proposal that would name them. */
 import type { OwnersDocument } from "../../../contract/documents.ts";
+import { appendTo } from "../../../model/grouped.ts";
 import { type Operation, operationPath } from "../../../plan/operation.ts";
 import type { DesiredDevice } from "../../../services/desired-state.ts";
 import { SortedPaths } from "../../../services/ownership/sorted-paths.ts";
@@ -7,12 +8,7 @@ import { SortedPaths } from "../../../services/ownership/sorted-paths.ts";
 /** Undefined if no service owns any node of the device. */
 export function ownersOf({ links }: DesiredDevice): OwnersDocument | undefined {
   const owners = new Map<string, string[]>();
-  for (const { relation, path, service } of links) {
-    if (relation !== "owns") continue;
-    const known = owners.get(path);
-    if (known === undefined) owners.set(path, [service]);
-    else known.push(service);
-  }
+  for (const { relation, path, service } of links) if (relation === "owns") appendTo(owners, path, service);
   if (owners.size === 0) return undefined;
   const sorted = [...owners].map(([path, services]) => [path, services.sort()] as const);
   return { format: "tenure-owners/1", owners: Object.fromEntries(sorted) };

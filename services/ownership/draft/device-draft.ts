@@ -3,6 +3,7 @@
  * reports the differences at the end.
  */
 import { byKey, compareText } from "../../../model/compare-text.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
 import { type Item, itemsEqual } from "../../../model/item.ts";
 import { type InstancePath, formatInstancePath, segmentKey } from "../../../model/path.ts";
 import type { Schema } from "../../../model/schema.ts";
@@ -204,12 +205,10 @@ export class DeviceDraft {
   }
 
   #orderEdit(listPath: string, setBy: Setter): OrderEdit {
-    const known = this.#orders.get(listPath);
-    if (known !== undefined) return known;
-    const present = this.item(listPath)?.item;
-    const edit = { keys: new Set(present?.kind === "order" ? present.order : []), setBy };
-    this.#orders.set(listPath, edit);
-    return edit;
+    return getOrCreate(this.#orders, listPath, () => {
+      const present = this.item(listPath)?.item;
+      return { keys: new Set(present?.kind === "order" ? present.order : []), setBy };
+    });
   }
 
   #settleOrder(listPath: string): void {
