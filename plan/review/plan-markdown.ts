@@ -1,9 +1,8 @@
 /** A whole plan as Markdown, within a length limit such as that of a pull request comment. */
 import { counted } from "../text/value-text.ts";
 import { markdownCode, markdownText } from "./markdown.ts";
-import { blockMarkdown, bullets, reviewMarkdown, warningsMarkdown } from "./review-markdown.ts";
-import { paragraphs } from "./review-text.ts";
-import type { FoldedWarning, PlanReview, ReviewBlock } from "./review.ts";
+import { diffLineText, paragraphs } from "./review-text.ts";
+import { CHANGE_MARKS, type FoldedWarning, type PlanReview, type ReviewBlock } from "./review.ts";
 
 export interface PlanDisplay {
   readonly plan: string;
@@ -155,4 +154,45 @@ function wholeChanges(block: ReviewBlock, part: ReviewBlock): number {
     if (kind !== "context") count += 1;
   }
   return (block.lines[part.lines.length]?.depth ?? -1) > open ? count - 1 : count;
+}
+
+/** Diff highlighters colour `!`, but not `~`. */
+const MARKS = { ...CHANGE_MARKS, update: "!" };
+
+function reviewMarkdown(title: string, { terms, blocks, foldedWarnings, summary }: PlanReview): readonly string[] {
+  return paragraphs([
+    [`## ${markdownText(title)}`],
+    bullets(terms),
+    ...blocks.flatMap(blockMarkdown),
+    warningsMarkdown(foldedWarnings),
+    [`**${markdownText(summary)}**`],
+  ]);
+}
+
+/** Its paragraphs. */
+function blockMarkdown(block: ReviewBlock): readonly (readonly string[])[] {
+  return [
+    [`### ${markdownText(block.cause === undefined ? block.title : `${block.title}: ${block.cause}`)}`],
+    markdownCode(
+      "diff",
+      block.lines.map((line) => diffLineText(line, MARKS[line.kind])),
+    ),
+    bullets(block.notes),
+  ];
+}
+
+function warningsMarkdown(warnings: readonly FoldedWarning[]): readonly string[] {
+  const lines = warnings.flatMap(({ text, details }) => [...bullets([text]), ...detailsElement(details)]);
+  return lines.length === 0 ? [] : ["### Warnings", "", ...lines];
+}
+
+/** Markdown is not rendered inside `summary`, so that holds no foreign text. */
+function detailsElement(details: readonly string[]): readonly string[] {
+  if (details.length === 0) return [];
+  const summary = `  <details><summary>${counted(details.length, "detail")}</summary>`;
+  return [summary, "", ...bullets(details).map((line) => `  ${line}`), "", "  </details>"];
+}
+
+function bullets(lines: readonly string[]): readonly string[] {
+  return lines.map((line) => `- ${markdownText(line.trim())}`);
 }

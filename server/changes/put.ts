@@ -2,22 +2,25 @@
 import { setImmediate } from "node:timers/promises";
 import type { ProposalFinding, SubmissionDocument } from "../../contract/documents.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import { isSelector, selectDevices } from "../../model/device-selector.ts";
+import { formatPlace } from "../../model/diagnostic.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
 import { emptyInstanceWarning } from "../../services/compile/empty-instance.ts";
-import type { CompileOptions } from "../../services/compile/prepare-instances.ts";
+import type { CompileOptions, PreparedInstance } from "../../services/compile/prepare-instances.ts";
 import { compileSubmission } from "../../services/compile/submission-stages.ts";
 import type { DesiredState } from "../../services/desired-state.ts";
 import { withOrigins } from "../../services/documents/origins.ts";
+import { writtenTargets } from "../../services/nested/nested-targets.ts";
+import { definitionsIn } from "../../services/nested/parts.ts";
 import { type Change, type PutInstance, proposeInSteps } from "../../services/ownership/propose.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
 import { literalWarnings } from "../services/service-secrets.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
 import { withEarlierOutput } from "./earlier-output.ts";
-import { linksElsewhere } from "./links-elsewhere.ts";
-import { narrowState, proposeNarrowly } from "./narrow-state.ts";
-import { withNestedBasis } from "./nested-basis.ts";
-import { selectorWarnings } from "./nested-warnings.ts";
+import { linksElsewhere, narrowState, proposeNarrowly } from "./narrow-state.ts";
 import { type PutChoice, type PutTerms, chooseChanges } from "./put-choice.ts";
+import { withNestedBasis } from "./put-definitions.ts";
 import { type PutDocuments, readDocuments } from "./put-documents.ts";
 import { putNotes } from "./put-notes.ts";
 import { allocatorFor, refuseShrunkPools } from "./put-pools.ts";
@@ -127,4 +130,39 @@ function emptyWarnings({ devices }: DesiredState, puts: readonly PutInstance[]):
     if (warning === undefined || device === undefined) return [];
     return [{ ...warning, severity: "warning", device, name: devices.get(device)?.name ?? device, path: "/" }];
   });
+}
+
+/** A selector of a nested definition that matches nothing in the whole inventory may be misspelt. Each is reported once. */
+function selectorWarnings(
+  prepared: readonly PreparedInstance[],
+  records: readonly DeviceRecord[],
+): readonly ProposalFinding[] {
+  const warnings: ProposalFinding[] = [];
+  const seen = new Set<string>();
+  for (const root of prepared) {
+    for (const { definition, document } of definitionsIn(root)) {
+      if (definition.nested === undefined || seen.has(document)) continue;
+      seen.add(document);
+      const record = records.find(({ name }) => name === root.instance.targets[0]?.name);
+      for (const rule of definition.nested) {
+        const targets = writtenTargets(rule.targets);
+        for (const { name, position } of targets.kind === "ok" ? targets.value : []) {
+          const selected = isSelector(name) ? selectDevices(name, records) : undefined;
+          const problem = selected?.kind === "error" ? selected.diagnostics[0] : undefined;
+          if (problem === undefined || record === undefined) continue;
+          const where = `${formatPlace({ kind: "source", position })}: targets of nested definition ${rule.definition.name}`;
+          const message = `${where}: ${problem.message}; expected ${problem.expected ?? "another selector"}`;
+          warnings.push({
+            device: record.id,
+            name: record.name,
+            path: "/",
+            code: problem.code,
+            severity: "warning",
+            message,
+          });
+        }
+      }
+    }
+  }
+  return warnings;
 }

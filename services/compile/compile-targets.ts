@@ -1,5 +1,7 @@
 /** Instances on all of their targets. What is wrong on many devices is said once. */
-import { type Diagnostic, type Result, failure } from "../../model/diagnostic.ts";
+import { compareText } from "../../model/compare-text.ts";
+import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import type { Allocator } from "../pools/allocator.ts";
 import { compileInstance } from "./compile-instance.ts";
 import type { Yield } from "./yield.ts";
 import type { DeviceId } from "../desired-state.ts";
@@ -10,7 +12,6 @@ import { sealYields } from "./secret-values.ts";
 import { addResources } from "../resources/add-resources.ts";
 import { type DeviceResult, byDevice } from "./device-results.ts";
 import { type CompileOptions, type InstanceTarget, type PreparedInstance, targetFor } from "./prepare-instances.ts";
-import { withAllocations } from "../pools/with-allocations.ts";
 import type { InstanceDetails } from "../instance-details.ts";
 import { hasAny, overParts } from "../nested/parts.ts";
 import { usedDefinitions } from "../nested/used-definitions.ts";
@@ -86,4 +87,38 @@ async function compileOnTargets(
     });
   }
   return byDevice(results);
+}
+
+/** What instances allocate does not depend on the order of their files. The puts keep the order of `prepared`. */
+async function withAllocations(
+  prepared: readonly PreparedInstance[],
+  allocator: Allocator | undefined,
+  compile: (prepared: readonly PreparedInstance[]) => Promise<Result<readonly PutInstance[]>>,
+): Promise<Result<readonly PutInstance[]>> {
+  if (allocator === undefined) return compile(prepared);
+  const compiled = await compile(
+    allocator.pools.size === 0 ? prepared : [...prepared].sort((a, b) => compareText(a.instance.name, b.instance.name)),
+  );
+  if (compiled.kind === "error") return failure(oncePerPool(compiled.diagnostics));
+  const puts = new Map(compiled.value.map((put) => [put.name, allocator.record(put)]));
+  return ok(
+    prepared.flatMap(({ instance }) => puts.get(instance.name) ?? []),
+    compiled.warnings,
+  );
+}
+
+/** Every rule, instance and device that uses a broken pool meets the same problem. */
+function oncePerPool(errors: readonly Diagnostic[]): readonly Diagnostic[] {
+  const seen = new Set<string>();
+  return errors.filter((error) => {
+    const problem = problemOf(error);
+    return problem === undefined || (!seen.has(problem) && seen.add(problem).size > 0);
+  });
+}
+
+function problemOf({ code, message, remedy }: Diagnostic): string | undefined {
+  // The remedy names the pool. A message has the device in front of it.
+  if (code === "unknown-pool" || code === "pool-exhausted") return remedy;
+  if (code === "pool-path") return /pool \S+ no device has.*/u.exec(message)?.[0];
+  return code === "pool-value" ? /service \S+ asks for.*/u.exec(message)?.[0] : undefined;
 }

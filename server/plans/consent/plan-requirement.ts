@@ -1,10 +1,16 @@
 /** The approvals that a plan needs, by the present labels and services. */
+import { treeFromItems } from "../../../codec/items.ts";
 import { type ApprovalPolicy, type DeviceInQuestion, requirementOf } from "../../../plan/approval/approval-policy.ts";
 import { type TouchedService, consentOf, hasOwnerRules } from "../../../plan/approval/team-consent.ts";
+import { compareGoal } from "../../../plan/device/compare-device.ts";
 import type { PlanDirection, PlanHeader } from "../../../plan/documents/plan-document.ts";
-import { planScope } from "../plan-scope.ts";
+import { classifyOperations } from "../../../plan/impact.ts";
+import { POLICY_CLASSES, type PolicyClass } from "../../../plan/operation.ts";
+import { effectMessages } from "../../../services/resources/read-change.ts";
+import { itemsAfter } from "../../validation-policy.ts";
+import { sectionFacts } from "../plan-document.ts";
+import { type DeviceInScope, type ScopeContext, planScope } from "../plan-scope.ts";
 import { devicesLackingChange } from "../unfinished-plans.ts";
-import { deviceImpact } from "./device-impact.ts";
 import { type ConsentContext, type PlanChanges, touchedServices } from "./touched-teams.ts";
 import { unknownStoredTeam } from "./unknown-team.ts";
 
@@ -46,4 +52,32 @@ export async function planRequirement(
     approval: requirementOf(policy, { direction, devices }, teams),
     ...(teams.length > 0 && { consent: teams }),
   };
+}
+
+/** The impact classes on one device. If it was not read, they come from the change of its desired configuration. */
+async function deviceImpact(
+  context: ScopeContext,
+  { device, section, writes, isDecommissioned }: DeviceInScope,
+): Promise<readonly PolicyClass[]> {
+  const { store } = context;
+  if (isDecommissioned) return ["whole-device", "delete"];
+  if (section !== undefined) {
+    const { impact } = await sectionFacts(store, section);
+    return POLICY_CLASSES.filter((each) => each in impact);
+  }
+  if (writes === undefined) return [];
+  const [record, desired] = [await store.device(device), await store.desiredDevice(device)];
+  if (record === undefined || desired === undefined) return POLICY_CLASSES;
+  const [schema, profile] = [await context.schemaOf(desired.moduleSet), context.profileOf?.(record)];
+  const before = treeFromItems(schema, itemsAfter(desired, undefined));
+  const after = treeFromItems(schema, itemsAfter(desired, writes));
+  if (before.kind === "error" || after.kind === "error") return POLICY_CLASSES;
+  const { operations } = compareGoal(after.value, before.value, { defaultsMode: "explicit", towards: "desired-state" });
+  if (operations.length === 0) return [];
+  const { sessionReset, wholeDevice } = profile?.quirks ?? {};
+  const rules = { managementPaths: [], sessionReset: new Set(sessionReset), wholeDevice: new Set(wholeDevice) };
+  const classes = new Set<PolicyClass>(classifyOperations(operations, rules).map(({ impact }) => impact));
+  if (effectMessages(profile, before.value, after.value).length > 0) classes.add("disruptive");
+  // Only a session shows the address and the user of management access, so any change may touch it.
+  return [...classes, "management-path"];
 }
