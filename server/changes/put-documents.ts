@@ -1,9 +1,11 @@
 /** The first stage of a put: reads its files, or the stored instances that it refreshes, and checks what they name. */
 import type { SubmissionDocument } from "../../contract/documents.ts";
+import { digestOf } from "../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { errorsOf, prepareSubmission } from "../../services/compile/submission-stages.ts";
+import { ruleErrors } from "../../services/compliance/rule-errors.ts";
 import type { DefinitionWrite, ServiceState } from "../../services/desired-state.ts";
 import type { DefinitionDocument } from "../../services/documents/document-types.ts";
 import { type Submission, readSubmission } from "../../services/documents/documents.ts";
@@ -13,16 +15,16 @@ import { refreshedTargets, submittedTargets, withRecordedTargets } from "../../s
 import type { PresentInputs } from "../../services/inputs/outdated.ts";
 import type { SubmittedInstance } from "../../services/inputs/same-output.ts";
 import type { VersionFields } from "../../services/inputs/stored-text.ts";
+import { type RuleContext, fleetOf } from "../compliance/rule-readers.ts";
 import { type DesiredNow, desiredNow } from "../devices/current-desired.ts";
 import { RefusedError } from "../refused-error.ts";
 import { definitionVersions } from "../services/lifecycle/definition-versions.ts";
+import { exportedInstanceText } from "../services/lifecycle/export-services.ts";
 import { readPresentInputs } from "../services/lifecycle/outdated-services.ts";
 import { storedInstanceText } from "../services/lifecycle/stored-instance.ts";
 import { readFiles } from "../services/read-files.ts";
 import { type CompileContext, collect, orRefuse, refusal } from "./compile-context.ts";
 import { definitionLibrary, definitionWrites, withOwnDocument } from "./put-definitions.ts";
-import { refuseUnexpected } from "./put-expectations.ts";
-import { refuseInvalidRules } from "./put-rules.ts";
 import { refuseNotImported, unknownTargets, withoutDecommissioned } from "./put-targets.ts";
 
 export interface DocumentSources {
@@ -140,4 +142,54 @@ function versionOf(
   const isNewest = version === definitions.get(definition.name)?.version;
   const follows = isNewest || (wanted === undefined && details?.inputs !== undefined);
   return follows && details?.inputs?.pinned !== true ? {} : { version };
+}
+
+type ExpectDiagnosticCode = "service-exists" | "service-changed";
+
+/** A put replaces a whole instance, so a form says which one its user has seen. `plan refresh` checks it again. */
+async function refuseUnexpected(
+  { expect = [] }: SubmissionDocument,
+  { history, store, present }: DocumentSources,
+): Promise<void> {
+  if (expect.length === 0) return;
+  const stored = new Map((await store.services()).map((each) => [each.name, each]));
+  const errors: Diagnostic[] = [];
+  for (const [name, digest] of new Map(expect.map((each) => [each.service, each.digest]))) {
+    const service = stored.get(name);
+    if (digest === (service && digestOf(await exportedInstanceText(history, service, present)))) continue;
+    errors.push({ severity: "error", places: [], ...mismatch(name, digest !== undefined, service !== undefined) });
+  }
+  if (errors.length > 0) throw refusal(errors);
+}
+
+function mismatch(name: string, existed: boolean, exists: boolean): Omit<Diagnostic, "severity" | "places"> {
+  if (!existed)
+    return {
+      code: "service-exists" satisfies ExpectDiagnosticCode,
+      message: `service ${name} already exists`,
+      remedy: "choose another name, or edit that service",
+    };
+  return {
+    code: "service-changed" satisfies ExpectDiagnosticCode,
+    message: `service ${name} was ${exists ? "changed" : "removed"} after this edit was started`,
+    ...(exists && { remedy: "open its form again and repeat the edit" }),
+  };
+}
+
+/**
+ * Checks compliance rules against the inventory and its models. An unchanged rule is not checked, so that a change of
+ * the inventory does not block the put of a whole directory.
+ */
+async function refuseInvalidRules(
+  context: RuleContext,
+  given: readonly DefinitionDocument[],
+  writes: readonly DefinitionWrite[],
+): Promise<void> {
+  const written = new Set(writes.map(({ name }) => name));
+  const rules = given.flatMap(({ name, compliance }) => (written.has(name) ? (compliance ?? []) : []));
+  if (rules.length === 0) return;
+  const { store } = context;
+  const { devices } = await fleetOf(context, await store.devices(), await store.currentRevision());
+  const errors: readonly Diagnostic[] = rules.flatMap((rule) => ruleErrors(rule, devices));
+  if (errors.length > 0) throw refusal(errors);
 }
