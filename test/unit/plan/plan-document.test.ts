@@ -267,7 +267,7 @@ describe("the text form", () => {
         Kept: net vrf x (required by service b; net vrf x y is also owned by service c; referenced by net z)
         Default value, set explicitly only in the desired configuration: net enabled true
 
-      Warning: r1: deletes net vrf old, which existed before service web.
+      Warning: r1: deletes net vrf old, which existed before service web. With onRemove: restore, a removal brings back what existed.
 
       Plan: 3 to create, 2 to update, 2 to delete on 1 device.
       "
