@@ -49,6 +49,14 @@ const step = fc.record({
   synced: fc.option(fc.constantFrom(...DEVICES), { freq: 2 }),
 });
 
+/** Case 301, which few random histories contain: an open plan's value is taken, and then left on a device. */
+const RESERVED_WHILE_OPEN = [
+  { change: { kind: "put" as const, name: "a", targets: ["r1"], keys: ["x"] }, wait: 3 },
+  { change: { kind: "put" as const, name: "b", targets: ["r2"], keys: ["x"] } },
+  { change: { kind: "remove" as const, name: "b" }, missedBy: ["r2"] },
+  { change: { kind: "put" as const, name: "c", targets: ["r3"], keys: ["x"] } },
+].map((each) => ({ wait: 0, reject: false, missedBy: [], synced: null, ...each }));
+
 async function planOf(lab: ServiceLab, given: Change): Promise<CompiledProposal> {
   if (given.kind === "put") return lab.compile(documents(customer(given.name, given.targets, { keys: given.keys })));
   if (given.kind === "resize") return lab.compile(documents(pool(1, given.to)));
@@ -159,6 +167,6 @@ test("no value is ever held twice or taken from a device that is behind, and onl
       await lab.store.close();
     }
   });
-  await fc.assert(history, { seed: testSeed(), numRuns: runCount(5, 50) });
+  await fc.assert(history, { seed: testSeed(), numRuns: runCount(5, 50) + 1, examples: [[RESERVED_WHILE_OPEN]] });
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
 });
