@@ -18,7 +18,7 @@ import { placeEntries, placedLists } from "./draft/placement.ts";
 import { release } from "./draft/release.ts";
 import { restoreNodes } from "./draft/restore-nodes.ts";
 import type { Explanation } from "./explanation.ts";
-import type { Change } from "./propose.ts";
+import type { Change } from "./change.ts";
 
 /** Whether a service is put whole on a device, overrides and drift included: in any case, or if it changes there. */
 export type Repair = "always" | "if-changed";

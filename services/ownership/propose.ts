@@ -7,9 +7,8 @@ import { compareText } from "../../model/compare-text.ts";
 import { grouped } from "../../model/grouped.ts";
 import type { Schema } from "../../model/schema.ts";
 import { type Steps, mapInSteps, withoutPauses } from "../../model/steps.ts";
-import type { InstanceDetails } from "../instance-details.ts";
 import { basisInSteps } from "./basis.ts";
-import type { Yield } from "../compile/yield.ts";
+import type { Change } from "./change.ts";
 import { type SubmittedYield, conflictsOf } from "./checks/conflicts.ts";
 import type {
   DefinitionWrite,
@@ -34,32 +33,7 @@ import { type DeviceRequest, type DeviceWish, type Effect, effectOf, wishOf } fr
 import { instancesEqual } from "./instance-differences.ts";
 import { type SubmissionCause, brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts";
 
-/** One instance of the submission, compiled on each target. */
-export interface PutInstance {
-  readonly kind: "put";
-  readonly name: string;
-  readonly definition: { readonly name: string; readonly version: string; readonly document: string };
-  /** Canonical JSON text. */
-  readonly parameters: string;
-  readonly yields: ReadonlyMap<DeviceId, readonly Yield[]>;
-  readonly details?: InstanceDetails;
-  /** Targets on which the instance keeps its present links and changes nothing. */
-  readonly waitingOn?: ReadonlySet<DeviceId>;
-  readonly position: SourcePosition;
-  /** It takes the links and the status of this instance, which the same submission removes. */
-  readonly renamedFrom?: string | undefined;
-  /** What its earlier document outputs besides its links. Repeating that is no request. */
-  readonly earlier?: ReadonlyMap<DeviceId, readonly ServiceLink[]>;
-  /** The revision that reverted its last put. */
-  readonly reverted?: number | undefined;
-}
-export interface RemoveInstance {
-  readonly kind: "remove";
-  readonly name: string;
-  /** Its nodes stay, without an owner. */
-  readonly keep?: true | undefined;
-}
-export type Change = PutInstance | RemoveInstance;
+export type { Change, PutInstance, RemoveInstance } from "./change.ts";
 
 export interface Proposal {
   readonly body: RevisionBody;

@@ -9,7 +9,7 @@ import { type DeviceChange, isUnder } from "./apply-changes.ts";
 import { type DeviceDraft, optionalValuesEqual } from "./draft/device-draft.ts";
 import { requirementText } from "./draft/list-order.ts";
 import { linkedNode } from "./link-index.ts";
-import type { Change } from "./propose.ts";
+import type { Change } from "./change.ts";
 
 type Drafts = ReadonlyMap<DeviceId, DeviceDraft>;
 export type SubmissionCause = Extract<StatusCause, { readonly kind: "submission" }>;

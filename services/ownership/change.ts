@@ -1,0 +1,31 @@
+import type { SourcePosition } from "../../model/diagnostic.ts";
+import type { Yield } from "../compile/yield.ts";
+import type { DeviceId, ServiceLink } from "../desired-state.ts";
+import type { InstanceDetails } from "../instance-details.ts";
+
+/** One instance of the submission, compiled on each target. */
+export interface PutInstance {
+  readonly kind: "put";
+  readonly name: string;
+  readonly definition: { readonly name: string; readonly version: string; readonly document: string };
+  /** Canonical JSON text. */
+  readonly parameters: string;
+  readonly yields: ReadonlyMap<DeviceId, readonly Yield[]>;
+  readonly details?: InstanceDetails;
+  /** Targets on which the instance keeps its present links and changes nothing. */
+  readonly waitingOn?: ReadonlySet<DeviceId>;
+  readonly position: SourcePosition;
+  /** It takes the links and the status of this instance, which the same submission removes. */
+  readonly renamedFrom?: string | undefined;
+  /** What its earlier document outputs besides its links. Repeating that is no request. */
+  readonly earlier?: ReadonlyMap<DeviceId, readonly ServiceLink[]>;
+  /** The revision that reverted its last put. */
+  readonly reverted?: number | undefined;
+}
+export interface RemoveInstance {
+  readonly kind: "remove";
+  readonly name: string;
+  /** Its nodes stay, without an owner. */
+  readonly keep?: true | undefined;
+}
+export type Change = PutInstance | RemoveInstance;
