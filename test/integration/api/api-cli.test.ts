@@ -288,7 +288,7 @@ describe("services", () => {
         ],
         wishes: [{ device: R1.id, name: "r1", wish: "a" }],
         statuses: [],
-        body: "b",
+        body: "b".repeat(64),
       }),
     );
     const preview = api.cli("service", "remove", "mtu", "--preview");
