@@ -6,7 +6,13 @@ import type { Difference } from "../../plan/documents/difference.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
 import { withOrigins } from "../../services/documents/origins.ts";
 import { type PresentInputs, presentInputs } from "../../services/inputs/outdated.ts";
-import { type SubmittedInstance, hasSameDocument, hasSameOutput, restated } from "../../services/inputs/same-output.ts";
+import {
+  type SubmittedInstance,
+  hasSameDocument,
+  hasSameOutput,
+  hasSameSettings,
+  restated,
+} from "../../services/inputs/same-output.ts";
 import type { Repair, Repairs } from "../../services/ownership/apply-changes.ts";
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import type { PutInstance } from "../../services/ownership/propose.ts";
@@ -70,7 +76,8 @@ export async function chooseChanges(documents: PutDocuments, terms: PutTerms): P
       continue;
     }
     const isLastPut = revert?.last?.name === name && hasSameOutput(each, revert.last, inputs);
-    if (isLastPut && !isRepaired(name)) {
+    // A new description, team or `onRemove` is stored, but does not bring back a removed service or a name.
+    if (isLastPut && !isRepaired(name) && (!service || former || hasSameSettings(each, revert.last))) {
       note(choice.notCorrected, name, revert);
       continue;
     }

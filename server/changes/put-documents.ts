@@ -58,8 +58,8 @@ export async function readDocuments(context: CompileContext, submission: Submiss
   await refuseUnexpected(submission, sources);
   const { definitions, instances: all } = await parseDocuments(submission, sources);
   const isDirectory = submission.directories !== undefined || submission.repair !== undefined;
-  const live = isDirectory ? await withoutDecommissioned(history, all) : { instances: all, warnings: [] };
   const services = new Map((await store.services()).map((each) => [each.name, each]));
+  const live = isDirectory ? await withoutDecommissioned(history, all, services) : { instances: all, warnings: [] };
   const pending = pendingRenames(live.instances, services);
   const renames = orRefuse(pending);
   const stored = withNewNames(services, renames);

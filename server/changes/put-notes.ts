@@ -30,7 +30,7 @@ export async function putNotes(
   const unchanged = instances.filter(({ written }) => !put.has(written.name));
   const theirs = [...new Set(unchanged.flatMap(({ targets }) => targets))];
   const unread = theirs.filter((id) => !planned.has(id)).length;
-  const { left, undone } = overrides(documents, proposal);
+  const { left, undone } = overrides(documents, choice, proposal);
   // The section of a device that is read lists its drift.
   const drift = choice.notCorrected.filter(
     ({ devices: [id = ""] = [], reason }) => reason === "unreadable" || !planned.has(id),
@@ -57,6 +57,7 @@ type Override = Inconsistency & { readonly service: string };
 /** The unmet requirements of submitted services that earlier revisions caused: those that stay, and those that a write ends. */
 function overrides(
   { instances, stored }: PutDocuments,
+  { reverted }: PutChoice,
   { body }: Proposal,
 ): { readonly left: readonly Override[]; readonly undone: readonly Override[] } {
   const statuses = new Map(body.statuses.map(({ service, status }) => [service, status]));
@@ -74,8 +75,10 @@ function overrides(
     const isWritten = ({ device, path, insert }: Inconsistency): boolean =>
       written.has(linkedNode({ device, path: insert ? listPathText(path) : path }));
     const named = (reason: Inconsistency): Override => ({ ...reason, service });
+    // What the service's own put left unmet is no override.
+    const ownPut = reverted.has(service) ? undefined : stored.get(service)?.revision;
     return {
-      left: after.filter(({ revision }) => revision !== 0 && revision !== stored.get(service)?.revision).map(named),
+      left: after.filter(({ revision }) => revision !== 0 && revision !== ownPut).map(named),
       undone: before.filter((each) => !staying.has(linkedNode(each)) && isWritten(each)).map(named),
     };
   });

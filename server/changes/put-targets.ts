@@ -49,11 +49,12 @@ function decommissionedTarget({ name, decommissionedAt = 0 }: DeviceRecord, posi
 
 /**
  * Leaves out the targets that mean only devices from which the instance was taken by decommissioning them, and the
- * instances that have no other. A document that newly names such a device stays an error.
+ * instances that ended so. A document that newly names such a device, or leaves a stored service no other, stays an error.
  */
 export async function withoutDecommissioned(
   history: GraphStore,
   instances: readonly InstanceDocument[],
+  stored: ReadonlyMap<string, unknown>,
 ): Promise<{ readonly instances: readonly InstanceDocument[]; readonly warnings: readonly Diagnostic[] }> {
   const former = await decommissioned(history);
   if (former.length === 0) return { instances, warnings: [] };
@@ -62,14 +63,16 @@ export async function withoutDecommissioned(
   const remaining: InstanceDocument[] = [];
   for (const instance of instances) {
     const targets: Target[] = [];
+    const names = [instance.name, instance.renamedFrom?.name ?? instance.name];
     for (const target of instance.targets) {
       const gone =
         inventory.resolve(target.name, []).length > 0 ? [] : former.filter((each) => selects(target.name, each));
-      const device = await firstTargeted(history, gone, [instance.name, instance.renamedFrom?.name ?? instance.name]);
+      const device = await firstTargeted(history, gone, names);
       if (device === undefined) targets.push(target);
       else warnings.push({ ...decommissionedTarget(device, target.position), severity: "warning" });
     }
     if (targets.length > 0) remaining.push({ ...instance, targets });
+    else if (names.some((name) => stored.has(name))) remaining.push(instance);
   }
   return { instances: remaining, warnings };
 }

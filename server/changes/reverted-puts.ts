@@ -5,13 +5,16 @@
 import type { SubmissionDocument } from "../../contract/documents.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { RevisionFacts } from "../../plan/documents/revision-facts.ts";
 import type { ServiceState } from "../../services/desired-state.ts";
-import { isSubmitted } from "../../services/documents/origins.ts";
+import { type SubmittedFiles, isSubmitted } from "../../services/documents/origins.ts";
 import { revisionFacts } from "../history/revision-facts.ts";
 import { readHeader } from "../plans/plan-document.ts";
 import { planContents } from "../plans/stored-plan.ts";
+import { readFiles } from "../services/read-files.ts";
 import type { DocumentSources } from "./put-documents.ts";
 
 export interface RevertedPut {
@@ -46,8 +49,10 @@ export function revertFinder(sources: DocumentSources): Finder {
         last?.revision ?? (await getOrCreate(ends, at, () => history.serviceEnds({ revision }))).get(name);
       const cause = written ? await getOrCreate(facts, written, () => revisionFacts(history, written)) : undefined;
       origin = last?.details?.origin ?? origin;
-      if (cause === undefined || ![...REVERTS, ...NEUTRAL].includes(cause.kind))
-        return decision && at && (await lastListed(name, origin, decision)) ? { decision, last, at } : undefined;
+      if (cause === undefined || ![...REVERTS, ...NEUTRAL].includes(cause.kind)) {
+        const revert = decision && at ? { decision, last, at } : undefined;
+        return revert && (await lastListed(name, origin, revert)) ? revert : undefined;
+      }
       if (REVERTS.includes(cause.kind)) decision ??= cause;
       at = cause.revision - 1;
       if (at < ((await history.prunedAt())?.revision ?? 0)) return undefined;
@@ -59,21 +64,46 @@ export function revertFinder(sources: DocumentSources): Finder {
 /** False once a put of the origin found that the file agrees with the revert. A later difference is a new request. */
 function lastListing({
   history,
-}: DocumentSources): (name: string, origin: string | undefined, revert: RevisionFacts) => Promise<boolean> {
-  const read = (digest: string): Promise<string> => history.documents.getText(digest);
-  const listed = async (origin: string | undefined, since: string): Promise<ReadonlySet<string> | undefined> => {
-    const plans = (await history.plans([PlanState.applied, PlanState.partial])).filter(({ opened }) => opened > since);
-    for (const { plan } of plans.sort((a, b) => b.opened.localeCompare(a.opened))) {
-      const { submission } = await planContents(history, plan);
-      const put = submission?.kind === "put" ? submission.document : undefined;
-      if (!put || !isSubmitted(await readFormat<SubmissionDocument>(read, put, "tenure-submission/1"), origin))
-        continue;
-      const { notCorrected = [] } = await readHeader(history, plan.digest);
-      return new Set(notCorrected.flatMap(({ service, reason }) => (reason === "revert" ? service : [])));
+}: DocumentSources): (name: string, origin: string | undefined, revert: RevertedPut) => Promise<boolean> {
+  let applied: Promise<readonly PlanView[]> | undefined;
+  const puts = new Map<string, Promise<LaterPut | undefined>>();
+  return async (name, origin, { decision: { time = "" }, last }) => {
+    applied ??= history
+      .plans([PlanState.applied, PlanState.partial])
+      .then((plans) => plans.toSorted((a, b) => b.opened.localeCompare(a.opened)));
+    for (const { plan, opened } of await applied) {
+      if (opened <= time) break;
+      const put = await getOrCreate(puts, plan.plan, () => laterPut(history, plan));
+      // Without `prune`, a put does not look at a service whose file is still deleted.
+      if (put && isSubmitted(put.files, origin) && (last ?? put.hasSeen(name))) return put.listed.has(name);
     }
-    return undefined;
+    return true;
   };
-  const known = new Map<string, ReturnType<typeof listed>>();
-  return async (name, origin, { time = "" }) =>
-    (await getOrCreate(known, `${time} ${origin ?? ""}`, () => listed(origin, time)))?.has(name) ?? true;
+}
+
+interface LaterPut {
+  readonly files: SubmittedFiles;
+  readonly hasSeen: (service: string) => boolean;
+  /** The services that it left as they were, although their documents differ. */
+  readonly listed: ReadonlySet<string>;
+}
+
+async function laterPut(history: GraphStore, plan: PlanView["plan"]): Promise<LaterPut | undefined> {
+  const { submission } = await planContents(history, plan);
+  if (submission?.kind !== "put") return undefined;
+  const read = (digest: string): Promise<string> => history.documents.getText(digest);
+  const files = await readFormat<SubmissionDocument>(read, submission.document, "tenure-submission/1");
+  const { notCorrected = [] } = await readHeader(history, plan.digest);
+  let defined: ReadonlySet<string> | undefined;
+  const names = (): ReadonlySet<string> => {
+    const parsed = readFiles(files.files);
+    return new Set(parsed.kind === "ok" ? parsed.value.instances.map(({ name }) => name) : []);
+  };
+  return {
+    files,
+    hasSeen: (service) => files.prune === true || (defined ??= names()).has(service),
+    listed: new Set(
+      notCorrected.flatMap(({ service, reason }) => (["revert", "paused"].includes(reason) ? service : [])),
+    ),
+  };
 }

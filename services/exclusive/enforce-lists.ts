@@ -14,13 +14,20 @@ interface Claim {
   readonly link: ServiceLink;
 }
 
-/** Needs a draft with all links of the submission, and all its yields on the device. Returns the conflicts. */
+/**
+ * Needs a draft with all links of the submission, and all its yields on the device. `staying` has, by service, the
+ * foreign entries that are overrides. Returns the conflicts.
+ */
 export function enforceLists(
   draft: DeviceDraft,
   yields: readonly Yield[],
   explain: Explanation[],
+  staying: ReadonlyMap<string, ReadonlySet<string>>,
 ): readonly Diagnostic[] {
-  const claims = claimsOf(draft, yields).map((claim) => ({ ...claim, foreign: foreignEntriesOf(draft, claim.link) }));
+  const claims = claimsOf(draft, yields).map((claim) => ({
+    ...claim,
+    foreign: foreignEntriesOf(draft, claim.link).filter((path) => staying.get(claim.link.service)?.has(path) !== true),
+  }));
   const conflicts = claims.flatMap(({ by, foreign }) => conflictsWith(draft, by, foreign, yields));
   if (conflicts.length > 0) return conflicts;
   for (const { link, foreign } of claims) {

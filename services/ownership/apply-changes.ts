@@ -9,14 +9,14 @@ import type { Removal } from "../instance-details.ts";
 import { unmetRequirement } from "../status.ts";
 import { keyProblems } from "./checks/key-references.ts";
 import { structuralOverrides } from "./checks/overrides.ts";
-import { assertYields } from "./draft/assert-yields.ts";
+import { assertYields, needsNode } from "./draft/assert-yields.ts";
 import { deleteNodes } from "./draft/delete-nodes.ts";
 import { type DeviceDraft, linkText, linksEqual } from "./draft/device-draft.ts";
-import { keepNodes } from "./draft/keep-nodes.ts";
+import { keepNodes, withAncestors } from "./draft/keep-nodes.ts";
 import { type ComparedOutput, NOTHING_OVERRIDDEN, type Overridden, compareOutput } from "./draft/overridden.ts";
 import { placeEntries, placedLists } from "./draft/placement.ts";
 import { release } from "./draft/release.ts";
-import { restoreNodes } from "./draft/restore-nodes.ts";
+import { isAsBefore, restoreNodes } from "./draft/restore-nodes.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Change } from "./change.ts";
 
@@ -58,7 +58,7 @@ export function changesOn(
       ? []
       : { change, put, before, yields };
   });
-  // An output that moves from one service to another is not new.
+  // An output that moves from one service to another is not new, unless that one had another output for the node.
   const givenUp = grouped(
     here.flatMap(({ before, yields }) => {
       const paths = new Set(yields.map(({ text }) => text));
@@ -67,7 +67,8 @@ export function changesOn(
     ({ path }) => path,
   );
   return here.map(({ change, put, before, yields }) => {
-    const taken = yields.flatMap(({ text }) => givenUp.get(text) ?? []);
+    const own = new Set(ownedIn(before).map(({ path, implied }) => !implied && path));
+    const taken = yields.flatMap(({ text }) => (own.has(text) ? [] : (givenUp.get(text) ?? [])));
     const compared = repairs
       ? compareOutput(draft, yields, ownedIn([...before, ...(put?.earlier?.get(device) ?? []), ...taken]))
       : { requested: ownedIn(yields), lists: placedLists(yields), overridden: NOTHING_OVERRIDDEN };
@@ -136,16 +137,32 @@ export function applyChanges(draft: DeviceDraft, changes: readonly DeviceChange[
     keepNodes(draft, links, explain, removal === "keep" ? "on-remove-keep" : removal);
     return [];
   });
-  release(draft, released, explain);
+  // `keep` and `restore` win over another service of the submission that releases the same node.
+  const spared = new Set(
+    ended.flatMap(({ links, removal }) => {
+      const owned = removal ? ownedIn(links).filter(needsNode) : [];
+      if (removal !== "restore") return [...withAncestors(owned)];
+      return owned.flatMap((link) => (isAsBefore(draft, link) ? link.path : []));
+    }),
+  );
+  release(
+    draft,
+    released.filter(({ path }) => !spared.has(path)),
+    explain,
+  );
   const effective = changes.flatMap(effectiveYields);
-  const refused = [...keyProblems(draft, effective), ...enforceLists(draft, effective, explain)];
+  const staying = new Map(changes.map(({ service, held }) => [service, held.roots]));
+  const refused = [...keyProblems(draft, effective), ...enforceLists(draft, effective, explain, staying)];
   if (refused.length > 0) return { errors: refused, explanations: [], writers };
   const errors = placeEntries(
     draft,
     changes.flatMap(({ yields }) => yields),
     (service) => ({ kind: "service", service }),
     explain,
-    new Set(changes.flatMap(({ held }) => [...held.positions])),
+    {
+      held: new Set(changes.flatMap(({ held }) => [...held.positions])),
+      changed: new Set(changes.flatMap(({ service, requested }) => (requested.length > 0 ? service : []))),
+    },
   );
   const overrides = structuralOverrides(draft, explain);
   for (const each of overrides) writers.set(each.path, each.service);

@@ -185,6 +185,28 @@ describe("case 360: reverts", () => {
     expect(mtuOn(device)).toBeUndefined();
   });
 
+  test("a new onRemove is stored while the revert stands, and a put without --prune does not end a revert", async () => {
+    const [device] = await site.imported(["k1"]);
+    const lab = new DirectoryLab(site, "k");
+    await lab.write("one.yaml", ...ruled("k-one", ["k1"], [mtu(1500)]));
+    await lab.put();
+    await lab.write("one.yaml", ...ruled("k-one", ["k1"], [mtu(9000)]));
+    await lab.apply("plan", "revert", (await lab.put()).plan);
+    await lab.write("one.yaml", ...ruled("k-one", ["k1"], [mtu(9000)], { onRemove: "keep" }));
+    expect((await lab.put()).text).toMatch(/onRemove keep.*mtu is 1500, not 9000, since revision \d+ \(revert\)/su);
+
+    const [definition = {}, service = {}] = ruled("k-one", ["k1"], [mtu(9000)], { onRemove: "keep" });
+    await lab.write("one.yaml", definition);
+    await lab.apply("plan", "revert", (await lab.put()).plan);
+    await lab.apply("service", "put", lab.path);
+    expect((await lab.put()).header.notCorrected).toMatchObject([{ service: "k-one", reason: "revert" }]);
+    await lab.write("one.yaml", definition, service);
+    await lab.apply("service", "put", lab.path);
+    await lab.write("one.yaml", definition);
+    expect((await lab.put()).text).toContain("remove service k-one");
+    expect(mtuOn(device)).toBe("1500");
+  });
+
   test("a changed file is refused while it lacks what the revert restored", async () => {
     await site.imported(["j1"]);
     const lab = new DirectoryLab(site, "j");

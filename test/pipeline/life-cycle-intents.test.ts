@@ -85,6 +85,24 @@ test.each([
   expect(text.includes("With onRemove: restore")).toBe(onRemove === "delete");
 });
 
+test.each([
+  ["keep", "9000"],
+  ["restore", "1400"],
+])("onRemove: %s holds for a node that another removed service shares", async (onRemove, after) => {
+  const name = `shared-${onRemove}`;
+  const [device] = await site.imported([name], WITH_MTU);
+  const lab = new DirectoryLab(site, name);
+  const [one, two] = [
+    ruled(`${name}-1`, [name], [mtu(9000)], { onRemove }),
+    ruled(`${name}-2`, [name], [mtu(9000), { path: "/vlans/vlan[id=7]" }]),
+  ];
+  await lab.write("all.yaml", ...one, ...two);
+  await lab.put();
+  await lab.write("all.yaml", ...one.slice(0, 1));
+  await lab.put();
+  expect([mtuOn(device), device.configXml("running").includes("<id>7</id>")]).toEqual([after, false]);
+});
+
 test("cases 367, 368: a decommissioned device blocks nothing, and taking it out of the files is no change", async () => {
   await site.imported(["c1", "c2"], {
     modules: SMALL_MODULES,
@@ -107,6 +125,9 @@ test("cases 367, 368: a decommissioned device blocks nothing, and taking it out 
   expect(plan.text).toMatch(/ports\.yaml:\d+:\d+: device c2 was decommissioned/u);
   await lab.write("ports.yaml", port("both", ["c1"]));
   expect((await lab.put()).header.revisionBody).toBeUndefined();
+  await lab.write("ports.yaml", port("both", ["c2"]));
+  expect(await lab.refusedPut()).toContain("device c2 was decommissioned");
+  await lab.write("ports.yaml", port("both", ["c1"]));
   await lab.write("late.yaml", port("late", ["c2"]));
   expect(await lab.refusedPut()).toContain("device c2 was decommissioned");
 });

@@ -47,7 +47,7 @@ function ownersOf(draft: DeviceDraft, path: string): readonly ServiceLink[] {
   return draft.linksAt(path).filter((link) => link.relation === "owns" && needsNode(link));
 }
 
-function withAncestors(links: readonly ServiceLink[]): ReadonlySet<string> {
+export function withAncestors(links: readonly ServiceLink[]): ReadonlySet<string> {
   const paths = new Set<string>();
   for (const { path } of links)
     for (let at = path; at !== "/" && !paths.has(at); at = parentPathText(at)) paths.add(at);

@@ -51,7 +51,8 @@ export function compareOutput(
     const link = links.get(each.text)?.find((one) => isRepeated(draft, each, one));
     if (link === undefined) changed.push(each);
     const differing = link === undefined ? [] : differences(draft, link);
-    if (differing.length > 0) outputs.add(each.text);
+    // An exclusive list still loses the entries that leave the document.
+    if (differing.length > 0 && each.exclusive === undefined) outputs.add(each.text);
     for (const path of differing) roots.add(path);
     for (const path of differing.length > 0 && !each.absent ? missingEntries(draft, each) : []) deleted.add(path);
   }

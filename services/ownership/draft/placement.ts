@@ -17,19 +17,26 @@ interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
 const MAX_PASSES = 16;
 const SHOWN_ENTRIES = 12;
 
-/** Returns the errors: missing anchors, and positions that cannot all hold. The blocks with a `held` id are not moved. */
+interface PlacementTerms {
+  /** Ids of the blocks that are not moved. */
+  readonly held?: ReadonlySet<string>;
+  /** The services whose output changes. */
+  readonly changed?: ReadonlySet<string>;
+}
+
+/** Returns the errors: missing anchors, and positions that cannot all hold. */
 export function placeEntries(
   draft: DeviceDraft,
   yields: readonly Yield[],
   setterOf: (service: string) => Setter,
   explain: Explanation[],
-  held: ReadonlySet<string> = new Set(),
+  { held, changed }: PlacementTerms = {},
 ): readonly Diagnostic[] {
   keepLastEntries(draft);
   const all = blocksOf(yields);
   const blocks = all.flatMap((block) => {
     const keys = block.keys.filter((key) => draft.item(entryPath(block.list, key)) !== undefined);
-    return held.has(block.id) || keys.length === 0 ? [] : { ...block, keys };
+    return held?.has(block.id) === true || keys.length === 0 ? [] : { ...block, keys };
   });
   const errors = blocks.flatMap((block) => anchorError(draft, block) ?? []);
   if (errors.length > 0) return errors;
@@ -43,7 +50,7 @@ export function placeEntries(
     open = blocks.filter((block) => !isBlockPlaced(draft.order(block.list), block));
   }
   for (const block of blocks) explainMove(draft, block, explain);
-  for (const block of all) record(draft, block);
+  for (const block of all) record(draft, block, changed?.has(block.service) === true);
   return [...new Set(open.map(({ list }) => list))].map((list) => conflict(draft, list, blocks));
 }
 
@@ -122,10 +129,10 @@ export function positionsOf({ list, keys, insert }: ListBlock): ReadonlyMap<stri
 }
 
 /** Stores the required positions on the service's links. */
-function record(draft: DeviceDraft, block: ListBlock): void {
+function record(draft: DeviceDraft, block: ListBlock, isChanged: boolean): void {
   const isOwn = ({ service, relation }: ServiceLink): boolean => service === block.service && relation === "owns";
   // Before release 0.5, links had no listed position. That alone is no reason to write them again.
-  const isSettled = block.insert.where === "listed" && wasPlaced(draft, block) === true;
+  const isSettled = !isChanged && block.insert.where === "listed" && wasPlaced(draft, block) === true;
   for (const [path, insert] of positionsOf(block)) {
     if (isSettled && draft.ownersBefore(path).some((each) => isOwn(each) && each.insert === undefined)) continue;
     const link = draft.linksAt(path).find(isOwn);

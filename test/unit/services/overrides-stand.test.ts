@@ -105,3 +105,26 @@ test("a service that another one overrode does not take the node back, and does 
   story.put({ name: "a", rules: [mtu("9000"), described("b")] }, { name: "b", rules: [mtu("1400"), servers("x")] });
   expect(story.item(at.mtu("e1"))).toMatch(/^1400, set by b/u);
 });
+
+test("a changed value is written, also if a service of the same put gives up that value", () => {
+  const story = begin(mtu("9000"), described("a")).putOne("b", mtu("1400"));
+  story.put({ name: "a", rules: [described("a")] }, { name: "b", rules: [mtu("9000")] });
+  expect([story.item(at.mtu("e1")).split(",")[0], reasons(story, "b")]).toEqual(["9000", []]);
+});
+
+test("an adopted entry leaves an exclusive list while an override in it stays", () => {
+  const only = (...ids: readonly string[]): StoryRule[] => ids.map((id) => ({ path: at.vlan(id), exclusive: true }));
+  const story = begin(described("a")).import("r1", { set: [[at.vlanName("7"), "old"]] });
+  story.putOne("a", ...only("6", "7")).import("r1", { set: [[at.vlan("8")]] });
+  const overridden = reasons(story, "a");
+  story.putOne("a", ...only("6"));
+  expect(["7", "8"].map((id) => story.paths().includes(at.vlan(id)))).toEqual([false, true]);
+  expect(reasons(story, "a")).toEqual(overridden);
+});
+
+test("an order that was stored without positions gets them with the next change, so that its override stands", () => {
+  const story = begin({ path: at.dns("x") }, { path: at.dns("y") }, described("a"));
+  story.putOne("a", servers("x", "y"), described("b"));
+  story.import("r1", { remove: [at.dns("x")], set: [[at.dns("x")]] });
+  expect(order(story.putOne("a", servers("x", "y"), described("c")))).toBe("y,x");
+});
