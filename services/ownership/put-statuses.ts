@@ -42,8 +42,17 @@ export function decisionFinder(
   changes: readonly Change[],
   onDevices: ReadonlyMap<DeviceId, readonly DeviceChange[]>,
 ): SubmissionCause["decisions"] {
+  const roots = new Set(
+    [...onDevices].flatMap(([id, all]) => all.flatMap(({ held }) => [...held.roots].map((path) => `${id} ${path}`))),
+  );
+  // A reason also stands for the overridden subtree that it lies in.
   const reasons = grouped(
-    changes.flatMap(({ name }) => reasonsIn(services.get(name)?.status)),
+    changes.flatMap(({ name }) =>
+      reasonsIn(services.get(name)?.status).flatMap((each) => [
+        each,
+        ...subtreeRoots(each.path).flatMap((path) => (roots.has(`${each.device} ${path}`) ? { ...each, path } : [])),
+      ]),
+    ),
     linkedNode,
   );
   const reverts = new Map(changes.map((change) => [change.name, change.kind === "put" ? change.reverted : undefined]));

@@ -5,7 +5,7 @@
 import { exclusionsEqual, widerExclusion } from "../../../model/exclusive-list.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { itemsEqual } from "../../../model/item.ts";
-import { formatInstancePath, isWithin } from "../../../model/path.ts";
+import { formatInstancePath, isWithin, subtreeRoots } from "../../../model/path.ts";
 import { sameText } from "../../../model/value.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
 import type { Yield } from "../../compile/yield.ts";
@@ -56,6 +56,10 @@ export function compareOutput(
     for (const path of differing) roots.add(path);
     for (const path of differing.length > 0 && !each.absent ? missingEntries(draft, each) : []) deleted.add(path);
   }
+  // The service need not own the entry in which it had a node.
+  const lost = new Set(earlier.flatMap(({ absent, path }) => (absent || draft.item(path) ? [] : subtreeRoots(path))));
+  for (const each of lost.size === 0 ? [] : changed)
+    for (const path of missingEntries(draft, each)) if (path !== each.text && lost.has(path)) deleted.add(path);
   // Writing one node of a deleted entry would create a part of it.
   for (const { text, absent } of deleted.size === 0 ? [] : changed)
     if (absent !== true && isWithin(text, deleted)) outputs.add(text);

@@ -128,3 +128,19 @@ test("an order that was stored without positions gets them with the next change,
   story.import("r1", { remove: [at.dns("x")], set: [[at.dns("x")]] });
   expect(order(story.putOne("a", servers("x", "y"), described("c")))).toBe("y,x");
 });
+
+test.each([
+  ["changed", [mtu("9100")]],
+  ["added", [mtu("9000"), described("a")]],
+  ["replacing", [described("a")]],
+])("%s: a leaf does not create a part of a deleted entry that the service does not own", (_name, rules) => {
+  const story = begin(mtu("9000")).import("r1", { remove: [at.interface("e1")] });
+  const { revision } = story;
+  expect(story.putOne("a", ...rules).paths()).not.toContain(at.interface("e1"));
+  expect(reasons(story, "a")).toEqual(rules.map(({ path }) => `${path} ${revision}`).sort());
+});
+
+test("a changed value is written where only its leaf was deleted", () => {
+  const story = begin(mtu("9000")).import("r1", { remove: [at.mtu("e1")] });
+  expect(story.putOne("a", mtu("9100")).item(at.mtu("e1"))).toMatch(/^9100/u);
+});
