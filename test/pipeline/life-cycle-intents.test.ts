@@ -98,6 +98,7 @@ test.each([
   ];
   await lab.write("all.yaml", ...one, ...two);
   await lab.put();
+  expect(await lab.tenure(0, "service", "show", `${name}-1`)).toContain(`\nonRemove ${onRemove}\n`);
   await lab.write("all.yaml", ...one.slice(0, 1));
   await lab.put();
   expect([mtuOn(device), device.configXml("running").includes("<id>7</id>")]).toEqual([after, false]);

@@ -182,6 +182,7 @@ function serviceText(detail: ServiceDetail): string {
     `targets ${sortNaturally(detail.targets, String).join(", ")}`,
     ...selectorLines(detail),
     ...(detail.team === undefined ? [] : [`team ${detail.team}`]),
+    ...(detail.onRemove === undefined ? [] : [`onRemove ${detail.onRemove}`]),
     ...(detail.origin === undefined ? [] : [`origin ${detail.origin}`]),
     ...(detail.file === undefined || detail.file.endsWith("/") ? [] : [`file ${detail.file}`]),
     `parameters ${JSON.stringify(detail.parameters)}`,

@@ -131,6 +131,7 @@ export const serviceView = z
     definition: z.object({ name: z.string(), version: z.string() }),
     targets: strings.describe("Device names."),
     team: z.string().optional().describe("A group of the approval policy."),
+    onRemove: z.enum(["keep", "restore"]).optional(),
     status: serviceStatus,
     families: z
       .record(z.string(), z.object({ name: z.string(), version: z.int() }))
