@@ -16,7 +16,7 @@ import { keepNodes, withAncestors } from "./draft/keep-nodes.ts";
 import { type ComparedOutput, NOTHING_OVERRIDDEN, type Overridden, compareOutput } from "./draft/overridden.ts";
 import { placeEntries, placedLists } from "./draft/placement.ts";
 import { release } from "./draft/release.ts";
-import { isAsBefore, restoreNodes } from "./draft/restore-nodes.ts";
+import { restoreNodes } from "./draft/restore-nodes.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Change } from "./change.ts";
 
@@ -142,7 +142,7 @@ export function applyChanges(draft: DeviceDraft, changes: readonly DeviceChange[
     ended.flatMap(({ links, removal }) => {
       const owned = removal ? ownedIn(links).filter(needsNode) : [];
       if (removal !== "restore") return [...withAncestors(owned)];
-      return owned.flatMap((link) => (isAsBefore(draft, link) ? link.path : []));
+      return owned.flatMap(({ path, existedBefore }) => (existedBefore ? path : []));
     }),
   );
   release(

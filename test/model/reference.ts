@@ -273,9 +273,11 @@ function written(
     for (const [place, value] of Object.entries(output)) {
       const device = deviceOf(place);
       const isLeftOut = inputs.paused.has(device) || (inputs.down.has(device) && !changedDevices.includes(device));
-      const isHandedOver = owners(before, place).some(
-        (other) => before.services[other]!.output[place] === value && !owners(after, place).includes(other),
-      );
+      const isHandedOver =
+        !(place in own) &&
+        owners(before, place).some(
+          (other) => before.services[other]!.output[place] === value && !owners(after, place).includes(other),
+        );
       const isNew = own[place] !== value && !isHandedOver && (isRepaired(name) || undone[place] !== value);
       const isWritten = isNew || (isRepaired(name) && !isLeftOut);
       if (isWritten || before.nodes[place] === value) wanted.push([place, value]);

@@ -3,7 +3,7 @@ import { sameText } from "../../../model/value.ts";
 import type { ServiceLink } from "../../desired-state.ts";
 import type { Explanation } from "../explanation.ts";
 import { itemValue, needsNode } from "./assert-yields.ts";
-import { type DeviceDraft, optionalValuesEqual } from "./device-draft.ts";
+import type { DeviceDraft } from "./device-draft.ts";
 
 /**
  * Takes links that were already taken out of the draft, and returns those whose nodes the service created. A leaf gets
@@ -26,9 +26,4 @@ export function restoreNodes(
     explain.push({ kind: "set", device, path, service, before, after });
   }
   return ended.filter(({ existedBefore }) => existedBefore === undefined);
-}
-
-export function isAsBefore(draft: DeviceDraft, { path, existedBefore }: ServiceLink): boolean {
-  const item = draft.item(path)?.item;
-  return item !== undefined && existedBefore !== undefined && optionalValuesEqual(itemValue(item), existedBefore.value);
 }
