@@ -70,7 +70,7 @@ function lastListing({
   return async (name, origin, { decision: { time = "" }, last }) => {
     applied ??= history
       .plans([PlanState.applied, PlanState.partial])
-      .then((plans) => plans.toSorted((a, b) => b.opened.localeCompare(a.opened)));
+      .then((plans) => [...plans].sort((a, b) => b.opened.localeCompare(a.opened)));
     for (const { plan, opened } of await applied) {
       if (opened <= time) break;
       const put = await getOrCreate(puts, plan.plan, () => laterPut(history, plan));
