@@ -266,7 +266,7 @@ async function onTemporal(folder: string, { temporalStorage, role }: WorldOption
 
 async function inProcess(folder: string, { skipsPauses = false }: WorldOptions): Promise<Host> {
   // Loading the server takes a second, which the other worlds do not need.
-  const { startEngine, startInProcess } = await import("./engine/in-process.ts");
+  const { UI_URL, startEngine, startInProcess } = await import("./engine/in-process.ts");
   const running = startEngine();
   const needsServer = (): never => {
     throw new Error('This needs a Temporal server. Start the world with engine: "temporal".');
@@ -274,7 +274,12 @@ async function inProcess(folder: string, { skipsPauses = false }: WorldOptions):
   running.engine.skipsPauses = skipsPauses;
   Object.assign(process.env, CREDENTIALS_ENV);
   return {
-    temporal: new Proxy({} as World["temporal"], { get: needsServer }),
+    temporal: {
+      uiUrl: UI_URL,
+      get address() {
+        return needsServer();
+      },
+    },
     start: () => startInProcess(folder, running),
     restartTemporal: needsServer,
     idle: () => running.engine.idle(1000),

@@ -37,11 +37,7 @@ async function apply({ plan, digest }) {
 
 describePeer("console", missingChromium, () => {
   beforeAll(async () => {
-    site = await startSite({
-      engine: "temporal",
-      actor: "operator1",
-      config: { approval: { author: "may-not-approve" } },
-    });
+    site = await startSite({ actor: "operator1", config: { approval: { author: "may-not-approve" } } });
     approver = rawApi({ dataFolder: site.folder, actor: "approver1" });
     browser = await launchChromium();
     page = await signIn(approver);

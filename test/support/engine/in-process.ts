@@ -18,6 +18,9 @@ import type { ActivityWorker } from "./activity.ts";
 import { connectionTo } from "./connection.ts";
 import { Engine } from "./engine.ts";
 
+/** The server puts it in links. Nothing is there. */
+export const UI_URL = "http://temporal.invalid";
+
 const engines = new Map<string | undefined, Engine>();
 let started = 0;
 
@@ -36,7 +39,7 @@ Worker.create = async (options) =>
 const noSync = (): Promise<void> => Promise.resolve();
 
 /** This process does not lose power. */
-export const UNSYNCED_FILES: FileOperations = {
+const UNSYNCED_FILES: FileOperations = {
   ...realFiles,
   openForWriting: async (path) => ({ ...(await realFiles.openForWriting(path)), sync: noSync }),
   syncFolder: noSync,
@@ -78,7 +81,16 @@ export async function startInProcess(dataFolder: string, { engine, address }: Ru
   };
   const monitor = { metrics: new Registry(), checks: new Map() };
   const base = { connection: engine as never };
-  const context: RoleContext = { dataFolder, config, temporal: { address }, registry, logger, monitor, base, closers };
+  const context: RoleContext = {
+    dataFolder,
+    config,
+    temporal: { address, ui: UI_URL },
+    registry,
+    logger,
+    monitor,
+    base,
+    closers,
+  };
   try {
     const server = await startServer(context, UNSYNCED_FILES);
     const devices = await deviceWorkers(context, { ...server, link: localLink(dataFolder), sites: [] });
