@@ -1,5 +1,6 @@
 /** The in-process engine itself: what the other tests in this folder rely on. */
 import { expect, onTestFinished, test } from "vitest";
+import { startEngine } from "../support/engine/in-process.ts";
 import { type Site, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 import { runInProcess } from "../support/run-cli.ts";
 
@@ -30,4 +31,12 @@ test("a plan outlives a restart of the server, and ends partial if a device is d
   await down.stop();
   expect(await site.apply(plan)).toMatchObject({ state: "partial" });
   expect(mtuOn(up)).toBe("9000");
+});
+
+test("a workflow task that fails is reported when the engine stops", async () => {
+  const running = startEngine();
+  const start = { workflowId: "w", workflowType: "absent", taskQueue: "q", args: [] };
+  const end = await new Promise((resolve) => running.engine.start(start, undefined, resolve));
+  expect(end).toMatchObject({ kind: "failed" });
+  await expect(running.stop()).rejects.toThrow(/workflow task of w failed.*absent/u);
 });

@@ -232,6 +232,22 @@ describePeer("console", missingChromium, () => {
     await page.getByLabel("Theme").selectOption("system");
   });
 
+  test("case 360: the service page and the overview list an override, with its comment as text", async () => {
+    const [device] = await site.imported(["shut1"]);
+    await apply(await mtuPlan("shut", ["shut1"]));
+    device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    await apply(await site.createPlan({ devices: ["shut1"], direction: "accept", comment: "<b>drops</b> frames" }));
+    const row = /eth0 mtu\s+shut1\s+9000\s+1400\s+revision \d+\s+operator1\s+<b>drops<\/b> frames/u;
+    await page.goto("services/shut");
+    await expectText(card("Overridden nodes"), row);
+    await expectText(card("Overridden nodes"), "--repair shut");
+    await expectText(card("Overridden nodes"), "set parameters.mtu: 1400");
+    await expectAccessible("service-overrides");
+    await page.goto("");
+    await expectText(card("Overridden nodes"), row);
+    await expectAccessible("overview-overrides");
+  });
+
   // Last: the first user ends the unverified names that the other tests use.
   test("a viewer signs in with a token, gets no buttons, and is signed out by its revocation", async () => {
     await site.imported(["access3"]);
@@ -247,21 +263,5 @@ describePeer("console", missingChromium, () => {
     expect(await page.getByRole("main").getByRole("button").count()).toBe(0);
     await site.api.delete(`/tokens/${id}`);
     await page.getByLabel("Personal token").waitFor();
-  });
-
-  test("case 360: the service page and the overview list an override, with its comment as text", async () => {
-    const [device] = await site.imported(["shut1"]);
-    await apply(await mtuPlan("shut", ["shut1"]));
-    device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
-    await apply(await site.createPlan({ devices: ["shut1"], direction: "accept", comment: "<b>drops</b> frames" }));
-    const row = /eth0 mtu\s+shut1\s+9000\s+1400\s+revision \d+\s+operator1\s+<b>drops<\/b> frames/u;
-    await page.goto("services/shut");
-    await expectText(card("Overridden nodes"), row);
-    await expectText(card("Overridden nodes"), "--repair shut");
-    await expectText(card("Overridden nodes"), "set parameters.mtu: 1400");
-    await expectAccessible("service-overrides");
-    await page.goto("");
-    await expectText(card("Overridden nodes"), row);
-    await expectAccessible("overview-overrides");
   });
 });
