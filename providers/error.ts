@@ -143,7 +143,3 @@ export function lockOwner(error: ProviderError): number | undefined {
     ?.text.trim();
   return text !== undefined && /^\d{1,10}$/u.test(text) ? Number(text) : undefined;
 }
-
-export function isRefusal(error: unknown): error is ProviderError {
-  return isProviderError(error) && error.code === ProviderErrorCode.DeviceRejected;
-}

@@ -3,7 +3,7 @@ import type { ContainerSchema, DataSchemaNode, Schema } from "../../model/schema
 import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
 import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { Notification } from "../../proto/gnmi.ts";
-import { ProviderError, ProviderErrorCode, isProviderError, isRefusal } from "../error.ts";
+import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import type { RawRead } from "../read.ts";
 import { isOverloaded } from "../transport/classify-error.ts";
 import { grpcStatusOf } from "../transport/grpc-error.ts";
@@ -98,6 +98,10 @@ class GetReader {
     const remedy = `${subscribe}check options.origin, options.encoding and options.dataType in profile ${this.#session.profile.name}, or add ${node.module} to its unmanagedModules`;
     return new ProviderError({ code, message, reports, remedy });
   }
+}
+
+function isRefusal(error: unknown): error is ProviderError {
+  return isProviderError(error) && error.code === ProviderErrorCode.DeviceRejected;
 }
 
 function isTooLarge(error: unknown): boolean {

@@ -2,7 +2,7 @@
 import { STATUS_CODES } from "node:http";
 import type { ErrorRule } from "../../../plan/device/profile/error-rules.ts";
 import type { ReplyTimeouts } from "../../../plan/device/profile/write-rules.ts";
-import { type DeviceReport, type ProviderError, isRefusal } from "../../error.ts";
+import { type DeviceReport, type ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
 import { describeReports } from "../../netconf/client/rpc-error.ts";
 import { RpcEffect, classifyHttpStatus } from "../../transport/classify-error.ts";
 import { deviceError } from "../../transport/device-error.ts";
@@ -143,6 +143,10 @@ function remedyOf({ status, request, mayConflict = false }: Reply, hasReason: bo
 
 export function isSuccess({ status }: HttpReply): boolean {
   return status === 200 || status === 201 || status === 204;
+}
+
+export function isRefusal(error: unknown): boolean {
+  return isProviderError(error) && error.code === ProviderErrorCode.DeviceRejected;
 }
 
 /** Does the server state that the target has no instance? The 404 page of a web server states nothing. */

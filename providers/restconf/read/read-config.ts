@@ -4,11 +4,11 @@ import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import type { ReadWarning } from "../../../model/unmanaged.ts";
 import { managedRoots, unreadModules } from "../../../plan/device/scope/managed-scope.ts";
 import { replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
-import { ProviderError, ProviderErrorCode, isRefusal } from "../../error.ts";
+import { ProviderError, ProviderErrorCode } from "../../error.ts";
 import { type ConfigRead, type RawRead, UNKNOWN_EXPLICITNESS, digestOfParts, withReplyDigest } from "../../read.ts";
 import { MAX_REPLY_BYTES, configTooLarge } from "../../transport/limits.ts";
 import { bodyKind } from "../client/reply-document.ts";
-import { type Reply, entityTagOf, isMissing, isSuccess } from "../client/restconf-client.ts";
+import { type Reply, entityTagOf, isMissing, isRefusal, isSuccess } from "../client/restconf-client.ts";
 import { type RestconfSession, capabilityOf, send } from "../restconf-session.ts";
 import { type Part, decodeConfig } from "./decode-config.ts";
 

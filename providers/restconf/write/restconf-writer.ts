@@ -1,12 +1,12 @@
 /** The write primitives of RESTCONF: one YANG Patch, or a sequence of single edits. */
 import { textOf } from "../../../codec/xml/xml-element.ts";
-import { ProviderError, ProviderErrorCode, isProviderError, isRefusal } from "../../error.ts";
+import { ProviderError, ProviderErrorCode, isProviderError } from "../../error.ts";
 import { checkSaveResult } from "../../save-result.ts";
 import { partlyApplied } from "../../transport/request-errors.ts";
 import { RpcEffect } from "../../transport/classify-error.ts";
 import type { Change, DeviceWriter, Saving, WriteReply } from "../../write.ts";
 import { descendants, replyDocument } from "../client/reply-document.ts";
-import { type Reply, type RestconfRequest, isMissing } from "../client/restconf-client.ts";
+import { type Reply, type RestconfRequest, isMissing, isRefusal } from "../client/restconf-client.ts";
 import { operationRequest } from "../operation-request.ts";
 import { type RestconfSession, capabilityOf, send } from "../restconf-session.ts";
 import { ConditionalEdits } from "./conditional-edits.ts";
