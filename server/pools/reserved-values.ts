@@ -1,7 +1,9 @@
 /** Values that no service holds, but that an unfinished plan may have left on a device. */
 import type { GraphStore } from "../../graph/store.ts";
-import type { DeviceId } from "../../services/desired-state.ts";
+import { grouped } from "../../model/grouped.ts";
+import type { DeviceId, RevisionBody } from "../../services/desired-state.ts";
 import type { Holding } from "../../services/pools/holdings.ts";
+import type { PoolMove } from "../../services/pools/pool-types.ts";
 import { devicesBehind, unfinishedPlans } from "../plans/unfinished-plans.ts";
 
 export interface ReservedValue extends Holding {
@@ -16,7 +18,7 @@ export interface ReservedValue extends Holding {
 export async function reservedValues(store: GraphStore): Promise<readonly ReservedValue[]> {
   const reserved: ReservedValue[] = [];
   for await (const plan of unfinishedPlans(store)) {
-    const moves = plan.body.basis.pools?.moves ?? [];
+    const moves = [...(plan.body.basis.pools?.moves ?? []), ...withdrawals(plan.body)];
     const behind = await devicesBehind(
       store,
       plan,
@@ -29,4 +31,15 @@ export async function reservedValues(store: GraphStore): Promise<readonly Reserv
     }
   }
   return reserved;
+}
+
+/** A service that gives up nodes, such as those of a target, may free its values later, while that device still has them. */
+function withdrawals({ services, devices }: RevisionBody): readonly PoolMove[] {
+  const links = devices.flatMap(({ device, removeLinks }) => removeLinks.map(({ service }) => ({ device, service })));
+  const left = grouped(links, ({ service }) => service);
+  return services.flatMap((write) => {
+    const frees = write.kind === "put" ? write.details?.allocations : undefined;
+    const from = new Set(left.get(write.name)?.map(({ device }) => device));
+    return frees === undefined ? [] : { service: write.name, takes: [], frees, devices: [...from] };
+  });
 }

@@ -268,6 +268,19 @@ describe("open plans", () => {
     await put(customer("c"));
     expect(await held()).toEqual({ b: "11", c: "10" });
   });
+
+  test("so is a value on a former target, once the service frees it elsewhere", async () => {
+    await put(customer("a", ["r1", "r2"]));
+    const narrowed = await plan(customer("a", ["r1"]));
+    const record = planRecord("p-1", { body: narrowed.body, policy: "per-device" });
+    await lab.store.putPlan({ plan: record, state: "applying" });
+    await lab.commit(narrowed, "plan/p-1/revision");
+    expect((await getPool(lab.store, "ids", {})).reservations).toEqual([]);
+    await remove("a");
+    await put(customer("b"));
+    expect(await held()).toEqual({ b: "11" });
+    expect((await getPool(lab.store, "ids", {})).reservations).toMatchObject([{ value: "10", devices: ["r2"] }]);
+  });
 });
 
 test("case 301: a reserved value makes an open plan stale, and refuses a rollback, a revert and a record", async () => {
