@@ -1,7 +1,6 @@
 /** Sequences that once failed. They are judged by the model, like the random ones. */
-import type { FileEdit, Planning, Step } from "./steps.ts";
+import { APPROVED, type FileEdit, type Planning, type Step } from "./steps.ts";
 
-const APPROVED: Planning = { policy: "per-device", fate: "approved", isPreviewed: false };
 const OPEN: Planning = { ...APPROVED, fate: "open" };
 const NONE: FileEdit = { kind: "none" };
 
@@ -23,6 +22,10 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     put("file", "s4", NONE),
     { kind: "remove", service: "s4", keep: false, ...APPROVED, fate: { down: "e1" } },
     { kind: "approve", pick: 0 },
+  ],
+  "a value stays reserved on a former target that is behind": [
+    put("file", "s2", { kind: "fields", fields: { targets: ["e1"] } }, { ...APPROVED, fate: { down: "e2" } }),
+    { kind: "remove", service: "s2", keep: false, ...APPROVED },
   ],
   "case 360: moving a file leaves accepted drift": [
     { kind: "accept", place: "e1 a", value: "2", ...APPROVED },

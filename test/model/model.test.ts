@@ -5,11 +5,11 @@ import { runCount, testSeed } from "../support/seed.ts";
 import { Product } from "./product.ts";
 import { Sequence } from "./sequence.ts";
 import { EXAMPLES } from "./examples.ts";
-import { type Step, THEMES, stepOf } from "./steps.ts";
+import { type Step, THEMES, openingOf, stepOf } from "./steps.ts";
 
 const SEED = testSeed();
 const SEQUENCES = Number(process.env["TENURE_MODEL_RUNS"] ?? runCount(14, 2000));
-const MAX_STEPS = 12;
+const MAX_STEPS = 10;
 const SHRINKS = process.env["TENURE_MODEL_SHRINK"] !== "0";
 
 let product: Product;
@@ -51,12 +51,17 @@ test.each(themes)("random sequences agree with the model: $name", { timeout: 0 }
   const numRuns = Math.ceil(SEQUENCES / themes.length);
   const seed = SEED * themes.length + index;
   const result = await fc.check(
-    fc.asyncProperty(sequences, async (commands) => void (await run(commands))),
+    fc.asyncProperty(
+      openingOf(theme),
+      sequences,
+      async (opening, commands) => void (await run([...opening.map(commandOf), ...commands])),
+    ),
     { seed, numRuns, unbiased: true, endOnFailure: !SHRINKS },
   );
   if (!result.failed) return;
+  const [opening = [], commands] = result.counterexample ?? [];
   const again = `TENURE_MODEL_RUNS=${result.numRuns * themes.length} npm test -- test/model --seed ${SEED} -t '${name}'`;
   throw new Error(
-    `Seed ${SEED}, sequence ${result.numRuns}, shrunk ${result.numShrinks} times. To repeat: ${again}\n\n${(result.errorInstance as Error).message}\n\nSteps: ${String(result.counterexample)}`,
+    `Seed ${SEED}, sequence ${result.numRuns}, shrunk ${result.numShrinks} times. To repeat: ${again}\n\n${(result.errorInstance as Error).message}\n\nSteps: ${[...opening.map(commandOf), commands].join()}`,
   );
 });

@@ -44,7 +44,11 @@ const AUTHOR = "author";
 const commitId = (commit: number): string => String(commit).padStart(40, "0");
 
 function filesOf(documents: readonly object[], directory: string | undefined): object[] {
-  return documents.map((document, index) => ({ name: `${index}.yaml`, text: JSON.stringify(document), directory }));
+  return documents.map((document) => ({
+    name: `${(document as { name: string }).name}.yaml`,
+    text: JSON.stringify(document),
+    directory,
+  }));
 }
 
 /** The route and body that make the request. */

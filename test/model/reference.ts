@@ -288,6 +288,11 @@ function written(
       nodes[place] = value;
     }
   }
+  const isRepairCutOff = names.some(
+    (name) => isRepaired(name) && after.services[name]!.instance.targets.some((each) => inputs.down.has(each)),
+  );
+  if (isRepairCutOff && same(before, { ...after, nodes }))
+    doubt = "only a repair was asked for, and its device is down";
   // Law 3.
   const refusal = wanted.some(([place, value]) => nodes[place] !== value) ? "two documents set one node" : undefined;
   return { next: released(before, { ...after, nodes }), claimed, repairs, refusal, doubt };

@@ -72,6 +72,8 @@ const pick = weighted([3, constant(0)], [2, fc.integer({ min: 1, max: 3 })]);
 /** Most sequences stay with a few features, so that their steps meet. */
 interface Theme {
   readonly weights: Partial<Record<Step["kind"], number>>;
+  /** The first steps, which set the scene. */
+  readonly opening?: fc.Arbitrary<Step[]>;
   readonly services: readonly string[];
   readonly places: readonly string[];
   readonly edits: fc.Arbitrary<FileEdit>;
@@ -109,6 +111,28 @@ const anyEdit = weighted<FileEdit>(
 
 const OWNED = ["core a", "core b", "e1 a", "e1 b", "e1 c", "e2 c"];
 const PLACES = [...OWNED, "e2 a", "e1 n", "e2 v", "e2 vlan=100", "e1 vlan=101"];
+
+export const APPROVED: Planning = { policy: "per-device", fate: "approved", isPreviewed: false };
+
+const override = fc
+  .tuple(
+    constantFrom("edit" as const, "accept" as const),
+    constantFrom(...OWNED),
+    constantFrom("2", undefined),
+    sometimes(4),
+  )
+  .map(([kind, place, value, isPaused]): Step[] => [
+    { kind, place, value, ...APPROVED },
+    ...(isPaused ? [{ kind: "pause", subject: place.endsWith("c") ? "s2" : "s1" } as const] : []),
+  ]);
+const outage = constantFrom("core", "core", "e1", "e2").map((each): Step[] => [{ kind: "down", device: each }]);
+/** Two plans take the same value, and the second is applied. */
+const rivals = fc.shuffledSubarray(["s3", "s4"], { minLength: 2 }).map((services) =>
+  services.map((service, index): Step => {
+    const fate = index === 0 ? "open" : "approved";
+    return { kind: "put", service, edit: { kind: "none" }, of: "file", repair: false, ...APPROVED, fate };
+  }),
+);
 
 const EVERYTHING: Theme = {
   weights: {
@@ -148,6 +172,7 @@ export const THEMES = {
   everything: EVERYTHING,
   overrides: {
     ...EVERYTHING,
+    opening: override,
     weights: {
       put: 9,
       edit: 3,
@@ -165,6 +190,8 @@ export const THEMES = {
   },
   "dead devices": {
     ...EVERYTHING,
+    opening: outage,
+    services: ["s1", "s1", "s2", "s3"],
     weights: {
       put: 6,
       edit: 2,
@@ -181,7 +208,8 @@ export const THEMES = {
   },
   pools: {
     ...EVERYTHING,
-    weights: { put: 7, remove: 4, approve: 3, revert: 2, rollback: 2, retry: 1, drift: 1 },
+    opening: weighted([2, rivals], [1, constant([])]),
+    weights: { put: 4, remove: 7, approve: 4, revert: 2, rollback: 2, retry: 1, drift: 1 },
     services: ["s2", "s3", "s4"],
     edits: weighted(
       [4, fileEdit("none")],
@@ -189,7 +217,7 @@ export const THEMES = {
       [2, fieldEdit({ pooled: true }, { pooled: undefined })],
       [1, targetEdit],
     ),
-    fates: [2, 3, 4],
+    fates: [1, 2, 6],
     perDevice: 9,
   },
   "open plans": {
@@ -247,6 +275,15 @@ export const THEMES = {
   },
 } satisfies Record<string, Theme>;
 
+/** An opening shrinks to none. */
+export function openingOf({ opening = constant([]) }: Theme): fc.Arbitrary<Step[]> {
+  return fc.oneof(
+    { withCrossShrink: true },
+    { weight: 1, arbitrary: constant<Step[]>([]) },
+    { weight: 9, arbitrary: opening },
+  );
+}
+
 export function stepOf({ weights, services, places, edits, fates, perDevice }: Theme): fc.Arbitrary<Step> {
   const [service, place] = [constantFrom(...services), constantFrom(...places)];
   const planning = {
@@ -259,8 +296,8 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     isPreviewed: sometimes(1),
   };
   const repair = weighted<boolean | string[]>(
-    [6, constant(false)],
-    [1, constant(true)],
+    [5, constant(false)],
+    [2, constant(true)],
     [1, service.map((each) => [each])],
   );
   const fields: Record<Step["kind"], Record<string, fc.Arbitrary<unknown>>> = {
