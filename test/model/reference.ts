@@ -160,7 +160,7 @@ function released(before: Desired, after: Desired, keeping?: string): Desired {
     const leaving = former.filter((name) => !staying.includes(name));
     const key = (name: string): string => `${name} ${place}`;
     const intent = (name: string): string | undefined =>
-      name === keeping ? "keep" : before.services[name]!.instance.onRemove;
+      name === keeping ? "keep" : (after.services[name] ?? before.services[name]!).instance.onRemove;
     const leavesDevice = (name: string): boolean =>
       after.services[name]?.instance.targets.includes(deviceOf(place)) !== true;
     const isKept = leaving.some((name) => key(name) in before.kept || (intent(name) === "keep" && leavesDevice(name)));
