@@ -1,10 +1,11 @@
 /** Compiles the inverse of a plan as a rollback to "today, without that plan". */
 import { itemsOf } from "../../codec/items.ts";
-import { appliedDevices, committedRevision, planContents } from "../plans/stored-plan.ts";
+import { planScope } from "../plans/plan-scope.ts";
+import { appliedDevices, committedRevision, planContents, revisionBody } from "../plans/stored-plan.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import { isWithin } from "../../model/path.ts";
 import { type PlanSection, sectionFormat } from "../../plan/documents/plan-document.ts";
-import type { DesiredDevice, DesiredItem, DesiredState, RevisionBody } from "../../services/desired-state.ts";
+import type { DesiredDevice, DesiredItem, DesiredState } from "../../services/desired-state.ts";
 import { compactItems } from "../../codec/packed-items.ts";
 import { type Versions, sameValue, withoutChange } from "../../services/ownership/revert.ts";
 import { rollback } from "../../services/ownership/rollback.ts";
@@ -38,12 +39,11 @@ export async function compileRevert(context: ServerContext, plan: string): Promi
 }
 
 /** Every service, and the managed devices that the plan or one of their services touches. */
-async function currentState({ store, read }: ServerContext, { plan }: PlanView): Promise<DesiredState> {
-  const { sections, unreachable } = await planContents(store, plan);
-  const body =
-    plan.body === undefined ? undefined : await readFormat<RevisionBody>(read, plan.body, "tenure-revision/1");
+async function currentState({ store }: ServerContext, { plan }: PlanView): Promise<DesiredState> {
+  const body = await revisionBody(store, plan.body);
+  const scope = planScope({ ...(await planContents(store, plan)), body });
   const managed = new Set((await store.devices()).map(({ id }) => id));
-  const devices = [...sections, ...unreachable].map(({ device }) => device).filter((id) => managed.has(id));
+  const devices = scope.map(({ device }) => device).filter((id) => managed.has(id));
   const state = await stateFor(await desiredNow(store), devices, body?.services.map(({ name }) => name) ?? []);
   const { services, definitions } = await store.desiredState(
     { devices: [], services: "all" },

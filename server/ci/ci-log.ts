@@ -33,6 +33,8 @@ export interface CiJob {
   readonly result?: JobResult | undefined;
   /** The state that the forge shows, and a digest of its details. */
   readonly reported?: { readonly state: string; readonly details: string } | undefined;
+  /** Of a preview: the services that one plan removes and another moves. */
+  readonly warnings?: readonly string[] | undefined;
   readonly comment?: string | undefined;
   readonly reportError?: ApiErrorBody | undefined;
   /** Nothing more will be reported. */

@@ -139,5 +139,5 @@ function jobView(job: CiJob): CiJobView {
   const { id, kind, repository, directory, commit, notes, result, comment, reported, reportError } = job;
   const { kind: state, ...details } = result ?? { kind: "running" as const };
   const view = { job: id, kind, state, repository, directory, commit, notes, ...details };
-  return { ...view, comment, reported: reported?.state, reportError };
+  return { ...view, warnings: job.warnings, comment, reported: reported?.state, reportError };
 }

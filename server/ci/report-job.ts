@@ -39,17 +39,15 @@ async function reportPreview(context: CiContext, job: CiJob, result: JobResult):
   const record = pullRecord(log, job);
   const digest = result.kind === "planned" ? result.digest : undefined;
   const showing = { commit: job.commit.id, digest, input: job.input };
+  const moves =
+    result.kind === "planned" ? Object.values(await jobMoveWarnings(context, job, result.header)).flat() : [];
   const report =
     result.kind === "refused"
       ? refusalReport(job, result.error)
       : previewReport(
           job,
           { review: await reviewOf(store, result.header), digest: result.digest, limit: forge.commentLimit },
-          {
-            isAmbiguous: isAmbiguous(record.shown, showing),
-            blockers: result.blockers ?? [],
-            moves: Object.values(await jobMoveWarnings(context, job, result.header)).flat(),
-          },
+          { isAmbiguous: isAmbiguous(record.shown, showing), blockers: result.blockers ?? [], moves },
         );
   const last = record.shown.at(-1);
   const isSame = last?.commit === showing.commit && last.digest === digest;
@@ -63,7 +61,8 @@ async function reportPreview(context: CiContext, job: CiJob, result: JobResult):
     if (!isSame || last.isUnconfirmed === true)
       await savePull(log, { ...record, shown: [...record.shown, { ...showing, time }] });
   });
-  return { comment, reported: { state: result.kind, details: "" }, isDone: true };
+  const warnings = moves.length === 0 ? undefined : moves;
+  return { comment, warnings, reported: { state: result.kind, details: "" }, isDone: true };
 }
 
 async function reportOutcome(context: CiContext, job: CiJob, result: JobResult): Changes {

@@ -3,7 +3,10 @@ import type { DiscoveryDocument } from "../../contract/module-documents.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { conditionLine } from "../conditions.ts";
-import { plansOf } from "../plans/plan-document.ts";
+import { planScope } from "../plans/plan-scope.ts";
+import { planParts } from "../plans/stored-plan.ts";
+import { FINAL_PLAN_STATES } from "../../contract/plan-state.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { deviceView } from "./device-views.ts";
 import { findDevice } from "./find-device.ts";
 import { deviceScope } from "./import/device-scope.ts";
@@ -35,4 +38,14 @@ export async function deviceDetail(store: GraphStore, idOrName: string): Promise
 
 export async function servicesOf(store: GraphStore, device: string): Promise<readonly string[]> {
   return (await store.services()).filter((service) => service.targets.includes(device)).map((service) => service.name);
+}
+
+/** Ids of the open plans that have the device in their scope. */
+export async function plansOf(store: GraphStore, { id }: DeviceRecord): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const { plan } of (await store.plans()).filter(({ state }) => !FINAL_PLAN_STATES.has(state))) {
+    const parts = await planParts(store, plan);
+    if (parts !== undefined && planScope(parts).some(({ device }) => device === id)) found.push(plan.plan);
+  }
+  return found;
 }

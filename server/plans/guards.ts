@@ -17,7 +17,7 @@ import { complianceStaleness, unversionedInputs, withCompliance } from "../compl
 import { refuseOutOfScope } from "../identity/scopes/proposal-scope.ts";
 import { poolStaleness, withPoolBasis } from "../pools/pool-guard.ts";
 import type { ServerContext } from "../server-context.ts";
-import { type PlannedWrites, pausedReasons } from "../transactions/paused-writes.ts";
+import { type PlannedWrites, pausedReasons, pausedRenames } from "../transactions/paused-writes.ts";
 import { quarantineReasons } from "../transactions/quarantine.ts";
 import { raisedRequirement, requirementInputs } from "./consent/raised-requirement.ts";
 import { refuseUnknownTeams } from "./consent/unknown-team.ts";
@@ -83,7 +83,10 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   // Each decision on a plan checks the roles of the person who makes it, with `planScopeRefusal`.
   roles: { refuse: ({ store }, { proposal }, request) => request && refuseOutOfScope(store, request, proposal) },
   quarantine: { blockedBy: (store, { devices }) => quarantineReasons(store, devices) },
-  pauses: { blockedBy: (store, { writes }) => pausedReasons(store, writes) },
+  pauses: {
+    staleBecause: ({ store }, { body }) => pausedRenames(store, body),
+    blockedBy: (store, { writes }) => pausedReasons(store, writes),
+  },
 };
 
 export const admit: Compiled<Promise<CompiledSubmission>> = async (context, compiled, request) => {

@@ -5,11 +5,17 @@ import type { RequestContext } from "../request-context.ts";
 import type { PlannedWrites } from "../transactions/paused-writes.ts";
 import { blockedBy } from "./guards.ts";
 import { sectionFacts } from "./plan-document.ts";
-import { type PlanParts, desiredChanges, planScope } from "./plan-scope.ts";
+import { type DeviceInScope, type PlanParts, desiredChanges, planScope } from "./plan-scope.ts";
 import { fewReasons } from "./staleness/device-changes.ts";
 import { revisionBody } from "./stored-plan.ts";
 
 type Context = Pick<RequestContext, "store" | "schemas">;
+
+/** Preflight does not ask about a device that the plan never contacts, such as one of a renamed service. */
+function contacted(parts: PlanParts): readonly DeviceInScope[] {
+  const unread = new Set(parts.unreachable?.map(({ device }) => device));
+  return planScope(parts).filter(({ device, section }) => section !== undefined || unread.has(device));
+}
 
 /** `kind` is that of the submission. On a device that was not read, the change of desired state stands for the operations. */
 export async function knownBlockers(
@@ -17,7 +23,7 @@ export async function knownBlockers(
   parts: PlanParts,
   kind?: string,
 ): Promise<readonly string[]> {
-  const scope = planScope(parts).filter(({ isDecommissioned }) => !isDecommissioned);
+  const scope = contacted(parts);
   const services =
     kind === "put" || kind === "remove" ? new Set(parts.body?.services.map(({ name }) => name)) : undefined;
   // Comparing desired configurations is spared while nothing is paused.
@@ -47,7 +53,7 @@ export async function proposalBlockers(context: Context, digest: string): Promis
 /** Adds the failed imports, which an open plan shows as staleness. */
 export async function previewBlockers(context: Context, parts: PlanParts, kind?: string): Promise<readonly string[]> {
   const reasons = [...(await knownBlockers(context, parts, kind))];
-  for (const { device: id } of planScope(parts)) {
+  for (const { device: id } of contacted(parts)) {
     if ((await context.store.condition({ kind: "device", id }, IMPORTED))?.status !== "false") continue;
     const name = (await context.store.device(id))?.name ?? id;
     reasons.push(`the last import of ${name} failed. Run: tenure import ${name}`);

@@ -1,4 +1,4 @@
-/** A file that moves to another origin is pruned by the plan of the old one, and put by the plan of the new one. */
+/** A file that moves to another origin is pruned by the plan of the old one, and put by the plan of the new one. A rename is a move too. */
 import { PlanState } from "../../contract/plan-state.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { revisionBody, unlessPruned } from "./stored-plan.ts";
@@ -35,8 +35,9 @@ async function removedOrMoved(
   const effects = new Map<string, "removed" | "moved">();
   const origins = new Map((await store.services()).map(({ name, details }) => [name, details?.origin]));
   for (const write of (await unlessPruned(revisionBody(store, body)))?.services ?? []) {
+    if (write.kind === "put" && write.renamedFrom !== undefined) effects.set(write.renamedFrom, "moved");
     const origin = origins.get(write.name);
-    if (origin === undefined) continue;
+    if (origin === undefined || effects.has(write.name)) continue;
     if (write.kind === "remove") effects.set(write.name, "removed");
     else if ((write.details?.origin ?? origin) !== origin) effects.set(write.name, "moved");
   }

@@ -2,7 +2,7 @@
 import { isAtOrBelow } from "../../model/path.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import type { ServiceLink } from "../../services/desired-state.ts";
+import type { RevisionBody, ServiceLink } from "../../services/desired-state.ts";
 
 /** A device that would be written to, and the digest of its section of the plan. */
 export type PlannedWrites = { readonly device: string; readonly section: string } | UnreadWrites;
@@ -29,8 +29,19 @@ export async function pausedReasons(store: GraphStore, planned: readonly Planned
     for (const each of planned) for (const name of await servedBy(store, each, paused)) services.add(name);
   return [
     ...devices.map((name) => `${name} is paused. Run: tenure device resume ${name}`),
-    ...[...services].sort().map((name) => `service ${name} is paused. Run: tenure service resume ${name}`),
+    ...[...services].sort().map(pausedText),
   ];
+}
+
+/** A pause belongs to a name, so a rename would end it. */
+export async function pausedRenames(store: GraphStore, body: RevisionBody | undefined): Promise<readonly string[]> {
+  const renamed = new Set(body?.services.flatMap((write) => (write.kind === "put" ? (write.renamedFrom ?? []) : [])));
+  const services = renamed.size === 0 ? [] : await store.services();
+  return services.flatMap(({ name, paused }) => (paused && renamed.has(name) ? pausedText(name) : []));
+}
+
+function pausedText(service: string): string {
+  return `service ${service} is paused. Run: tenure service resume ${service}`;
 }
 
 /** Which of these services the writes are for. */

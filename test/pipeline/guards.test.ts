@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
 import type { Fault } from "../../simulator/faults/faults.ts";
+import { eventually } from "../support/eventually.ts";
 import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
 import { runInProcess } from "../support/run-cli.ts";
 
@@ -143,4 +144,89 @@ test("case 334: the plan that prunes a moved service and the plan that moves it 
   const moving = await put("fra");
   expect(moving.cautions).toEqual([expect.stringContaining(`plan ${pruning.plan} removes service roaming`)]);
   expect((await site.plan(pruning.plan)).cautions).toEqual([expect.stringContaining(`plan ${moving.plan} moves`)]);
+});
+
+test("a prune names the open plan that renames its service, also to the person who approves it", async () => {
+  await site.imported(["o1"]);
+  mkdirSync(join(folder, "osl"));
+  const put = (name: string, more = ""): Promise<PlanDetail> => {
+    file("osl/a.yaml", mtuService({ name, definition: "osl", mtu: 2000, targets: ["o1"] }) + more);
+    return planOf("service", "put", join(folder, "osl"), "--origin", "osl", "--prune");
+  };
+  await site.apply(await put("osl-old"));
+  const pruning = await put("osl-new");
+  const renaming = await put("osl-new", "renamedFrom: osl-old\n");
+  expect(renaming.cautions).toEqual([expect.stringContaining(`plan ${pruning.plan} removes service osl-old`)]);
+  expect(await approve("operator", pruning)).toContain(
+    `Warning: this plan removes service osl-old, which plan ${renaming.plan} moves`,
+  );
+});
+
+test("a rename that was planned before a pause does not end the pause", async () => {
+  await site.imported(["u1"]);
+  const service = (name: string): string => mtuService({ name, definition: "held", mtu: 9000, targets: ["u1"] });
+  await site.apply(await site.put(service("held-old")));
+  const renaming = await site.put(`${service("held-new")}renamedFrom: held-old\n`);
+  await tenure("service", "pause", "held-old");
+  const reason = "service held-old is paused. Run: tenure service resume held-old";
+  expect((await site.plan(renaming.plan)).staleBecause).toEqual([reason]);
+  expect(await site.apply(renaming)).toMatchObject({ state: "stale", reason });
+  expect((await site.service("held-old")).paused).toBe("paused");
+});
+
+test("accepting drift writes to no device, so no pause blocks it", async () => {
+  const [a1] = await site.imported(["a1"]);
+  await site.apply(await site.put(mtu("night", 9000, "a1")));
+  await tenure("service", "pause", "night");
+  await tenure("device", "pause", "a1");
+  a1.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+  const accepting = await planOf("plan", "create", "--device", "a1", "--direction", "accept");
+  expect((await site.apply(accepting)).state).toBe("applied");
+  expect(accepting.cautions).toEqual([]);
+});
+
+test("a quarantine or a failed import blocks the plans that contact the device, and no other", async () => {
+  const [q1, q2] = await site.imported(["q1", "q2"], {
+    offer: { candidate: "none", confirmedCommit: "none", writableRunning: "offered" },
+  });
+  const put = (name: string, value: number): string[] => {
+    const text = mtuService({ name, definition: `lab${value}`, port: "eth1", mtu: value, targets: ["q1"] });
+    return ["service", "put", file("lab.yaml", text)];
+  };
+  await site.apply(await planOf(...put("lab", 2000)));
+  // q2 fails, and an out-of-band change keeps q1 from being compensated.
+  const write = { operation: "write", occurrence: "every" } as const;
+  q2.setFaults([
+    { ...write, id: "hold", action: { kind: "hold", when: "before" } },
+    { ...write, id: "fail", action: { kind: "fail", tag: "operation-failed", message: "injected" } },
+  ]);
+  const failing = await site.put(mtu("failing", 9000, "q1", "q2"));
+  await site.approve(failing);
+  await eventually("a held write", () => q2.heldBy("hold") || undefined);
+  q1.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+  q2.releaseFault("hold");
+  await site.waitForPlan(failing.plan);
+
+  const quarantined: unknown = expect.stringContaining("tenure device resolve q1");
+  expect((await planOf(...put("lab", 3000))).cautions).toEqual([quarantined]);
+  q1.setFaults([DOWN]);
+  await tenure("import", "q1");
+  const blockers = async (args: readonly string[]): Promise<unknown> =>
+    (JSON.parse(await tenure(...args, "--preview", "--json")) as { blockers?: unknown }).blockers;
+  expect(await blockers(put("lab", 3000))).toEqual([quarantined, expect.stringContaining("import of q1 failed")]);
+
+  mkdirSync(join(folder, "lab"));
+  const renamed = mtuService({ name: "bench", definition: "lab2000", port: "eth1", mtu: 2000, targets: ["q1"] });
+  file("lab/a.yaml", `${renamed}renamedFrom: lab\n`);
+  const rename = ["service", "put", join(folder, "lab")];
+  expect(await blockers(rename)).toBeUndefined();
+  const renaming = await planOf(...rename);
+  expect([renaming.cautions, (await site.apply(renaming)).state]).toEqual([[], "applied"]);
+});
+
+test("a device that an open plan changes is in use, also if it was not read", async () => {
+  const [, v2] = await site.imported(["v1", "v2"]);
+  v2.setFaults([DOWN]);
+  const { plan } = await site.put(mtu("pending", 9000, "v1", "v2"), { policy: "per-device" });
+  expect(await tenure("device", "remove", "v2")).toContain(`in open plan ${plan}`);
 });

@@ -5,6 +5,7 @@ import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { ProposalDocument } from "../../../contract/documents.ts";
 import { ExitCode } from "../exit-code.ts";
 import { explanationText, followText, proposalText, skippedLines } from "./proposal-text.ts";
+import { linesText } from "../output/terminal-text.ts";
 import type { Session } from "../session.ts";
 import { choice, noWait, option } from "../command.ts";
 import { waitForSubmission } from "../wait.ts";
@@ -77,7 +78,7 @@ export async function followChange(
   session.result({ submission, proposal: view.proposal, revision, blockers, content: proposal }, () => {
     if (isEmpty) return `${nothingToDo(proposal)}\n`;
     const head = view.revision === undefined ? "nothing was recorded" : `recorded as revision ${view.revision}`;
-    const warnings = (blockers ?? []).map((each) => `Warning: ${each}\n`).join("");
+    const warnings = linesText((blockers ?? []).map((each) => `Warning: ${each}`));
     return `${proposalText(proposal)}${warnings}${head}\n${view.revision === undefined ? "" : followText(proposal)}`;
   });
   return ExitCode.ok;

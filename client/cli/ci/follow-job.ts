@@ -49,7 +49,7 @@ export async function showPreview(session: Session, job: string): Promise<CiJobV
   session.result(view, () =>
     paragraphs<TextLine>([
       [{ text: `Plan for ${view.directory} at ${commitText(view.commit)}`, style: "heading" }],
-      reviewText(withWarnings(reviewPlan(header, sections), view.blockers ?? [])),
+      reviewText(withWarnings(reviewPlan(header, sections), [...(view.blockers ?? []), ...(view.warnings ?? [])])),
       [`Change digest: ${view.digest ?? ""}`, ...(view.comment === undefined ? [] : [`Comment: ${view.comment}`])],
     ]),
   );

@@ -17,6 +17,7 @@ export const ciJobView = z
     blockers: strings
       .optional()
       .describe("What is known to stop the apply. The status of the commit is then a failure."),
+    warnings: strings.optional().describe("The services that one plan removes and another moves."),
     notes: strings.describe("Why reviews do not count."),
     error: errorBody.optional().describe("Why it was refused."),
     comment: z.string().optional().describe("The URL of the comment."),

@@ -13,6 +13,7 @@ import { readInstant } from "../../history/revision-query.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { RequestError, badRequest, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
+import { moveWarnings } from "../moved-services.ts";
 import { waitsFor } from "../plan-views.ts";
 import { endOrphan, orphanText } from "./orphans.ts";
 import { type DecisionSource, sourceOf } from "../../../contract/decision-source.ts";
@@ -37,17 +38,21 @@ export async function approvePlan(
     waitForDevicesMs: waitForDevices,
     ...sourceOf(by),
   };
+  const { removing } = await moveWarnings(context.store, (await findPlan(context.store, plan)).plan.body);
   const reply = await decide(context, plan, { name: Message.approve, args });
   // A repeated approval gets the first reply, so the current state comes from the journal.
   const view = await findPlan(context.store, plan);
   const { approval } = view.plan;
   const state = reply.state === PlanState.waiting ? view.state : reply.state;
+  const notices = [
+    ...(approval?.author === "may-approve" ? [`policy ${approval.policy} lets authors approve their own plans`] : []),
+    ...removing.map((each) => `Warning: ${each}`),
+  ];
   return {
     plan,
     state,
     waitsFor: await waitsFor(context.store, { ...view, state }),
-    notice:
-      approval?.author === "may-approve" ? `policy ${approval.policy} lets authors approve their own plans` : undefined,
+    notice: notices.length === 0 ? undefined : notices.join(". "),
   };
 }
 

@@ -131,9 +131,10 @@ export function mockedForgeTests(site: () => CiSite): void {
     const pull = await pullRequest("gitlab", "to-fra");
     const emptied = holding("ams", documents({ kind: "definition", name: "roaming", version: "1", rules }));
     await pull.plan(0, holding("fra"));
-    await pull.plan(0, emptied);
+    const { job } = await pull.plan(0, emptied);
     const warning = "removes service roaming, which the plan for fra moves";
     expect((await pull.forge.comments(pull.number)).map(({ body }) => body).join()).toContain(warning);
+    expect((await site().run("bob", ["ci", "show", job])).out.replace(/\s+/gu, " ")).toContain(warning);
     await pull.forge.review("bob", pull.number, "approve");
     const merged = await pull.forge.merge("alice", pull.number);
     const pruning = await pull.job("apply", merged, 0, emptied);
