@@ -125,7 +125,7 @@ async function storeProposal(
     ...compiled.terms,
     explanations: await redacted(context, await schemasFor(context, state), proposal.explanations),
     wishes,
-    statuses: changedStatuses(proposal.body, submission).map(({ service, status }) => ({
+    statuses: changedStatuses(proposal.body, submission, state.services).map(({ service, status }) => ({
       service,
       status: status.kind,
       ...(status.kind === "inconsistent" && fileOf(state.services.get(service))),

@@ -23,8 +23,9 @@ const ABRIDGED: Abridged = { showAll: "--json shows all" };
 export function proposalText(proposal: ProposalDocument): string {
   const names = new Map(proposal.wishes.map((wish) => [wish.device, wish.name]));
   const instances = new Map(proposal.instances?.map((each) => [each.service, instanceLines(each).slice(1)]));
+  const renamed = new Set(proposal.instances?.map(({ renamedFrom }) => renamedFrom));
   const services = sortNaturally(proposal.services, ({ name }) => name).flatMap(({ name, effect }) => [
-    `service ${name} is ${effect}`,
+    `service ${name} is ${renamed.has(name) ? "renamed" : effect}`,
     ...(instances.get(name) ?? []).map(markedText),
   ]);
   const definitions = definitionLines(proposal, ABRIDGED).map(markedText);

@@ -201,11 +201,12 @@ async function effectsOf(
   const { read, store } = context;
   const body = JSON.parse(await read(digest)) as RevisionBody;
   const names = new Map((await store.devices()).map(({ id, name }) => [id, name]));
-  const { services } = await store.desiredState({ devices: [], services: body.services.map(({ name }) => name) });
+  const written = [...body.services.map(({ name }) => name), ...body.statuses.map(({ service }) => service)];
+  const { services } = await store.desiredState({ devices: [], services: [...new Set(written)] });
   const affected = await withFiles(
     context,
     body,
-    statusChanges({ statuses: changedStatuses(body, submission) }, names),
+    statusChanges({ statuses: changedStatuses(body, submission, services) }, names),
   );
   const instances = await redactedInstanceChanges(context, body, services);
   const compliance = body.basis.compliance?.accepted;

@@ -3,8 +3,10 @@ import type { Submission } from "../../../contract/workflows.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import { valueToJson } from "../../../plan/documents/node-json.ts";
 import type { AffectedService, UnmetRequirement } from "../../../plan/documents/plan-document.ts";
-import type { Inconsistency, RevisionBody, StatusWrite } from "../../../services/desired-state.ts";
+import type { Inconsistency, RevisionBody, ServiceState, StatusWrite } from "../../../services/desired-state.ts";
 import { fileOf } from "../../../services/instance-details.ts";
+import { linkedNode } from "../../../services/ownership/link-index.ts";
+import { reasonsIn } from "../../../services/status.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { fileEdits } from "../../services/overrides/file-edits.ts";
 
@@ -12,15 +14,19 @@ import { fileEdits } from "../../services/overrides/file-edits.ts";
 const SHOWN_REASONS = 100;
 const SEARCHED_SERVICES = 20;
 
-/** Without those that only repeat what earlier revisions broke. A rollback brings back such reasons, so all its statuses count. */
+/** Without those that only repeat what earlier revisions broke. A rollback can also bring back a reason that had ended. */
 export function changedStatuses(
   { statuses }: RevisionBody,
   submission: Submission | undefined,
+  present: ReadonlyMap<string, ServiceState>,
 ): readonly StatusWrite[] {
-  if (submission?.kind === "rollback" || submission?.kind === "revert") return statuses;
-  return statuses.filter(
-    ({ status }) => status.kind === "consistent" || status.because.some(({ revision }) => revision === 0),
-  );
+  const isRollback = submission?.kind === "rollback" || submission?.kind === "revert";
+  return statuses.filter(({ service, status }) => {
+    const known = new Set(reasonsIn(present.get(service)?.status).map(linkedNode));
+    const isNew = (reason: Inconsistency): boolean =>
+      reason.revision === 0 || (isRollback && !known.has(linkedNode(reason)));
+    return status.kind === "consistent" || status.because.some(isNew);
+  });
 }
 
 /** Sorted, so that the same body gives the same bytes. `names` holds device names by id. */
