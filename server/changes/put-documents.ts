@@ -3,7 +3,8 @@ import type { SubmissionDocument } from "../../contract/documents.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import type { Diagnostic } from "../../model/diagnostic.ts";
+import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
+import { sortNaturally } from "../../model/natural-order.ts";
 import { errorsOf, prepareSubmission } from "../../services/compile/submission-stages.ts";
 import { ruleErrors } from "../../services/compliance/rule-errors.ts";
 import type { DefinitionWrite, ServiceState } from "../../services/desired-state.ts";
@@ -73,7 +74,7 @@ export async function readDocuments(context: CompileContext, submission: Submiss
   });
   const prepared = await prepareSubmission(targeted, await definitionLibrary(store, definitions, [...stored.values()]));
   errors.push(...errorsOf(prepared), ...(await unknownTargets(store, targeted)));
-  if (errors.length > 0) throw refusal(errors);
+  if (errors.length > 0) throw refusal(sortNaturally(errors, ({ places }) => places.map(formatPlace).join()));
   const records = await store.devices();
   const ids = new Map(records.map(({ name, id }) => [name, id]));
   refuseNotImported(targeted, (name) => present.isImported(ids.get(name) ?? ""));

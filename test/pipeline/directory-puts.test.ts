@@ -109,12 +109,12 @@ describe("overrides", () => {
   });
 
   test("case 368: a revert does not claim to break a service that is inconsistent already", async () => {
-    await site.imported(["k1"]);
-    const lab = new DirectoryLab(site, "k");
-    await lab.write("one.yaml", ...ruled("k-one", ["k1"], [mtu(9000), contact("a")]));
+    await site.imported(["z1"]);
+    const lab = new DirectoryLab(site, "z");
+    await lab.write("one.yaml", ...ruled("z-one", ["z1"], [mtu(9000), contact("a")]));
     await lab.put();
-    await lab.apply("set", "k1", MTU, "1400");
-    await lab.write("one.yaml", ...ruled("k-one", ["k1"], [mtu(9000), contact("b")]));
+    await lab.apply("set", "z1", MTU, "1400");
+    await lab.write("one.yaml", ...ruled("z-one", ["z1"], [mtu(9000), contact("b")]));
     expect((await lab.plan("plan", "revert", (await lab.put()).plan)).text).not.toContain("breaks");
   });
 
