@@ -1,11 +1,13 @@
 /** The server's part of preflight: is the plan stale, and may its devices be written now? */
 import type { BaseQuestion, BaseVerdict } from "../../contract/activities/transaction.ts";
 import { entriesFor } from "../../graph/documents/shared-documents.ts";
+import type { GraphStore } from "../../graph/store.ts";
 import { blockedBy } from "../plans/guards.ts";
 import { fewReasons } from "../plans/staleness/device-changes.ts";
 import { type StaleCause, staleCauses } from "../plans/staleness/stale-rules.ts";
-import { planContents } from "../plans/stored-plan.ts";
+import { planContents, revisionBody } from "../plans/stored-plan.ts";
 import type { ServerContext } from "../server-context.ts";
+import { type PlannedWrites, pausedServiceReasons } from "./paused-writes.ts";
 
 export async function checkBase(context: ServerContext, question: BaseQuestion): Promise<BaseVerdict> {
   const { store } = context;
@@ -19,9 +21,23 @@ export async function checkBase(context: ServerContext, question: BaseQuestion):
     (cause.kind === "import-failed" ? failedImports : stale).push(await reasonText(context, cause));
   const reasons = fewReasons([...stale, ...failedImports]);
   if (reasons.length > 0) return { kind: "stale", reasons };
-  if (devices.length === 0) return { kind: "valid" };
-  const blocked = fewReasons(await blockedBy(store, { devices, writes: entriesFor(sections, writes) }));
+  const blocked = fewReasons(
+    devices.length === 0
+      ? await pausedReleases(store, sections, body)
+      : await blockedBy(store, { devices, writes: entriesFor(sections, writes) }),
+  );
   return blocked.length === 0 ? { kind: "valid" } : { kind: "paused", reasons: blocked };
+}
+
+/** A per-device plan commits first. After that, no preflight can tell that a paused service owned the nodes that it deletes. */
+async function pausedReleases(
+  store: GraphStore,
+  sections: readonly PlannedWrites[],
+  body: string | undefined,
+): Promise<readonly string[]> {
+  const { devices = [] } = (await revisionBody(store, body)) ?? {};
+  const releasing = new Set(devices.flatMap(({ removeLinks }) => removeLinks.map(({ service }) => service)));
+  return pausedServiceReasons(store, sections, (name) => releasing.has(name));
 }
 
 async function reasonText(context: ServerContext, cause: StaleCause): Promise<string> {

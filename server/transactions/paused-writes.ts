@@ -22,15 +22,26 @@ interface UnreadWrites {
 export async function pausedReasons(store: GraphStore, planned: readonly PlannedWrites[]): Promise<readonly string[]> {
   const records = await Promise.all(planned.map(({ device }) => store.device(device)));
   const devices = records.flatMap((record) => (record?.state === "paused" ? [record.name] : []));
-  const paused = new Set((await store.services()).filter((each) => each.paused).map(({ name }) => name));
+  return [
+    ...devices.map((name) => `${name} is paused. Run: tenure device resume ${name}`),
+    ...(await pausedServiceReasons(store, planned, () => true)),
+  ];
+}
+
+/** Those of the reasons that come from the chosen services. */
+export async function pausedServiceReasons(
+  store: GraphStore,
+  planned: readonly PlannedWrites[],
+  isChosen: (service: string) => boolean,
+): Promise<readonly string[]> {
+  const paused = new Set(
+    (await store.services()).flatMap((each) => (each.paused && isChosen(each.name) ? each.name : [])),
+  );
   const services = new Set<string>();
   // Sections can be large, so they are read only if a service is paused.
   if (paused.size > 0)
     for (const each of planned) for (const name of await servedBy(store, each, paused)) services.add(name);
-  return [
-    ...devices.map((name) => `${name} is paused. Run: tenure device resume ${name}`),
-    ...[...services].sort().map(pausedText),
-  ];
+  return [...services].sort().map(pausedText);
 }
 
 /** A pause belongs to a name, so a rename would end it. */
