@@ -22,8 +22,8 @@ import type { Item } from "../../model/item.ts";
 export async function compileRevert(context: ServerContext, plan: string): Promise<CompiledSubmission> {
   const view = await context.store.plan(plan);
   if (view === undefined) throw new RefusedError(`there is no plan ${plan}`, []);
-  const now = await currentState(context, view);
   const revision = await committedRevision(context.store, view);
+  const now = await currentState(context, view, revision);
   const states =
     revision === undefined ? await aroundWrites(context, view, now) : await aroundRevision(context, revision, now);
   const [before, after] = [await withCurrentKey(context, states.before), await withCurrentKey(context, states.after)];
@@ -39,12 +39,22 @@ export async function compileRevert(context: ServerContext, plan: string): Promi
 }
 
 /** Every service, and the managed devices that the plan or one of their services touches. */
-async function currentState({ store }: ServerContext, { plan }: PlanView): Promise<DesiredState> {
+async function currentState(
+  { store }: ServerContext,
+  { plan }: PlanView,
+  revision: number | undefined,
+): Promise<DesiredState> {
   const body = await revisionBody(store, plan.body);
   const scope = planScope({ ...(await planContents(store, plan)), body });
   const managed = new Set((await store.devices()).map(({ id }) => id));
-  const devices = scope.map(({ device }) => device).filter((id) => managed.has(id));
-  const state = await stateFor(await desiredNow(store), devices, body?.services.map(({ name }) => name) ?? []);
+  const names = new Set(body?.services.map(({ name }) => name));
+  // A service returns to all its earlier targets, also those on which it had no node.
+  const earlier = revision === undefined ? [] : await store.services({ revision: revision - 1 });
+  const devices = scope
+    .map(({ device }) => device)
+    .concat(earlier.flatMap(({ name, targets }) => (names.has(name) ? targets : [])))
+    .filter((id) => managed.has(id));
+  const state = await stateFor(await desiredNow(store), devices, [...names]);
   const { services, definitions } = await store.desiredState(
     { devices: [], services: "all" },
     { revision: state.revision },
