@@ -27,6 +27,15 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     put("file", "s2", { kind: "fields", fields: { targets: ["e1"] } }, { ...APPROVED, fate: { down: "e2" } }),
     { kind: "remove", service: "s2", keep: false, ...APPROVED },
   ],
+  "a per-device plan does not remove a paused service": [
+    { kind: "pause", subject: "s2" },
+    { kind: "remove", service: "s2", keep: false, ...APPROVED },
+  ],
+  "the removal of a service without nodes can be reverted": [
+    put("file", "s4", { kind: "fields", fields: { pooled: undefined, targets: ["core"] } }),
+    { kind: "remove", service: "s4", keep: false, ...APPROVED },
+    { kind: "revert", pick: 0, ...APPROVED },
+  ],
   "case 360: moving a file leaves accepted drift": [
     { kind: "accept", place: "e1 a", value: "2", ...APPROVED },
     put("directory", "s1", { kind: "move" }),

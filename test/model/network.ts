@@ -159,7 +159,7 @@ export class Network implements Inputs {
         ? repairs.filter((place) => ask.completes!.writes.includes(place))
         : repairs;
     const dead = scope.filter((device) => this.down.has(device));
-    const isWhole = policy === "all-or-nothing" || ask.kind === "accept" || (ask.kind === "remove" && ask.keep);
+    const isWhole = policy === "all-or-nothing" || ask.kind === "accept";
     const isPartialRevert = ask.kind === "revert" && ask.plan.state === "partial";
     return {
       ...change,
