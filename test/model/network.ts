@@ -80,6 +80,8 @@ export const FIRST_PUT: Put = {
   directory: "ams",
 };
 
+const EMPTY: Desired = { nodes: {}, services: {}, kept: {}, earlier: {}, documents: {} };
+
 const unique = (list: readonly string[]): string[] => [...new Set(list)].sort();
 const devicesOf = (places: readonly Place[]): string[] => unique(places.map(deviceOf));
 
@@ -90,8 +92,9 @@ export class Network implements Inputs {
   readonly down = new Set<string>();
   decommissioned: string | undefined;
   readonly undone = new Map<string, Service | undefined>();
-  desired = put({ nodes: {}, services: {}, kept: {}, earlier: {}, documents: {} }, FIRST_PUT, this).next;
-  running = this.desired.nodes;
+  running = put(EMPTY, FIRST_PUT, this).next.nodes;
+  /** The first services were put on devices that had their nodes already. */
+  desired = put({ ...EMPTY, nodes: this.running }, FIRST_PUT, this).next;
   readonly revisions = new Map<number, Desired>();
   readonly plans: Plan[] = [];
   files: Table<{ readonly instance: Instance; readonly directory: string }> = Object.fromEntries(

@@ -218,6 +218,7 @@ export function put(stored: Desired, request: Put, inputs: Inputs): Change {
     if (
       stays(name) &&
       last !== undefined &&
+      !same({ ...last, origin: undefined }, { ...stored.services[name], origin: undefined }) &&
       same(last.instance, instance) &&
       same(last.output, outputOf(instance, last.vlan, documents, inputs))
     ) {

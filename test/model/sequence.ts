@@ -362,9 +362,12 @@ export class Sequence {
     );
     this.#expect(attemptFaults(network, plan, { detail, revision, tried, applied }));
     const healthy = tried.filter((device) => !network.hasExcuse(plan, device));
-    const decided = plan.policy === "per-device" && network.staleness(plan) === undefined;
+    const decided =
+      plan.policy === "per-device" && network.staleness(plan) === undefined && !network.hasExcuse(plan, undefined);
     plan.state = detail.state;
     network.carryOut(plan, revision, applied);
+    // Also the devices that needed no operation.
+    for (const { name, kind } of detail.outcomes) if (kind === "applied") plan.applied.add(name);
     for (const device of plan.devices) network.checked.delete(device);
     for (const device of applied) network.unchecked.delete(device);
     await this.#compare(before, { plan, outcomes, healthy, decided });
