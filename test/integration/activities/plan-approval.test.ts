@@ -8,7 +8,7 @@ import { openStore } from "../../../graph/store.ts";
 import { readApprovalPolicy } from "../../../plan/approval/approval-policy-document.ts";
 import { type ApprovalPolicy, onePersonPolicy } from "../../../plan/approval/approval-policy.ts";
 import type { ImpactClass } from "../../../plan/operation.ts";
-import { parseHeaderDocument } from "../../../plan/documents/plan-document.ts";
+import { parseHeaderDocument, planSection, sectionDocument } from "../../../plan/documents/plan-document.ts";
 import { ProviderRegistry } from "../../../providers/registry.ts";
 import { deviceRecord, testFolder } from "../../support/graph-bodies.ts";
 import { valueOf } from "../../support/results.ts";
@@ -52,9 +52,7 @@ class Owner {
     by: ApprovalPolicy,
     { impact = "ordinary", direction = "enforce" }: { impact?: ImpactClass; direction?: "enforce" | "accept" } = {},
   ): Promise<StoredPlan> {
-    const section = await this.store.documents.put(
-      JSON.stringify({ format: "tenure-plan-section/1", findings: [], operations: [], impact: { [impact]: 1 } }),
-    );
+    const section = await this.store.documents.put(sectionDocument({ ...EMPTY_SECTION, impact: { [impact]: 1 } }));
     const body = direction === "accept" ? { body: await this.store.documents.put(EMPTY_BODY) } : { body: undefined };
     return this.#run(by, (activities) =>
       activities.storePlan({
@@ -87,6 +85,13 @@ class Owner {
     return (await this.store.plan("p-1"))?.state;
   }
 }
+
+const DIGEST = "0".repeat(64);
+const EMPTY_SECTION = planSection({
+  ...{ device: "d1", name: "r1", datastore: "running", defaultsMode: "explicit", completeness: "complete" },
+  ...{ goalBefore: DIGEST, goalAfter: DIGEST, observation: DIGEST, expectedState: DIGEST },
+  ...{ moduleSet: DIGEST, profile: DIGEST, operations: [], services: [], findings: [] },
+});
 
 const EMPTY_BODY = JSON.stringify({
   ...{ basis: { devices: [], services: [], definitions: [] }, devices: [], services: [], definitions: [] },

@@ -65,6 +65,7 @@ const READS: Readonly<Record<keyof typeof reads, Access>> = {
   OWNERS_OF_ITEM: "walk",
   DEPENDANTS_OF_ITEM: "walk",
   SERVICES_AT: scan("ServiceVersion"),
+  SERVICE_ENDS: scan("ServiceVersion"),
   SERVICE_AT: "walk",
   SERVICE_REVISION: "walk",
   KNOWN_SERVICES: "key",
