@@ -40,13 +40,13 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     TenureDevice: keywordList(compiled.devices),
   });
   const commit = input.submission.kind === "put" ? input.submission.commit : undefined;
-  const source = changeSource(compiled, input.submission, input.options);
   // A put of what desired state says already may still have something to write to a device; a record of it has not, nor
   // has a rollback to what stands.
   const onlyDesired =
     input.mode === "record" || input.submission.kind === "rollback" || input.submission.kind === "revert";
   const isOver = (input.mode === "preview" && input.draft !== true) || (onlyDesired && compiled.empty);
   if (isOver) return { proposal: compiled.proposal, plan: undefined, revision: undefined };
+  const source = changeSource(compiled, input.submission, input.options);
   if (input.mode === "record") {
     const request = {
       request: `record/${input.submissionId}`,

@@ -262,7 +262,10 @@ describe.concurrent("all-or-nothing", () => {
     });
     const handle = await environment.startPlan(planInput({ name: "absent", devices: ["r1", "r2"] }));
     await expect(handle.result()).rejects.toMatchObject({
-      cause: { type: "HostKey", message: "absent-r2: connection refused" },
+      cause: {
+        type: "HostKey",
+        message: expect.stringMatching(/^absent-r2: connection refused\. .*--policy per-device/u) as unknown,
+      },
     });
   });
 });

@@ -39,9 +39,9 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       await eventually("the next second", () => Promise.resolve(Date.now() >= (second + 1) * 1000 || undefined));
       await lab.repository.review(by, number, "approve");
     }
-    async function apply(commit: string) {
+    async function apply(commit: string, ...options: readonly string[]) {
       const folder = join(await lab.repository.checkout(commit), "net");
-      const { code, out, err } = await lab.run("ci", ["ci", "apply", folder, "--json"]);
+      const { code, out, err } = await lab.run("ci", ["ci", "apply", folder, "--json", ...options]);
       return { code, err, ...(JSON.parse(out || "{}") as CiJobView & { outcome: PlanDetail }) };
     }
     async function comment(number: number): Promise<string> {
@@ -91,7 +91,8 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       );
 
       await byHand("bob", await lab.json("alice", "plan", "revert", applied.outcome.plan));
-      const replayed = await apply(first);
+      // Without --repair, the revert would stand.
+      const replayed = await apply(first, "--repair");
       expect(replayed).toMatchObject({ code: 5, notes: [expect.stringContaining("was applied before")] });
       expect(mtuOn(lab.devices.r1)).toBeUndefined();
       expect(await comment(number)).toContain(applied.outcome.plan);
