@@ -42,7 +42,8 @@ export function withoutChange(states: Versions<DesiredState>, plan: string): Res
     (a, b) => a.document === b.document,
   );
   // A definition stays as it is while a newer instance uses it.
-  for (const definition of [...services.merged.values()].flatMap(documentsOf)) {
+  const newer = [...services.merged.values()].filter(({ revision }) => revision > states.after.revision);
+  for (const definition of newer.flatMap(documentsOf)) {
     const current = states.now.definitions.get(definition.name);
     if (current?.document === definition.document) definitions.set(definition.name, current);
   }

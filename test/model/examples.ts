@@ -36,6 +36,11 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "remove", service: "s4", keep: false, ...APPROVED },
     { kind: "revert", pick: 0, ...APPROVED },
   ],
+  "a definition is reverted although an older instance uses its new text": [
+    { kind: "put-document", document: "nested", value: "3", ...APPROVED },
+    { kind: "put-document", document: "nested", value: "1", ...APPROVED },
+    { kind: "revert", pick: 0, ...APPROVED },
+  ],
   "case 360: moving a file leaves accepted drift": [
     { kind: "accept", place: "e1 a", value: "2", ...APPROVED },
     put("directory", "s1", { kind: "move" }),
