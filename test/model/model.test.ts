@@ -44,24 +44,29 @@ test.each(Object.entries(EXAMPLES))("%s", async (_, steps) => {
   expect(sequence.steps).toBe(steps.length);
 });
 
-const themes = Object.entries(THEMES).map(([name, theme], index) => ({ name, theme, index }));
+const themes = Object.entries(THEMES).map(([name, theme], index, all) => ({
+  name,
+  theme,
+  seed: SEED * all.length + index,
+}));
+const rounds = Array.from({ length: Math.ceil(SEQUENCES / themes.length) }, (_, round) => round);
+const sequences = rounds.flatMap((round) => themes.map((each) => ({ ...each, round })));
 
-test.each(themes)("random sequences agree with the model: $name", { timeout: 0 }, async ({ name, theme, index }) => {
-  const sequences = fc.commands([stepOf(theme).map(commandOf)], { maxCommands: MAX_STEPS, size: "max" });
-  const numRuns = Math.ceil(SEQUENCES / themes.length);
-  const seed = SEED * themes.length + index;
-  const result = await fc.check(
-    fc.asyncProperty(
-      openingOf(theme),
-      sequences,
-      async (opening, commands) => void (await run([...opening.map(commandOf), ...commands])),
-    ),
-    { seed, numRuns, unbiased: true, endOnFailure: !SHRINKS },
-  );
-  if (!result.failed) return;
-  const [opening = [], commands] = result.counterexample ?? [];
-  const again = `TENURE_MODEL_RUNS=${result.numRuns * themes.length} npm test -- test/model --seed ${SEED} -t '${name}'`;
-  throw new Error(
-    `Seed ${SEED}, sequence ${result.numRuns}, shrunk ${result.numShrinks} times. To repeat: ${again}\n\n${(result.errorInstance as Error).message}\n\nSteps: ${[...opening.map(commandOf), commands].join()}`,
-  );
-});
+// Each sequence is a test: a failure stops no other, and `-t` repeats one alone.
+for (const { name, theme, seed, round } of sequences)
+  test(`random sequence: ${name} ${round}`, { timeout: 0 }, async () => {
+    const result = await fc.check(
+      fc.asyncProperty(
+        openingOf(theme),
+        fc.commands([stepOf(theme).map(commandOf)], { maxCommands: MAX_STEPS, size: "max" }),
+        async (opening, commands) => void (await run([...opening.map(commandOf), ...commands])),
+      ),
+      { seed, path: String(round), numRuns: 1, unbiased: true, endOnFailure: !SHRINKS },
+    );
+    if (!result.failed) return;
+    const [opening = [], commands] = result.counterexample ?? [];
+    const again = `TENURE_MODEL_RUNS=${SEQUENCES} npm test -- test/model --seed ${SEED} -t '${name} ${round}$'`;
+    throw new Error(
+      `Shrunk ${result.numShrinks} times. To repeat: ${again}\n\n${(result.errorInstance as Error).message}\n\nSteps: ${[...opening.map(commandOf), commands].join()}`,
+    );
+  });
