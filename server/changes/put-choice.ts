@@ -76,8 +76,8 @@ export async function chooseChanges(documents: PutDocuments, terms: PutTerms): P
       continue;
     }
     const isLastPut = revert?.last?.name === name && hasSameOutput(each, revert.last, inputs);
-    // A new description, team or `onRemove` is stored, but does not bring back a removed service or a name.
-    if (isLastPut && !isRepaired(name) && (!service || former || hasSameSettings(each, revert.last))) {
+    // A new description, team or `onRemove` is stored, but does not bring back a removed service.
+    if (isLastPut && !isRepaired(name) && (!service || hasSameSettings(each, revert.last))) {
       note(choice.notCorrected, name, revert);
       continue;
     }

@@ -41,6 +41,11 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "put-document", document: "nested", value: "1", ...APPROVED },
     { kind: "revert", pick: 0, ...APPROVED },
   ],
+  "a new onRemove is stored although the rename of the service was reverted": [
+    put("directory", "s1", { kind: "rename" }),
+    { kind: "revert", pick: 0, ...APPROVED },
+    put("directory", "s1", { kind: "fields", fields: { onRemove: "keep" } }),
+  ],
   "case 360: moving a file leaves accepted drift": [
     { kind: "accept", place: "e1 a", value: "2", ...APPROVED },
     put("directory", "s1", { kind: "move" }),
