@@ -91,6 +91,8 @@ export class Network implements Inputs {
   readonly paused = new Set<string>();
   readonly down = new Set<string>();
   decommissioned: string | undefined;
+  /** The services that lost a target by the decommissioning. */
+  #lostIt: readonly string[] = [];
   readonly undone = new Map<string, Service | undefined>();
   running = put(EMPTY, FIRST_PUT, this).next.nodes;
   /** The first services were put on devices that had their nodes already. */
@@ -229,9 +231,7 @@ export class Network implements Inputs {
       const targets = instance.targets.filter((each) => each !== gone);
       return targets.length === 0 ? [] : [{ ...instance, targets }];
     });
-    const hadIt = (name: string): boolean =>
-      [...this.revisions.values()].some(({ services }) => services[name]?.instance.targets.includes(gone!));
-    const isGained = ask.instances.some(({ name, targets }) => targets.includes(gone!) && !hadIt(name));
+    const isGained = ask.instances.some(({ name, targets }) => targets.includes(gone!) && !this.#lostIt.includes(name));
     return {
       ...put(desired, { ...ask, instances }, this),
       ...(isGained && { doubt: "a file names a decommissioned device" }),
@@ -334,6 +334,8 @@ export class Network implements Inputs {
         : "services" in plan.ask
           ? plan.ask.services
           : []),
+      // The plan also stores the status of these, which covers all their targets.
+      ...differing(plan.base.nodes, plan.next.nodes).flatMap((place) => owners(plan.base, place)),
     ];
     const targets = services.flatMap((name) => plan.next.services[name]?.instance.targets ?? []);
     const subjects = ["shared", ...plan.devices, ...services, ...targets];
@@ -387,7 +389,9 @@ export class Network implements Inputs {
   }
 
   #decommission(device: string): void {
+    const { services } = this.desired;
     this.decommissioned = device;
+    this.#lostIt = Object.keys(services).filter((name) => services[name]!.instance.targets.includes(device));
     this.running = this.#remaining({ ...this.desired, nodes: this.running }).nodes;
     for (const [name, last] of this.undone)
       this.undone.set(name, last && this.#remaining({ ...this.desired, services: { last } }).services["last"]);

@@ -215,11 +215,14 @@ export function put(stored: Desired, request: Put, inputs: Inputs): Change {
     const last = inputs.undone.get(name);
     if (old in stored.services && (name in stored.services || inputs.paused.has(old)))
       return { next: stored, refusal: "it cannot be renamed" };
+    // Settings alone do not bring back a removed service.
+    const isRemoved = !(name in stored.services || old in stored.services);
+    const ignored = isRemoved ? { team: undefined, onRemove: undefined } : {};
     if (
       stays(name) &&
       last !== undefined &&
       !same({ ...last, origin: undefined }, { ...stored.services[name], origin: undefined }) &&
-      same(last.instance, instance) &&
+      same({ ...last.instance, ...ignored }, { ...instance, ...ignored }) &&
       same(last.output, outputOf(instance, last.vlan, documents, inputs))
     ) {
       spared.push(name, old);
@@ -248,7 +251,16 @@ export function put(stored: Desired, request: Put, inputs: Inputs): Change {
     adopt === true && !(name in renamed.services) ? Object.keys(submitted[name]?.output ?? {}) : [],
   );
   const isAdoptable = adopted.every((place) => stored.nodes[place] === change.next.nodes[place]);
-  return { ...change, renamed, adopted, ...(!isAdoptable && { refusal: "the adoption would change a device" }) };
+  const isOverriding = differing(stored.nodes, change.next.nodes).some((place) =>
+    spared.some((name) => place in stored.nodes && stored.services[name]?.output[place] === stored.nodes[place]),
+  );
+  return {
+    ...change,
+    renamed,
+    adopted,
+    ...(isOverriding && { refusal: "it would override a submitted service that stays reverted" }),
+    ...(!isAdoptable && { refusal: "the adoption would change a device" }),
+  };
 }
 
 /** Law 2: a node is written only if the service's own output for it changes, or on request. */
