@@ -1,6 +1,8 @@
 /** A list or leaf-list that may have only certain entries. */
 import { type Item, isConfigured } from "./item.ts";
 import { listPathText, subtreeRoots } from "./path.ts";
+import { keyOf } from "./paths/path-pattern.ts";
+import { segmentsOf } from "./paths/path-text.ts";
 
 /** Selects the entries of one VRF, or of one type, in a list that holds several. A stored format. */
 export interface EntryFilter {
@@ -33,14 +35,8 @@ export function foreignEntries(items: readonly Item[], { path: list, allowed, wh
     if ((item.kind === "leaf" || item.kind === "leaf-list-entry") && item.value.kind === "plain")
       values.set(listPathText(item.path), item.value.text);
   return entries.filter((entry) =>
-    where.values.includes(keyValue(entry.slice(list.length), where.leaf) ?? values.get(`${entry}/${where.leaf}`) ?? ""),
+    where.values.includes(keyOf(segmentsOf(entry).at(-1), where.leaf) ?? values.get(`${entry}/${where.leaf}`) ?? ""),
   );
-}
-
-function keyValue(predicates: string, key: string): string | undefined {
-  for (const [, name, single, double] of predicates.matchAll(/\[([^=]+)=(?:'((?:[^']|'')*)'|"([^"]*)")\]/gu))
-    if (name === key) return single?.replaceAll("''", "'") ?? double;
-  return undefined;
 }
 
 /** The entry of the list that is, or contains, the node at `path`. */

@@ -1,5 +1,5 @@
 /** Unmanaged nodes: configuration that exists on a device but is not part of the data tree read from it. */
-import { formatSegment, parentPathText } from "./path.ts";
+import { formatSegment, listPathText, parentPathText } from "./path.ts";
 import { type Children, type DataTree, hasChildren, segmentOf } from "./tree.ts";
 
 export const UNMANAGED_REASONS = [
@@ -78,14 +78,8 @@ export class UnmanagedIndex {
   }
 }
 
-/** The path without the predicates of its last step. */
-export function withoutPredicates(path: string): string {
-  const bracket = path.indexOf("[", parentPathText(path).length + 1);
-  return bracket < 0 ? path : path.slice(0, bracket);
-}
-
 /** For an entry its list, otherwise the parent. */
 function enclosing(path: string): string {
-  const list = withoutPredicates(path);
+  const list = listPathText(path);
   return list === path ? parentPathText(path) : list;
 }

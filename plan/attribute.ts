@@ -1,6 +1,6 @@
 import { type InstancePath, listPath } from "../model/path.ts";
 import type { Operation, OperationCause } from "./operation.ts";
-import { PathIndex } from "./path-index.ts";
+import { PathIndex } from "../model/paths/path-index.ts";
 import { compareText } from "../model/compare-text.ts";
 
 /** That a path is in the goal, or no longer is, because of something. */

@@ -4,8 +4,15 @@
  */
 import type { InstancePath } from "../model/path.ts";
 import { type DataNode, hasChildren } from "../model/tree.ts";
-import { IMPACT_CLASSES, type ImpactClass, type Operation, impliedDeletes, operationNode } from "./operation.ts";
-import { PathIndex } from "./path-index.ts";
+import {
+  type ImpactClass,
+  type Operation,
+  IMPACT_CLASSES,
+  impliedDeletes,
+  operationNode,
+  pathsOf,
+} from "./operation.ts";
+import { PathIndex } from "../model/paths/path-index.ts";
 
 export interface ImpactRules {
   /** Address, interface, VRF, ACL or user that Tenure comes in through: instances on this device. */
@@ -24,11 +31,9 @@ export interface ImpactRules {
 export function classifyOperations(operations: readonly Operation[], rules: ImpactRules): readonly Operation[] {
   const management = new PathIndex<"management">();
   for (const path of rules.managementPaths) management.add(path, "management");
-  const isOnTheWay = (path: InstancePath): boolean =>
-    management.atOrAbove(path).length > 0 || management.below(path).length > 0;
   return operations.map((operation) => {
-    const touched = [operation.path, ...impliedDeletes(operation).map(({ path }) => path)];
-    return { ...operation, impact: touched.some(isOnTheWay) ? "management-path" : classOf(operation, rules) };
+    const isOnTheWay = pathsOf(operation).some((path) => management.overlaps(path));
+    return { ...operation, impact: isOnTheWay ? "management-path" : classOf(operation, rules) };
   });
 }
 

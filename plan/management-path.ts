@@ -4,7 +4,7 @@
  * Who changes any of it may lock everybody out, and nobody has to write it down for each device.
  */
 import { type InstancePath, formatInstancePath, isAncestorPath } from "../model/path.ts";
-import { type DataSchemaNode, type Schema, isParentSchema } from "../model/schema.ts";
+import type { DataSchemaNode, Schema } from "../model/schema.ts";
 import { type Children, type DataTree, findNode, hasChildren, pathText, segmentOf } from "../model/tree.ts";
 import type { Value } from "../model/value.ts";
 import { typedefCanonicaliser } from "../model/values/canonical-address.ts";
@@ -12,6 +12,7 @@ import { leafInstances } from "./order/leaf-instances.ts";
 import { schemaAlong } from "./schema-along.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "./order/schema-references.ts";
 import { appendTo } from "../model/grouped.ts";
+import { nodeAtSchemaPath } from "../model/yang/tree/schema-path.ts";
 
 /** How the session came in. Kept in memory only: a plan shows neither of them beyond what the configuration has anyway. */
 export interface ManagementAccess {
@@ -111,12 +112,7 @@ function usersNamed(tree: DataTree, schemaPath: string, user: string): readonly 
 
 /** Undefined where the modules have no such leaf. */
 function leafAt(schema: Schema, schemaPath: string): ValueSchema | undefined {
-  let children = schema.roots;
-  let node: DataSchemaNode | undefined;
-  for (const id of schemaPath.split("/").slice(1)) {
-    node = children.get(id);
-    children = node !== undefined && isParentSchema(node) ? node.children : new Map<string, DataSchemaNode>();
-  }
+  const node = nodeAtSchemaPath(schema, schemaPath);
   return node?.kind === "leaf" || node?.kind === "leaf-list" ? node : undefined;
 }
 

@@ -24,8 +24,8 @@ import {
   walkNode,
 } from "../model/tree.ts";
 import { type Finding, sortFindings } from "./finding.ts";
-import { type Operation, impliedDeletes } from "./operation.ts";
-import { PathIndex } from "./path-index.ts";
+import { type Operation, pathsOf } from "./operation.ts";
+import { PathIndex } from "../model/paths/path-index.ts";
 import { type OperationReferences, ReferenceReader } from "./order/references.ts";
 import type { SoftReference } from "./order/schema-references.ts";
 import { schemaAlong } from "./schema-along.ts";
@@ -128,12 +128,7 @@ class Narrowing {
     this.#draft = new TreeDraft(from);
     this.#reader = new ReferenceReader(from, softReferences);
     this.#moved = sortPaths(differences.flatMap((each) => (each.op === "move" ? [each.path] : [])));
-    this.#differing = sortPaths(
-      differences.flatMap((each) => {
-        if (each.op === "move") return [];
-        return [each.path, ...impliedDeletes(each).map((gone) => gone.path)];
-      }),
-    );
+    this.#differing = sortPaths(differences.filter(({ op }) => op !== "move").flatMap(pathsOf));
   }
 
   run(): Narrowed {

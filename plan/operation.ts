@@ -105,6 +105,11 @@ export function impliedDeletes({ implied = [] }: Operation): readonly ImpliedDel
   return implied;
 }
 
+/** The node of an operation, and those that it deletes implicitly. */
+export function pathsOf(operation: Operation): readonly InstancePath[] {
+  return [operation, ...impliedDeletes(operation)].map(({ path }) => path);
+}
+
 /** The operation with these implied deletes instead of its own, and the class that it has by what goes. */
 export function withImplied(operation: Operation, implied: readonly ImpliedDelete[]): Operation {
   const sorted = implied

@@ -4,7 +4,7 @@ import type { Schema } from "../model/schema.ts";
 import { parseCanonicalPath } from "../model/values/canonical-value.ts";
 import type { Finding } from "./finding.ts";
 import type { Operation } from "./operation.ts";
-import { PathIndex } from "./path-index.ts";
+import { PathIndex } from "../model/paths/path-index.ts";
 
 export interface EarlierGoal {
   /** Revision of the earlier desired state. */
@@ -48,7 +48,5 @@ function asBefore({ operations }: EarlierGoal): (path: InstancePath, placed: boo
   }
   return (path, placed) =>
     // A place in a user's order is one value with the others.
-    !(placed && disordered.has(formatInstancePath(listPath(path)))) &&
-    differing.atOrAbove(path).length === 0 &&
-    differing.below(path).length === 0;
+    !(placed && disordered.has(formatInstancePath(listPath(path)))) && !differing.overlaps(path);
 }

@@ -7,8 +7,8 @@ import { type DataNode, type DataTree, findNode, isUserOrdered, segmentOf } from
 import { type DeviceCompareOptions, compareSeen, isDeviceMade } from "./device/compare-device.ts";
 import { noQuirks } from "./device/device-quirks.ts";
 import { nodeToJson } from "./documents/node-json.ts";
-import { type Operation, impliedDeletes, operationPath } from "./operation.ts";
-import { PathIndex } from "./path-index.ts";
+import { type Operation, operationPath, pathsOf } from "./operation.ts";
+import { PathIndex } from "../model/paths/path-index.ts";
 import type { PlainJson } from "./documents/plain-json.ts";
 import { ReferenceReader } from "./order/references.ts";
 import { schemaAlong } from "./schema-along.ts";
@@ -125,8 +125,7 @@ class Relevance {
     this.#input = input;
     this.#reader = new ReferenceReader(input.planned.observed, input.softReferences);
     for (const operation of input.planned.operations) {
-      this.#touched.add(operation.path, "touched");
-      for (const gone of impliedDeletes(operation)) this.#touched.add(gone.path, "touched");
+      for (const path of pathsOf(operation)) this.#touched.add(path, "touched");
       const list = orderedList(input.planned.observed, operation.path);
       if (list !== undefined && (operation.op === "create" || operation.op === "move")) this.#orderedLists.add(list);
       const { makes, removes, pointsAt, releases } = this.#reader.read(operation);
@@ -137,7 +136,7 @@ class Relevance {
 
   isRelevant(difference: Operation): boolean {
     const { path } = difference;
-    if (this.#touched.atOrAbove(path).length > 0 || this.#touched.below(path).length > 0) return true;
+    if (this.#touched.overlaps(path)) return true;
     const list = orderedList(this.#input.planned.observed, path);
     if (list !== undefined && this.#orderedLists.has(list) && difference.op !== "replace") return true;
     const { makes, removes, pointsAt, releases } = this.#reader.read(difference);
@@ -182,7 +181,8 @@ function orderedList(tree: DataTree, path: InstancePath): string | undefined {
     : undefined;
 }
 
-function changedPath(difference: Operation): ChangedPath {
+/** Needs an operation that leads from what was found to what was expected. */
+export function changedPath(difference: Operation): ChangedPath {
   const base = { path: operationPath(difference), op: difference.op };
   switch (difference.op) {
     case "create":

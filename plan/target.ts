@@ -12,13 +12,13 @@ import type { BuiltInType } from "../model/value.ts";
 import { type GoalOptions, compareGoal } from "./device/compare-device.ts";
 import { type Finding, sortFindings } from "./finding.ts";
 import { keyValues } from "./key-values.ts";
-import { nodeToJson } from "./documents/node-json.ts";
-import { type Operation, operationPath } from "./operation.ts";
-import { PathIndex } from "./path-index.ts";
+import type { Operation } from "./operation.ts";
+import { PathIndex } from "../model/paths/path-index.ts";
 import { schemaAlong } from "./schema-along.ts";
 import { TreeDraft, implicitAncestors } from "./compare/tree-draft.ts";
 import { itemsOf } from "../codec/items.ts";
 import { type ExclusiveList, foreignEntries } from "../model/exclusive-list.ts";
+import { changedPath } from "./stale.ts";
 
 /** The part of a proposal that is about one device. */
 export interface DeviceChange {
@@ -119,17 +119,7 @@ export function driftFinding(
   operation: Operation,
   scope: "touched" | "unrelated",
 ): Extract<Finding, { readonly kind: "drift" }> {
-  const base = { kind: "drift", scope, op: operation.op, path: operationPath(operation) } as const;
-  switch (operation.op) {
-    case "create":
-      return { ...base, expected: nodeToJson(operation.after) };
-    case "delete":
-      return { ...base, found: nodeToJson(operation.before) };
-    case "replace":
-      return { ...base, expected: nodeToJson(operation.after), found: nodeToJson(operation.before) };
-    case "move":
-      return base;
-  }
+  return { kind: "drift", scope, ...changedPath(operation) };
 }
 
 /** Throws RangeError: paths of desired state were resolved against this schema when they came in. */

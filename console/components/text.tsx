@@ -1,8 +1,9 @@
 import type { ReactNode } from "react";
 import type { Item } from "../../model/item.ts";
 import { type Value, displayValue } from "../../model/value.ts";
-import { stepOf, stepWords } from "../../plan/review/path-words.ts";
+import { stepWords } from "../../plan/review/path-words.ts";
 import { visibleText } from "../../model/visible-text.ts";
+import { stepOf } from "../../model/paths/path-text.ts";
 
 /** Text from a user or device. React escapes markup; this also shows control characters and isolates the direction. */
 export function Text({ children = "" }: { readonly children: string | undefined }): ReactNode {

@@ -1,10 +1,14 @@
 /** Paths that select several nodes. */
-import type { InstancePath, PathSegment } from "../path.ts";
+import type { InstancePath, KeyValue, PathSegment } from "../path.ts";
 import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../schema.ts";
-import { type Children, type DataNode, entryKeys, hasChildren, pathText, segmentOf } from "../tree.ts";
+import { type Children, type DataNode, hasChildren, segmentOf } from "../tree.ts";
+import { segmentsOf } from "./path-text.ts";
 
 /** A path in which an omitted list key matches every value. A list segment of kind `node` omits all its keys. */
 export type PathPattern = InstancePath;
+
+/** As the module of a pattern's segment, it matches every module. */
+export const ANY_MODULE = "*";
 
 export interface PatternStep {
   readonly segment: PathSegment;
@@ -34,28 +38,43 @@ export function isWildcard({ segment, node }: PatternStep): boolean {
   return node.kind === "list" && (segment.kind !== "entry" || segment.keys.length < node.keys.length);
 }
 
+/** The value of a leaf-list entry is its key `.`. */
+export function keysOf(segment: PathSegment | undefined): readonly KeyValue[] {
+  if (segment?.kind === "leaf-list-entry") return [{ name: ".", value: segment.value }];
+  return segment?.kind === "entry" ? segment.keys : [];
+}
+
 /** Undefined if the segment omits the key. */
-export function keyOf(segment: PathSegment, name: string): string | undefined {
-  return segment.kind === "entry" ? segment.keys.find((key) => key.name === name)?.value : undefined;
+export function keyOf(segment: PathSegment | undefined, name: string): string | undefined {
+  return keysOf(segment).find((key) => key.name === name)?.value;
+}
+
+/** Whether a pattern's segment selects a path's. `fits` compares the values of a key. */
+export function selects(
+  wanted: PathSegment | undefined,
+  segment: PathSegment,
+  fits: (wanted: string, found: string | undefined) => boolean = Object.is,
+): boolean {
+  if (wanted?.name !== segment.name || (wanted.module !== segment.module && wanted.module !== ANY_MODULE)) return false;
+  return keysOf(wanted).every(({ name, value }) => fits(value, keyOf(segment, name)));
 }
 
 /** The nodes that a pattern selects, in document order. */
 export function matchPattern(children: Children, pattern: PathPattern, above: InstancePath = []): readonly Match[] {
-  const [segment, ...rest] = pattern;
-  if (segment === undefined) return [];
-  return [...children.values()]
-    .filter((node) => matchesSegment(node, segment))
-    .flatMap((node) => {
-      const path = [...above, segmentOf(node)];
-      if (rest.length === 0) return [{ path, node }];
-      return hasChildren(node) ? matchPattern(node.children, rest, path) : [];
-    });
+  const [wanted, ...rest] = pattern;
+  return [...children.values()].flatMap((node) => {
+    const segment = segmentOf(node);
+    if (!selects(wanted, segment)) return [];
+    const path = [...above, segment];
+    if (rest.length === 0) return [{ path, node }];
+    return hasChildren(node) ? matchPattern(node.children, rest, path) : [];
+  });
 }
 
-function matchesSegment(node: DataNode, segment: PathSegment): boolean {
-  if (node.schema.name !== segment.name || node.schema.module !== segment.module) return false;
-  if (segment.kind === "leaf-list-entry") return "value" in node && pathText(node.value) === segment.value;
-  if (segment.kind === "node" || node.kind !== "entry") return true;
-  const keys = entryKeys(node);
-  return segment.keys.every(({ name, value }) => keys.some((key) => key.name === name && key.value === value));
+/** Whether a path is at, above or below a node that the pattern selects. A list without keys stands for all entries. */
+export function overlapTest(pattern: PathPattern): (path: string) => boolean {
+  return (path) =>
+    segmentsOf(path)
+      .slice(0, pattern.length)
+      .every((segment, index) => selects(pattern[index], segment, segment.kind === "node" ? () => true : Object.is));
 }

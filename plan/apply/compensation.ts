@@ -4,10 +4,10 @@ import { type DataTree, findNode } from "../../model/tree.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
 import { secretReturnOf } from "../device/secrets/secret-rule.ts";
 import { writtenSecrets } from "../device/secrets/written-secrets.ts";
-import { type Operation, operationPath } from "../operation.ts";
+import { type Operation, operationPath, pathsOf } from "../operation.ts";
 import { orderOperations } from "../order/order.ts";
 import { differencesFromBefore, isSideEffect } from "./side-effects.ts";
-import { overwrites, pathsOf, touchedBy } from "./touched.ts";
+import { overwrites, touchedBy } from "./touched.ts";
 import { type Live, type PlannedChange, changesSince, verifyExpected } from "./verify-change.ts";
 import { type AuthorshipRun, byAuthorship } from "./write-answers.ts";
 

@@ -3,7 +3,7 @@ import { type InstancePath, listPath } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { isDeviceMade } from "../device/compare-device.ts";
 import { type Operation, operationNode } from "../operation.ts";
-import { PathIndex } from "../path-index.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
 import { touchedBy } from "./touched.ts";
 import { type Live, type PlannedChange, changesSince, verifyExpected } from "./verify-change.ts";
 

@@ -1,6 +1,6 @@
-import { type InstancePath, formatInstancePath } from "../../model/path.ts";
-import { type Operation, impliedDeletes } from "../operation.ts";
-import { PathIndex } from "../path-index.ts";
+import { formatInstancePath, listPath } from "../../model/path.ts";
+import { type Operation, pathsOf } from "../operation.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
 
 /**
  * Returns a test for operations of another comparison: is one at, above or below a node that `operations` change?
@@ -16,7 +16,7 @@ export function touchedBy(operations: readonly Operation[]): (other: Operation) 
   return (other) =>
     other.op === "move"
       ? ordered.has(listOf(other)) || index.atOrAbove(other.path).length > 0
-      : pathsOf(other).some((path) => index.atOrAbove(path).length > 0 || index.below(path).length > 0);
+      : pathsOf(other).some((path) => index.overlaps(path));
 }
 
 /**
@@ -31,15 +31,6 @@ export function overwrites(reverts: readonly Operation[]): (operation: Operation
   return (operation) => tests[operation.op](operation);
 }
 
-/** The node of an operation, and those that it deletes implicitly. */
-export function pathsOf(operation: Operation): readonly InstancePath[] {
-  return [operation, ...impliedDeletes(operation)].map(({ path }) => path);
-}
-
 function listOf({ path }: Operation): string {
-  return formatInstancePath(
-    path.map((step, index) =>
-      index < path.length - 1 ? step : { kind: "node", module: step.module, name: step.name },
-    ),
-  );
+  return formatInstancePath(listPath(path));
 }

@@ -1,7 +1,6 @@
 /** What a device's answers to the requests of a write prove about each operation of the change. */
 import { formatInstancePath } from "../../model/path.ts";
-import type { Operation } from "../operation.ts";
-import { pathsOf } from "./touched.ts";
+import { type Operation, pathsOf } from "../operation.ts";
 
 /**
  * `accepted`: acknowledged or unanswered, so it is ours whether or not a read shows it. `possible`: its request failed,

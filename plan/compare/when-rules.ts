@@ -15,7 +15,7 @@ import type { Finding } from "../finding.ts";
 import { nodeToJson } from "../documents/node-json.ts";
 import { NearestOperation } from "./nearest-operation.ts";
 import { type ImpliedDelete, type Operation, impliedDeletes, withImplied } from "../operation.ts";
-import { PathIndex } from "../path-index.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
 import { isSet, setSubtree } from "./set-content.ts";
 import { appendTo } from "../../model/grouped.ts";
 

@@ -3,7 +3,7 @@ import { type DataNode, type DataTree, childrenOf, findNode, hasChildren } from 
 import { applyOperations } from "../compare/apply-operations.ts";
 import { type SecretRule, secretReturnOf } from "../device/secrets/secret-rule.ts";
 import type { Operation } from "../operation.ts";
-import { PathIndex } from "../path-index.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
 import { explicitDeletes } from "./explicit-deletes.ts";
 
 /**

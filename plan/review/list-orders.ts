@@ -1,11 +1,11 @@
 /** A plan does not say how its lists are ordered, nor which leafs of a nested entry are keys. The schema does. */
-import { localName } from "../../model/path.ts";
-import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../model/schema.ts";
+import type { Schema } from "../../model/schema.ts";
 import type { OperationLine } from "../documents/operation-json.ts";
 import type { PlanSection } from "../documents/plan-document.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
 import { isContent } from "../text/value-text.ts";
-import { pathSegments, stepOf } from "./path-words.ts";
+import { pathSegments, segmentsOf } from "../../model/paths/path-text.ts";
+import { patternSteps } from "../../model/paths/path-pattern.ts";
 
 export interface ListOrder {
   readonly orderedBy: "system" | "user";
@@ -54,21 +54,12 @@ export function listsToOrder({ operations, findings }: PlanSection): ReadonlySet
 export function listOrders(schema: Schema, lists: Iterable<string>): ListOrders {
   return Object.fromEntries(
     [...lists].flatMap((path): [string, ListOrder][] => {
-      const node = schemaAt(schema, path);
+      const segments = segmentsOf(path);
+      const node = patternSteps(schema, segments)[segments.length - 1]?.node;
       if (node?.kind !== "list" && node?.kind !== "leaf-list") return [];
       return [
         [path, { orderedBy: node.orderedBy, keys: node.kind === "list" ? node.keys.map(({ name }) => name) : [] }],
       ];
     }),
   );
-}
-
-function schemaAt(schema: Schema, path: string): DataSchemaNode | undefined {
-  let node: DataSchemaNode | undefined;
-  for (const { name } of pathSegments(path).map(stepOf)) {
-    if (node !== undefined && !isParentSchema(node)) return undefined;
-    node = childSchemas(schema, node).get(name === localName(name) ? `${node?.module ?? ""}:${name}` : name);
-    if (node === undefined) return undefined;
-  }
-  return node;
 }

@@ -5,8 +5,9 @@ import type { PlainJson, PlainJsonObject } from "../documents/plain-json.ts";
 import { isContent, isMultiLine, lineDiff, valueText } from "../text/value-text.ts";
 import { groupBy } from "./group-by.ts";
 import type { ListOrders } from "./list-orders.ts";
-import { type Step, pathSegments, siblingNames, stepOf, stepWords } from "./path-words.ts";
+import { siblingNames, stepWords } from "./path-words.ts";
 import type { ChangeKind, DiffLine } from "./review.ts";
+import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 
 export type Change = OperationLine & Pick<DiffLine, "remark" | "risk">;
 

@@ -1,30 +1,6 @@
 /** Instance paths as a device's command line would show them: `interfaces interface eth0 mtu`. */
 import { localName } from "../../model/path.ts";
-
-export interface Step {
-  /** The segment as the path has it. */
-  readonly segment: string;
-  /** With its module, if the path names one. */
-  readonly name: string;
-  readonly keys: readonly (readonly [name: string, value: string])[];
-}
-
-const SEGMENT = /(?:[^/'"]+|'[^']*'|"[^"]*")+/gu;
-const PREDICATE = /\[([^\]=]+)=(?:'((?:[^']|'')*)'|"([^"]*)")\]/gu;
-
-/** Takes the form that `formatInstancePath` writes. */
-export function pathSegments(path: string): readonly string[] {
-  return path.match(SEGMENT) ?? [];
-}
-
-export function stepOf(segment: string): Step {
-  const [name = ""] = segment.split("[", 1);
-  if (name === segment) return { segment, name, keys: [] };
-  const keys = [...segment.matchAll(PREDICATE)].map(
-    ([, key = "", single, double = ""]) => [key, single?.replaceAll("''", "'") ?? double] as const,
-  );
-  return { segment, name, keys };
-}
+import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 
 /** Drops the module from each name, unless a sibling has the same local name. */
 export function siblingNames(names: readonly string[]): (name: string) => string {

@@ -3,8 +3,8 @@ import type { InstancePath } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { SectionEffect } from "../documents/plan-document.ts";
 import type { ManagementAccess } from "../management-path.ts";
-import { type Operation, impliedDeletes, operationPath } from "../operation.ts";
-import { PathIndex } from "../path-index.ts";
+import { type Operation, operationPath, pathsOf } from "../operation.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
 
 /** A change as the device's model family reads it. */
 export interface ChangeMeaning {
@@ -19,8 +19,7 @@ export type ReadChange = (before: DataTree, after: DataTree) => ChangeMeaning | 
 export function sectionEffects({ effects }: ChangeMeaning, operations: readonly Operation[]): readonly SectionEffect[] {
   if (effects.length === 0) return [];
   const index = new PathIndex<string>();
-  for (const operation of operations)
-    for (const { path } of [operation, ...impliedDeletes(operation)]) index.add(path, operationPath(operation));
+  for (const operation of operations) for (const path of pathsOf(operation)) index.add(path, operationPath(operation));
   return effects.map(({ kind, message, paths }) => ({
     kind,
     message,

@@ -1,7 +1,8 @@
 /** The children of one node of a device's desired configuration. */
 import type { BlameLine, ConfigurationNode } from "../../contract/api/history/views.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
-import { pathSegments, siblingNames, stepOf, stepWords } from "../../plan/review/path-words.ts";
+import { siblingNames, stepWords } from "../../plan/review/path-words.ts";
+import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
 
 type Child = Pick<ConfigurationNode, "hasChildren" | "blame">;
 

@@ -2,7 +2,6 @@
 import type { SealedDocuments } from "../../graph/documents/sealed-documents.ts";
 import type { Item } from "../../model/item.ts";
 import { pathText } from "../../model/tree.ts";
-import { withoutPredicates } from "../../model/unmanaged.ts";
 import type { SealedValue, Value } from "../../model/value.ts";
 import type { Fingerprint } from "../../plan/device/device-memory.ts";
 import type { SecretBox } from "../../runtime/secrets/secrets.ts";
@@ -15,6 +14,7 @@ import type {
   ServiceState,
 } from "../../services/desired-state.ts";
 import { compactItems } from "../../codec/packed-items.ts";
+import { listPathText } from "../../model/path.ts";
 
 /** A secret leaf-list entry has its fingerprint in its path. */
 const ENTRY = /\[\.='([0-9a-f]{16}):([0-9a-f]{64})'\]$/u;
@@ -69,7 +69,7 @@ export class Rekeyer {
   async fingerprint({ device, path }: Place, old: Fingerprint): Promise<Fingerprint> {
     const known = old.keyId === this.#box.keyId ? old : this.#known.get(old.hmac);
     if (known !== undefined) return known;
-    const place = { device, path: withoutPredicates(path) };
+    const place = { device, path: listPathText(path) };
     const text = this.#box.unseal(asValue(old), place, await this.#ciphertexts.get(old));
     const { sealed, ciphertext } = this.#box.seal({ ...place, type: "string", text });
     await this.#ciphertexts.put(sealed, ciphertext);

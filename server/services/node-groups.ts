@@ -5,8 +5,9 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import { grouped } from "../../model/grouped.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import { localName } from "../../model/path.ts";
-import { type Step, keyWord, pathSegments, pathWords, stepOf } from "../../plan/review/path-words.ts";
+import { keyWord, pathWords } from "../../plan/review/path-words.ts";
 import { notFound } from "../request-error.ts";
+import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 
 function byGroup(nodes: readonly ServiceNode[]): ReadonlyMap<string, readonly ServiceNode[]> {
   const groups = grouped(nodes, ({ path, relation, absent, exclusive, chain, sharedWith }) =>

@@ -2,7 +2,7 @@
 import { getOrCreate } from "../../model/grouped.ts";
 import { schemaPathOf } from "../../model/path.ts";
 import { nodeReader } from "../query/node-reader.ts";
-import { overlapTest } from "../query/path-overlap.ts";
+import { overlapTest } from "../../model/paths/path-pattern.ts";
 import type { Answer, Gap, NodeReader, QueryModel, Subject, Unanswerable } from "../query/subject.ts";
 import type { RuleAnswer } from "./rule-types.ts";
 

@@ -3,7 +3,7 @@ import { type SelectableDevice, isSelector, selectDevices } from "../../model/de
 import { type Diagnostic, sourceError } from "../../model/diagnostic.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import { conditionMistake, expressionMistake } from "../query/check-condition.ts";
-import { overlapTest } from "../query/path-overlap.ts";
+import { overlapTest } from "../../model/paths/path-pattern.ts";
 import type { NodeReader, QueryModel, Unanswerable } from "../query/subject.ts";
 import { type ValueShape, eitherShape } from "../query/value-shape.ts";
 import { appliesTo, subjectText } from "./evaluate-rule.ts";

@@ -1,7 +1,7 @@
 /** The operational state of one device, read on demand. */
 import type { ReadTree } from "../../codec/data-scope.ts";
 import type { Result } from "../../model/diagnostic.ts";
-import { formatInstancePath, isAtOrBelow } from "../../model/path.ts";
+import { formatInstancePath, isAtOrBelow, schemaPathOf } from "../../model/path.ts";
 import { type PathPattern, matchPattern } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
@@ -136,6 +136,6 @@ export class DeviceState {
 
 /** Keys are not compared, since an unreadable node may have unreadable keys. */
 function overlap(...paths: readonly [string, string]): boolean {
-  const [a = "", b = ""] = paths.map((path) => path.replaceAll(/\[(?:'[^']*'|"[^"]*"|[^\]'"])*\]/gu, ""));
+  const [a = "", b = ""] = paths.map(schemaPathOf);
   return isAtOrBelow(a, b) || isAtOrBelow(b, a);
 }

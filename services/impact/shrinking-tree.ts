@@ -13,7 +13,7 @@ import { type Children, type DataNode, type DataTree, hasChildren, pathText, seg
 import { type ValidationFinding, validateTree } from "../../model/validation/validate-tree.ts";
 import { leafInstances } from "../../plan/order/leaf-instances.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "../../plan/order/schema-references.ts";
-import { pathSegments, stepOf } from "../../plan/review/path-words.ts";
+import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
 import type { Referrers } from "../ownership/checks/referrers.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { ReferenceReason } from "./impact-step.ts";

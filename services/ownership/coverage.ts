@@ -2,8 +2,9 @@
 import { compareText } from "../../model/compare-text.ts";
 import { isConfigured } from "../../model/item.ts";
 import { localName } from "../../model/path.ts";
-import { pathSegments, siblingNames, stepOf } from "../../plan/review/path-words.ts";
+import { siblingNames } from "../../plan/review/path-words.ts";
 import type { DesiredDevice } from "../desired-state.ts";
+import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
 
 /** Each node is in one class. */
 export interface Coverage {

@@ -3,7 +3,7 @@ import { getOrCreate } from "../../model/grouped.ts";
 import { type Diagnostic, type SourcePosition, sourceError } from "../../model/diagnostic.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
 import { parentPathText } from "../../model/path.ts";
-import { type SpelledSegment, scanPath } from "../../model/paths/spelled-path.ts";
+import { scanPath } from "../../model/paths/spelled-path.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 import {
   type Prefix,
@@ -16,6 +16,8 @@ import {
 } from "../addresses/address.ts";
 import type { Extent } from "./extent.ts";
 import { type Span, overlaps, spanOf, spansIn } from "./span.ts";
+import { type PathPattern, ANY_MODULE, keysOf, selects } from "../../model/paths/path-pattern.ts";
+import { segmentsOf } from "../../model/paths/path-text.ts";
 
 export type UsingDevice = Pick<DesiredDevice, "name" | "items" | "links">;
 
@@ -33,9 +35,13 @@ function scanPattern(path: string): ReturnType<typeof scanPath> {
   return scanPath(path.replace(/^(?=[A-Za-z_])/u, "/").replace(/(?<=[^/])\/$/u, ""), "short");
 }
 
-export function patternOf(path: string): readonly SpelledSegment[] {
+export function patternOf(path: string): PathPattern {
   const scanned = scanPattern(path);
-  return scanned.kind === "ok" ? scanned.value.segments : [];
+  return (scanned.kind === "ok" ? scanned.value.segments : []).map(({ qualifier = ANY_MODULE, name, predicate }) => {
+    const node = { module: qualifier, name };
+    if (predicate?.kind === "value") return { ...node, kind: "leaf-list-entry", value: predicate.value };
+    return predicate?.kind === "keys" ? { ...node, kind: "entry", keys: predicate.keys } : { ...node, kind: "node" };
+  });
 }
 
 export function pathSyntaxErrors(written: {
@@ -76,10 +82,7 @@ function soleOwners(links: DesiredDevice["links"]): ReadonlyMap<string, string |
   return byPath;
 }
 
-function matches(
-  items: DesiredDevice["items"],
-  pattern: readonly SpelledSegment[],
-): readonly Omit<Use, "device" | "owner">[] {
+function matches(items: DesiredDevice["items"], pattern: PathPattern): readonly Omit<Use, "device" | "owner">[] {
   // Few items pass this test, which costs far less than reading their paths. The last name may be that of a key.
   const names = pattern.map(({ name }) => name).reverse();
   return [...items.values()].flatMap(({ item }) => {
@@ -90,7 +93,7 @@ function matches(
 
 function spansOf(text: string, item: Item, items: DesiredDevice["items"]): readonly Omit<Use, "device" | "owner">[] {
   const { path } = item;
-  const keys = "value" in item ? undefined : keysOf(segmentsOf(item).at(-1));
+  const keys = "value" in item ? undefined : keysOf(segmentsOf(path).at(-1));
   const isAddress = parseAddress(text.replace(/%.*/u, "")) !== undefined;
   const subnet = isAddress ? subnetOf(text, { path, keys }, items) : parsePrefix(text);
   if (subnet === undefined) return spansIn(text).map((span) => ({ span, path }));
@@ -101,20 +104,10 @@ function spansOf(text: string, item: Item, items: DesiredDevice["items"]): reado
   return span === undefined ? [] : [{ span, host, path }];
 }
 
-function segmentsOf({ path }: Item): readonly SpelledSegment[] {
-  const scanned = scanPath(path, "doubling");
-  return scanned.kind === "ok" ? scanned.value.segments : [];
-}
-
 /** The value of a leaf, leaf-list entry or list key that the pattern selects. */
-function valueIn(item: Item, pattern: readonly SpelledSegment[]): string | undefined {
-  const segments = segmentsOf(item);
-  let module: string | undefined;
-  const fits = segments.every((segment, index) => {
-    module = segment.qualifier ?? module;
-    const wanted = pattern[index];
-    return wanted?.name === segment.name && (wanted.qualifier ?? module) === module && keysFit(wanted, segment);
-  });
+function valueIn(item: Item, pattern: PathPattern): string | undefined {
+  const segments = segmentsOf(item.path);
+  const fits = segments.every((segment, index) => selects(pattern[index], segment, keyFits));
   const [key, below] = pattern.slice(segments.length);
   if (!fits || below !== undefined) return undefined;
   if ("value" in item) return key === undefined && item.value.kind === "plain" ? item.value.text : undefined;
@@ -122,18 +115,9 @@ function valueIn(item: Item, pattern: readonly SpelledSegment[]): string | undef
   return (key === undefined && keys.length === 1 ? keys[0] : keys.find(({ name }) => name === key?.name))?.value;
 }
 
-function keysOf(segment: SpelledSegment | undefined): readonly { readonly name: string; readonly value: string }[] {
-  const predicate = segment?.predicate;
-  if (predicate?.kind === "value") return [{ name: ".", value: predicate.value }];
-  return predicate?.kind === "keys" ? predicate.keys : [];
-}
-
 /** An identity may be written without its module. */
-function keysFit(wanted: SpelledSegment, segment: SpelledSegment): boolean {
-  return keysOf(wanted).every(({ name, value }) => {
-    const present = keysOf(segment).find((key) => key.name === name)?.value;
-    return value === "*" || present?.toLowerCase() === value.toLowerCase() || present?.endsWith(`:${value}`) === true;
-  });
+function keyFits(wanted: string, found: string | undefined): boolean {
+  return wanted === "*" || found?.toLowerCase() === wanted.toLowerCase() || found?.endsWith(`:${wanted}`) === true;
 }
 
 const LENGTH_NAMES = ["prefix-length", "prefix-len", "mask-length", "masklen", "netmask", "subnet-mask", "mask"];

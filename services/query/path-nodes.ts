@@ -13,10 +13,9 @@ import { Conditions } from "../../model/validation/conditions.ts";
 import { Findings } from "../../model/validation/finding.ts";
 import type { XPathNode } from "../../model/xpath/data-document.ts";
 import { type StateValue, scalar } from "../health/condition.ts";
-import { unmanagedGaps } from "./path-overlap.ts";
 import type { HiddenTest } from "./query-model.ts";
 import { schemaPathOfNode, subtreePaths } from "./schema-paths.ts";
-import type { Answer, DeviceData, Gap, QueryNode, SchemaPaths } from "./subject.ts";
+import { type Answer, type DeviceData, type Gap, type QueryNode, type SchemaPaths, unmanagedGaps } from "./subject.ts";
 
 export interface PathTarget {
   readonly schema: Schema;

@@ -1,14 +1,13 @@
 /** Resolves the path of a query in one model. */
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import { formatInstancePath } from "../../model/path.ts";
-import { type PathPattern, type PatternStep, patternSteps } from "../../model/paths/path-pattern.ts";
+import { type PathPattern, type PatternStep, overlapTest, patternSteps } from "../../model/paths/path-pattern.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema } from "../../model/schema.ts";
 import type { Steps } from "../../model/steps.ts";
 import { defaultValue } from "../../model/xpath/evaluate/default-values.ts";
 import { type StateValue, scalar } from "../health/condition.ts";
 import { independentList } from "./local-entries.ts";
 import { type PathTarget, storedValues, treeNodes } from "./path-nodes.ts";
-import { overlapTest } from "./path-overlap.ts";
 import { hiddenTest, rootsOf } from "./query-model.ts";
 import { neededPaths, schemaPathOfNode, subtreePaths, unionOf } from "./schema-paths.ts";
 import type { Answer, NodeReader, QueryModel, Unanswerable } from "./subject.ts";

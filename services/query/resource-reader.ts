@@ -10,19 +10,19 @@ import type { StatusSubject } from "../../resources/status.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
 import type { StateValue } from "../health/condition.ts";
 import { DERIVED_FIELDS } from "./derived-fields.ts";
-import { unmanagedGaps } from "./path-overlap.ts";
 import { type HiddenTest, hiddenTest, rootsOf } from "./query-model.ts";
 import { RedactedView } from "./redacted-view.ts";
 import { subtreePaths, unionOf } from "./schema-paths.ts";
-import type {
-  Answer,
-  DeviceData,
-  Gap,
-  NodeReader,
-  QueryModel,
-  QueryNode,
-  SchemaPaths,
-  Unanswerable,
+import {
+  type Answer,
+  type DeviceData,
+  type Gap,
+  type NodeReader,
+  type QueryModel,
+  type QueryNode,
+  type SchemaPaths,
+  type Unanswerable,
+  unmanagedGaps,
 } from "./subject.ts";
 import { eitherShape, specShape } from "./value-shape.ts";
 

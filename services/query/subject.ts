@@ -9,6 +9,7 @@ import type { Value } from "../../model/value.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { StateValue } from "../health/condition.ts";
 import type { ValueShape } from "./value-shape.ts";
+import { schemaPathOf } from "../../model/path.ts";
 
 /** A short path in which list keys may be omitted, or a resource kind. */
 export type Subject = { readonly path: string } | { readonly kind: string };
@@ -83,4 +84,13 @@ export interface NodeReader {
 /** No device of this model can answer. `not-evaluated`: the subject is one that cannot be queried, such as a secret. */
 export interface Unanswerable extends Gap {
   readonly diagnostics?: readonly PathDiagnostic[];
+}
+
+/** Keys are not shown, since one may be a secret. */
+export function unmanagedGaps(nodes: readonly UnmanagedNode[]): readonly Gap[] {
+  const [first] = nodes;
+  if (first === undefined) return [];
+  const more = nodes.length > 1 ? ` and ${String(nodes.length - 1)} more` : "";
+  const message = `the latest read found unmanaged configuration, which is not searched: ${schemaPathOf(first.path)} (${first.reason})${more}`;
+  return [{ reason: "unmanaged", message }];
 }

@@ -8,7 +8,7 @@ import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import { type Finding, findingPaths, isUndecided } from "../../../plan/finding.ts";
 import { reviewDevice } from "../../../plan/review/device-review.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
-import { pathSegments, pathWords } from "../../../plan/review/path-words.ts";
+import { pathWords } from "../../../plan/review/path-words.ts";
 import type { ReviewRow } from "../../../plan/review/review-rows.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { useNewPlan } from "../../api/queries.ts";
@@ -19,6 +19,7 @@ import { Card } from "../../components/page-header.tsx";
 import { Pager, usePage } from "../../components/table.tsx";
 import { Text } from "../../components/text.tsx";
 import { useRole } from "../identity/session.ts";
+import { pathSegments } from "../../../model/paths/path-text.ts";
 
 type Direction = "enforce" | "accept";
 

@@ -6,16 +6,17 @@ import { z } from "zod";
 import { fieldProblems } from "../../../codec/yaml/document-fields.ts";
 import { jsonData, positionAt, readYaml } from "../../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../../model/diagnostic.ts";
-import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../../model/schema.ts";
+import { type DataSchemaNode, type Schema, isParentSchema } from "../../../model/schema.ts";
 import { exemptionSchema } from "../../../model/validation/policy-document.ts";
 import type { DeviceQuirks } from "../device-quirks.ts";
-import { type NodePattern, parseNodePattern } from "./node-patterns.ts";
+import { nodePatternOf, qualifiedPath } from "./node-patterns.ts";
 import { discoveryRules } from "./discovery-rules.ts";
 import { errorRules } from "./error-rules.ts";
 import { readRules } from "./read-rules.ts";
 import { writeRules } from "./write-rules.ts";
 import { SECRET_RETURNS, type SecretRule } from "../secrets/secret-rule.ts";
 import { PLAIN_MESSAGES } from "../../../model/field-messages.ts";
+import { type PathPattern, keysOf, patternSteps } from "../../../model/paths/path-pattern.ts";
 
 const NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
 const KEY = `\\[${NAME}=('([^']|'')*'|"([^"]|"")*")\\]`;
@@ -25,7 +26,7 @@ const name = z
 const schemaPath = z
   .string()
   .regex(new RegExp(`^/${NAME}:${NAME}(/(${NAME}:)?${NAME})*$`), "/module:name/name, a module only where it changes")
-  .transform((text) => patternOf(text).schemaPath);
+  .transform((text) => qualifiedPath(nodePatternOf(text)));
 const nodePattern = z
   .string()
   .regex(
@@ -232,7 +233,7 @@ export function checkProfilePaths(
     ...(own.prunedWhenEmpty ?? []).map((path, at) => [["prunedWhenEmpty", at], path, PARENT] as const),
   ];
   return named.flatMap(([field, text, kinds]) => {
-    const message = problemOf(patternOf(text), schema, kinds);
+    const message = problemOf(nodePatternOf(text), schema, kinds);
     if (message === undefined) return [];
     const places = [{ kind: "source", position: placeOf(field) } as const];
     return [{ code: "profile-path", severity: "warning", message, places }];
@@ -258,38 +259,27 @@ const LIST: Kinds = { description: "a list", has: ({ kind }) => kind === "list" 
 const PARENT: Kinds = { description: "a list or container", has: isParentSchema };
 
 /** Why a pattern cannot match on this device. Undefined if it can. */
-function problemOf({ schemaPath: path, keys }: NodePattern, schema: Schema, kinds: Kinds): string | undefined {
-  let node: DataSchemaNode | undefined;
-  for (const [step, id] of path.split("/").slice(1).entries()) {
-    const module = id.slice(0, id.indexOf(":"));
-    if (!schema.modules.has(module)) return undefined;
-    const parent: DataSchemaNode | undefined = node;
-    node = parent === undefined || isParentSchema(parent) ? childSchemas(schema, parent).get(id) : undefined;
+function problemOf(pattern: PathPattern, schema: Schema, kinds: Kinds): string | undefined {
+  const nodes = patternSteps(schema, pattern).map(({ node }) => node);
+  for (const [step, segment] of pattern.entries()) {
+    if (!schema.modules.has(segment.module)) return undefined;
+    const [parent, node] = [nodes[step - 1], nodes[step]];
     if (node === undefined)
-      return `the modules have no ${id} ${parent === undefined ? "at the top" : `in ${parent.name}`}`;
+      return `the modules have no ${segment.module}:${segment.name} ${parent === undefined ? "at the top" : `in ${parent.name}`}`;
     const known = node.kind === "list" ? node.keys.map((key) => key.name) : [];
-    const wrong = keys.find((key) => key.step === step && !known.includes(key.name));
+    const wrong = keysOf(segment).find((key) => !known.includes(key.name));
     if (wrong !== undefined) return `${node.name} has no key ${wrong.name}`;
   }
+  const node = nodes.at(-1);
   return node === undefined || kinds.has(node) ? undefined : `${node.name} is a ${node.kind}, not ${kinds.description}`;
-}
-
-/** Needs a text that the expressions above take. */
-function patternOf(text: string): NodePattern {
-  const parsed = parseNodePattern(text);
-  if (parsed.kind === "ok") return parsed.value;
-  throw new RangeError(`invalid node pattern ${text}`);
 }
 
 /** With the module at every step. */
 function fullPattern(text: string): string {
-  const { schemaPath: path, keys } = patternOf(text);
-  return path
-    .split("/")
-    .slice(1)
-    .map((id, step) => {
-      const own = keys.filter((key) => key.step === step);
-      return `/${id}${own.map((key) => `[${key.name}='${key.value.replaceAll("'", "''")}']`).join("")}`;
+  return nodePatternOf(text)
+    .map((segment) => {
+      const keys = keysOf(segment).map((key) => `[${key.name}='${key.value.replaceAll("'", "''")}']`);
+      return qualifiedPath([segment]) + keys.join("");
     })
     .join("");
 }

@@ -1,9 +1,15 @@
 /** Unmanaged nodes that a device deletes implicitly: by a change of case or a false `when` (RFC 7950, 7.9 and 8.2). */
-import { type InstancePath, formatInstancePath, parentPathText, segmentKey } from "../../../model/path.ts";
+import {
+  type InstancePath,
+  formatInstancePath,
+  listPathText,
+  parentPathText,
+  segmentKey,
+} from "../../../model/path.ts";
 import { parseInstancePath } from "../../../model/paths/parse-path.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import { type Children, type DataNode, type DataTree, findNode, hasChildren, nodeKey } from "../../../model/tree.ts";
-import { type UnmanagedNode, withoutPredicates } from "../../../model/unmanaged.ts";
+import type { UnmanagedNode } from "../../../model/unmanaged.ts";
 import { settleRefused } from "../../../model/validation/refused-nodes.ts";
 import { plainValue } from "../../../model/value.ts";
 import { activeCases, replacingChoice } from "../../compare/set-content.ts";
@@ -33,7 +39,7 @@ export function* implicitlyDeleted(
   const [falseBefore, falseAfter] = [falseConditions(before, conditional), falseConditions(after, conditional)];
   for (const { node, path } of conditional) {
     for (let length = 1; length <= path.length; length += 1) {
-      const at = withoutPredicates(formatInstancePath(path.slice(0, length)));
+      const at = listPathText(formatInstancePath(path.slice(0, length)));
       const when = falseAfter.get(at);
       if (when !== undefined && !falseBefore.has(at)) yield [node, `it makes the condition ${when} false`];
     }
@@ -41,7 +47,7 @@ export function* implicitlyDeleted(
 }
 
 function locate(schema: Schema, node: UnmanagedNode): Located {
-  for (let text = withoutPredicates(node.path); text !== "/"; text = parentPathText(text)) {
+  for (let text = listPathText(node.path); text !== "/"; text = parentPathText(text)) {
     const parsed = parseInstancePath(schema, text);
     if (parsed.kind === "ok") return { node, path: parsed.value.path, schemas: schemaAlong(schema, parsed.value.path) };
   }
@@ -64,7 +70,7 @@ function displacingChoice(tree: DataTree, { path, schemas }: Located): string | 
 function falseConditions(tree: DataTree, located: readonly Located[]): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   settleRefused({ schema: tree.schema, roots: withPlaceholders(tree.roots, located, 0) }, ({ path, node, when }) => {
-    found.set(withoutPredicates(formatInstancePath(path)), when.expression.text);
+    found.set(listPathText(formatInstancePath(path)), when.expression.text);
     return node;
   });
   return found;

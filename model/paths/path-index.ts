@@ -1,5 +1,5 @@
-import { type InstancePath, segmentKey } from "../model/path.ts";
-import { getOrCreate } from "../model/grouped.ts";
+import { type InstancePath, segmentKey } from "../path.ts";
+import { getOrCreate } from "../grouped.ts";
 
 /** Values kept at instance paths, found by path, below a path, and above a path: each in the time of the path's length and the answer. */
 export class PathIndex<T> {
@@ -7,11 +7,8 @@ export class PathIndex<T> {
 
   add(path: InstancePath, value: T): void {
     let at = this.#root;
-    for (const segment of path) {
-      const key = segmentKey(segment);
-      const next = getOrCreate(at.branches, key, () => ({ values: [], branches: new Map() }));
-      at = next;
-    }
+    for (const segment of path)
+      at = getOrCreate(at.branches, segmentKey(segment), () => ({ values: [], branches: new Map() }));
     at.values.push(value);
   }
 
@@ -41,6 +38,11 @@ export class PathIndex<T> {
       rest.push(...branch.branches.values());
     }
     return found;
+  }
+
+  /** Whether there is a value at, above or below the path. */
+  overlaps(path: InstancePath): boolean {
+    return this.atOrAbove(path).length > 0 || (this.#branch(path)?.branches.size ?? 0) > 0;
   }
 
   #branch(path: InstancePath): Branch<T> | undefined {
