@@ -26,7 +26,7 @@ const pureNpm = (name, fromFolders, packages) => ({
   to: { couldNotResolve: false, pathNot: [ours, ...packages.map((npm) => `(^|/)node_modules/${escape(npm)}/`)] },
 });
 
-const apiWithoutSchemas = "^contract/api/(client|protocol)\\.ts$";
+const apiWithoutSchemas = "^contract/api/(client|protocol|history/revision-blocks)\\.ts$";
 const providerInterfaces = "^providers/(capability|read|read-state|subscribe|write|error|registry)\\.ts$";
 const providerShared = ["^providers/[^/]+$", "^providers/transport/"];
 

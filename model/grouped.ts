@@ -8,6 +8,13 @@ export function grouped<Value>(
   return groups;
 }
 
+export type Group<T> = [T, ...T[]];
+
+/** Groups are in the order of their first members. */
+export function groupBy<T>(values: readonly T[], keyOf: (value: T) => string): readonly Group<T>[] {
+  return [...grouped(values, keyOf).values()] as Group<T>[];
+}
+
 /** Only what stands under a key that others have too. */
 export function shared<Value>(
   values: Iterable<Value>,

@@ -7,8 +7,7 @@ import type { SectionService } from "../../plan/documents/plan-document.ts";
 import type { Finding } from "../../plan/finding.ts";
 import type { OperationCause } from "../../plan/operation.ts";
 import type { DeviceWish } from "../../services/ownership/device-wish.ts";
-import type { Explanation } from "../../services/ownership/explanation.ts";
-import { serviceLines } from "./service-lines.ts";
+import { causeOf, serviceLines } from "../../services/review/service-lines.ts";
 import { MANUAL_EDIT } from "../../services/desired-state.ts";
 
 /** Needs a proposal with the explanations of this device only. */
@@ -42,35 +41,6 @@ export function causeOfAll(proposal: ProposalDocument, known: readonly Attributi
   const changes = known.filter(({ cause }) => cause.kind !== "service-put" || cause.repair !== "drift");
   const [only, other] = new Map(changes.map(({ cause }) => [causeText(cause), cause])).values();
   return only !== undefined && other === undefined ? only : { kind: "implied" };
-}
-
-/** Undefined where the explanation is of something that stays, or of ownership alone. */
-function causeOf(
-  explanation: Explanation,
-  effects: ReadonlyMap<string, "put" | "removed">,
-): OperationCause | undefined {
-  switch (explanation.kind) {
-    case "kept":
-    case "taken":
-    case "missing":
-    case "relinked":
-    case "left-alone":
-      return undefined;
-    case "restored":
-    case "undone":
-      return { kind: "rollback", revision: explanation.revision };
-    case "set":
-    case "created":
-    case "overrides":
-    case "removed":
-    case "swept":
-    case "placed":
-    case "case-ended":
-      if (explanation.service === MANUAL_EDIT) return { kind: "edit" };
-      return effects.get(explanation.service) === "removed"
-        ? { kind: "service-remove", service: explanation.service }
-        : { kind: "service-put", service: explanation.service, ...(explanation.repair && { repair: "override" }) };
-  }
 }
 
 export function servicesOf(proposal: ProposalDocument, device: string): readonly SectionService[] {

@@ -1,6 +1,7 @@
 /** How a device differs from an expected state, as paths with both values. */
 import { displayValue } from "../../model/value.ts";
 import { type Operation, operationPath } from "../operation.ts";
+import { namesText } from "../text/value-text.ts";
 
 export interface PathDifference {
   readonly path: string;
@@ -31,8 +32,7 @@ export function differencesLine(operations: readonly Operation[]): string {
 }
 
 export function pathsLine(operations: readonly Operation[]): string {
-  const more = operations.length > SHOWN ? ` and ${operations.length - SHOWN} more` : "";
-  return operations.slice(0, SHOWN).map(operationPath).join(", ") + more;
+  return namesText(operations.map(operationPath), SHOWN);
 }
 
 function sideText(operation: Operation, side: "before" | "after"): string | undefined {

@@ -1,6 +1,6 @@
 /** A new entry of a user-ordered list goes last by default (RFC 7950, 7.8.6), so appending needs no `insert`. */
 import { type InstancePath, formatInstancePath, listPath } from "../../model/path.ts";
-import { type DataTree, findNode, hasChildren, segmentOf } from "../../model/tree.ts";
+import { type DataTree, childrenAt, segmentOf } from "../../model/tree.ts";
 import { type CreateOperation, type Operation, operationPath } from "../operation.ts";
 
 /** The same operations, without a position on those that append. */
@@ -37,9 +37,7 @@ function listOf(entry: InstancePath): string {
 
 function entriesBeside(tree: DataTree, { path, after }: CreateOperation): readonly string[] {
   const above = path.slice(0, -1);
-  const parent = findNode(tree, above);
-  const siblings = parent !== undefined && hasChildren(parent) ? parent.children : tree.roots;
-  return [...siblings.values()]
+  return [...childrenAt(tree, above).values()]
     .filter(({ schema }) => schema === after.schema)
     .map((node) => formatInstancePath([...above, segmentOf(node)]));
 }

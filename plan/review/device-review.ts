@@ -17,12 +17,15 @@ import { type NamedObject, objectsBehind, objectText, sourceNotes } from "./serv
 import { pathWords } from "./path-words.ts";
 import type { ChangeKind, ReviewBlock } from "./review.ts";
 
-export interface DeviceReview extends Pick<ReviewBlock, "cause" | "lines"> {
+export interface DeviceChanges extends Pick<ReviewBlock, "cause" | "lines"> {
   readonly name: string;
   readonly notes: readonly Note[];
-  readonly kinds: readonly ChangeKind[];
   /** `lines` with the URLs of NetBox objects, which only a block of one device can show. */
   readonly linkedLines?: ReviewBlock["lines"] | undefined;
+}
+
+export interface DeviceReview extends DeviceChanges {
+  readonly kinds: readonly ChangeKind[];
   /** The changes that no document asked for. They are not among `lines`. */
   readonly repairs?: Pick<ReviewBlock, "cause" | "lines">;
 }

@@ -2,11 +2,12 @@
 import { compareNatural, sortNaturally } from "../../model/natural-order.ts";
 import type { AffectedService } from "../documents/plan-document.ts";
 import { deviceRanges } from "./device-ranges.ts";
-import { groupBy } from "./group-by.ts";
+import { groupBy } from "../../model/grouped.ts";
 import { inconsistencyText } from "./header-review.ts";
 import type { SharedNote } from "./notes.ts";
 import type { FoldedWarning } from "./review.ts";
 import { fileLines } from "../text/override-text.ts";
+import { namesText } from "../text/value-text.ts";
 
 /** More warnings of one topic are folded. */
 const MAX_REPEATS = 5;
@@ -33,8 +34,7 @@ export function foldWarnings(
 }
 
 function breaksText(services: readonly string[]): string {
-  const more = services.length > MAX_SERVICES ? ` and ${String(services.length - MAX_SERVICES)} more` : "";
-  return `breaks service${services.length === 1 ? "" : "s"} ${services.slice(0, MAX_SERVICES).join(", ")}${more}`;
+  return `breaks service${services.length === 1 ? "" : "s"} ${namesText(services, MAX_SERVICES)}`;
 }
 
 /** The header repeats what the devices' notes say, and lists only the first reasons. */

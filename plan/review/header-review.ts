@@ -12,7 +12,7 @@ import type { DiffLine, ReviewBlock } from "./review.ts";
 import { rolloutLines } from "../rollout/rollout-text.ts";
 import { type Abridged, definitionLines, definitionWarnings } from "./services/definition-lines.ts";
 import { complianceWarnings } from "./services/compliance-warnings.ts";
-import { groupBy } from "./group-by.ts";
+import { groupBy } from "../../model/grouped.ts";
 import { testTermsText } from "../device-test/terms.ts";
 import { putWarnings } from "./services/difference-text.ts";
 import { consentTerms } from "./services/consent-terms.ts";
@@ -49,10 +49,6 @@ export function headerBlocks(header: PlanHeader, cut?: Abridged): readonly Revie
   const { scope, instances = [], affected = [], changes = [] } = header;
   if (scope.kind === "host")
     return [{ title: `Host ${scope.host}`, devices: [], lines: changes.flatMap(goalLines), notes: [] }];
-  const lines = [
-    ...definitionLines(header, cut),
-    ...sortNaturally(instances, ({ service }) => service).flatMap(instanceLines),
-  ];
   const created = new Set(instances.flatMap(({ service, before }) => (before === undefined ? service : [])));
   const waiting = waitingInstances(instances);
   const notes = sortNaturally(affected, ({ service }) => service).flatMap(({ service, status }) =>
@@ -60,7 +56,15 @@ export function headerBlocks(header: PlanHeader, cut?: Abridged): readonly Revie
       ? [`Service ${service} becomes consistent`]
       : [],
   );
-  return [{ title: "Services", devices: [], lines, notes }];
+  return [{ title: "Services", devices: [], lines: documentLines(header, cut), notes }];
+}
+
+export function documentLines(
+  documents: Pick<PlanHeader, "definitions" | "upgrades" | "instances">,
+  cut?: Abridged,
+): readonly DiffLine[] {
+  const instances = sortNaturally(documents.instances ?? [], ({ service }) => service);
+  return [...definitionLines(documents, cut), ...instances.flatMap(instanceLines)];
 }
 
 /** Their stored status is `consistent`, because they require nothing while they wait. */
@@ -175,13 +179,17 @@ function parameterTexts(parameters: PlainJson | undefined): ReadonlyMap<string, 
   );
 }
 
-export function fieldLines(name: string, before: string | undefined, after: string | undefined): readonly DiffLine[] {
+function fieldLines(name: string, before: string | undefined, after: string | undefined): readonly DiffLine[] {
   if (before === after) return [];
   if (before !== undefined && after !== undefined) return [line("update", 1, `${name} ${before} -> ${after}`)];
   return [line(before === undefined ? "create" : "delete", 1, `${name} ${after ?? before ?? ""}`)];
 }
 
-function targetLines(kind: DiffLine["kind"], names: readonly string[], except: readonly string[]): readonly DiffLine[] {
+export function targetLines(
+  kind: DiffLine["kind"],
+  names: readonly string[],
+  except: readonly string[],
+): readonly DiffLine[] {
   const excluded = new Set(except);
   const changed = names.filter((name) => !excluded.has(name));
   return changed.length === 0 ? [] : [line(kind, 1, `targets ${deviceRanges(changed)}`)];

@@ -2,14 +2,18 @@
 import { sortNaturally } from "../../model/natural-order.ts";
 import type { InsertJson, OperationLine } from "../documents/operation-json.ts";
 import type { PlainJson, PlainJsonObject } from "../documents/plain-json.ts";
-import { isContent, isMultiLine, lineDiff, valueText } from "../text/value-text.ts";
-import { groupBy } from "./group-by.ts";
+import { isContent, isMultiLine, valueText } from "../text/value-text.ts";
+import { groupBy } from "../../model/grouped.ts";
 import type { ListOrders } from "./list-orders.ts";
 import { siblingNames, stepWords } from "./path-words.ts";
 import type { ChangeKind, DiffLine } from "./review.ts";
 import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
+import { lineDiff } from "../text/line-diff.ts";
 
-export type Change = OperationLine & Pick<DiffLine, "remark" | "risk">;
+export interface Change extends OperationLine, Pick<DiffLine, "remark" | "risk"> {
+  /** Its list may be user-ordered, so the entries stay in the order of their changes. */
+  readonly keepsOrder?: boolean;
+}
 
 interface DiffNode {
   readonly step: Step;
@@ -67,7 +71,9 @@ function inDisplayOrder(nodes: readonly DiffNode[], parent: Place): readonly Dif
   return groupBy(nodes, ({ step }) => step.name).flatMap((entries) => {
     const isUserOrdered =
       parent.orders[placeOf(parent, entries[0].step.name).path]?.orderedBy === "user" ||
-      entries.some(({ changes }) => changes.some(({ op, insert }) => op === "move" || insert !== undefined));
+      entries.some(({ changes }) =>
+        changes.some(({ op, insert, keepsOrder = false }) => op === "move" || insert !== undefined || keepsOrder),
+      );
     if (isUserOrdered || entries.length === 1) return entries;
     return sortNaturally(entries, ({ step }) => step.keys.map(([, value]) => value).join("\0"));
   });
@@ -114,6 +120,7 @@ function changeLines(
 }
 
 function updateLines(label: string, { before, after }: Change, at: Position): readonly DiffLine[] {
+  if (before === undefined && after === undefined) return [{ ...at, text: label }];
   const [old, next] = [stringOf(before), stringOf(after)];
   if (isMultiLine(old) || isMultiLine(next)) return [{ ...at, text: label }, ...stringDiff(old, next, at.depth + 1)];
   return [{ ...at, text: `${label} ${valueText(before)} -> ${valueText(after)}` }];

@@ -2,7 +2,7 @@
 import { compareNatural } from "../../model/natural-order.ts";
 import type { PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
 import { namesText } from "../text/value-text.ts";
-import { groupBy } from "./group-by.ts";
+import { groupBy } from "../../model/grouped.ts";
 import { instanceLines } from "./header-review.ts";
 import { KIND_WORDS, documentKind, ownName } from "./services/document-label.ts";
 

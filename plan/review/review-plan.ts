@@ -1,10 +1,10 @@
 /** Builds a plan's review. Devices with identical changes share a block, and identical notes are stated once. */
-import { grouped } from "../../model/grouped.ts";
+import { type Group, groupBy, grouped } from "../../model/grouped.ts";
 import type { PlanHeader, PlanSection } from "../documents/plan-document.ts";
 import { isUndecided } from "../finding.ts";
 import { counted } from "../text/value-text.ts";
 import { compareNames, deviceRanges } from "./device-ranges.ts";
-import { type DeviceReview, reviewDevice } from "./device-review.ts";
+import { type DeviceChanges, type DeviceReview, reviewDevice } from "./device-review.ts";
 import { foldWarnings, warningText } from "./fold-warnings.ts";
 import { headerBlocks, headerWarnings, inconsistencyText, planTerms, unchangedText } from "./header-review.ts";
 import type { PlanListOrders } from "./list-orders.ts";
@@ -13,7 +13,6 @@ import type { Note, SharedNote } from "./notes.ts";
 import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
 import { notCorrectedLines } from "./services/difference-text.ts";
-import { type Group, groupBy } from "./group-by.ts";
 import { fileLines } from "../text/override-text.ts";
 
 export function reviewPlan(
@@ -26,15 +25,13 @@ export function reviewPlan(
   const devices = sections
     .map((section) => reviewDevice(section, header.direction, orders[section.moduleSet], sources.get(section.name)))
     .sort((a, b) => compareNames(a.name, b.name));
-  const blocksOf = (parts: readonly DeviceReview[]): readonly ReviewBlock[] =>
-    groupBy(parts, ({ cause, lines }) => JSON.stringify([cause, lines])).map(deviceBlock);
   const requested = devices.filter(({ lines, repairs }) => lines.length > 0 || repairs === undefined);
-  const repairs = devices.flatMap(({ name, kinds, lines, notes, repairs: part }) =>
-    part === undefined ? [] : { name, kinds, notes: lines.length === 0 ? notes : [], ...part },
+  const repairs = devices.flatMap(({ name, lines, notes, repairs: part }) =>
+    part === undefined ? [] : { name, notes: lines.length === 0 ? notes : [], ...part },
   );
   const notCorrected = { title: "Not corrected", devices: [], lines: [], notes: notCorrectedLines(header) };
   const totals = totalsOf(header, devices);
-  const blocks = [...headerBlocks(header, cut), ...blocksOf(requested), ...blocksOf(repairs), notCorrected];
+  const blocks = [...headerBlocks(header, cut), ...deviceBlocks(requested), ...deviceBlocks(repairs), notCorrected];
   // The most serious come last, beside the totals.
   const notes = [...sharedNotes(devices, "warning"), ...sharedNotes(devices, "risk"), ...headerWarnings(header, cut)];
   const broken = (header.affected ?? [])
@@ -63,7 +60,7 @@ function impactOf(sections: readonly PlanSection[]): PlanReview["impact"] {
   return counts;
 }
 
-function sharedNotes(devices: readonly DeviceReview[], level: Note["level"]): readonly SharedNote[] {
+export function sharedNotes(devices: readonly DeviceChanges[], level: Note["level"]): readonly SharedNote[] {
   const all = devices.flatMap(({ name, notes }) =>
     notes.filter((note) => note.level === level).map((note) => ({ name, note })),
   );
@@ -73,7 +70,11 @@ function sharedNotes(devices: readonly DeviceReview[], level: Note["level"]): re
   }));
 }
 
-function deviceBlock(group: Group<DeviceReview>): ReviewBlock {
+export function deviceBlocks(devices: readonly DeviceChanges[]): readonly ReviewBlock[] {
+  return groupBy(devices, ({ cause, lines }) => JSON.stringify([cause, lines])).map(deviceBlock);
+}
+
+function deviceBlock(group: Group<DeviceChanges>): ReviewBlock {
   const [{ cause, lines, linkedLines = lines }] = group;
   const devices = group.map(({ name }) => name);
   const shared = devices.length > 1 ? ` (${counted(devices.length, "device")}, same changes)` : "";

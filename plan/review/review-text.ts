@@ -16,19 +16,19 @@ const REMARK_COLUMN = 52;
 
 const SHOWN_DETAILS = 3;
 
-/** With `cut`, only the first details of a folded warning are shown. */
+/** With `cut`, only the first details of a folded warning are shown. A preview or a diff has only some of the parts. */
 export function reviewText(
-  { terms, blocks, foldedWarnings, totals, summary }: PlanReview,
+  { terms = [], blocks = [], foldedWarnings = [], summary }: Partial<PlanReview>,
   cut?: Abridged,
 ): readonly TextLine[] {
-  const hasChanges = blocks.some(({ lines }) => lines.length > 0);
-  const legend = `  + create   ~ update   - delete${totals.move > 0 ? "   > move" : ""}`;
+  const kinds = new Set(blocks.flatMap(({ lines }) => lines.map(({ kind }) => kind)));
+  const legend = `  + create   ~ update   - delete${kinds.has("move") ? "   > move" : ""}`;
   return paragraphs([
     terms,
-    hasChanges ? [legend] : [],
+    kinds.size > 0 ? [legend] : [],
     ...blocks.map(blockText),
     foldedWarnings.flatMap((warning) => warningLines(warning, cut)),
-    [{ text: summary, style: "heading" }],
+    summary === undefined ? [] : [{ text: summary, style: "heading" }],
   ]);
 }
 

@@ -1,6 +1,6 @@
 /** Stored documents as a line diff of readable YAML. */
-import { diffArrays } from "diff";
 import { entriesOf, fieldText, isCollection } from "../discovery/document-text.ts";
+import { markedLines } from "../../plan/text/line-diff.ts";
 
 /** Canonical JSON sorts members by name. These come first, in the order in which people write them. */
 const LEADING = [
@@ -9,22 +9,13 @@ const LEADING = [
 ];
 const CONTEXT = 2;
 const GAP = " ...";
-/** Bounds the time, which is quadratic in the edits. Beyond it, the whole text is shown as replaced. */
-const MAX_EDITS = 2000;
 
 /**
  * Each line starts with `+`, `-` or a space. An absent side has no lines. Of the unchanged lines, the neighbours and
  * the parents of a change remain.
  */
 export function documentDiff(before: unknown, after: unknown): readonly string[] {
-  const [old, next] = [yamlLines(before), yamlLines(after)];
-  const parts = diffArrays(old, next, { maxEditLength: MAX_EDITS }) ?? [
-    { value: old, added: false, removed: true },
-    { value: next, added: true, removed: false },
-  ];
-  const lines = parts.flatMap(({ value, added, removed }) =>
-    value.map((line) => (added ? "+" : removed ? "-" : " ") + line),
-  );
+  const lines = markedLines(yamlLines(before), yamlLines(after)).map(({ mark, line }) => mark + line);
   const kept = keptLines(lines);
   return lines.flatMap((line, at) => (kept.has(at) ? [line] : at === 0 || kept.has(at - 1) ? [GAP] : []));
 }

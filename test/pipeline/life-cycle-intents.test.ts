@@ -35,7 +35,7 @@ test("cases 334, 367: a rename keeps pool values and contacts no device; deletin
   expect(await lab.refusedPut()).toContain("cannot rename service a-old to a-b: it is paused");
   await lab.tenure(0, "service", "resume", "a-old");
 
-  expect(await lab.tenure(0, "service", "put", lab.path, "--preview")).toContain("service a-old is renamed");
+  expect(await lab.tenure(0, "service", "put", lab.path, "--preview")).toMatch(/~ +name a-old -> /u);
   const plan = await lab.put();
   expect(plan.header.instances).toMatchObject([{ service: "a-b", renamedFrom: "a-old" }]);
   expect(plan.text).not.toMatch(/allocates|frees/u);

@@ -56,7 +56,7 @@ test("a missing VRF is a condition that clears when a put or an edit creates the
   const port = resource("Interface", "port", { name: "eth1", vrf: "red", ipv4: ["10.0.0.1/24"] }, { targets: ["r*"] });
   const file = join(site.folder, "port.yaml");
   await writeFile(file, yaml(port));
-  expect(await job.tenure("service", "put", file, "--preview")).toContain("service port is waiting\n");
+  expect(await job.tenure("service", "put", file, "--preview")).toContain("Service port is waiting\n");
   const waiting = await site.put(yaml(port));
   expect(await job.tenure("plan", "show", waiting.plan)).toContain("service port waits and changes nothing on r1, r2");
   await job.approve(waiting);

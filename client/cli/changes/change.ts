@@ -4,13 +4,12 @@ import type { ChangeOptions } from "../../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { ProposalDocument } from "../../../contract/documents.ts";
 import { ExitCode } from "../exit-code.ts";
-import { explanationText, followText, proposalText, skippedLines } from "./proposal-text.ts";
-import { linesText } from "../output/terminal-text.ts";
 import type { Session } from "../session.ts";
 import { choice, noWait, option } from "../command.ts";
 import { waitForSubmission } from "../wait.ts";
 import { type PermissionFlags, permissionFlags, permissions } from "../plans/plan-options.ts";
 import { presentPlan, printStarted } from "../plans/new-plan.ts";
+import { findingText } from "../output/value-text.ts";
 
 export interface ChangeFlags extends PermissionFlags {
   readonly preview?: true;
@@ -75,11 +74,15 @@ export async function followChange(
   const isEmpty = flags.preview !== true && view.revision === undefined;
   if (isEmpty) warnOfSkipped(session, proposal);
   const { submission, revision, blockers } = view;
+  // Loaded here, so that commands which show no change start faster.
+  const { proposalLines, followLines, nothingToDo } = await import("./proposal-text.ts");
   session.result({ submission, proposal: view.proposal, revision, blockers, content: proposal }, () => {
-    if (isEmpty) return `${nothingToDo(proposal)}\n`;
-    const head = view.revision === undefined ? "nothing was recorded" : `recorded as revision ${view.revision}`;
-    const warnings = linesText((blockers ?? []).map((each) => `Warning: ${each}`));
-    return `${proposalText(proposal)}${warnings}${head}\n${view.revision === undefined ? "" : followText(proposal)}`;
+    if (isEmpty) return nothingToDo(proposal);
+    const end =
+      revision === undefined
+        ? ["nothing was recorded"]
+        : [`recorded as revision ${revision}`, ...followLines(proposal)];
+    return [...proposalLines(proposal), ...(blockers ?? []).map((each) => `Warning: ${each}`), ...end];
   });
   return ExitCode.ok;
 }
@@ -88,15 +91,7 @@ async function fetchProposal(session: Session, digest: string): Promise<Proposal
   return JSON.parse(await session.api.text("GET /v1/documents/:digest", { params: { digest } })) as ProposalDocument;
 }
 
-function warnOfSkipped(session: Session, proposal: ProposalDocument): void {
-  for (const line of skippedLines(proposal)) session.remark(line);
-}
-
-function nothingToDo({ kind, to, explanations }: ProposalDocument): string {
-  const lost = explanations.filter((each) => each.kind === "left-alone" && each.services !== undefined);
-  if (lost.length > 0) return [...lost.map(explanationText), "No changes. Nothing else differs."].join("\n");
-  if (kind === "rollback" && to === undefined) return "nothing of that plan is left to revert";
-  return to === undefined
-    ? "No changes. Desired state already matches; nothing was recorded."
-    : `No changes. Desired state already matches revision ${String(to)}.`;
+/** Warns about the entries that a load left out. */
+function warnOfSkipped(session: Session, { findings = [] }: ProposalDocument): void {
+  for (const each of findings) if (each.code === "volatile-entry") session.remark(findingText(each));
 }

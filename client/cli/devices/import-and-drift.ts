@@ -200,7 +200,7 @@ async function importDetails(
   session: Session,
   outcome: ImportOutcome & { readonly name: string },
   mode: ImportRequest["mode"],
-): Promise<readonly string[]> {
+): Promise<readonly TextLine[]> {
   if (outcome.kind !== "imported") return [];
   const isPreview = mode === "preview";
   if (!isPreview && outcome.evidence === 0 && outcome.unfit === 0) return [];

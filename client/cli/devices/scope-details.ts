@@ -5,7 +5,7 @@ import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import { scopeLines } from "../../../plan/device/scope/scope-text.ts";
 import type { Session } from "../session.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
-import { groupBy } from "../../../plan/review/group-by.ts";
+import { groupBy } from "../../../model/grouped.ts";
 
 /** Undefined on any error: an outcome is reported even if its details cannot be fetched. */
 export function fetchDetails<Document>(session: Session, digest: string): Promise<Document | undefined> {

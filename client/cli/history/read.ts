@@ -6,7 +6,6 @@ import { ExitCode } from "../exit-code.ts";
 import { addHistoryPrune } from "./maintenance.ts";
 import { table } from "../output/table.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, choice } from "../command.ts";
-import { diffText } from "./diff-text.ts";
 import { causeText, commitText, instantText, itemText, setByText } from "../output/value-text.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
@@ -14,6 +13,7 @@ import type { Evidence } from "../../../services/desired-state.ts";
 import type { BlameLine } from "../../../contract/api/history/views.ts";
 import type { LinkRelation } from "../../../services/desired-state.ts";
 import { chainText } from "../../../services/nested/chain-text.ts";
+import { reviewText } from "../../../plan/review/review-text.ts";
 
 interface ShowOptions extends AtRevisionOptions {
   readonly as: "goal" | "xml" | "json";
@@ -123,7 +123,11 @@ export function addRead(program: Command, cli: CliRun): void {
       const diff = await session.api.call("GET /v1/diff", {
         query: { from: revision(args, 0), to: revision(args, 1) },
       });
-      session.result(diff, () => diffText(diff));
+      const { revisionBlocks } = await import("../../../contract/api/history/revision-blocks.ts");
+      session.result(diff, () => {
+        const blocks = revisionBlocks(diff);
+        return blocks.length === 0 ? ["no difference"] : reviewText({ blocks });
+      });
       return ExitCode.ok;
     },
   });

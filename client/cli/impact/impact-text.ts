@@ -2,7 +2,7 @@
 import type { ImpactView } from "../../../contract/api/impact/views.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { type TextLine, paragraphs } from "../../../plan/review/review-text.ts";
-import { counted } from "../../../plan/text/value-text.ts";
+import { counted, namesText } from "../../../plan/text/value-text.ts";
 
 type Step = ImpactView["steps"][number];
 
@@ -32,11 +32,8 @@ export function impactText(impact: ImpactView, limit: number): readonly TextLine
 function summary({ subject, steps, breaks, indirect, complete }: ImpactView, limit: number): readonly string[] {
   const affected = (effect: Step["effect"], services: readonly string[]): string => {
     const nodes = steps.filter((step) => step.effect === effect && step.service === undefined).length;
-    const more = services.length > limit ? ` and ${String(services.length - limit)} more` : "";
     return [
-      ...(services.length === 0
-        ? []
-        : [`service${services.length === 1 ? "" : "s"} ${services.slice(0, limit).join(", ")}${more}`]),
+      ...(services.length === 0 ? [] : [`service${services.length === 1 ? "" : "s"} ${namesText(services, limit)}`]),
       ...(nodes === 0 ? [] : [counted(nodes, "referring node")]),
     ].join("; ");
   };

@@ -9,6 +9,7 @@ import type { Setter } from "../../../services/desired-state.ts";
 import { setterText } from "../../../services/ownership/setter-text.ts";
 import { table } from "./table.ts";
 import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
+import type { ProposalFinding } from "../../../contract/documents.ts";
 
 const MAX_OPAQUE = 60;
 
@@ -114,4 +115,8 @@ export function instantText(time: string): string {
 /** To the second, UTC. */
 export function timeText(time: string): string {
   return `${time.slice(0, 19).replace("T", " ")}Z`;
+}
+
+export function findingText({ severity, name, path, message, code }: ProposalFinding): string {
+  return `${severity}: device ${name} ${path}: ${message} [${code}]`;
 }

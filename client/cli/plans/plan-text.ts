@@ -11,7 +11,7 @@ import { table } from "../output/table.ts";
 import { commitText, timeText } from "../output/value-text.ts";
 import { counted, namesText } from "../../../plan/text/value-text.ts";
 import { compareNames, deviceRanges } from "../../../plan/review/device-ranges.ts";
-import { groupBy } from "../../../plan/review/group-by.ts";
+import { groupBy } from "../../../model/grouped.ts";
 import { distinctReason } from "../../../plan/review/redundant-status.ts";
 import { reportLines } from "../../../plan/device-test/report.ts";
 import { sourceText } from "../../../contract/decision-source.ts";

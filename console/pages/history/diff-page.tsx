@@ -6,7 +6,7 @@ import { url } from "../../api/request.ts";
 import { PagedDiff } from "../../components/diff.tsx";
 import { Loaded } from "../../components/feedback.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
-import { revisionBlocks } from "./revision-blocks.ts";
+import { revisionBlocks } from "../../../contract/api/history/revision-blocks.ts";
 
 export function RevisionDiffPage(): ReactNode {
   const [search, setSearch] = useSearchParams();

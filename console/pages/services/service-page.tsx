@@ -13,7 +13,7 @@ import { Links, RevisionLink } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Text, valueLabel } from "../../components/text.tsx";
 import { useRole } from "../identity/session.ts";
-import { hideSecrets } from "./secret-parameters.ts";
+import { hideSecrets } from "../../../services/review/parameter-secrets.ts";
 import { ServiceGraph } from "./service-graph.tsx";
 import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 import { fileEditsText, repairText } from "../../../plan/text/override-text.ts";

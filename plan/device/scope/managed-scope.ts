@@ -7,6 +7,7 @@ import { type ReadWarning, UNMANAGED_REASONS } from "../../../model/unmanaged.ts
 import { matchesWildcard } from "../../../model/wildcard.ts";
 import { type DeviceProfile, isSecretLeaf } from "../device-profile.ts";
 import type { ReadRules } from "../profile/read-rules.ts";
+import { namesText } from "../../text/value-text.ts";
 
 function moduleTest({ managedModules = ["*"], unmanagedModules = [] }: ReadRules): (module: string) => boolean {
   const matches = (patterns: readonly string[], module: string): boolean =>
@@ -33,14 +34,12 @@ export function unreadModules(schema: Schema, rules: ReadRules): readonly ReadWa
     .map(({ name }) => name)
     .filter(moduleTest(rules));
   if (names.length === 0) return [];
-  const shown =
-    names.length > 3 ? `${names.slice(0, 3).join(", ")} and ${String(names.length - 3)} more` : names.join(", ");
   return [
     {
       code: "module-set-aside",
       path: "/",
       count: 1,
-      message: `unusable modules were not read: ${shown}; see tenure device show`,
+      message: `unusable modules were not read: ${namesText(names, 3)}; see tenure device show`,
     },
   ];
 }

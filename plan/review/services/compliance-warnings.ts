@@ -1,7 +1,7 @@
 /** A plan's compliance findings as sentences. Devices with the same finding share one. */
 import type { ComplianceFinding, ComplianceFindings } from "../../documents/compliance-findings.ts";
 import { counted } from "../../text/value-text.ts";
-import { groupBy } from "../group-by.ts";
+import { groupBy } from "../../../model/grouped.ts";
 import type { SharedNote } from "../notes.ts";
 import { pathWords } from "../path-words.ts";
 

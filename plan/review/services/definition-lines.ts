@@ -23,7 +23,7 @@ export function definitionLines({ definitions = [], upgrades = [] }: Documents, 
   ];
 }
 
-function headLine({ name, version, effect, replaces }: PlannedDefinition): DiffLine {
+export function headLine({ name, version, effect, replaces }: PlannedDefinition): DiffLine {
   if (replaces === undefined)
     return { kind: effect === "put" ? "create" : "delete", depth: 0, text: documentLabel(name, version) };
   const isVersioned = documentLabel(name, version) !== documentLabel(name);

@@ -201,7 +201,9 @@ describe("import and drift", () => {
     expect((await found).out).toContain(
       [
         "r1: changes to desired state",
-        `  - ${mtu}: was 9000`,
+        "    interfaces",
+        "      interface e1",
+        "  -     mtu 9000",
         "  and 2 more; --json gives the digest of the full report",
         "r1: unmet service requirements",
         `  disappeared ${mtu}, required 9000: affects mtu, lan`,
@@ -293,8 +295,9 @@ describe("services", () => {
     );
     const preview = api.cli("service", "remove", "mtu", "--preview");
     await endRun(api, { proposal });
-    expect((await preview).out).toContain(`= ${MTU_PATH} is kept at 9000: other depends on it; set by service mtu`);
-    expect((await preview).out).toContain("device r1\n");
+    expect((await preview).out).toMatch(
+      /\nr1 .*\n {2}Kept: .* mtu 9000 \(required by service other\), set by service mtu\n/u,
+    );
     const record = api.cli("service", "remove", "mtu", "--record", "--json");
     await expect.poll(() => api.temporal.started.length).toBe(2);
     const failure = {
@@ -556,8 +559,8 @@ test("show gives the goal byte by byte, history and blame and diff tables, check
   );
   expect((await api.cli("history")).out).toMatch(/change plan p-aaaaaaaa/);
   expect((await api.cli("blame", "r1", MTU_PATH)).out).toMatch(/9000 +service mtu +2 +mtu\n$/);
-  expect((await api.cli("diff", "1", "2")).out).toBe(
-    `+ definition port-mtu 1\n+ service mtu on r1\n~ r1 ${MTU_PATH}: 1500 -> 9000\n+ mtu owns r1 ${MTU_PATH} as 9000\n`,
+  expect((await api.cli("diff", "1", "2")).out).toMatch(
+    /\+ definition port-mtu 1 .*\n {2}\+ service mtu\n[^]*\+ {3}targets r1\n[^]*\nr1\n +ports\n +port a\/1\n {2}~ +mtu 1500 -> 9000\n\n {2}Service mtu now owns ports port a\/1 mtu 9000\n$/u,
   );
   expect(await api.cli("check")).toMatchObject({ code: 0, out: "all invariants hold\n" });
   expect((await api.cli("service", "list")).out).toMatch(/mtu +port-mtu 1 +r1 +consistent +2\n$/);

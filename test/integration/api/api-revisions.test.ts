@@ -299,14 +299,14 @@ describe("the difference of two revisions", () => {
 
     const { out } = await api.cli("diff", "2", "4");
     for (const line of [
-      "~ definition port-mtu: 1 -> 2",
-      "~ service mtu targets: r1 -> r1, r2",
-      '~ service mtu parameters: {"mtu":9000} -> {"mtu":4000}',
-      `~ status of mtu: consistent -> inconsistent (overridden by other at r1 ${MTU_PATH} since 4)`,
-      `~ mtu owns r1 ${MTU_PATH}: 9000 -> 4000`,
-      `+ mtu depends on r2 ${MTU_PATH} as 4000`,
+      "~ definition port-mtu 1 -> 2 ",
+      "+   targets r2\n",
+      "~   mtu 9000 -> 4000\n",
+      "Service mtu becomes inconsistent (r1: ports port a/1 mtu is overridden by other since revision 4)\n",
+      "Service mtu changed how it owns ports port a/1 mtu 9000 -> 4000\n",
+      "Service mtu now depends on ports port a/1 mtu 4000\n",
     ])
-      expect(out.split("\n")).toContain(line);
+      expect(out).toContain(line);
     expect((await api.cli("service", "show", "mtu")).out).toContain(
       `overridden by service other: r1 ${MTU_PATH} requires 4000, is nothing\n`,
     );

@@ -60,16 +60,18 @@ describe("what the instances yield", () => {
     expect(code).toBe(0);
     const [head, , device, , ...rows] = out.split("\n").map((line) => line.replaceAll(/ {2,}/g, "  "));
     expect([head, device]).toEqual(["service core, definition uplink 1: consistent", "device r1"]);
-    expect([...rows.slice(0, 5), ...rows.slice(5, 9).sort()]).toEqual([
+    expect(rows.slice(0, 11)).toEqual([
       "  owns  /lab-net:net/port[name='e0']  node  delete  core  uplink.yaml:6:5",
       "  owns  /lab-net:net/port[name='e0']/mtu = 9000  node  delete  core  uplink.yaml:8:12",
       "  owns  /lab-net:net/uplink = e0  node  keep  core  uplink.yaml:10:12",
       "  depends  /lab-net:net/hostname  node  delete  core  uplink.yaml:12:5",
-      "  changes",
+      "  changes (service core)",
+      "  net",
+      '  +  uplink "e0"',
+      "  port e0",
+      "  ~  mtu 1500 -> 9000",
+      "  Service core takes ownership of the existing net port e0, unchanged since revision 1",
       "",
-      "  + /lab-net:net/uplink: e0 (core)",
-      "  @ /lab-net:net/port[name='e0']: core takes ownership; unchanged since revision 1",
-      "  ~ /lab-net:net/port[name='e0']/mtu: 1500 -> 9000 (core)",
     ]);
     expect(out).toContain("device r2\n");
   });
@@ -238,7 +240,7 @@ test("case 150: control characters in a value are escaped", async () => {
   const text = readFileSync("plain.yaml", "utf8").replace("value: x", String.raw`value: "a\nb\rc\x9b\u202e"`);
   lab.write("control.yaml", `${text}---\nkind: service\nname: control\ndefinition: plain\ntargets: [r1]\n`);
   const { out } = await lab.run([...COMPILE, "control.yaml"]);
-  expect(out).toContain(String.raw`+ /lab-net:net/nickname: a\nb\rc\u{9b}\u{202e} (control)`);
+  expect(out).toMatch(/\+ +nickname\n +\+ +\| a\n +\+ +\| b\\rc\\u\{9b\}\\u\{202e\}/u);
 });
 
 test("case 180: a node under a false when is refused; without a base, only if the files decide the condition", async () => {

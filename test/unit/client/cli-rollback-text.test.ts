@@ -1,8 +1,11 @@
 /** What a person reads of a way back before approving it. */
 import { expect, test } from "vitest";
-import { followText, proposalText } from "../../../client/cli/changes/proposal-text.ts";
+import { followLines, proposalLines } from "../../../client/cli/changes/proposal-text.ts";
 import type { ProposalDocument } from "../../../contract/documents.ts";
 import { plainValue } from "../../../model/value.ts";
+import { linesText } from "../../../client/cli/output/terminal-text.ts";
+
+const proposalText = (document: ProposalDocument): string => linesText(proposalLines(document));
 
 const proposal: ProposalDocument = {
   format: "tenure-proposal/1",
@@ -77,23 +80,34 @@ const proposal: ProposalDocument = {
 };
 
 test("each item with why; what is left alone by its name; definitions that go", () => {
-  expect(proposalText(proposal)).toBe(`back to revision 4
-+ definition mtu 1
-- definition late 3
-service ring is put
-service spur is removed
-Warning: r2: first imported at revision 6, after the rollback target. It loses whatever its removed services own. To return to its imported configuration, use --to 6.
-= device r3 has been removed and is not changed
-device r1
-  = /m:kept: retained flag restored to revision 4
-  ~ /m:list (as at revision 4, set by import)
-  ~ /m:mtu: 9000 -> 1500 (as at revision 4, set by import)
-  + /m:port[name='a'] (as at revision 4, set by service ring)
-  - /m:name: x: not there at revision 4 (set by service spur)
-  @ /m:late: ring owns it no longer
-  @ /m:mtu: ring owns it again
-service ring becomes consistent
-`);
+  expect(proposalText(proposal)).toMatchInlineSnapshot(`
+    "Back to revision 4.
+
+      + create   ~ update   - delete
+
+    Services
+      + definition mtu 1
+      - definition late 3
+
+      Service ring becomes consistent
+      Service ring is put
+      Service spur is removed
+
+    r1                                                    rollback to revision 4
+      ~ mtu 9000 -> 1500                                  (set by import)
+      + port a                                            (set by service ring)
+      ~ list                                              (set by import)
+      - name "x"                                          (set by service spur)
+
+      Retained flag as at revision 4: kept
+      Service ring no longer owns late
+      Service ring now owns mtu
+
+    Warning: r2: first imported at revision 6, after the rollback target. It loses whatever its removed services own. To return to its imported configuration, use --to 6.
+    Warning: r3: removed since, and not changed.
+
+    "
+  `);
 });
 
 test("devices stand in the order of their names, a value that was not there comes with +", () => {
@@ -112,22 +126,77 @@ test("devices stand in the order of their names, a value that was not there come
       { device: "d-2", name: "r1", wish: "1".repeat(64) },
     ],
   });
-  expect(text).toContain(
-    "device r1\n  ~ /m:mtu: 1500 -> 9000 (ring)\ndevice r2\n  + /m:mtu: 9000 (ring)\nservice ring becomes",
-  );
+  expect(text).toMatch(/\nr1 +service ring\n {2}~ mtu 1500 -> 9000\n\nr2 +service ring\n {2}\+ mtu 9000\n/u);
 });
 
 test("a way back that changes no item says so", () => {
   const explanations = proposal.explanations.filter(({ kind }) => kind === "left-alone");
   const text = proposalText({ ...proposal, explanations, services: [], definitions: [], statuses: [], wishes: [] });
-  expect(text).toMatch(/is not changed\nno configuration changes\n$/);
+  expect(text).toMatch(/and not changed\.\n\nno configuration changes\n$/);
 });
 
 test("what was recorded names the devices that lack it, and only those", () => {
   const wishes = [...proposal.wishes, { device: "d-2", name: "r2", wish: "1".repeat(64) }];
-  expect(followText({ ...proposal, wishes })).toBe(
-    "the devices do not have it yet; next: tenure plan create --device r1\n",
-  );
+  expect(followLines({ ...proposal, wishes })).toEqual([
+    "the devices do not have it yet; next: tenure plan create --device r1",
+  ]);
   const explanations = proposal.explanations.filter(({ kind }) => kind === "relinked");
-  expect(followText({ ...proposal, explanations })).toBe("");
+  expect(followLines({ ...proposal, explanations })).toEqual([]);
+});
+
+test("a preview keeps the order of new entries, names each cause, and shares a block between equal devices", () => {
+  const [old, next] = [plainValue("uint16", "1500"), plainValue("uint16", "9000")];
+  const holders = Array.from({ length: 21 }, (_, index) => `/m:use[.='${index}']`);
+  const explanations = ["d-1", "d-2"].flatMap((device) =>
+    [
+      { kind: "created", path: "/m:rule[id='20']" },
+      { kind: "created", path: "/m:rule[id='3']" },
+      { kind: "placed", path: "/m:hop[.='a']", insert: { where: "first" } },
+      { kind: "set", path: "/m:mtu", before: old, after: next, repair: true },
+      { kind: "set", path: "/m:key", after: { kind: "sealed", type: "string", keyId: "k", hmac: "ab".repeat(32) } },
+      { kind: "overrides", path: "/m:mtu", overridden: "old", before: old, after: next },
+      { kind: "taken", path: "/m:name", since: 2 },
+      { kind: "missing", path: "/m:vrf" },
+      { kind: "case-ended", path: "/m:dhcp", by: "/m:static" },
+      { kind: "removed", path: "/m:port[name='a']", service: "spur", existedBefore: { since: 1 } },
+      { kind: "swept", path: "/m:port[name='a']/note", service: "spur", with: "/m:port[name='a']" },
+      {
+        kind: "kept",
+        path: "/m:acl",
+        reason: "referenced",
+        keepers: [],
+        referrers: holders,
+        setBy: { kind: "import" },
+      },
+    ].map((each) => ({ device, service: "ring", ...each })),
+  );
+  const wishes = ["1", "2"].map((number) => ({ device: `d-${number}`, name: `r${number}` }));
+  const put = { ...proposal, kind: "put", to: undefined, definitions: [], statuses: [], explanations, wishes };
+  expect(proposalText(put)).toMatchInlineSnapshot(`
+    "  + create   ~ update   - delete   > move
+
+    Services
+      Service ring is put
+      Service spur is removed
+
+    r1, r2 (2 devices, same changes)
+      + rule 20                                           (service ring)
+      + rule 3                                            (service ring)
+      > hop a                                             (first; service ring)
+      ~ mtu 1500 -> 9000                                  (repair of service ring)
+      + key secret k:abababababab                         (service ring)
+      - dhcp                                              (deleted implicitly; static selects another case; service ring)
+      - port a                                            (existed since revision 1; removal of service spur)
+      -   note                                            (deleted with port a; removal of service spur)
+
+      Kept: acl (referenced by use 0, use 1, use 2, use 3, use 4, use 5, use 6, use 7, use 8, use 9, use 10, use 11, use 12, use 13, use 14, use 15, use 16, use 17, use 18, use 19, use 20), set by import
+      Service ring takes ownership of the existing name, unchanged since revision 2
+
+    Warning: r1, r2: overrides mtu 1500 of service old. Cause: service ring.
+    Warning: r1, r2: deletes port a, which existed before service spur. With onRemove: restore, a removal brings back what existed.
+    Warning: r1, r2: also deletes port a note, which no service owns.
+    Warning: r1, r2: service ring depends on vrf, which does not exist.
+
+    "
+  `);
 });

@@ -12,7 +12,7 @@ import {
   planHeader,
 } from "../../../plan/documents/plan-document.ts";
 import { planText } from "../../support/plan-text.ts";
-import { lineDiff } from "../../../plan/text/value-text.ts";
+import { lineDiff } from "../../../plan/text/line-diff.ts";
 
 const none = "0".repeat(64);
 
@@ -292,6 +292,11 @@ describe("a line diff", () => {
   it("takes texts of ten thousand equal lines", () => {
     const many = "x\n".repeat(10_000);
     expect(lineDiff(many, `${many}y\n`)).toEqual(["  (9999 more as before)", "  x", "+ y"]);
-    expect(lineDiff(`a\n${many}`, `${many}b\n`).filter((line) => line.startsWith("-"))).toHaveLength(10_001);
+    expect(lineDiff(`a\n${many}`, `${many}b\n`)).toEqual(["- a", "  x", "  (9998 more as before)", "  x", "+ b"]);
+  });
+
+  it("shows a text with thousands of edits as replaced", () => {
+    const lines = lineDiff(`same\n${"a\n".repeat(1001)}`, `same\n${"b\n".repeat(1001)}`);
+    expect([lines.length, lines[0], lines[1002]]).toEqual([2004, "- same", "+ same"]);
   });
 });

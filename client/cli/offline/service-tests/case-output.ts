@@ -4,12 +4,13 @@ import { compareText } from "../../../../model/compare-text.ts";
 import type { DeviceResult } from "../../../../services/compliance/rule-types.ts";
 import type { Explanation } from "../../../../services/ownership/explanation.ts";
 import type { PutInstance } from "../../../../services/ownership/propose.ts";
-import { explanationText } from "../../changes/proposal-text.ts";
 import { linesText } from "../../output/terminal-text.ts";
 import type { ChangedDevice, OfflineCompilation } from "../compile-offline.ts";
 import { withoutFingerprints } from "../marked-secrets.ts";
 import { compiledServices } from "../services/compiled-services.ts";
 import { serviceLines } from "../services/compiled-text.ts";
+import { setByText, valueText } from "../../output/value-text.ts";
+import { placementText } from "../../../../services/ownership/draft/list-order.ts";
 
 export function caseOutput(compilation: OfflineCompilation): string {
   const { services, devices } = compiledServices(compilation);
@@ -39,8 +40,67 @@ function resultLines({ device, result, reason, violations }: DeviceResult): read
   ];
 }
 
+/** Why a node without an owner keeps another one. */
+const HOLDING: Readonly<Partial<Record<Extract<Explanation, { readonly kind: "kept" }>["reason"], string>>> = {
+  referenced: "refers to it",
+  "holds-others": "is kept below it",
+  "holds-unowned": "is below it and has no owner",
+};
+
+/** Users keep these lines in their expected files, so the wording cannot follow that of plans. */
 function changeLine(each: Explanation): string {
-  return each.kind === "taken" ? `@ ${each.path}: unchanged, now owned (${each.service})` : explanationText(each);
+  switch (each.kind) {
+    case "set":
+      return each.before === undefined
+        ? `+ ${each.path}: ${valueText(each.after)} (${each.service})`
+        : `~ ${each.path}: ${valueText(each.before)} -> ${valueText(each.after)} (${each.service})`;
+    case "created":
+      return `+ ${each.path} (${each.service})`;
+    case "placed":
+      return `> ${each.path}: ${placementText(each.insert)} (${each.service})`;
+    case "taken":
+      return `@ ${each.path}: unchanged, now owned (${each.service})`;
+    case "overrides":
+      if (each.after === undefined)
+        return `! ${each.path}: no longer ${each.requirement ?? valueText(each.before)}, ${each.service} overrides ${each.overridden}`;
+      return `! ${each.path}: ${valueText(each.before)} -> ${valueText(each.after)}, ${each.service} overrides ${each.overridden}`;
+    case "removed": {
+      const { existedBefore } = each;
+      const value = existedBefore?.value === undefined ? "" : ` with value ${valueText(existedBefore.value)}`;
+      const existed =
+        existedBefore === undefined
+          ? ""
+          : `; it existed before the service since revision ${existedBefore.since}${value}`;
+      return `- ${each.path} (${each.service}${existed})`;
+    }
+    case "swept":
+      return `- ${each.path}: has no owner, deleted with ${each.with}`;
+    case "case-ended":
+      return `- ${each.path}: deleted implicitly, because ${each.by} selects another case`;
+    case "kept": {
+      const keepers = [
+        ...each.keepers.map(
+          (keeper) =>
+            `${keeper.service} ${keeper.relation === "owns" ? "owns" : "depends on"} ${keeper.path === each.path ? "it" : keeper.path}`,
+        ),
+        ...each.referrers.map((holder) => `${holder} ${HOLDING[each.reason] ?? ""}`),
+      ];
+      const reason = each.reason === "released" ? "released by service remove --keep" : each.reason;
+      const why = keepers.length === 0 ? reason : keepers.join("; ");
+      const value = each.value === undefined ? "" : ` at ${valueText(each.value)}`;
+      const setter = each.setBy === undefined ? "" : `; set by ${setByText(each.setBy)}`;
+      return `= ${each.path} is kept${value}: ${why}${setter}`;
+    }
+    case "missing":
+      return each.found === undefined
+        ? `? ${each.path}: ${each.service} depends on it, but it is not there`
+        : `? ${each.path}: ${each.service} depends on it at ${valueText(each.required)}, but it is at ${valueText(each.found)}`;
+    case "restored":
+    case "undone":
+    case "relinked":
+    case "left-alone":
+      throw new RangeError("a test case is never a rollback");
+  }
 }
 
 /** Sorting by path hides the order of a user-ordered list. */

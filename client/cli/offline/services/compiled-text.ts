@@ -1,8 +1,10 @@
-import { explanationText } from "../../changes/proposal-text.ts";
 import { table } from "../../output/table.ts";
 import { findingLine } from "../findings.ts";
 import type { CompiledService, CompiledServices } from "./compiled-services.ts";
 import { chainText } from "../../../../services/nested/chain-text.ts";
+import { reviewExplanations } from "../../../../services/review/explanation-review.ts";
+import { diffLineText } from "../../../../plan/review/review-text.ts";
+import { CHANGE_MARKS } from "../../../../plan/review/review.ts";
 
 export function compiledLines({ devices, services }: CompiledServices): readonly string[] {
   const lines = services.flatMap(serviceLines);
@@ -17,12 +19,11 @@ export function compiledLines({ devices, services }: CompiledServices): readonly
     ]);
     const head = ["relation", "item", "scope", "on remove", "service", "rule"];
     lines.push("", `device ${device}`, ...indented(table(head, rows, "no items")));
-    const changes = explanations.map(explanationText);
-    lines.push(
-      ...(changes.length === 0
-        ? ["  no changes to the base configuration"]
-        : ["  changes", ...changes.map((each) => `    ${each}`)]),
-    );
+    const { cause, lines: changes, notes } = reviewExplanations(device, explanations);
+    const heading = cause === undefined ? "  changes" : `  changes (${cause})`;
+    lines.push(explanations.length === 0 ? "  no changes to the base configuration" : heading);
+    for (const line of changes) lines.push(diffLineText(line, `    ${CHANGE_MARKS[line.kind]}`));
+    for (const { level, text } of notes) lines.push(`    ${level === "note" ? "" : "Warning: "}${text}`);
     if (effects.length > 0) lines.push("  effects", ...effects.map((each) => `    ${each}`));
     if (findings.length > 0) lines.push("  breaks", ...findings.map((each) => `    ${findingLine(each)}`));
   }

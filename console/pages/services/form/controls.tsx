@@ -2,7 +2,7 @@
 import { type FieldProps, type RJSFSchema, optionsList } from "@rjsf/utils";
 import { type ChangeEvent, type ReactNode, useState } from "react";
 import { visibleText } from "../../../../model/visible-text.ts";
-import { isPlaceholder, isReference } from "../secret-parameters.ts";
+import { isPlaceholder, isReference } from "../../../../services/review/parameter-secrets.ts";
 import { useControl } from "./field.tsx";
 import { SHOWN_DEFAULT, keywordsOf } from "./form-schema.ts";
 import { checkedValue, integerValue, isExact, scalarText, yamlText, yamlValue } from "./form-values.ts";

@@ -1,7 +1,7 @@
 /** The label, hint and problems around a control. */
 import { type ReactNode, createContext, use } from "react";
 import { Text } from "../../../components/text.tsx";
-import type { FieldPath } from "../secret-parameters.ts";
+import type { FieldPath } from "../../../../services/review/parameter-secrets.ts";
 import type { Problem } from "./instance-draft.ts";
 
 export const Problems = createContext<readonly Problem[]>([]);

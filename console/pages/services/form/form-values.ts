@@ -5,7 +5,7 @@
 import { type PositionedValue, usualSpelling } from "../../../../codec/yaml/positioned-value.ts";
 import { readYamlDocument } from "../../../../codec/yaml/read-yaml.ts";
 import { Verbatim, entriesOf, fieldText } from "../../../../services/discovery/document-text.ts";
-import { type FieldPath, mapScalars } from "../secret-parameters.ts";
+import { type FieldPath, mapScalars } from "../../../../services/review/parameter-secrets.ts";
 
 const EXACT = "\ud800";
 const UNREADABLE = "\ud801";

@@ -4,7 +4,7 @@ import { readYamlDocument } from "../../../../codec/yaml/read-yaml.ts";
 import type { ServiceForm } from "../../../../contract/api/services/views.ts";
 import type { Diagnostic, SourcePosition } from "../../../../model/diagnostic.ts";
 import { entriesOf, fieldText, isCollection } from "../../../../services/discovery/document-text.ts";
-import { type FieldPath, hideSecrets, restoreSecrets } from "../secret-parameters.ts";
+import { type FieldPath, hideSecrets, restoreSecrets } from "../../../../services/review/parameter-secrets.ts";
 import { formValue, scalarText, writtenValue } from "./form-values.ts";
 
 export interface Draft {

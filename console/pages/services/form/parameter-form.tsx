@@ -12,7 +12,7 @@ import {
 } from "@rjsf/utils";
 import { type ReactNode, createContext, use, useMemo, useState } from "react";
 import { entriesOf, isCollection } from "../../../../services/discovery/document-text.ts";
-import { isPlaceholder, isReference, isSecretField } from "../secret-parameters.ts";
+import { isPlaceholder, isReference, isSecretField } from "../../../../services/review/parameter-secrets.ts";
 import { ChoiceControl, SecretControl, TextControl, YamlControl, choicesOf } from "./controls.tsx";
 import { displayedSchema } from "./form-schema.ts";
 import { TEMPLATES } from "./templates.tsx";

@@ -12,7 +12,7 @@ import {
 import type { KeyboardEvent, ReactNode } from "react";
 import { visibleText } from "../../../../model/visible-text.ts";
 import { entriesOf } from "../../../../services/discovery/document-text.ts";
-import type { FieldPath } from "../secret-parameters.ts";
+import type { FieldPath } from "../../../../services/review/parameter-secrets.ts";
 import { Field, Group, fieldId, pathLabel } from "./field.tsx";
 import { SHOWN_DEFAULT, keywordsOf } from "./form-schema.ts";
 import { yamlText } from "./form-values.ts";

@@ -1,7 +1,7 @@
 /** The form library's validator, on an interpreter: the Content Security Policy forbids the code that Ajv generates. */
 import { type OutputUnit, type Schema, Validator } from "@cfworker/json-schema";
 import { type RJSFSchema, type ValidatorType, toErrorSchema } from "@rjsf/utils";
-import { restoreSecrets } from "../secret-parameters.ts";
+import { restoreSecrets } from "../../../../services/review/parameter-secrets.ts";
 import { checkedSchema, keywordsOf } from "./form-schema.ts";
 import { checkedValue, unreadablePaths } from "./form-values.ts";
 import type { Problem } from "./instance-draft.ts";

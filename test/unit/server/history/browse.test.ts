@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { configurationLevel } from "../../../../server/history/configuration-level.ts";
 import { serviceNodes } from "../../../../server/services/service-nodes.ts";
 import { diffLinks } from "../../../../server/history/diff-revisions.ts";
-import { diffText } from "../../../../client/cli/history/diff-text.ts";
+import { revisionBlocks } from "../../../../contract/api/history/revision-blocks.ts";
 
 test("a level keeps user order, sorts other entries naturally, and includes non-presence containers", () => {
   const entries = ["rule[name='deny']", "rule[name='permit']", "port[name='1/10']", "port[name='1/9']"];
@@ -41,7 +41,8 @@ test("a link that requires absence says so in the graph and in a diff", () => {
     undefined,
   ]);
   const links = diffLinks("r1", [owned], [absent]);
-  expect(
-    diffText({ from: 1, to: 2, definitions: [], services: [], statuses: [], moduleSets: [], items: [], links }),
-  ).toBe("- s owns r1 /a:x\n+ s requires the absence of r1 /a:x\n");
+  const diff = { from: 1, to: 2, definitions: [], services: [], statuses: [], moduleSets: [], items: [], links };
+  expect(revisionBlocks(diff)).toMatchObject([
+    { title: "r1 (no changes)", notes: ["Service s no longer owns x", "Service s now requires the absence of x"] },
+  ]);
 });

@@ -1,13 +1,15 @@
-/** From the rules' explanations to the lines that a reviewer reads in a plan section. */
+/** From the rules' explanations to the causes and lines that a reviewer reads in a plan section. */
 import { valueToJson } from "../../plan/documents/node-json.ts";
 import type { ServiceLine } from "../../plan/documents/plan-document.ts";
-import type { Explanation } from "../../services/ownership/explanation.ts";
-import { setterText } from "../../services/ownership/setter-text.ts";
+import type { Explanation } from "../ownership/explanation.ts";
+import { setterText } from "../ownership/setter-text.ts";
+import type { OperationCause } from "../../plan/operation.ts";
+import { MANUAL_EDIT } from "../desired-state.ts";
 
 /** An entry may hold thousands. */
 const SHOWN_HOLDERS = 20;
 
-export function serviceLines(explanations: readonly Explanation[]): readonly ServiceLine[] {
+export function serviceLines(explanations: readonly Explanation[], holders = SHOWN_HOLDERS): readonly ServiceLine[] {
   return explanations.flatMap((explanation): readonly ServiceLine[] => {
     switch (explanation.kind) {
       case "removed":
@@ -34,7 +36,7 @@ export function serviceLines(explanations: readonly Explanation[]): readonly Ser
               ...(path === explanation.path ? {} : { path }),
             })),
             reason: keptReason(explanation),
-            ...(explanation.referrers.length === 0 ? {} : { heldBy: explanation.referrers.slice(0, SHOWN_HOLDERS) }),
+            ...(explanation.referrers.length === 0 ? {} : { heldBy: explanation.referrers.slice(0, holders) }),
             setBy: explanation.setBy === undefined ? "nobody" : setterText(explanation.setBy),
             ...(explanation.value === undefined ? {} : { value: valueToJson(explanation.value) }),
           },
@@ -82,4 +84,33 @@ function keptReason(
   return explanation.keepers.some((keeper) => keeper.relation === "owns" && keeper.path === explanation.path)
     ? "owned"
     : "depended-on";
+}
+
+/** Undefined where the explanation is of something that stays, or of ownership alone. */
+export function causeOf(
+  explanation: Explanation,
+  effects: ReadonlyMap<string, "put" | "removed">,
+): OperationCause | undefined {
+  switch (explanation.kind) {
+    case "kept":
+    case "taken":
+    case "missing":
+    case "relinked":
+    case "left-alone":
+      return undefined;
+    case "restored":
+    case "undone":
+      return { kind: "rollback", revision: explanation.revision };
+    case "set":
+    case "created":
+    case "overrides":
+    case "removed":
+    case "swept":
+    case "placed":
+    case "case-ended":
+      if (explanation.service === MANUAL_EDIT) return { kind: "edit" };
+      return effects.get(explanation.service) === "removed"
+        ? { kind: "service-remove", service: explanation.service }
+        : { kind: "service-put", service: explanation.service, ...(explanation.repair && { repair: "override" }) };
+  }
 }

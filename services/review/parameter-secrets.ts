@@ -1,6 +1,6 @@
 /** Keeps the literal secrets among an instance's parameters off the screen. */
-import { hasSecretValue, isSecretName } from "../../../plan/device/secrets/possible-secrets.ts";
-import { entriesOf, isCollection } from "../../../services/discovery/document-text.ts";
+import { hasSecretValue, isSecretName } from "../../plan/device/secrets/possible-secrets.ts";
+import { entriesOf, isCollection } from "../discovery/document-text.ts";
 
 export type FieldPath = readonly (string | number)[];
 

@@ -1,10 +1,10 @@
 /** What the rules explain, as lines of a plan section: each names the surviving edge, or what else keeps the item. */
 import { expect, test } from "vitest";
-import { serviceLines } from "../../../activities/device/service-lines.ts";
-import { valueOf } from "../../support/results.ts";
-import { at } from "../../support/ownership-network.ts";
-import { e1, mtu, mtuIs, needs, withInterface } from "../../support/ownership-rules.ts";
-import { OwnershipStory } from "../../support/ownership-story.ts";
+import { serviceLines } from "../../../../services/review/service-lines.ts";
+import { valueOf } from "../../../support/results.ts";
+import { at } from "../../../support/ownership-network.ts";
+import { e1, mtu, mtuIs, needs, withInterface } from "../../../support/ownership-rules.ts";
+import { OwnershipStory } from "../../../support/ownership-story.ts";
 
 test("an edge further down is named with its path, a leafref and content by theirs", () => {
   const [vlan, access, description] = [at.vlan("7"), at.accessVlan("e1"), at.description("e1")];

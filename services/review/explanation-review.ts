@@ -1,0 +1,86 @@
+/** A device's changes of desired state before any plan exists, in the form of a plan's review. */
+import { sortNaturally } from "../../model/natural-order.ts";
+import { causeText } from "../../plan/attribute.ts";
+import { valueToJson } from "../../plan/documents/node-json.ts";
+import type { DeviceChanges } from "../../plan/review/device-review.ts";
+import { bothSides } from "../../plan/review/item-change.ts";
+import { LINK_CHANGES, linkVerb } from "../../plan/review/link-verb.ts";
+import { type Change, nestedDiff } from "../../plan/review/nested-diff.ts";
+import { type Note, note, ownershipNote } from "../../plan/review/notes.ts";
+import { pathWords } from "../../plan/review/path-words.ts";
+import { placementText } from "../ownership/draft/list-order.ts";
+import type { Explanation } from "../ownership/explanation.ts";
+import { setterText } from "../ownership/setter-text.ts";
+import { causeOf, serviceLines } from "./service-lines.ts";
+
+export function reviewExplanations(
+  name: string,
+  explanations: readonly Explanation[],
+  effects: ReadonlyMap<string, "put" | "removed"> = new Map(),
+): DeviceChanges {
+  const why = (each: Explanation): string => {
+    const cause = causeOf(each, effects);
+    return cause === undefined ? "" : causeText(cause);
+  };
+  const causes = new Set(explanations.filter(changeOf).map(why));
+  const cause = causes.size === 1 ? [...causes][0] : undefined;
+  const changes = explanations.flatMap((each) => {
+    const change = changeOf(each);
+    if (change === undefined || cause !== undefined) return change ?? [];
+    return { ...change, remark: [change.remark ?? [], why(each)].flat().join("; ") };
+  });
+  const notes = sortNaturally(explanations, ({ path }) => path).flatMap((each) => noteOf(each, why(each)) ?? []);
+  return { name, cause, lines: nestedDiff(changes), notes };
+}
+
+/** Undefined if the node stays as it is. */
+export function changeOf(each: Explanation): Change | undefined {
+  const { path } = each;
+  switch (each.kind) {
+    case "created":
+      return { op: "create", path, keepsOrder: true };
+    case "set":
+      return { op: each.before ? "replace" : "create", path, keepsOrder: true, ...bothSides(each, valueToJson) };
+    case "placed":
+      return { op: "move", path, remark: placementText(each.insert) };
+    case "removed":
+      return { op: "delete", path, remark: each.existedBefore && `existed since revision ${each.existedBefore.since}` };
+    case "swept":
+      return { op: "delete", path, remark: `deleted with ${pathWords(each.with)}` };
+    case "case-ended":
+      return { op: "delete", path, remark: `deleted implicitly; ${pathWords(each.by)} selects another case` };
+    case "undone":
+      return { op: "delete", path, remark: `set by ${setterText(each.setBy)}`, ...bothSides(each, valueToJson) };
+    case "restored": {
+      if (each.change === "flag") return undefined;
+      const op = each.change === "added" ? "create" : "replace";
+      return { op, path, remark: `set by ${setterText(each.setBy)}`, ...bothSides(each, valueToJson) };
+    }
+    case "overrides":
+    case "taken":
+    case "kept":
+    case "missing":
+    case "relinked":
+    case "left-alone":
+      return undefined;
+  }
+}
+
+/** A plan's note, and the details that a plan omits so that devices can share the note. */
+function noteOf(each: Explanation, cause: string): Note | undefined {
+  if (each.kind === "restored" && each.change === "flag")
+    return note(`Retained flag as at revision ${each.revision}: ${pathWords(each.path)}`);
+  if (each.kind === "relinked") {
+    const change = LINK_CHANGES[each.change === "ended" ? "removed" : each.change];
+    return note(`Service ${each.service} ${change} ${linkVerb(each.relation, undefined)} ${pathWords(each.path)}`);
+  }
+  const [line] = serviceLines([each], Infinity);
+  const planned = line && "service" in each ? ownershipNote(each.service, line) : undefined;
+  const details = [
+    line?.kind === "kept" ? `, set by ${line.setBy}` : "",
+    line?.kind === "taken" ? `, unchanged since revision ${line.since}` : "",
+    line?.kind === "overrides" ? ` Cause: ${cause}.` : "",
+    each.repair && cause === "" ? " (repair)" : "",
+  ];
+  return planned && { ...planned, text: planned.text + details.join("") };
+}
