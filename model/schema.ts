@@ -341,6 +341,11 @@ export function isParentSchema(node: DataSchemaNode): node is ParentSchemaNode {
   return node.kind === "container" || node.kind === "list";
 }
 
+/** Outermost first. */
+export function ancestorsOf({ parent }: DataSchemaNode): readonly DataSchemaNode[] {
+  return parent === undefined ? [] : [...ancestorsOf(parent), parent];
+}
+
 /** The children of a parent, or the roots when there is none. */
 export function childSchemas(
   schema: Schema,

@@ -198,11 +198,14 @@ export function isUserOrdered(schema: DataSchemaNode): boolean {
   return (schema.kind === "list" || schema.kind === "leaf-list") && schema.orderedBy === "user";
 }
 
-const NO_CHILDREN: Children = new Map();
+export const NO_CHILDREN: Children = new Map();
+
+/** Empty for an absent node or a leaf. */
+export function childrenIn(node: DataNode | undefined): Children {
+  return node !== undefined && hasChildren(node) ? node.children : NO_CHILDREN;
+}
 
 /** Empty if the path names nothing or a leaf. */
 export function childrenAt(tree: DataTree, path: InstancePath): Children {
-  if (path.length === 0) return tree.roots;
-  const node = findNode(tree, path);
-  return node !== undefined && hasChildren(node) ? node.children : NO_CHILDREN;
+  return path.length === 0 ? tree.roots : childrenIn(findNode(tree, path));
 }

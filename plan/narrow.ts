@@ -10,10 +10,10 @@ import { compareText } from "../model/compare-text.ts";
 import { isParentSchema } from "../model/schema.ts";
 import { type InstancePath, formatInstancePath, listPath } from "../model/path.ts";
 import {
-  type Children,
   type DataNode,
   type DataTree,
   type ParentNode,
+  NO_CHILDREN,
   childrenAt,
   findNode,
   hasChildren,
@@ -370,11 +370,9 @@ function readNode(
   reader: ReferenceReader,
   { path, node }: { readonly path: InstancePath; readonly node: DataNode },
 ): OperationReferences {
-  const after = hasChildren(node) ? { ...node, children: NONE } : node;
+  const after = hasChildren(node) ? { ...node, children: NO_CHILDREN } : node;
   return reader.read({ op: "create", path, after, implied: [], causes: [], impact: "ordinary" });
 }
-
-const NONE: Children = new Map();
 
 function sortPaths(paths: readonly InstancePath[]): readonly InstancePath[] {
   return paths

@@ -1,6 +1,6 @@
 /** A data tree to RFC 7951 JSON. */
 import { simpleTypesOf } from "../../model/values/canonical-value.ts";
-import { type SortKey, compareSortKeys, sortKeyOf } from "../../model/values/canonical-order.ts";
+import { compareSortKeys, sortKeysOf } from "../../model/values/canonical-order.ts";
 import type { Result } from "../../model/diagnostic.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema } from "../../model/schema.ts";
 import {
@@ -168,15 +168,4 @@ const DEFAULT_TAG: JsonObject = jsonObject([
 
 function isList<T extends DataNode[] | readonly DataNode[]>(group: DataNode | T): group is T {
   return Array.isArray(group);
-}
-
-function sortKeysOf(node: DataNode): readonly SortKey[] {
-  switch (node.kind) {
-    case "entry":
-      return node.keys.map(sortKeyOf);
-    case "leaf-list-entry":
-      return [sortKeyOf(node.value)];
-    default:
-      return [];
-  }
 }

@@ -3,6 +3,7 @@
  * equal data gives equal bytes. Numbers are ordered as numbers; texts by UTF-16 code units, whatever the locale.
  */
 import { BUILT_IN_TYPES, type BuiltInType, type Value } from "../value.ts";
+import type { DataNode } from "../tree.ts";
 
 const RANKS: ReadonlyMap<BuiltInType, number> = new Map(BUILT_IN_TYPES.map((type, rank) => [type, rank]));
 
@@ -56,4 +57,10 @@ function compare<T extends bigint | number | string>(a: T, b: T): number {
 export function scaledDecimal(canonical: string): bigint {
   const [whole = "0", fraction = ""] = canonical.split(".");
   return BigInt(whole + fraction.padEnd(18, "0"));
+}
+
+/** Of a list or leaf-list entry. Other nodes have none. */
+export function sortKeysOf(node: DataNode): readonly SortKey[] {
+  if (node.kind === "entry") return node.keys.map(sortKeyOf);
+  return node.kind === "leaf-list-entry" ? [sortKeyOf(node.value)] : [];
 }

@@ -14,6 +14,7 @@ import {
   type DataNode,
   type DataTree,
   type LeafNode,
+  NO_CHILDREN,
   instancesOf,
   isUserOrdered,
   nodeKey,
@@ -78,7 +79,6 @@ interface ReplacedCase {
 }
 
 const NO_LISTS: ReadonlySet<DataSchemaNode> = new Set();
-const NOTHING: Children = new Map();
 
 class Comparer {
   readonly operations: Operation[] = [];
@@ -243,7 +243,7 @@ class Comparer {
   #writeAll(level: Level, schema: LeafListSchema): void {
     for (const node of instancesOf(level.observed, schema))
       if (!level.desired.has(nodeKey(node))) this.#delete(level, node);
-    if (isUserOrdered(schema)) this.#order(level, schema, NOTHING);
+    if (isUserOrdered(schema)) this.#order(level, schema, NO_CHILDREN);
     else for (const node of instancesOf(level.desired, schema)) this.#create(level, node);
   }
 

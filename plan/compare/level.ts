@@ -4,7 +4,7 @@
  */
 import type { InstancePath } from "../../model/path.ts";
 import type { DataSchemaNode, ParentSchemaNode } from "../../model/schema.ts";
-import { type Children, type DataNode, type ParentNode, hasChildren, segmentOf } from "../../model/tree.ts";
+import { type Children, type DataNode, type ParentNode, childrenIn, segmentOf } from "../../model/tree.ts";
 import { resultCases } from "./result-cases.ts";
 import { type ActiveCases, activeCases, isInEffect, replacingChoice } from "./set-content.ts";
 
@@ -18,8 +18,6 @@ interface Sides<T> {
   readonly desired: T;
   readonly observed: T;
 }
-
-const NOTHING: Children = new Map();
 
 export class Level {
   readonly schema: LevelSchema;
@@ -43,7 +41,7 @@ export class Level {
 
   /** Below a container or entry of both sides, or a non-presence container that one of them has. */
   below(node: ParentNode, { desired, observed }: Sides<DataNode | undefined>): Level {
-    const sides = { desired: childrenOf(desired), observed: childrenOf(observed) };
+    const sides = { desired: childrenIn(desired), observed: childrenIn(observed) };
     return new Level(node.schema, sides, { node, level: this });
   }
 
@@ -88,8 +86,4 @@ export class Level {
     this.#cases[side] ??= side === "result" ? resultCases(this) : activeCases(this[side]);
     return this.#cases[side];
   }
-}
-
-function childrenOf(node: DataNode | undefined): Children {
-  return node !== undefined && hasChildren(node) ? node.children : NOTHING;
 }

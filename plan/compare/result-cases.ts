@@ -1,11 +1,4 @@
-import {
-  type Children,
-  type DataNode,
-  type LeafNode,
-  type ParentNode,
-  hasChildren,
-  nodeKey,
-} from "../../model/tree.ts";
+import { type Children, type DataNode, type LeafNode, type ParentNode, childrenIn, nodeKey } from "../../model/tree.ts";
 import { equalsDefault, equalsDefaults, hasValues } from "./schema-defaults.ts";
 import { type ActiveCases, activeCases, isSet } from "./set-content.ts";
 
@@ -14,8 +7,6 @@ export interface Sides {
   readonly desired: Children;
   readonly observed: Children;
 }
-
-const NOTHING: Children = new Map();
 
 /**
  * The cases that a device selects after the operations even if no default is sent that desired state merely writes out: those that are selected
@@ -75,7 +66,7 @@ function someBelow(
   test: (child: DataNode, sides: Sides) => boolean,
 ): boolean {
   const other = sides[side === "desired" ? "observed" : "desired"].get(container.schema.id);
-  const others = other !== undefined && hasChildren(other) ? other.children : NOTHING;
+  const others = childrenIn(other);
   const { children } = container;
   const below = side === "desired" ? { desired: children, observed: others } : { desired: others, observed: children };
   for (const child of children.values()) if (test(child, below)) return true;

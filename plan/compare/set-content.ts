@@ -3,7 +3,7 @@
  * container alive and are never sent.
  */
 import { compareText } from "../../model/compare-text.ts";
-import { type SortKey, compareSortKeys, sortKeyOf } from "../../model/values/canonical-order.ts";
+import { compareSortKeys, sortKeysOf } from "../../model/values/canonical-order.ts";
 import type { ChoiceSchema, DataSchemaNode } from "../../model/schema.ts";
 import { type Children, type DataNode, childrenOf, isUserOrdered } from "../../model/tree.ts";
 
@@ -50,11 +50,6 @@ function setChildren(children: Children): Children {
     .map((node) => ({ node, list: node.schema.schemaPath, keys: sortKeysOf(node) }))
     .sort((a, b) => compareText(a.list, b.list) || compareSortKeys(a.keys, b.keys));
   return childrenOf([...kept.filter((node) => !isSorted(node)), ...sorted.map(({ node }) => node)]);
-}
-
-function sortKeysOf(node: DataNode): readonly SortKey[] {
-  if (node.kind === "entry") return node.keys.map(sortKeyOf);
-  return node.kind === "leaf-list-entry" ? [sortKeyOf(node.value)] : [];
 }
 
 /** choice id -> case id that holds a set node among these children; nested choices included. */

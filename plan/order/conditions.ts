@@ -4,13 +4,12 @@
  */
 import { getOrCreate } from "../../model/grouped.ts";
 import { formatInstancePath } from "../../model/path.ts";
-import { type DataSchemaNode, type Schema, childSchemas } from "../../model/schema.ts";
+import { type DataSchemaNode, type Schema, ancestorsOf, childSchemas } from "../../model/schema.ts";
 import { type DataNode, hasChildren } from "../../model/tree.ts";
 import { hasWhen } from "../../model/subtree-summary.ts";
 import { type LookedAt, lookedAt } from "../../model/xpath/looked-at.ts";
 import type { Operation } from "../operation.ts";
 import { schemaAlong } from "../schema-along.ts";
-import { ancestorsOf } from "./schema-references.ts";
 
 /** Numbers of operations: all of `goes` come before all of `changes`, and these before all of `comes`. No operation is in two of them. */
 export interface ConditionOrder {
@@ -87,7 +86,7 @@ const known = new WeakMap<DataSchemaNode, readonly LookedAt[]>();
 /** What the conditions of a node look at, besides the nodes that it stands in. Read once, since every plan on the schema asks again. */
 function looksOf(schema: Schema, node: DataSchemaNode): readonly LookedAt[] {
   return getOrCreate(known, node, () => {
-    const way = [node, ...ancestorsOf(node)].reverse();
+    const way = [...ancestorsOf(node), node];
     return node.whens
       .flatMap(({ expression, context }) => lookedAt(expression, schema, context === "self" ? node : node.parent))
       .filter((look) => look.shared <= way.indexOf(look.node) || !way.includes(look.node));
@@ -111,7 +110,7 @@ class Watch {
     const key = `${String(look.shared)} ${look.node.schemaPath}`;
     if (this.#seen.has(key)) return;
     this.#seen.add(key);
-    for (const node of [look.node, ...ancestorsOf(look.node)]) {
+    for (const node of [...ancestorsOf(look.node), look.node].reverse()) {
       add(this.#bringers, node, look);
       for (const rival of this.#rivalsOf(node)) add(this.#rivals, rival, look);
     }

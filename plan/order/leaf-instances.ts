@@ -1,9 +1,10 @@
 import type { InstancePath } from "../../model/path.ts";
-import type { DataSchemaNode } from "../../model/schema.ts";
+import { type DataSchemaNode, ancestorsOf } from "../../model/schema.ts";
 import {
   type Children,
   type DataNode,
   type DataTree,
+  NO_CHILDREN,
   findNode,
   hasChildren,
   pathText,
@@ -22,8 +23,7 @@ export interface LeafInstance {
  * are looked at, so the cost follows the lists that hold the leaf and not the tree.
  */
 export function* leafInstances(tree: DataTree, leaf: ValueSchema, above: InstancePath = []): Generator<LeafInstance> {
-  const way: DataSchemaNode[] = [leaf];
-  for (let at = leaf.parent; at !== undefined; at = at.parent) way.unshift(at);
+  const way = [...ancestorsOf(leaf), leaf];
   const node = findNode(tree, above);
   if (above.length === 0) yield* below(tree.roots, way, []);
   else if (node !== undefined) yield* within(node, way.slice(above.length), above);
@@ -42,7 +42,7 @@ function* below(children: Children, way: readonly DataSchemaNode[], path: Instan
   }
   if (stands) return;
   const segment = { kind: "node", module: schema.module, name: schema.name } as const;
-  if (schema.kind === "container" && !schema.presence) yield* below(NOTHING, rest, [...path, segment]);
+  if (schema.kind === "container" && !schema.presence) yield* below(NO_CHILDREN, rest, [...path, segment]);
   if (schema.kind === "leaf" && schema.defaultText !== undefined)
     yield { path: [...path, segment], text: schema.defaultText };
 }
@@ -56,5 +56,3 @@ function* within(node: DataNode, way: readonly DataSchemaNode[], path: InstanceP
   if (next === undefined || value === undefined) yield* below(node.children, way, path);
   else yield { path: [...path, { kind: "node", module: next.module, name: next.name }], text: pathText(value) };
 }
-
-const NOTHING: Children = new Map();

@@ -4,14 +4,7 @@
  */
 import { getOrCreate } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
-import {
-  type Children,
-  type DataNode,
-  type DataTree,
-  type ParentNode,
-  hasChildren,
-  pathText,
-} from "../../model/tree.ts";
+import { type DataNode, type DataTree, type ParentNode, NO_CHILDREN, hasChildren, pathText } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
 import { leafInstances } from "./leaf-instances.ts";
 import { type Operation, impliedDeletes, operationPath } from "../operation.ts";
@@ -118,7 +111,8 @@ export class ReferenceReader {
     for (const schema of this.#references.defaultsBelow(node.schema)) {
       if (node.children.has(schema.id)) continue;
       if (!isInEffect(schema, activeCases(node.children), node.schema.choices)) continue;
-      if (schema.kind === "container") this.#defaultsIn({ kind: "container", schema, children: NONE }, path, side);
+      if (schema.kind === "container")
+        this.#defaultsIn({ kind: "container", schema, children: NO_CHILDREN }, path, side);
       else if (schema.kind === "leaf") this.#value(schema, schema.defaultText ?? "", path, side);
     }
   }
@@ -154,8 +148,6 @@ class Side {
   readonly guides = new Set<string>();
   readonly guided = new Set<string>();
 }
-
-const NONE: Children = new Map();
 
 function referencesOf(before: Side, after: Side): OperationReferences {
   return {

@@ -10,6 +10,7 @@ import {
   type ParentSchemaNode,
   type Schema,
   type TypeSchema,
+  ancestorsOf,
   childSchemas,
   isParentSchema,
 } from "../../model/schema.ts";
@@ -183,11 +184,4 @@ function collect(
 function sharedAncestors(a: DataSchemaNode, b: DataSchemaNode): number {
   const above = new Set(ancestorsOf(a));
   return ancestorsOf(b).filter((each) => above.has(each)).length;
-}
-
-/** From the parent up. */
-export function ancestorsOf(node: DataSchemaNode): readonly DataSchemaNode[] {
-  const found: DataSchemaNode[] = [];
-  for (let at = node.parent; at !== undefined; at = at.parent) found.push(at);
-  return found;
 }

@@ -9,7 +9,7 @@ import { type Finding, findingPaths } from "../finding.ts";
 import { IMPACT_CLASSES, type ImpactClass } from "../operation.ts";
 import { checkText } from "../text/check-text.ts";
 import { valueText } from "../text/value-text.ts";
-import { SEQUENCE_WARNINGS } from "../text/write-text.ts";
+import { warningsOf } from "../text/write-text.ts";
 import type { ListOrders } from "./list-orders.ts";
 import { type Change, changeKind, nestedDiff, withImpliedDeletes } from "./nested-diff.ts";
 import { type Note, findingNote, note, ownershipNote, risk, warning } from "./notes.ts";
@@ -171,10 +171,6 @@ function writeNotes({ operations, impact, write }: PlanSection): readonly Note[]
   return [
     note(`Protocol ${write.protocol}, commit class ${write.commitClass}`),
     ...risks,
-    ...(write.commitClass === "direct"
-      ? [risk("no automatic rollback; Tenure can undo the change only while it can reach the device.")]
-      : []),
-    ...(write.sequence === undefined ? [] : [risk(`${SEQUENCE_WARNINGS[write.sequence]}.`)]),
-    ...(write.saving === "saved" ? [] : [risk("the change is not saved and will not survive a reboot.")]),
+    ...warningsOf(write).map((text) => risk(`${text}.`)),
   ];
 }

@@ -1,5 +1,4 @@
 /** What an approver is told about how devices are written. */
-import { WRITE_SEQUENCES, type WriteSequence } from "../device/write-sequence.ts";
 import type { PlanSection } from "../documents/plan-document.ts";
 import type { SectionWrite } from "../documents/section-write.ts";
 import { namesText } from "./value-text.ts";
@@ -8,21 +7,26 @@ export interface SectionRisk extends Pick<PlanSection, "name" | "impact"> {
   readonly write?: SectionWrite | undefined;
 }
 
-export const SEQUENCE_WARNINGS: Readonly<Record<WriteSequence, string>> = {
+const WRITE_WARNINGS = {
+  direct: "no automatic rollback; Tenure can undo the change only while it can reach the device",
   ordered: "the change may be sent as several requests and is then not atomic",
   "delete-first": "deleted and replaced nodes are removed before the rest is sent, which can interrupt traffic",
-};
+  "not-saved": "the change is not saved and will not survive a reboot",
+} as const;
+
+export function warningsOf({ commitClass, sequence, saving }: SectionWrite): readonly string[] {
+  return [
+    ...(commitClass === "direct" ? [WRITE_WARNINGS.direct] : []),
+    ...(sequence === undefined ? [] : [WRITE_WARNINGS[sequence]]),
+    ...(saving === "saved" ? [] : [WRITE_WARNINGS[saving]]),
+  ];
+}
 
 export function writeWarnings(sections: readonly SectionRisk[]): readonly string[] {
-  const warning = (applies: (section: SectionRisk) => boolean, text: string): readonly string[] => {
-    const names = namesOf(sections, applies);
+  return Object.values(WRITE_WARNINGS).flatMap((text) => {
+    const names = namesOf(sections, ({ write }) => write !== undefined && warningsOf(write).includes(text));
     return names === undefined ? [] : [`${names}: ${text}`];
-  };
-  return [
-    ...warning(isDirect, "no automatic rollback; Tenure can undo the change only while it can reach the device"),
-    ...WRITE_SEQUENCES.flatMap((each) => warning(({ write }) => write?.sequence === each, SEQUENCE_WARNINGS[each])),
-    ...warning(({ write }) => write?.saving === "not-saved", "the change is not saved and will not survive a reboot"),
-  ];
+  });
 }
 
 /** Undefined unless an operation could cut management access to a device that has no rollback timer. */

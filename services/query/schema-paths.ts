@@ -1,6 +1,6 @@
 /** The schema paths that an answer depends on. */
 import { getOrCreate } from "../../model/grouped.ts";
-import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../model/schema.ts";
+import { type DataSchemaNode, type Schema, ancestorsOf, childSchemas, isParentSchema } from "../../model/schema.ts";
 import { lookedAt } from "../../model/xpath/looked-at.ts";
 import type { SchemaPaths } from "./subject.ts";
 
@@ -64,10 +64,6 @@ function decidersOf(schema: Schema, node: DataSchemaNode): readonly DataSchemaNo
 function hasDefault(node: DataSchemaNode): boolean {
   if (node.kind === "leaf") return !node.isKey && node.defaultText !== undefined;
   return node.kind === "leaf-list" && node.defaultTexts.length > 0;
-}
-
-function ancestorsOf({ parent }: DataSchemaNode): readonly DataSchemaNode[] {
-  return parent === undefined ? [] : [...ancestorsOf(parent), parent];
 }
 
 /** Stops soon after `MAX_PATHS`. */
