@@ -1,4 +1,4 @@
-/** The parameters that the console keeps off the screen. */
+/** The parameters that the console and `tenure diff` keep off the screen. */
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { localName } from "../../model/path.ts";

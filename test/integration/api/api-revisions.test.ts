@@ -301,7 +301,8 @@ describe("the difference of two revisions", () => {
     for (const line of [
       "~ definition port-mtu 1 -> 2 ",
       "+   targets r2\n",
-      "~   mtu 9000 -> 4000\n",
+      // The new definition has no document here, so any parameter may be a secret.
+      '~   mtu "(secret 1)" -> "(secret 2)"\n',
       "Service mtu becomes inconsistent (r1: ports port a/1 mtu is overridden by other since revision 4)\n",
       "Service mtu changed how it owns ports port a/1 mtu 9000 -> 4000\n",
       "Service mtu now depends on ports port a/1 mtu 4000\n",
