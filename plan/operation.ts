@@ -11,24 +11,11 @@ import { compareText } from "../model/compare-text.ts";
 import { type InstancePath, formatInstancePath } from "../model/path.ts";
 import type { AnydataNode, DataNode, LeafNode } from "../model/tree.ts";
 import type { Value } from "../model/value.ts";
+import type { Stored } from "./documents/fields.ts";
+import type { cause } from "./documents/operation-parts.ts";
 
-/**
- * Why an operation stands in a plan. Service causes name the instance, so that a plan can be read by service. `drift`: the device differs
- * from the goal and nobody changed the goal. `recorded`: the goal changed, and the device is as it was wanted at revision `since`. `rollback`:
- * the goal returns to that database revision.
- */
-export type OperationCause =
-  /** With `repair`, no document changed: the operation undoes an override, or corrects drift. */
-  | { readonly kind: "service-put"; readonly service: string; readonly repair?: "override" | "drift" }
-  /** Other operations need it, such as those that make the `when` of a desired node true. */
-  | { readonly kind: "implied" }
-  | { readonly kind: "service-remove"; readonly service: string }
-  /** `tenure set`, `delete` or `load`. */
-  | { readonly kind: "edit" }
-  | { readonly kind: "rollback"; readonly revision: number }
-  /** `services`: who owns what the device lacks; absent where nobody does. */
-  | { readonly kind: "recorded"; readonly since: number; readonly services?: readonly string[] }
-  | { readonly kind: "drift"; readonly services?: readonly string[] };
+/** Why an operation stands in a plan. */
+export type OperationCause = Stored<typeof cause>;
 
 /** What an operation may do to the network, strongest first. `impact.ts` decides. */
 export const IMPACT_CLASSES = ["management-path", "whole-device", "session-reset", "delete", "ordinary"] as const;

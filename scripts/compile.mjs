@@ -3,6 +3,7 @@
 // to load their hundreds of modules one by one.
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { sourceDigest } from "./lib/build-id.mjs";
 import { root } from "./lib/setup.mjs";
@@ -24,11 +25,13 @@ const common = {
   write: false,
 };
 const bundled = { ...common, bundle: true, packages: "external" };
+// Reading a plan needs a small part of zod. Bundled, that part loads ten times faster than the package.
+const alias = { "zod/mini": fileURLToPath(import.meta.resolve("zod/mini")) };
 
 const builds = await Promise.all([
   build({ ...common, entryPoints: sources, outbase: ".", outdir: "dist" }),
   build({ ...bundled, entryPoints: ["worker/main.ts"], outdir: "dist/worker" }),
-  build({ ...bundled, entryPoints: ["client/cli/main.ts"], outdir: "dist/cli", splitting: true }),
+  build({ ...bundled, entryPoints: ["client/cli/main.ts"], outdir: "dist/cli", splitting: true, alias }),
 ]);
 
 // The names of its chunks change with their content.

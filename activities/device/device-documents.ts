@@ -10,7 +10,7 @@ import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
-import { parseSectionDocument } from "../../plan/documents/plan-document.ts";
+import { parseSectionDocument } from "../../plan/documents/read-document.ts";
 import { type ScopeReport, isEmptyReport, scopeReport } from "../../plan/device/scope/scope-report.ts";
 import { withoutReserved } from "../../plan/device/without-nodes.ts";
 import { type DeviceConnection, capabilityMissing } from "../../providers/capability.ts";

@@ -6,7 +6,7 @@ import { isSelector, parseSelector } from "../../model/device-selector.ts";
 import { type PolicyDiagnosticCode, type PositionOf, fieldProblem, readFields } from "../../model/document-fields.ts";
 import { type ApprovalPolicy, type ApprovalRule, groupsOf, strictest } from "./approval-policy.ts";
 import { stillNeeded } from "./approvals.ts";
-import { PLAN_DIRECTIONS } from "../documents/plan-document.ts";
+import { PLAN_DIRECTIONS } from "../documents/header-schema.ts";
 import { POLICY_CLASSES } from "../operation.ts";
 
 const name = z

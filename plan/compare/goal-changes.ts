@@ -1,14 +1,9 @@
 import { compareText } from "../../model/compare-text.ts";
+import type { Stored } from "../documents/fields.ts";
+import type { goalChange } from "../documents/header-schema.ts";
 import type { PlainJson, PlainJsonObject } from "../documents/plain-json.ts";
 
-/** One difference between two goal files of a host. */
-export interface GoalChange {
-  readonly op: "create" | "replace" | "delete";
-  /** JSON Pointer (RFC 6901). */
-  readonly path: string;
-  readonly before?: PlainJson;
-  readonly after?: PlainJson;
-}
+export type GoalChange = Stored<typeof goalChange>;
 
 /**
  * How a goal file differs from the one before, member by member, in the order of names. A list is one value: in a command the place of a word

@@ -1,19 +1,12 @@
 /** What the approver of a device test agrees to. The terms are in the plan's header, and so in its digest. */
-import { type Shape, count, described, objectOf } from "../documents/document-shape.ts";
+import type { Stored } from "../documents/fields.ts";
+import type { testTerms } from "../documents/header-schema.ts";
 import type { OperationDocument } from "../documents/operation-json.ts";
 
-export interface TestTerms {
-  /** The rollback timer of the test's confirmed commits. */
-  readonly timerSeconds: number;
-}
+export type TestTerms = Stored<typeof testTerms>;
 
 /** Some devices count the timer in minutes. The longest must fit into one activity. */
 export const TIMER_SECONDS = { least: 5, usual: 60, most: 300 } as const;
-
-export const testTermsShape: Shape = described(
-  objectOf({ timerSeconds: count }),
-  "A device test: the change is written up to twice and undone each time. Desired state does not change.",
-);
 
 export function testTermsText({ timerSeconds }: TestTerms): string {
   return `Device test: where the device offers it, the change rolls back once by a ${timerSeconds} s timer. It is then written, confirmed, saved, undone and saved again. Desired state does not change.`;

@@ -1,35 +1,22 @@
 /** The violations of compliance rules that a plan adds and is not refused for. */
-import { arrayOf, count, described, flag, objectOf, oneOf, text } from "./document-shape.ts";
+import * as z from "zod/mini";
+import { type Stored, count, described, marker, optional, text } from "./fields.ts";
 
-export interface ComplianceFinding {
-  readonly rule: string;
-  /** `error` only in the revert of a partial plan. */
-  readonly severity: "error" | "warning";
+export const complianceFinding = z.strictObject({
+  rule: text,
+  severity: described(z.enum(["error", "warning"]), "`error` only in the revert of a partial plan."),
   /** The device's name. */
-  readonly device: string;
-  readonly path: string;
-  readonly message: string;
+  device: text,
+  path: text,
+  message: text,
   /** An expression of the rule failed on the node. */
-  readonly unknown?: true;
-}
+  unknown: optional(marker),
+});
+export type ComplianceFinding = Stored<typeof complianceFinding>;
 
-export interface ComplianceFindings {
-  readonly findings: readonly ComplianceFinding[];
+export const complianceFindings = z.strictObject({
+  findings: z.array(complianceFinding),
   /** The number of further findings. Absent: none. */
-  readonly more?: number;
-}
-
-export const complianceShape = described(
-  objectOf(
-    {
-      findings: arrayOf(
-        objectOf(
-          { rule: text, severity: oneOf(["error", "warning"]), device: text, path: text, message: text },
-          { unknown: flag },
-        ),
-      ),
-    },
-    { more: count },
-  ),
-  "The violations of compliance rules that the plan adds.",
-);
+  more: optional(count),
+});
+export type ComplianceFindings = Stored<typeof complianceFindings>;

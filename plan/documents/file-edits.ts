@@ -1,20 +1,17 @@
 /** Edits of a service's document after which it states the values that overrode it. */
-import { arrayOf, count, described, objectOf, text } from "./document-shape.ts";
+import * as z from "zod/mini";
+import { type Stored, count, described, text } from "./fields.ts";
 
-export interface FileEdit {
+export const fileEdit = z.strictObject({
   /** Such as `parameters.peers[0].enabled`. */
-  readonly field: string;
-  /** YAML on one line. Absent: the field is removed. */
-  readonly value?: string | undefined;
-}
+  field: text,
+  value: z.optional(described(text, "YAML on one line. Absent: the field is removed.")),
+});
+export type FileEdit = Stored<typeof fileEdit>;
 
-export interface FileEdits {
-  readonly edits: readonly FileEdit[];
+export const fileEdits = z.strictObject({
+  edits: z.array(fileEdit),
   /** The number of requirements that stay unmet. */
-  readonly remaining: number;
-}
-
-export const fileEditsShape = described(
-  objectOf({ edits: arrayOf(objectOf({ field: text }, { value: text })), remaining: count }),
-  "The edits that make the service's document agree. An edit without a value removes its field.",
-);
+  remaining: count,
+});
+export type FileEdits = Stored<typeof fileEdits>;

@@ -5,43 +5,22 @@ import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataNode } from "../../model/tree.ts";
 import { nodeFromJson, nodeToJson, valueToJson } from "./node-json.ts";
-import {
-  type ImpactClass,
-  type ImpliedDelete,
-  type Insert,
-  type Operation,
-  type OperationCause,
-  impliedDeletes,
-} from "../operation.ts";
+import { type ImpliedDelete, type Insert, type Operation, impliedDeletes } from "../operation.ts";
+import type { Stored } from "./fields.ts";
+import type { insert } from "./operation-parts.ts";
 import type { PlainJson, PlainJsonObject } from "./plain-json.ts";
+import type { operation } from "./section-schema.ts";
 
-export type InsertJson =
-  | { readonly where: "first" }
-  | { readonly where: "last" }
-  /** The path of the entry to stand next to. */
-  | { readonly where: "before"; readonly anchor: string }
-  | { readonly where: "after"; readonly anchor: string };
+export type InsertJson = Stored<typeof insert>;
 
-/**
- * What the command line prints, one object a line. `before` and `after` hold RFC 7951 values: a leaf's value, an entry with its keys and all
- * below it, a secret as `{"keyId","hmac"}`. `default` is the value in use while the leaf is absent: before a create, after a delete.
- * `implied` are nodes that go by themselves: those of another case, and those whose `when` becomes false.
- */
-export interface OperationLine {
-  readonly op: "create" | "replace" | "delete" | "move";
-  readonly path: string;
-  readonly before?: PlainJson;
-  readonly after?: PlainJson;
-  readonly insert?: InsertJson;
-  readonly default?: PlainJson;
-  readonly implied?: readonly { readonly path: string; readonly before: PlainJson }[];
-}
+type Variant = Stored<typeof operation>;
+type Fields<Op extends Variant["op"]> = Omit<Extract<Variant, { op: Op }>, keyof Variant>;
 
-/** The form in plan sections: the line with its causes and class. */
-export interface OperationDocument extends OperationLine {
-  readonly causes: readonly OperationCause[];
-  readonly impact: ImpactClass;
-}
+/** The form in plan sections, as one type: a field that only some kinds of operation have is optional. */
+export type OperationDocument = Pick<Variant, keyof Variant> & Partial<Fields<"create"> & Fields<"delete">>;
+
+/** What the command line prints, one object a line. */
+export type OperationLine = Omit<OperationDocument, "causes" | "impact">;
 
 export function operationToLine(operation: Operation): OperationLine {
   const implied = impliedDeletes(operation);

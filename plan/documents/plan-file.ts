@@ -3,24 +3,24 @@
  * made it when. Secrets are in it as fingerprints only, as in the documents.
  */
 import serialize from "canonicalize";
+import * as z from "zod/mini";
 import { type Result, failure } from "../../model/diagnostic.ts";
-import { digest, described, objectOf, oneOf, readShape, recordOf, text } from "./document-shape.ts";
+import { type Stored, byName, described, digest, text } from "./fields.ts";
+import { readForm } from "./read-form.ts";
 
 export const planFileFormat = "tenure-plan-file/2";
 
-export interface PlanFile {
-  readonly format: typeof planFileFormat;
-  readonly plan: string;
-  /** Of the header: what an approval of the plan binds. */
-  readonly digest: string;
-  readonly author: string;
-  /** When it was made. */
-  readonly opened: string;
-  /** The header and every section, as texts by their digests. */
-  readonly documents: Readonly<Record<string, string>>;
-  /** SHA-256 of `provenPart`: a file that differs by one character says nothing that could be trusted. */
-  readonly sha256: string;
-}
+export const planFileSchema = z.strictObject({
+  format: z.literal(planFileFormat),
+  plan: text,
+  digest: described(digest, "Digest of the header; an approval applies to this digest."),
+  author: text,
+  opened: described(text, "When the plan was made."),
+  documents: described(byName(text), "The header and all sections as canonical JSON strings, by digest."),
+  /** Of `provenPart`: a file that differs by one character says nothing that could be trusted. */
+  sha256: described(digest, "Digest of the canonical JSON (RFC 8785) of all other members."),
+});
+export type PlanFile = Stored<typeof planFileSchema>;
 
 /** What the file's own digest is of: all but that, in canonical writing (RFC 8785). */
 export function provenPart({ sha256: _own, ...rest }: Omit<PlanFile, "sha256"> & { readonly sha256?: string }): string {
@@ -37,15 +37,5 @@ export function parsePlanFile(content: string): Result<PlanFile> {
   } catch {
     return failure([{ code: "document-syntax", severity: "error", message: "the file is not valid JSON", places: [] }]);
   }
-  return readShape<PlanFile>(planFileShape, value);
+  return readForm(planFileSchema, value);
 }
-
-export const planFileShape = objectOf({
-  format: oneOf([planFileFormat]),
-  plan: text,
-  digest: described(digest, "Digest of the header; an approval applies to this digest."),
-  author: text,
-  opened: described(text, "When the plan was made."),
-  documents: described(recordOf(text), "The header and all sections as canonical JSON strings, by digest."),
-  sha256: described(digest, "Digest of the canonical JSON (RFC 8785) of all other members."),
-});

@@ -1,25 +1,14 @@
 /** How a device will be written. Part of its plan section, and so of the approved digest. */
-import type { CommitClass } from "../device/profile/write-rules.ts";
-import { COMMIT_CLASSES, WRITE_SEQUENCES, type WriteSequence } from "../device/write-sequence.ts";
-import { type Shape, described, objectOf, oneOf, text } from "./document-shape.ts";
+import * as z from "zod/mini";
+import { COMMIT_CLASSES, WRITE_SEQUENCES } from "../device/write-sequence.ts";
+import { type Stored, described, optional, text } from "./fields.ts";
 
-const SAVING = ["saved", "not-saved"] as const;
-
-export interface SectionWrite {
+export const sectionWrite = z.strictObject({
   /** Provider name: `netconf`, `gnmi` or `restconf`. */
-  readonly protocol: string;
-  readonly commitClass: CommitClass;
+  protocol: text,
+  commitClass: described(z.enum(COMMIT_CLASSES), "A direct device has no automatic rollback."),
   /** `saved`: Tenure saves the change, or the device's commit is persistent. */
-  readonly saving: (typeof SAVING)[number];
-  /** Absent: the change is one commit. */
-  readonly sequence?: WriteSequence;
-}
-
-export const sectionWriteShape: Shape = objectOf(
-  {
-    protocol: text,
-    commitClass: described(oneOf(COMMIT_CLASSES), "A direct device has no automatic rollback."),
-    saving: described(oneOf(SAVING), "Whether the change survives a reboot."),
-  },
-  { sequence: described(oneOf(WRITE_SEQUENCES), "Present if the change may be sent as several commits.") },
-);
+  saving: described(z.enum(["saved", "not-saved"]), "Whether the change survives a reboot."),
+  sequence: optional(z.enum(WRITE_SEQUENCES), "Present if the change may be sent as several commits."),
+});
+export type SectionWrite = Stored<typeof sectionWrite>;

@@ -1,45 +1,37 @@
 /** Why a plan needs the approval of a service's team, as its header states it. */
-import { arrayOf, count, described, objectOf, oneOf, text } from "./document-shape.ts";
+import * as z from "zod/mini";
+import { type Stored, count, described, text } from "./fields.ts";
 
-export const CONSENT_CHANGES = [
-  "service-removed",
-  "service-team",
-  "service-changed",
-  "create",
-  "replace",
-  "move",
-  "delete",
-  "ownership",
-  "inconsistent",
-] as const;
+export const consentReason = z.strictObject({
+  service: text,
+  change: described(
+    z.enum([
+      "service-removed",
+      "service-team",
+      "service-changed",
+      "create",
+      "replace",
+      "move",
+      "delete",
+      "ownership",
+      "inconsistent",
+    ]),
+    "What the plan does to the service or, from `create` on, to a node.",
+  ),
+  /** The name of the device of `path`. */
+  device: z.optional(text),
+  path: z.optional(described(text, "An example of a node that the service owns or depends on.")),
+  relation: z.optional(z.enum(["owns", "depends"])),
+  changed: z.optional(described(text, "The node that the plan changes, if that is above or below `path`.")),
+});
+export type ConsentReason = Stored<typeof consentReason>;
 
-export interface ConsentReason {
-  readonly service: string;
-  /** What the plan does to the service or, from `create` on, to a node. */
-  readonly change: (typeof CONSENT_CHANGES)[number];
-  /** An example: a device's name, and a node that the service owns or depends on there. */
-  readonly device?: string | undefined;
-  readonly path?: string | undefined;
-  readonly relation?: "owns" | "depends" | undefined;
-  /** The node that the plan changes, if that is above or below `path`. */
-  readonly changed?: string | undefined;
-}
-
-export interface TeamConsent {
-  readonly team: string;
-  readonly approvals: number;
+export const teamConsent = z.strictObject({
+  team: text,
+  approvals: count,
   /** One reason for each of the first services. */
-  readonly because: readonly ConsentReason[];
+  because: z.array(consentReason),
   /** The number of further services. */
-  readonly more?: number | undefined;
-}
-
-const reasonShape = objectOf(
-  { service: text, change: oneOf(CONSENT_CHANGES) },
-  { device: text, path: text, relation: oneOf(["owns", "depends"]), changed: text },
-);
-
-export const consentShape = described(
-  arrayOf(objectOf({ team: text, approvals: count, because: arrayOf(reasonShape) }, { more: count })),
-  "The teams that must approve, each with its first affected services and an example node.",
-);
+  more: z.optional(count),
+});
+export type TeamConsent = Stored<typeof teamConsent>;

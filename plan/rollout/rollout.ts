@@ -1,5 +1,6 @@
 /** A rollout: the order and pace in which a per-device plan is applied. It is part of the plan's header. */
-import { arrayOf, count, described, flag, objectOf, text } from "../documents/document-shape.ts";
+import type { Stored } from "../documents/fields.ts";
+import type { rollout } from "../documents/header-schema.ts";
 
 /** A number of devices, or a percentage of the devices with changes, such as `10%`. */
 export type Amount = number | string;
@@ -14,12 +15,7 @@ export interface RolloutRequest {
   readonly maxFailures?: Amount | undefined;
 }
 
-export interface Rollout {
-  readonly batches: readonly (readonly string[])[];
-  readonly canary: boolean;
-  readonly waitSeconds: number;
-  readonly maxFailures: number;
-}
+export type Rollout = Stored<typeof rollout>;
 
 export interface RolloutCounts {
   readonly devices: number;
@@ -29,13 +25,6 @@ export interface RolloutCounts {
   readonly batch: number;
   readonly batches: number;
 }
-
-export const rolloutShape = objectOf({
-  batches: described(arrayOf(arrayOf(text)), "Names of the devices with changes. A batch starts after the one before."),
-  canary: described(flag, "Any failure in the first batch stops the rollout."),
-  waitSeconds: described(count, "The wait between batches."),
-  maxFailures: described(count, "The rollout stops when more devices than this have failed."),
-});
 
 export function amountForm(least: number): string {
   return `a whole number from ${String(least)}, or a percentage up to 100%, such as 25 or 10%`;

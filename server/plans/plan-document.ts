@@ -1,9 +1,5 @@
-import {
-  type PlanHeader,
-  type PlanSection,
-  parseHeaderDocument,
-  parseSectionDocument,
-} from "../../plan/documents/plan-document.ts";
+import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
+import { parseHeaderDocument, parseSectionDocument } from "../../plan/documents/read-document.ts";
 import { must } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { LRUCache } from "lru-cache";

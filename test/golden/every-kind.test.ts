@@ -2,8 +2,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { JsonSchema } from "../../plan/documents/document-shape.ts";
-import { sectionShape } from "../../plan/documents/plan-document.ts";
+import { type JsonSchema, planJsonSchemas } from "../support/schemas/plan-schemas.ts";
 
 /** No planner of ours says these; a plan of another version may. */
 const NEVER = [
@@ -60,6 +59,6 @@ test("every word occurs", () => {
       for (const impact of Object.keys((section as { readonly impact: object }).impact)) heard.add(`impact ${impact}`);
     }
   }
-  const unheard = vocabulary(sectionShape.schema, "section").filter((word) => !heard.has(word));
+  const unheard = vocabulary(planJsonSchemas["plan-section"], "section").filter((word) => !heard.has(word));
   expect([...new Set(unheard)].sort()).toEqual([...NEVER].sort());
 });

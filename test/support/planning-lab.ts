@@ -22,12 +22,8 @@ import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { YangSource } from "../../model/yang/compile-yang.ts";
 import type { Lesson } from "../../plan/device/device-memory.ts";
 import { noQuirks } from "../../plan/device/device-quirks.ts";
-import {
-  type PlanHeader,
-  type PlanSection,
-  parseHeaderDocument,
-  parseSectionDocument,
-} from "../../plan/documents/plan-document.ts";
+import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
+import { parseHeaderDocument, parseSectionDocument } from "../../plan/documents/read-document.ts";
 import type { Provider } from "../../providers/capability.ts";
 import { type ConfigRead, configRead } from "../../providers/read.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";

@@ -1,7 +1,7 @@
 /** Reads resource status or the values at a path, for display. */
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { StateDocument, StateQuery } from "../../../contract/workflows/state.ts";
-import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
+import { MONITORED_KINDS } from "../../../plan/documents/monitored-kinds.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
 import { type DeviceState, devicePath, statusReader } from "../../../services/health/device-state.ts";
 import { RefusedError } from "../../../server/refused-error.ts";

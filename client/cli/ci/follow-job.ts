@@ -9,7 +9,6 @@ import { CliError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { commitText } from "../output/value-text.ts";
 import { displayLines, planDisplay } from "../plans/plan-display.ts";
-import { fetchPlan } from "../plans/plan-file.ts";
 import { exitCodeOfState } from "../plans/plan-text.ts";
 import type { Session } from "../session.ts";
 import { patiently } from "../wait.ts";
@@ -45,6 +44,7 @@ function warnIfUnreported(session: Session, { reportError }: CiJobView): void {
 
 export async function showPreview(session: Session, job: string): Promise<CiJobView> {
   const view = await plannedJob(session, job);
+  const { fetchPlan } = await import("../plans/plan-file.ts");
   const { header, sections } = await fetchPlan(session, job, view.header ?? "");
   session.result(view, () =>
     paragraphs<TextLine>([
@@ -70,6 +70,7 @@ export async function followApply(session: Session, job: string): Promise<ExitCo
     await pause(REPORT_PAUSE_MS);
     view = await readJob(session, job);
   }
+  const { fetchPlan } = await import("../plans/plan-file.ts");
   const documents = await fetchPlan(session, plan.plan, plan.digest);
   session.result({ ...view, outcome: plan }, () =>
     paragraphs<TextLine>([

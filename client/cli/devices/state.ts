@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import type { StateRequest } from "../../../contract/api/devices/requests.ts";
 import type { StateReport } from "../../../contract/api/devices/run-results.ts";
-import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
+import { MONITORED_KINDS } from "../../../plan/documents/monitored-kinds.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";

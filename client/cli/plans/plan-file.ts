@@ -3,12 +3,8 @@ import { createHash } from "node:crypto";
 import type { ApiErrorBody } from "../../../contract/api/common.ts";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { Result } from "../../../model/diagnostic.ts";
-import {
-  type PlanHeader,
-  type PlanSection,
-  parseHeaderDocument,
-  parseSectionDocument,
-} from "../../../plan/documents/plan-document.ts";
+import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
+import { parseHeaderDocument, parseSectionDocument } from "../../../plan/documents/read-document.ts";
 import { type PlanFile, parsePlanFile, planFileFormat, provenPart } from "../../../plan/documents/plan-file.ts";
 import { type PlanListOrders, listsToOrder } from "../../../plan/review/list-orders.ts";
 import { CliError } from "../../cli-error.ts";

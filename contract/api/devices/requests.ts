@@ -2,7 +2,7 @@ import { z } from "zod";
 import { LABEL_KEY, LABEL_VALUE, VARIABLE_NAME } from "../../../model/device-metadata.ts";
 import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { writeRules } from "../../../plan/device/profile/write-rules.ts";
-import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
+import { MONITORED_KINDS } from "../../../plan/documents/monitored-kinds.ts";
 import { SITE_NAME, SITE_NAME_FORM } from "../../temporal/task-queue.ts";
 import { permissionsShape } from "../changes/requests.ts";
 import { deviceSelection, durationField, strings } from "../common.ts";

@@ -1,6 +1,6 @@
 /** The results of the runs that contact or read devices. */
 import { z } from "zod";
-import { MONITORED_KINDS } from "../../../plan/documents/health-check.ts";
+import { MONITORED_KINDS } from "../../../plan/documents/monitored-kinds.ts";
 import type { AddDeviceResult, AddDevicesResult } from "../../workflows/inventory.ts";
 import type { DriftOutcome, ImportOutcome } from "../../workflows/observation.ts";
 import { strings } from "../common.ts";

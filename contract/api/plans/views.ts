@@ -1,13 +1,14 @@
 import { z } from "zod";
 import { TEST_STEPS, type TestReport } from "../../../plan/device-test/report.ts";
 import { writeRules } from "../../../plan/device/profile/write-rules.ts";
-import { PLAN_DIRECTIONS } from "../../../plan/documents/plan-document.ts";
+import { PLAN_DIRECTIONS } from "../../../plan/documents/header-schema.ts";
 import { DEVICE_PHASES } from "../../messages.ts";
 import { DEVICE_OUTCOME_KINDS, type DeviceOutcome, PlanState } from "../../plan-state.ts";
 import { diagnostic, pageShape, retriedStep, strings } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
 import { decisionSource } from "../identity/views.ts";
-import { CONSENT_CHANGES } from "../../../plan/documents/team-consent.ts";
+import { complianceFinding } from "../../../plan/documents/compliance-findings.ts";
+import { consentReason } from "../../../plan/documents/team-consent.ts";
 import { commitLink } from "../ci/commits.ts";
 
 const text = z.string().optional();
@@ -97,11 +98,7 @@ const compliance = z
   .object({
     findings: z.array(
       z.object({
-        rule: z.string(),
-        severity: z.enum(["error", "warning"]).describe("`error` only in the revert of a partial plan."),
-        device: z.string(),
-        path: z.string(),
-        message: z.string(),
+        ...complianceFinding.shape,
         unknown: z.literal(true).optional().describe("The rule could not be evaluated there."),
       }),
     ),
@@ -113,16 +110,7 @@ const consent = z
   .object({
     team: z.string(),
     approvals: z.int(),
-    because: z.array(
-      z.object({
-        service: z.string(),
-        change: z.enum(CONSENT_CHANGES).describe("What the plan does to the service, or to a node."),
-        device: text,
-        path: text.describe("An example of a node that the service owns or depends on."),
-        relation: z.enum(["owns", "depends"]).optional(),
-        changed: text.describe("The node that the plan changes, if that is above or below `path`."),
-      }),
-    ),
+    because: z.array(z.object(consentReason.shape)),
     more: z.int().optional().describe("The number of further services."),
   })
   .meta({ id: "TeamConsent", description: "A team that must approve a plan, and why." });

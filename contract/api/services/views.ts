@@ -5,7 +5,8 @@ import { type Findings, SKIP_REASONS } from "../../../services/discovery/finding
 import { conditionLine, resourceConditionShape, strings, value } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
 import { OUTDATED_KINDS, type OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
-import { REVISION_KINDS } from "../../../plan/documents/revision-facts.ts";
+import { fileEdit } from "../../../plan/documents/file-edits.ts";
+import { revisionFacts } from "../../../plan/documents/revision-facts.ts";
 
 export const linkRelation = z.enum(["owns", "depends"]).meta({ id: "LinkRelation" });
 
@@ -45,15 +46,7 @@ export const serviceStatus = schemaOf<ServiceStatus>()(
 ).meta({ id: "ServiceStatus" });
 
 export const overrideView = inconsistency
-  .extend({
-    service: z.string(),
-    time: z.string().optional(),
-    kind: z.enum(REVISION_KINDS).optional(),
-    plan: z.string().optional(),
-    author: z.string().optional(),
-    approvers: strings.optional(),
-    comment: z.string().optional().describe("The author's comment, else their title, else an approver's comment."),
-  })
+  .extend({ service: z.string(), ...revisionFacts.shape, revision: z.int() })
   .meta({ id: "Override", description: "A node of a service that a later revision changed. Pruned facts are absent." });
 export type OverrideView = Output<typeof overrideView>;
 
@@ -157,7 +150,7 @@ export const serviceDetail = serviceView
     repairable: z.literal(true).optional().describe("It owns an overridden node, which a repair restores."),
     fileEdits: z
       .object({
-        edits: z.array(z.object({ field: z.string(), value: z.string().optional().describe("YAML. Absent: remove.") })),
+        edits: z.array(z.object(fileEdit.shape)),
         remaining: z.int().describe("The number of nodes that would still differ."),
       })
       .optional()

@@ -1,6 +1,10 @@
-import type { JsonSchema } from "../../../plan/documents/document-shape.ts";
-import { planFileFormat, planFileShape } from "../../../plan/documents/plan-file.ts";
-import { headerFormat, headerShape, sectionFormat, sectionShape } from "../../../plan/documents/plan-document.ts";
+import { z } from "zod";
+import { headerSchema } from "../../../plan/documents/header-schema.ts";
+import { headerFormat, sectionFormat } from "../../../plan/documents/plan-document.ts";
+import { planFileFormat, planFileSchema } from "../../../plan/documents/plan-file.ts";
+import { sectionSchema } from "../../../plan/documents/section-schema.ts";
+
+export type JsonSchema = Readonly<Record<string, unknown>>;
 
 const dialect = "https://json-schema.org/draft/2020-12/schema";
 
@@ -13,18 +17,18 @@ export const planJsonSchemas: Readonly<Record<"plan-header" | "plan-section" | "
     $schema: dialect,
     title: `Plan header (${headerFormat})`,
     description: "The SHA-256 of its canonical bytes (RFC 8785) is the plan's digest, which an approval binds.",
-    ...headerShape.schema,
+    ...z.toJSONSchema(headerSchema),
   },
   "plan-section": {
     $schema: dialect,
     title: `Plan section of one device (${sectionFormat})`,
     description: "The header names it by the SHA-256 of its canonical bytes (RFC 8785).",
-    ...sectionShape.schema,
+    ...z.toJSONSchema(sectionSchema),
   },
   "plan-file": {
     $schema: dialect,
     title: `Saved plan (${planFileFormat})`,
     description: "The file that `tenure plan show PLAN --out FILE` writes.",
-    ...planFileShape.schema,
+    ...z.toJSONSchema(planFileSchema),
   },
 };

@@ -11,12 +11,11 @@ import {
   type SectionInput,
   headerDocument,
   needsApproval,
-  parseHeaderDocument,
-  parseSectionDocument,
   planHeader,
   planSection,
   sectionDocument,
 } from "../../../plan/documents/plan-document.ts";
+import { parseHeaderDocument, parseSectionDocument } from "../../../plan/documents/read-document.ts";
 import { planText } from "../../support/plan-text.ts";
 import { problemsOf, valueOf } from "../../support/results.ts";
 import { explicit, net, operationsFor, schema } from "./plan-model.ts";

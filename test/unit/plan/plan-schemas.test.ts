@@ -3,9 +3,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { readShape } from "../../../plan/documents/document-shape.ts";
-import { planFileFormat, planFileShape } from "../../../plan/documents/plan-file.ts";
-import { headerFormat, headerShape, sectionFormat, sectionShape } from "../../../plan/documents/plan-document.ts";
+import { headerSchema } from "../../../plan/documents/header-schema.ts";
+import { headerFormat, sectionFormat } from "../../../plan/documents/plan-document.ts";
+import { planFileFormat, planFileSchema } from "../../../plan/documents/plan-file.ts";
+import { readForm } from "../../../plan/documents/read-form.ts";
+import { sectionSchema } from "../../../plan/documents/section-schema.ts";
 import { planJsonSchemas } from "../../support/schemas/plan-schemas.ts";
 import { type Fields, type Json, changedJson } from "../../support/changed-json.ts";
 
@@ -78,15 +80,15 @@ const file: Fields = {
 };
 
 describe.each([
-  ["plan-header", headerShape, header],
-  ["plan-section", sectionShape, section],
-  ["plan-file", planFileShape, file],
-] as const)("%s", (name, shape, document) => {
+  ["plan-header", headerSchema, header],
+  ["plan-section", sectionSchema, section],
+  ["plan-file", planFileSchema, file],
+] as const)("%s", (name, schema, document) => {
   if (process.env["UPDATE_GOLDEN"] === "1")
     writeFileSync(schemaFile(name), `${JSON.stringify(planJsonSchemas[name], null, 2)}\n`);
   const published = JSON.parse(readFileSync(schemaFile(name), "utf8")) as object;
   const validate = new Ajv2020({ strict: true }).compile(published);
-  const verdicts = (value: Json) => ({ reader: readShape(shape, value).kind === "ok", schema: validate(value) });
+  const verdicts = (value: Json) => ({ reader: readForm(schema, value).kind === "ok", schema: validate(value) });
 
   test("the published schema is that of the code, and takes such a document", () => {
     expect(published).toEqual(JSON.parse(JSON.stringify(planJsonSchemas[name])));

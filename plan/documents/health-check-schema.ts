@@ -1,0 +1,54 @@
+/** The stored form of a health check. */
+import * as z from "zod/mini";
+import { count, optional, text, texts } from "./fields.ts";
+import { MONITORED_KINDS } from "./monitored-kinds.ts";
+
+/** Everything of this kind that is up before the change must be up after it. */
+export const stayUpCheck = z.strictObject({
+  kind: z.literal("stay-up"),
+  of: z.enum(MONITORED_KINDS),
+  /** Ids, in which `*` is a wildcard. Includes those that the plan removes or disables. */
+  except: texts,
+});
+
+export const statusCheck = z.strictObject({
+  kind: z.literal("status"),
+  of: z.enum(MONITORED_KINDS),
+  /** An interface name, a peer address, or `ADDRESS vrf NAME`. */
+  id: text,
+  state: z.enum(["up", "down"]),
+});
+
+/** Sessions that are established before the change keep a share of their accepted prefixes. */
+export const prefixCheck = z.strictObject({
+  kind: z.literal("prefixes"),
+  percent: count,
+  /** One session, spelled as in a status check. Absent: all but those in `except`. */
+  id: optional(text),
+  except: texts,
+});
+
+export const pathCheck = z.strictObject({
+  kind: z.literal("path"),
+  path: text,
+  /** CEL. */
+  condition: text,
+});
+
+export const checkTiming = z.strictObject({
+  /** From the last write to the first read. */
+  delaySeconds: count,
+  /** From the first read until a failure is final. */
+  settleSeconds: count,
+  /** From the last write until a check that passed before it may end. Absent in plans of earlier versions. */
+  holdSeconds: optional(count),
+});
+
+const common = { ...checkTiming.shape, service: optional(text) };
+
+export const healthCheck = z.discriminatedUnion("kind", [
+  z.extend(stayUpCheck, common),
+  z.extend(statusCheck, common),
+  z.extend(prefixCheck, common),
+  z.extend(pathCheck, common),
+]);
