@@ -1,12 +1,8 @@
 /** The Git commit that a put names. These are stored formats: add optional fields only. */
+import type { commitLink } from "./api/ci/commits.ts";
+import type { Output } from "./api/schema.ts";
 
-export interface CommitLink {
-  /** The full hash. */
-  readonly id: string;
-  /** Its page on the forge, if its repository is configured. */
-  readonly url?: string | undefined;
-  readonly pullRequest?: { readonly number: number; readonly url: string } | undefined;
-}
+export type CommitLink = Output<typeof commitLink>;
 
 export interface PutCommit {
   readonly link: CommitLink;

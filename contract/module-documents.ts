@@ -1,4 +1,6 @@
 /** Documents that hold the YANG modules of a device. */
+import type { discovery } from "./api/devices/views.ts";
+import type { Output } from "./api/schema.ts";
 
 export interface ModuleSetDocument {
   readonly format: "tenure-module-set/1";
@@ -61,21 +63,7 @@ export interface DownloadIndexDocument {
   readonly releases: readonly ModuleDownloads[];
 }
 
-export interface Discovery {
-  readonly modules: number;
-  /** Modules that cannot be used. Their data is unmanaged. */
-  readonly setAside: readonly { readonly name: string; readonly reason: string }[];
-  readonly warnings: readonly string[];
-  /** Those of `warnings` that are about the protocol, not the module set. Each contact replaces them. */
-  readonly protocolWarnings?: readonly string[];
-  /** Mistakes in module texts that the compiler worked around. */
-  readonly moduleWarnings: readonly string[];
-  readonly saveMethod: "copy-config" | "rpc" | "by-commit" | "none";
-  /** Whether a change survives a reboot. */
-  readonly saved: boolean;
-  /** What to enable on the device. */
-  readonly advice: readonly string[];
-}
+export type Discovery = Omit<Output<typeof discovery>, "format">;
 
 export interface DiscoveryDocument extends Discovery {
   readonly format: "tenure-discovery/1";

@@ -1,5 +1,6 @@
 /** Activities of a transaction: locks, the decision and device writes. */
-import type { PlanLabel } from "../workflows.ts";
+import type { RevisionLine } from "../api/history/views.ts";
+import type { LockLine } from "../api/system/views.ts";
 import type { CheckTiming } from "../../plan/documents/health-check.ts";
 import type { DeviceReference } from "../device-reference.ts";
 import type { CommitClass } from "../../plan/device/profile/write-rules.ts";
@@ -8,22 +9,9 @@ import type { DecisionValue, SaveResult } from "../transaction-record.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, SaveDeviceInput } from "../workflows/transaction.ts";
 import type { List } from "../list.ts";
 import type { TestFindings, TestProbe } from "../../plan/device-test/report.ts";
-import type { CommitLink, PutCommit } from "../commit.ts";
+import type { PutCommit } from "../commit.ts";
 
-export interface LockRequest {
-  /** Idempotency key of the request; the transaction, import or commit it is for. */
-  readonly request: string;
-  /** `device/<id>`, `instance/<name>`, `definition/<name>`, `host/<name>`. */
-  readonly keys: readonly string[];
-  /** Workflow whose end frees the lock when it forgot to. */
-  readonly workflowId: string;
-  /** Set when the holder is a transaction. If its workflow ends early, recovery frees the locks. */
-  readonly transaction: string | undefined;
-  /** The plan of that transaction. */
-  readonly plan?: string;
-  /** Id of a device whose running configuration the holder relies on. Refused while that may still be rolled back. */
-  readonly reads?: string;
-}
+export type LockRequest = LockLine["request"];
 /** As a workflow asks: `devices` holds the ids of further devices to lock. */
 export type ListedLockRequest = LockRequest & { readonly devices?: List<string> };
 export interface LockGrant {
@@ -83,14 +71,7 @@ export interface CommitRequest {
   readonly commit?: PutCommit | undefined;
 }
 /** Why a revision exists. */
-export type RevisionCause =
-  | { readonly kind: "import"; readonly submission: string; readonly observation: string }
-  | { readonly kind: "change"; readonly plan: string; readonly commit?: CommitLink | undefined }
-  | ({ readonly kind: "record"; readonly submission: string; readonly commit?: CommitLink | undefined } & PlanLabel)
-  | { readonly kind: "accept"; readonly plan: string }
-  /** Ids of secrets keys. */
-  | { readonly kind: "rekey"; readonly from: readonly string[]; readonly to: string }
-  | { readonly kind: "adopted"; readonly plan: string };
+export type RevisionCause = RevisionLine["cause"];
 export type CommitResult =
   | { readonly kind: "committed"; readonly revision: number }
   | { readonly kind: "stale"; readonly reasons: readonly string[] };

@@ -1,6 +1,6 @@
 /** Inputs and results of the workflows that contact a device. */
 import type { ContactRequest } from "../activities/inventory.ts";
-import type { DeviceReference } from "../device-reference.ts";
+import type { RunResult } from "../api/devices/run-results.ts";
 import type { DeviceMetadata } from "../../model/device-metadata.ts";
 
 export interface AddDeviceInput extends ContactRequest {
@@ -12,15 +12,9 @@ export interface AddDeviceInput extends ContactRequest {
   /** Digest of a MetadataChange. The variables of a whole batch would exceed a payload. */
   readonly metadataChange?: string | undefined;
 }
-export interface AddDeviceResult {
-  readonly device: DeviceReference;
-  readonly modules: number;
-  readonly profile: string;
-}
+export type AddDeviceResult = RunResult<"device">;
 
 export interface AddDevicesInput extends Pick<AddDeviceInput, "submission" | "actor"> {
   readonly contacts: readonly Omit<AddDeviceInput, "submission" | "actor">[];
 }
-export interface AddDevicesResult {
-  readonly failures: readonly { readonly device: string; readonly code: string; readonly message: string }[];
-}
+export type AddDevicesResult = RunResult<"inventory">;

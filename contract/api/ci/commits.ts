@@ -1,16 +1,16 @@
 import { z } from "zod";
-import type { CommitLink } from "../../commit.ts";
-import { type Output, schemaOf } from "../schema.ts";
+import type { Output } from "../schema.ts";
 
 export const commitId = z.string().regex(/^[0-9a-f]{40}([0-9a-f]{24})?$/u, "expected a full commit hash");
 
-export const commitLink = schemaOf<CommitLink>()(
-  z.object({
+export const commitLink = z
+  .object({
+    /** The full hash. */
     id: z.string(),
     url: z.string().optional().describe("Present if its repository is configured."),
     pullRequest: z.object({ number: z.int(), url: z.string() }).optional(),
-  }),
-).meta({ id: "Commit" });
+  })
+  .meta({ id: "Commit" });
 
 export const checkout = z.strictObject({
   id: commitId,

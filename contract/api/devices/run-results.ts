@@ -1,10 +1,8 @@
 /** The results of the runs that contact or read devices. */
 import { z } from "zod";
 import { MONITORED_KINDS } from "../../../plan/documents/monitored-kinds.ts";
-import type { AddDeviceResult, AddDevicesResult } from "../../workflows/inventory.ts";
-import type { DriftOutcome, ImportOutcome } from "../../workflows/observation.ts";
 import { strings } from "../common.ts";
-import { type Output, schemaOf } from "../schema.ts";
+import type { Output } from "../schema.ts";
 import { deviceError, deviceReference } from "./views.ts";
 
 const failure = deviceError.extend({ device: z.string() }).meta({ id: "DeviceFailure" });
@@ -15,44 +13,42 @@ function outcome<Kind extends string, Shape extends z.ZodRawShape>(kind: Kind, i
       kind: z.literal(kind),
       device: z.string(),
       ...shape,
-      unmanaged: z.int().optional().describe("The number of unmanaged nodes."),
-      scopeReport: z.string().optional().describe("The digest of the document that lists them."),
+      unmanaged: z.int().exactOptional().describe("The number of unmanaged nodes."),
+      scopeReport: z.string().exactOptional().describe("The digest of the document that lists them."),
     })
     .meta({ id });
 }
 
 const failedRead = outcome("failed", "FailedRead", deviceError.shape);
 
-const importOutcome = schemaOf<ImportOutcome>()(
-  z.discriminatedUnion("kind", [
-    outcome("imported", "ImportedDevice", {
-      revision: z.int(),
-      items: z.int(),
-      changed: z.int(),
-      removed: z.int(),
-      retyped: z.int().describe("Nodes of which only the type changed."),
-      unfit: z.int().describe("Removed nodes that the device's new modules do not allow."),
-      affectedServices: strings,
-      evidence: z.int().describe("Nodes that a service requires and the device lacks or contradicts."),
-      report: z.string().describe("The digest of the document that lists all changes."),
-    }),
-    outcome("unchanged", "UnchangedDevice", { items: z.int() }),
-    failedRead,
-  ]),
-);
+const importOutcome = z.discriminatedUnion("kind", [
+  outcome("imported", "ImportedDevice", {
+    revision: z.int(),
+    items: z.int(),
+    /** Added or with another value; a type that changes alone is counted under `retyped`. */
+    changed: z.int(),
+    removed: z.int(),
+    retyped: z.int().describe("Nodes of which only the type changed."),
+    unfit: z.int().describe("Removed nodes that the device's new modules do not allow."),
+    /** Services that become another status, or require what the device lacks or contradicts. */
+    affectedServices: strings,
+    evidence: z.int().describe("Nodes that a service requires and the device lacks or contradicts."),
+    report: z.string().describe("The digest of the document that lists all changes."),
+  }),
+  outcome("unchanged", "UnchangedDevice", { items: z.int() }),
+  failedRead,
+]);
 
-const driftOutcome = schemaOf<DriftOutcome>()(
-  z.discriminatedUnion("kind", [
-    outcome("in-sync", "InSyncDevice", { revision: z.int() }),
-    outcome("drift", "DriftedDevice", {
-      revision: z.int(),
-      operations: z.int(),
-      undecided: z.int().optional().describe("Differences that need a decision, such as changed secrets."),
-      section: z.string().describe("The digest of the plan section that would correct the drift."),
-    }),
-    failedRead,
-  ]),
-);
+const driftOutcome = z.discriminatedUnion("kind", [
+  outcome("in-sync", "InSyncDevice", { revision: z.int() }),
+  outcome("drift", "DriftedDevice", {
+    revision: z.int(),
+    operations: z.int(),
+    undecided: z.int().exactOptional().describe("Differences that need a decision, such as changed secrets."),
+    section: z.string().describe("The digest of the plan section that would correct the drift."),
+  }),
+  failedRead,
+]);
 
 const resourceStatus = z
   .object({
@@ -82,10 +78,8 @@ export type DeviceStateView = Output<typeof deviceState>;
 
 /** By the kind of run, which is the first part of its id. */
 export const runResults = {
-  device: schemaOf<AddDeviceResult>()(
-    z.object({ device: deviceReference, modules: z.int(), profile: z.string() }),
-  ).meta({ id: "ContactResult" }),
-  inventory: schemaOf<AddDevicesResult>()(z.object({ failures: z.array(failure) })).meta({ id: "InventoryResult" }),
+  device: z.object({ device: deviceReference, modules: z.int(), profile: z.string() }).meta({ id: "ContactResult" }),
+  inventory: z.object({ failures: z.array(failure) }).meta({ id: "InventoryResult" }),
   probe: z
     .object({ report: z.string().describe("The digest of the report that GET /v1/probes/{probe} returns.") })
     .meta({ id: "ProbeResult" }),

@@ -3,8 +3,6 @@ import { UNMANAGED_REASONS } from "../../../model/unmanaged.ts";
 import { SAVE_METHODS, writeRules } from "../../../plan/device/profile/write-rules.ts";
 import { COMMIT_CLASSES } from "../../../plan/device/write-sequence.ts";
 import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
-import type { DeviceReference, HostKeyPolicy } from "../../device-reference.ts";
-import type { Discovery } from "../../module-documents.ts";
 import { conditionLine, startedRun, strings } from "../common.ts";
 import { outcomeKind, testReport } from "../plans/views.ts";
 import { type Output, schemaOf } from "../schema.ts";
@@ -14,13 +12,13 @@ const stringMap = z.record(z.string(), z.string());
 
 export const deviceError = z.object({ code: z.string(), message: z.string() }).meta({ id: "DeviceError" });
 
-const hostKey = schemaOf<HostKeyPolicy>()(
-  z.discriminatedUnion("kind", [
+const hostKey = z
+  .discriminatedUnion("kind", [
     z.object({ kind: z.literal("pinned"), sha256: z.string() }),
     z.object({ kind: z.literal("accept-new") }),
     z.object({ kind: z.literal("unknown") }),
-  ]),
-).meta({ id: "HostKeyPolicy" });
+  ])
+  .meta({ id: "HostKeyPolicy" });
 
 const jumpHost = z.object({
   host: z.string(),
@@ -33,51 +31,70 @@ const jumpHost = z.object({
 const transportShape = {
   ssh: z
     .object({
+      /** Type of the pinned host key, such as `ssh-ed25519`. */
       hostKeyType: optionalText,
+      /** Absent: ProxyJump of the worker's SSH configuration applies. */
       jumpHosts: z.array(jumpHost).optional(),
       legacyAlgorithms: z.boolean().optional(),
+      /** Whether the worker's SSH configuration and known_hosts apply. */
       useConfig: z.boolean().optional(),
+      /** During a first contact: the user gave no port. */
       portIsDefault: z.boolean().optional(),
     })
     .meta({ id: "SshSettings" })
     .optional(),
+  /** Present: the endpoint is TLS, and `hostKey` and `ssh` are unused. */
   tls: z
     .object({
+      /** Default: verify. */
       mode: z.enum(["verify", "insecure", "plaintext"]).optional(),
       authority: optionalText.describe("The digest of the trusted certificates."),
+      /** Its key is part of the credentials. */
       certificate: optionalText.describe("The digest of the client certificate."),
       serverName: optionalText,
+      /** `sha256:` and the hex digest of the server's certificate. */
       pin: optionalText,
     })
     .meta({ id: "TlsSettings" })
     .optional(),
+  /** Found by the last `device add` or `device set`. Absent: not recorded. */
   commitClass: z.enum([...COMMIT_CLASSES, "read-only"]).optional(),
 };
 
 const optionsShape = {
+  /** Overrides for the `options` of the profile. */
   providerOptions: stringMap.optional(),
+  /** The device's own time-outs over those of its profile. */
   timeouts: z.object(writeRules.shape.timeouts.unwrap().shape).optional().describe("In seconds."),
+  /** Only the device workers of this site connect to it. Absent: those without a site. */
   site: optionalText,
+  /** Whether to save after a confirm. Absent: `startup` of the profile decides. */
   save: z.boolean().optional(),
 };
 
-export const deviceReference = schemaOf<DeviceReference>()(
-  z.object({
+export const deviceReference = z
+  .object({
+    /** Immutable id. */
     id: z.string(),
     name: z.string(),
     provider: z.string(),
     host: z.string(),
     port: z.int(),
+    /** `env:PREFIX`, `file:PATH`, `command:PATH` or `agent:[USER]`. */
     credentials: z.string(),
     hostKey,
     ...transportShape,
     ...optionsShape,
+    /** Name of a profile. Absent: chosen by what the device announces. */
     profile: optionalText,
+    /** Digest of the module set document. Absent before the first contact. */
     moduleSet: optionalText,
+    /** Digest of what the device announced when the module set was fetched. */
     announcement: optionalText,
+    /** Digest of what is known of it: its profile in full, and what it taught. Absent before the first contact. */
     knowledge: optionalText,
-  }),
-).meta({ id: "DeviceReference", description: "The connection settings of a device." });
+  })
+  .meta({ id: "DeviceReference", description: "The connection settings of a device." });
 
 const checkShape = { revision: z.int(), since: z.string() };
 const lastCheck = z.object({ kind: z.enum(["in-sync", "drift"]), ...checkShape }).meta({ id: "LastCheck" });
@@ -126,19 +143,22 @@ export const deviceView = z
   .meta({ id: "Device" });
 export type DeviceView = Output<typeof deviceView>;
 
-const discovery = schemaOf<Discovery & { readonly format?: string }>()(
-  z.object({
+export const discovery = z
+  .object({
     format: optionalText,
     modules: z.int(),
     setAside: z.array(z.object({ name: z.string(), reason: z.string() })).describe("Modules that cannot be used."),
     warnings: strings,
-    protocolWarnings: strings.optional(),
+    /** Those of `warnings` that are about the protocol, not the module set. Each contact replaces them. */
+    protocolWarnings: strings.exactOptional(),
+    /** Mistakes in module texts that the compiler worked around. */
     moduleWarnings: strings,
     saveMethod: z.enum(SAVE_METHODS),
     saved: z.boolean().describe("Whether a change survives a reboot."),
+    /** What to enable on the device. */
     advice: strings,
-  }),
-).meta({ id: "Discovery" });
+  })
+  .meta({ id: "Discovery" });
 
 const scopeReport = schemaOf<ScopeReport>()(
   z.object({

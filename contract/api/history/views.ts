@@ -1,6 +1,5 @@
 import { z } from "zod";
 import type { Setter } from "../../../services/desired-state.ts";
-import type { RevisionCause } from "../../activities/transaction.ts";
 import { item, strings, value } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
 import { linkRelation } from "../services/views.ts";
@@ -19,8 +18,8 @@ const setter = schemaOf<Setter>()(
   ]),
 ).meta({ id: "Setter", description: "The source of a data node's value." });
 
-export const revisionCause = schemaOf<RevisionCause>()(
-  z.discriminatedUnion("kind", [
+export const revisionCause = z
+  .discriminatedUnion("kind", [
     z.object({ kind: z.literal("import"), submission: z.string(), observation: z.string() }),
     z.object({ kind: z.literal("change"), plan, commit: commitLink.optional() }),
     z.object({
@@ -33,8 +32,8 @@ export const revisionCause = schemaOf<RevisionCause>()(
     z.object({ kind: z.literal("accept"), plan }),
     z.object({ kind: z.literal("rekey"), from: strings.describe("Ids of secret keys."), to: z.string() }),
     z.object({ kind: z.literal("adopted"), plan }),
-  ]),
-).meta({ id: "RevisionCause" });
+  ])
+  .meta({ id: "RevisionCause" });
 
 const why = z.string().optional().describe("The title and comment of the plan or recorded change.");
 

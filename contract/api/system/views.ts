@@ -1,10 +1,9 @@
 import { z } from "zod";
-import type { LockRequest } from "../../activities/transaction.ts";
 import { UPKEEP_TASKS } from "../../workflows/upkeep.ts";
 import { strings } from "../common.ts";
 import { deviceView } from "../devices/views.ts";
 import { planSummary } from "../plans/views.ts";
-import { type Output, schemaOf } from "../schema.ts";
+import type { Output } from "../schema.ts";
 import { outdatedReason, overrideView } from "../services/views.ts";
 
 export const healthView = z
@@ -24,16 +23,22 @@ export type HealthView = Output<typeof healthView>;
 
 const lockLine = z
   .object({
-    request: schemaOf<LockRequest>()(
-      z.object({
-        request: z.string(),
-        keys: strings.describe("`device/ID`, `instance/NAME`, `definition/NAME` or `host/NAME`."),
-        workflowId: z.string(),
-        transaction: z.string().optional(),
-        plan: z.string().optional(),
-        reads: z.string().optional().describe("The id of a device whose running configuration the holder relies on."),
-      }),
-    ),
+    request: z.object({
+      /** Idempotency key of the request; the transaction, import or commit it is for. */
+      request: z.string(),
+      keys: strings.describe("`device/ID`, `instance/NAME`, `definition/NAME` or `host/NAME`."),
+      /** Workflow whose end frees the lock when it forgot to. */
+      workflowId: z.string(),
+      /** Set when the holder is a transaction. If its workflow ends early, recovery frees the locks. */
+      transaction: z.string().optional(),
+      /** The plan of that transaction. */
+      plan: z.string().exactOptional(),
+      /** The request is refused while that configuration may still be rolled back. */
+      reads: z
+        .string()
+        .exactOptional()
+        .describe("The id of a device whose running configuration the holder relies on."),
+    }),
     since: z.string(),
     token: z.int().optional().describe("Absent while the request waits."),
   })
