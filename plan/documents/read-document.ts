@@ -1,12 +1,15 @@
 /** Reads the stored bytes of a plan's header and sections. */
 import serialize from "canonicalize";
-import type { ZodMiniType } from "zod/mini";
+import * as z from "zod/mini";
 import { type Diagnostic, type Result, failure } from "../../model/diagnostic.ts";
 import type { Stored } from "./fields.ts";
 import { headerSchema } from "./header-schema.ts";
 import { type Digest, type PlanHeader, type PlanSection, headerFormat, sectionFormat } from "./plan-document.ts";
 import { readForm } from "./read-form.ts";
 import { sectionSchema } from "./section-schema.ts";
+
+/** A compiled schema checks several times faster. From this many characters on, that repays the time to compile it. */
+const LARGE_DOCUMENT = 2_000_000;
 
 /** The digest that was promised and the one that the bytes have, computed by the caller. */
 export interface DigestCheck {
@@ -29,7 +32,7 @@ export function parseSectionDocument(bytes: string, check: DigestCheck): Result<
   return parseDocument(bytes, check, sectionFormat, sectionSchema);
 }
 
-function parseDocument<Schema extends ZodMiniType>(
+function parseDocument<Schema extends z.ZodMiniType>(
   bytes: string,
   check: DigestCheck,
   format: string,
@@ -52,7 +55,7 @@ function parseDocument<Schema extends ZodMiniType>(
   if (serialize(value) !== bytes) {
     return refused("document-syntax", "the document is not in canonical form", "canonical JSON (RFC 8785)");
   }
-  return readForm(schema, value);
+  return readForm(bytes.length < LARGE_DOCUMENT ? schema : z.compile(schema), value);
 }
 
 function refused(code: PlanDocumentCode, message: string, expected: string): Result<never> {

@@ -8,13 +8,13 @@ const TYPES: Readonly<Record<string, string>> = { string: "a string", boolean: "
 
 /** Returns the value itself: zod's copy has another order of members. Errors: `document-form`, in the order of paths. */
 export function readForm<Schema extends z.ZodMiniType>(schema: Schema, value: unknown): Result<Stored<Schema>> {
-  const { error } = z.safeParse(schema, value, { error: expectedForm });
+  const { error } = z.safeParse(schema, value, { error: expectedForm, reportInput: true });
   if (error === undefined) return ok(value as Stored<Schema>);
   const problems = error.issues.flatMap((issue) =>
     (issue.code === "unrecognized_keys" ? issue.keys.map((key) => [...issue.path, key]) : [issue.path]).map(
       (steps) => ({
         path: `/${steps.join("/")}`,
-        expected: issue.message,
+        expected: issue.input === undefined ? "this member" : issue.message,
       }),
     ),
   );
@@ -23,7 +23,6 @@ export function readForm<Schema extends z.ZodMiniType>(schema: Schema, value: un
 
 /** For schemas that give no wording of their own. */
 function expectedForm(issue: z.core.$ZodRawIssue): string | undefined {
-  if (issue.input === undefined) return "this member";
   switch (issue.code) {
     case "unrecognized_keys":
       return "no such member";

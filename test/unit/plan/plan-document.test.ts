@@ -213,6 +213,38 @@ describe("plan documents", () => {
     expect(problemsOf(parseHeaderDocument(unknown, same))).toEqual(["document-form"]);
   });
 
+  it("are returned with their members in the stored order", () => {
+    const [headerBytes, sectionBytes] = [headerDocument(header), sectionDocument(section())];
+    expect(JSON.stringify(valueOf(parseHeaderDocument(headerBytes, same)))).toBe(headerBytes);
+    expect(JSON.stringify(valueOf(parseSectionDocument(sectionBytes, same)))).toBe(sectionBytes);
+  });
+
+  it.each([
+    [{ approval: { policy: "p", author: "may-approve" } }, "/approval/approvals", "this member"],
+    [{ another: 1 }, "/another", "no such member"],
+    [{ includeDrift: "no" }, "/includeDrift", "true or false"],
+    [{ proposal: "ABC" }, "/proposal", "a SHA-256 digest in hex"],
+    [{ scope: { kind: "site" } }, "/scope/kind", "one of proposal, devices, host"],
+    [{ importedLater: { r1: 1.5 } }, "/importedLater/r1", "a non-negative integer"],
+    [{ sections: JSON.parse('{"__proto__":5}') as object }, "/sections/__proto__", "a value of another form"],
+  ])("name the field that is wrong in %j", (fields, path, expected) => {
+    const result = parseHeaderDocument(headerDocument({ ...header, ...fields } as typeof header), same);
+    expect(result).toMatchObject({ diagnostics: [{ code: "document-form", places: [{ path }], expected }] });
+  });
+
+  it("are checked alike when they are large", () => {
+    const [name, { operations, ...rest }] = ["r".repeat(2_000_000), section()];
+    const bytes = sectionDocument({ ...rest, name, operations });
+    expect(JSON.stringify(valueOf(parseSectionDocument(bytes, same))) === bytes).toBe(true);
+    const unknown = sectionDocument({ ...rest, name, operations: [{ ...operations[0], another: 1 }] });
+    expect(parseSectionDocument(unknown, same)).toMatchObject({
+      diagnostics: [{ code: "document-form", places: [{ path: "/operations/0/another" }], expected: "no such member" }],
+    });
+    const sections = JSON.parse('{"__proto__":5}') as typeof header.sections;
+    const large = headerDocument({ ...header, notices: [name], sections });
+    expect(problemsOf(parseHeaderDocument(large, same))).toEqual(["document-form"]);
+  });
+
   it("refuse operations that do not fit the schema, each with its path", () => {
     const common = { op: "create", causes: [], impact: "ordinary" } as const;
     const broken = [
