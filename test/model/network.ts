@@ -148,7 +148,14 @@ export class Network implements Inputs {
     const { desired, running } = this;
     const change = this.#change(ask);
     const { next, claimed = [], repairs = [], adopted = [], renamed = desired } = change;
-    const named = ask.kind === "enforce" ? ask.devices : "device" in ask ? [ask.device] : [];
+    const named =
+      ask.kind === "enforce"
+        ? ask.devices
+        : "device" in ask
+          ? [ask.device]
+          : "place" in ask
+            ? [deviceOf(ask.place)]
+            : [];
     const scope = unique([...named, ...devicesOf(touched(renamed, next))]);
     const lacking = (places: readonly Place[]): string[] =>
       unique(places).filter((place) => running[place] !== next.nodes[place] && !this.down.has(deviceOf(place)));

@@ -343,7 +343,21 @@ export function revert(now: Desired, before: Desired, after: Desired): Change {
       (key) => !same(pick(now)[key], pick(after)[key]) && !same(pick(now)[key], pick(before)[key]),
     );
   const isLater = isOverwritten(({ nodes }) => nodes) || isOverwritten(({ services }) => services);
-  return { next: patched(now, after, before), refusal: isLater ? "a later change would be overwritten" : undefined };
+  // A service that has returned since keeps what its nodes were before that return.
+  const returned = differing(before.services, after.services).filter(
+    (name) => !same(now.services[name], after.services[name]),
+  );
+  const next = patched(now, after, before);
+  const asNow = <T>(table: Table<T>, present: Table<T>): Table<T> =>
+    taking(
+      table,
+      present,
+      differing(table, present).filter((key) => returned.some((name) => key.startsWith(name))),
+    );
+  return {
+    next: { ...next, kept: asNow(next.kept, now.kept), earlier: asNow(next.earlier, now.earlier) },
+    refusal: isLater ? "a later change would be overwritten" : undefined,
+  };
 }
 
 /** Law 5: the pool's guard, which holds for every kind of change, when it is planned and when it is committed. */
