@@ -46,6 +46,11 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "revert", pick: 0, ...APPROVED },
     put("directory", "s1", { kind: "fields", fields: { onRemove: "keep" } }),
   ],
+  "a removal with --keep suggests no refresh for a device that was down": [
+    { kind: "down", device: "core" },
+    { kind: "remove", service: "s1", keep: true, ...APPROVED },
+    { kind: "refresh-plan", pick: 0, ...APPROVED },
+  ],
   "case 360: moving a file leaves accepted drift": [
     { kind: "accept", place: "e1 a", value: "2", ...APPROVED },
     put("directory", "s1", { kind: "move" }),

@@ -4,7 +4,7 @@ import type { ServiceView } from "../../contract/api/services/views.ts";
 import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
 import { type DeviceEvidence, violations } from "../faults/invariants.ts";
 import { contentFor, pathOf, placeOf } from "./documents.ts";
-import type { Network, Plan, Prediction } from "./network.ts";
+import { type Network, type Plan, type Prediction, isOwnershipOnly } from "./network.ts";
 import { type Table, deviceOf, differing, overrides, owners, same, taking, touched } from "./reference.ts";
 
 export interface PlanDocuments {
@@ -90,6 +90,9 @@ export function* attemptFaults(
     yield `${detail.state} without ${lacking.join()}`;
   const isUncommitted = !same(plan.base, plan.next) && plan.committed === undefined && revision === undefined;
   if (isUncommitted && (hasEffect || detail.state === "applied")) yield "applied without a revision";
+  const offersRefresh = detail.next?.some(({ command }) => command.includes("plan refresh")) === true;
+  if (detail.state === "partial" && offersRefresh === isOwnershipOnly(plan))
+    yield offersRefresh ? "it suggests a refresh, which is refused" : "it does not suggest a refresh";
   const isExcused =
     staleness !== undefined || [undefined, ...plan.devices].some((device) => network.hasExcuse(plan, device));
   if (!isExcused && detail.state !== "applied") yield `${detail.state} without a reason: ${detail.reason}`;

@@ -85,6 +85,8 @@ const EMPTY: Desired = { nodes: {}, services: {}, kept: {}, earlier: {}, documen
 const unique = (list: readonly string[]): string[] => [...new Set(list)].sort();
 const devicesOf = (places: readonly Place[]): string[] => unique(places.map(deviceOf));
 
+export const isOwnershipOnly = ({ ask }: Plan): boolean => ask.kind === "remove" && ask.keep;
+
 export class Network implements Inputs {
   variables: Table<string> = Object.fromEntries(DEVICES.map((device) => [device, "1"]));
   reserved: Table<string> = {};
@@ -222,6 +224,7 @@ export class Network implements Inputs {
         return {
           next: desired,
           repairs: on(ask.devices),
+          ...(ask.completes && isOwnershipOnly(ask.completes) && { refusal: "the plan had nothing to send" }),
           ...(ask.devices.length === 0 && { refusal: "no device is left" }),
         };
     }

@@ -1,6 +1,8 @@
 /** The commands that continue a plan which failed or is stale. */
 import type { NextCommand, PlanDetail } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
+import { ownershipMode } from "../../changes/ownership-only.ts";
+import { planContents } from "../stored-plan.ts";
 import { retryScope } from "./retry-scope.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -34,7 +36,7 @@ export async function nextCommands(
     ...(scope.kind === "devices" && (await mayRetryHelp(store, view, scope.devices))
       ? [{ purpose: "retry under the same approval", command: `tenure plan retry ${plan}` }]
       : []),
-    refresh,
+    ...(hasChanged && ownershipMode((await planContents(store, view.plan)).submission) ? [] : [refresh]),
     ...(view.state === PlanState.partial && hasChanged
       ? [{ purpose: "undo it", command: `tenure plan revert ${plan}` }]
       : []),
