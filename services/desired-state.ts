@@ -56,6 +56,15 @@ export interface ServiceLink {
   readonly chain?: readonly string[] | undefined;
 }
 
+/** With the `onRemove` of its instance. A node that `restore` keeps may get another value. */
+export function removalOf(
+  { onRemove, kept, existedBefore }: ServiceLink,
+  details: InstanceDetails | undefined,
+): OnRemove {
+  const removal = details?.inputs?.onRemove;
+  return kept || removal === "keep" || (removal === "restore" && existedBefore) ? "keep" : onRemove;
+}
+
 export interface ExistedBefore {
   readonly since: number;
   readonly value: Value | undefined;

@@ -10,6 +10,7 @@ import { UnmanagedIndex } from "../../model/unmanaged.ts";
 import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import { sharedTurns } from "../../runtime/in-turns.ts";
+import { removalOf } from "../../services/desired-state.ts";
 import { parseDevicePath } from "../../services/edits/device-path.ts";
 import type { ImpactDevice } from "../../services/impact/device-impact.ts";
 import { type ImpactSubject, findImpact } from "../../services/impact/find-impact.ts";
@@ -79,7 +80,7 @@ async function analyse(
   subject: ImpactSubject,
   revision: number,
 ): Promise<Omit<ImpactView, "revision" | "subject">> {
-  const targets = new Map((await store.services({ revision })).map((each) => [each.name, each.targets]));
+  const stored = new Map((await store.services({ revision })).map((each) => [each.name, each]));
   const gaps: Record<"unmanaged" | "unimported" | "skipped", string[]> = { unmanaged: [], unimported: [], skipped: [] };
   let nodes = 0;
 
@@ -95,11 +96,16 @@ async function analyse(
     const { unmanaged = [], excludedModules = [] } = (await deviceScope(store, id)) ?? {};
     if (unmanaged.length + excludedModules.length > 0) gaps.unmanaged.push(record.name);
     const softReferences = quirksOf?.(record).softReferences ?? [];
-    return { desired, schema: await schemas.get(desired.moduleSet), softReferences };
+    const links = desired.links.map((link) => ({
+      ...link,
+      onRemove: removalOf(link, stored.get(link.service)?.details),
+    }));
+    return { desired: { ...desired, links }, schema: await schemas.get(desired.moduleSet), softReferences };
   }
 
   const turns = sharedTurns(TURN_MS, PAUSE_MS);
-  const source = { device, targets: (service: string) => targets.get(service) ?? [], pause: () => turns(oneStep()) };
+  const targets = (service: string): readonly string[] => stored.get(service)?.targets ?? [];
+  const source = { device, targets, pause: () => turns(oneStep()) };
   const { steps, removal, notEvaluated } = await findImpact(source, subject);
   const about = (names: readonly string[], text: string): readonly string[] =>
     names.length === 0 ? [] : [`${deviceRanges(names)}: ${text}`];

@@ -1,5 +1,5 @@
 import type { ServiceDetail, ServiceView } from "../../contract/api/services/views.ts";
-import type { ServiceState, ServiceStatus } from "../../services/desired-state.ts";
+import { type ServiceState, type ServiceStatus, removalOf } from "../../services/desired-state.ts";
 import { waitingConditions } from "../../services/resources/conditions.ts";
 import type { RevisionQuery } from "../../contract/api/history/requests.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -78,19 +78,10 @@ export async function getService(
     fileEdits: isCurrent ? await editsOf?.(service) : undefined,
     parameters: JSON.parse(service.parameters) as unknown,
     links: links
-      .map(({ device, path, relation, value, scope, kept, insert, chain, ...link }) => {
-        const onRemove = kept === true ? "keep" : link.onRemove;
-        return {
-          device: names.get(device) ?? device,
-          path,
-          relation,
-          value,
-          scope,
-          onRemove,
-          ...linkMarks(link),
-          insert,
-          chain,
-        };
+      .map((link) => {
+        const { device, path, relation, value, scope, insert, chain } = link;
+        const marks = { onRemove: removalOf(link, service.details), ...linkMarks(link) };
+        return { device: names.get(device) ?? device, path, relation, value, scope, ...marks, insert, chain };
       })
       .sort((a, b) => compareText(a.device, b.device) || compareText(a.path, b.path)),
   };

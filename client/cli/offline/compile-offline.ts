@@ -137,15 +137,9 @@ async function compileChanges(
       }
     );
   };
-  return accepted(
-    await compileSubmission(prepared, {
-      targetOf,
-      allocator,
-      canonicalText,
-      breathe: () => Promise.resolve(),
-      providerConfigs: providerConfigsOf(definitions),
-    }),
-  );
+  const breathe = (): Promise<void> => Promise.resolve();
+  const options = { targetOf, allocator, canonicalText, breathe, providerConfigs: providerConfigsOf(definitions) };
+  return accepted(await compileSubmission(prepared, options, { written: instances, definitions: [] }));
 }
 
 function importedState(devices: OfflineDevices): DesiredState {

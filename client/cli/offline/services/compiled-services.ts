@@ -4,9 +4,10 @@ import type { ValidationFinding } from "../../../../model/validation/finding.ts"
 import { displayValue } from "../../../../model/value.ts";
 import { emptyInstanceWarning } from "../../../../services/compile/empty-instance.ts";
 import type { Yield } from "../../../../services/compile/yield.ts";
-import type { Inconsistency, LinkScope } from "../../../../services/desired-state.ts";
+import { type Inconsistency, type LinkScope, type ServiceLink, removalOf } from "../../../../services/desired-state.ts";
 import type { Allocation } from "../../../../services/instance-details.ts";
 import type { Explanation } from "../../../../services/ownership/explanation.ts";
+import { linkText } from "../../../../services/ownership/link-index.ts";
 import type { PutInstance } from "../../../../services/ownership/propose.ts";
 import { waitingConditions } from "../../../../services/resources/conditions.ts";
 import { effectMessages } from "../../../../services/resources/read-change.ts";
@@ -107,17 +108,19 @@ function deviceOf(
   { name: device, base, after, profile, writes, findings }: ChangedDevice,
   { changes, proposal }: OfflineCompilation,
 ): CompiledDevice {
-  const scopes = new Map(
-    writes?.putLinks.map((link) => [`${link.service} ${link.relation} ${link.path}`, link.scope] as const),
+  const details = new Map(changes.map(({ name, details }) => [name, details]));
+  const links = new Map(
+    writes?.putLinks.map((link) => [linkText(link), { ...link, onRemove: removalOf(link, details.get(link.service)) }]),
   );
+  const linkOf = (each: Yield): ServiceLink | undefined => links.get(linkText({ ...each, path: each.text }));
   const itemOf = (each: Yield): CompiledItem => ({
     service: each.service,
     relation: each.relation,
     path: each.text,
     ...linkMarks(each),
     ...(each.value === undefined ? {} : { value: displayValue(each.value) }),
-    scope: scopes.get(`${each.service} ${each.relation} ${each.text}`) ?? each.scope ?? "node",
-    onRemove: each.onRemove,
+    scope: linkOf(each)?.scope ?? each.scope ?? "node",
+    onRemove: linkOf(each)?.onRemove ?? each.onRemove,
     rule: formatPlace({ kind: "source", position: each.writer }),
     ...(each.chain && { chain: each.chain.definitions }),
   });
@@ -126,7 +129,7 @@ function deviceOf(
     device,
     items: changes
       .flatMap((change) => change.yields.get(device) ?? [])
-      .filter((each) => each.implied !== true || scopes.has(`${each.service} owns ${each.text}`))
+      .filter((each) => each.implied !== true || linkOf(each) !== undefined)
       .map(itemOf),
     explanations: proposal.explanations.filter((each) => each.device === device),
     findings,
