@@ -51,7 +51,7 @@ export async function startPut(
     prune,
     skipped,
     expect,
-    repair: allTargets === true && repair === false ? true : repair,
+    repair,
     allTargets: change.includeDrift === "include" || allTargets,
   };
   const content = { directories: directories ?? [], services: read.value.instances.map(({ name }) => name) };

@@ -33,8 +33,8 @@ export const repairFlags = (): readonly Option[] => [
 ];
 
 /** A request that names its services, by file or by name, repairs them. */
-export function repairOf({ repair }: RepairFlags, namesServices: boolean): boolean | string[] | undefined {
-  if (repair === undefined) return namesServices ? undefined : false;
+export function repairOf({ repair, allTargets }: RepairFlags, namesServices: boolean): boolean | string[] | undefined {
+  if (repair === undefined) return allTargets ?? (namesServices ? undefined : false);
   return repair === true || [...repair];
 }
 

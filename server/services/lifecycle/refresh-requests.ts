@@ -38,8 +38,7 @@ export async function refreshServices(
     if ((await writtenTargets(store, service)) === undefined) warnings.push(selectorUnknown(name));
   }
   if (unknown.length > 0) warnings.push(inputsUnknown(unknown));
-  const repaired = allTargets === true && repair === false ? true : repair;
-  return start(context, { refresh, allTargets, repair: repaired }, { change, actor }, warnings);
+  return start(context, { refresh, allTargets, repair }, { change, actor }, warnings);
 }
 
 export async function upgradeServices(
