@@ -51,8 +51,8 @@ export function statusOf(
 }
 
 /** Do two statuses say the same? Words that were kept are the very same objects. */
-export function statusesEqual(a: ServiceStatus, b: ServiceStatus): boolean {
-  if (a.kind === "consistent" || b.kind === "consistent") return a.kind === b.kind;
+export function statusesEqual(a: ServiceStatus | undefined, b: ServiceStatus): boolean {
+  if (a?.kind !== "inconsistent" || b.kind === "consistent") return a?.kind === b.kind;
   const said = new Set(b.because);
   return a.because.length === b.because.length && a.because.every((each) => said.has(each));
 }

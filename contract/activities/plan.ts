@@ -8,6 +8,16 @@ import type { List } from "../list.ts";
 import type { NamedDevice } from "../workflows/fleet.ts";
 import type { PlannedDevices } from "../planned-devices.ts";
 
+export interface ProposalRequest {
+  readonly submissionId: string;
+  readonly submission: Submission;
+  readonly actor: string;
+  /** The submitter's roles, if they are limited to selectors. */
+  readonly scope?: readonly ScopedRole[] | undefined;
+  /** Devices that could not be read. They get no repair. */
+  readonly unread?: PlannedDevices["unreachable"];
+}
+
 export interface CompiledProposal {
   /** Digest of the ProposalDocument (what a person reads: assertions, kept and removed items with why). */
   readonly proposal: string;
@@ -93,14 +103,7 @@ export interface PlanControl {
   }): Promise<ReopenedPlan>;
   /** Fails, retryably, while the device or a service that its section writes for is paused. */
   requireUnpaused(request: { readonly device: string; readonly section: string }): Promise<void>;
-  compileProposal(request: {
-    readonly submissionId: string;
-    readonly submission: Submission;
-    readonly actor: string;
-    readonly scope?: readonly ScopedRole[] | undefined;
-    /** Devices that could not be read. They get no repair. */
-    readonly unread?: PlannedDevices["unreachable"];
-  }): Promise<CompiledProposal>;
+  compileProposal(request: ProposalRequest): Promise<CompiledProposal>;
   storePlan(
     request: Omit<StorePlanRequest, "sections" | "unreachable"> & Pick<PlannedDevices, "sections" | "unreachable">,
   ): Promise<StoredPlan>;

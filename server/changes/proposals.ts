@@ -1,12 +1,11 @@
 /** Compiles and validates a submission, and stores the result as a proposal. */
 import type { GraphActivities } from "../../contract/activities.ts";
-import type { CompiledProposal } from "../../contract/activities/plan.ts";
+import type { CompiledProposal, ProposalRequest } from "../../contract/activities/plan.ts";
 import type { ProposalDocument, SubmissionDocument, WishDocument } from "../../contract/documents.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import { FailureType } from "../../contract/failure.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { DesiredState, RevisionBody } from "../../services/desired-state.ts";
-import { statusesEqual } from "../../services/status.ts";
 import { type CompiledSubmission, schemasFor } from "./compile-context.ts";
 import { compilePut } from "./put.ts";
 import { compileRemove, compileRemoveDefinition } from "./removal.ts";
@@ -14,7 +13,6 @@ import { compileRollback } from "./rollback.ts";
 import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type JudgedDevice, findingsOf, judgeProposal, refuseByPolicy } from "../validation-policy.ts";
-import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import { compileRevert } from "./revert.ts";
 import { redacted } from "../devices/import/imported-changes.ts";
 import { loadList, storeList } from "../../graph/documents/stored-list.ts";
@@ -29,7 +27,7 @@ import { changedStatuses } from "../plans/planning/status-changes.ts";
 import { planTarget } from "./plan-target.ts";
 import { compileDecommission } from "../devices/lifecycle/decommission-proposal.ts";
 import { admit } from "../plans/guards.ts";
-import { changesDevice } from "../plans/plan-scope.ts";
+import { effectiveWrites } from "../plans/plan-scope.ts";
 import { fileOf } from "../../services/instance-details.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
@@ -54,10 +52,7 @@ export function proposalSteps(context: ServerContext): Pick<GraphActivities, "co
   };
 }
 
-async function compile(
-  context: ServerContext,
-  request: Parameters<GraphActivities["compileProposal"]>[0],
-): Promise<CompiledSubmission> {
+async function compile(context: ServerContext, request: ProposalRequest): Promise<CompiledSubmission> {
   const { submission, actor, scope: roles } = request;
   switch (submission.kind) {
     case "put": {
@@ -154,18 +149,12 @@ async function storeProposal(
 
 /** Putting an unchanged instance is no change, unless a node, link, definition or status changes. */
 function changesNothing(body: RevisionBody, state: DesiredState): boolean {
-  return (
-    !body.devices.some(changesDevice) &&
-    body.definitions.length === 0 &&
-    (body.removedDefinitions ?? []).length === 0 &&
-    body.removedDevices === undefined &&
-    body.statuses.every(({ service, status }) => {
-      const present = state.services.get(service);
-      return present !== undefined && statusesEqual(present.status, status);
-    }) &&
-    body.services.every((write) => {
-      const present = state.services.get(write.name);
-      return write.kind === "put" && present !== undefined && instancesEqual(present, write);
-    })
-  );
+  const { definitions, removedDefinitions, removedDevices } = body;
+  const writes = [
+    ...Object.values(effectiveWrites(body, state.services)),
+    definitions,
+    removedDefinitions,
+    removedDevices,
+  ];
+  return writes.every((list) => (list ?? []).length === 0);
 }

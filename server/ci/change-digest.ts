@@ -7,10 +7,8 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
-import { instancesEqual } from "../../services/ownership/instance-differences.ts";
-import { statusesEqual } from "../../services/status.ts";
 import { readHeader, readSection } from "../plans/plan-document.ts";
-import { changesDevice } from "../plans/plan-scope.ts";
+import { effectiveWrites } from "../plans/plan-scope.ts";
 
 /** `permissions` stands for the options that the header lacks. */
 export async function changeDigest(store: GraphStore, headerDigest: string, permissions: string): Promise<string> {
@@ -44,18 +42,7 @@ async function desiredChanges(store: GraphStore, digest: string | undefined): Pr
   if (digest === undefined) return undefined;
   const body = JSON.parse(await store.documents.getText(digest)) as RevisionBody;
   const stored = new Map((await store.services()).map((service) => [service.name, service]));
-  return {
-    ...without(body, ["basis"]),
-    devices: body.devices.filter(changesDevice),
-    services: body.services.filter((write) => {
-      const present = stored.get(write.name);
-      return write.kind === "remove" || present === undefined || !instancesEqual(present, write);
-    }),
-    statuses: body.statuses.filter(({ service, status }) => {
-      const present = stored.get(service);
-      return present === undefined || !statusesEqual(present.status, status);
-    }),
-  };
+  return { ...without(body, ["basis"]), ...effectiveWrites(body, stored) };
 }
 
 function without<T extends object>(value: T, names: readonly (keyof T)[]): object {

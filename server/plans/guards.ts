@@ -5,17 +5,17 @@
  * - `staleBecause` is asked when an open plan is shown, under the locks after an approval or a retry, and for `--record`.
  * - `blockedBy` is asked when a preview or an open plan is shown, and in the preflight of each transaction.
  */
+import type { ProposalRequest } from "../../contract/activities/plan.ts";
 import type { PutCommit } from "../../contract/commit.ts";
-import type { Submission } from "../../contract/workflows.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import type { ScopedRole } from "../../model/scoped-roles.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import type { CompiledSubmission } from "../changes/compile-context.ts";
 import { commitOf, commitStaleness, refuseDiverged } from "../commits/origins.ts";
 import { complianceStaleness, unversionedInputs, withCompliance } from "../compliance/plan-gate.ts";
 import { refuseOutOfScope } from "../identity/scopes/proposal-scope.ts";
 import { poolStaleness, withPoolBasis } from "../pools/pool-guard.ts";
+import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type PlannedWrites, pausedReasons, pausedRenames } from "../transactions/paused-writes.ts";
 import { quarantineReasons } from "../transactions/quarantine.ts";
@@ -24,15 +24,6 @@ import { refuseUnknownTeams } from "./consent/unknown-team.ts";
 import type { GoalContext } from "./staleness/changed-goals.ts";
 
 type Reasons = Promise<readonly string[]>;
-
-/** Absent for accepted drift, which is no submission. */
-interface ChangeRequest {
-  readonly submissionId: string;
-  readonly submission: Submission;
-  readonly actor: string;
-  /** The submitter's roles, if they are limited to selectors. */
-  readonly scope?: readonly ScopedRole[] | undefined;
-}
 
 interface PendingChange {
   /** The revision body, if it is still to be committed. */
@@ -48,7 +39,8 @@ interface PendingWrites {
   readonly writes: readonly PlannedWrites[];
 }
 
-type Compiled<Answer> = (context: ServerContext, change: CompiledSubmission, request?: ChangeRequest) => Answer;
+/** Accepted drift has no `request`. */
+type Compiled<Answer> = (context: ServerContext, change: CompiledSubmission, request?: ProposalRequest) => Answer;
 
 interface Guard {
   /** Throws Refused. */
@@ -84,6 +76,10 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   roles: { refuse: ({ store }, { proposal }, request) => request && refuseOutOfScope(store, request, proposal) },
   quarantine: { blockedBy: (store, { devices }) => quarantineReasons(store, devices) },
   pauses: {
+    refuse: async ({ store }, { proposal }) => {
+      const reasons = await pausedRenames(store, proposal.body);
+      if (reasons.length > 0) throw new RefusedError(`cannot rename: ${reasons.join("; ")}`, []);
+    },
     staleBecause: ({ store }, { body }) => pausedRenames(store, body),
     blockedBy: (store, { writes }) => pausedReasons(store, writes),
   },

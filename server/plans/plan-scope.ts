@@ -3,8 +3,10 @@
  * Approval rules, consent, scoped roles, pauses and locks all ask here.
  */
 import { compareText } from "../../model/compare-text.ts";
-import type { DeviceId, DeviceWrites, RevisionBody } from "../../services/desired-state.ts";
+import type { DesiredState, DeviceId, DeviceWrites, RevisionBody } from "../../services/desired-state.ts";
 import { type ChangedNode, changedNodes } from "../../services/ownership/changed-nodes.ts";
+import { instancesEqual } from "../../services/ownership/instance-differences.ts";
+import { statusesEqual } from "../../services/status.ts";
 import type { CompileContext } from "../changes/compile-context.ts";
 
 export type ScopeContext = Pick<CompileContext, "store" | "schemaOf" | "profileOf">;
@@ -38,6 +40,18 @@ export function planScope({ sections, unreachable = [], body }: PlanParts): read
 
 export function changesDevice({ moduleSet, put, remove, putLinks, removeLinks }: DeviceWrites): boolean {
   return moduleSet !== undefined || put.length + remove.length + putLinks.length + removeLinks.length > 0;
+}
+
+/** Without the writes that repeat what is stored. */
+export function effectiveWrites(
+  { devices, services, statuses }: RevisionBody,
+  stored: DesiredState["services"],
+): Pick<RevisionBody, "devices" | "services" | "statuses"> {
+  return {
+    devices: devices.filter(changesDevice),
+    services: services.filter((write) => write.kind === "remove" || !instancesEqual(stored.get(write.name), write)),
+    statuses: statuses.filter(({ service, status }) => !statusesEqual(stored.get(service)?.status, status)),
+  };
 }
 
 /** The changes of desired configuration. One needs no operation if the device has the value already, or was not read. */

@@ -17,6 +17,7 @@ import { structuralOverrides } from "../ownership/checks/overrides.ts";
 import { placeEntries, placedLists } from "../ownership/draft/placement.ts";
 import type { DeviceRequest } from "../ownership/device-wish.ts";
 import { type Proposal, proposalOf } from "../ownership/propose.ts";
+import { statusWrites } from "../ownership/put-statuses.ts";
 import { editProblem } from "./compile-edit.ts";
 import type { CompiledEdit } from "./edit.ts";
 import { keyProblems } from "../ownership/checks/key-references.ts";
@@ -44,16 +45,9 @@ export function* proposeEdit(
   const explanations = explained.flat();
   const [first] = edits.values();
   if (explanations.length === 0 && first?.yields.length === 0) return failure([nothingToDo(first)]);
-  return ok(
-    yield* proposalOf(state, {
-      drafts,
-      explanations,
-      requests,
-      writers: () => MANUAL_EDIT,
-      changes: [],
-      definitions: [],
-    }),
-  );
+  const statuses = statusWrites(state, drafts, [], { kind: "submission", writers: () => MANUAL_EDIT });
+  const writes = { services: [], definitions: [], statuses };
+  return ok(yield* proposalOf(state, { drafts, explanations, requests, writes }));
 }
 
 function nothingToDo({ clear: [path] }: CompiledEdit): Diagnostic {

@@ -22,8 +22,8 @@ export function instanceDifferences(
   ];
 }
 
-export function instancesEqual(stored: InstanceContent, next: InstanceContent): boolean {
-  if (instanceDifferences(stored, next).length > 0 || isMoved(stored.details, next.details)) return false;
+export function instancesEqual(stored: InstanceContent | undefined, next: InstanceContent): boolean {
+  if (!stored || instanceDifferences(stored, next).length > 0 || isMoved(stored.details, next.details)) return false;
   if (stored.details?.inputs?.team !== next.details?.inputs?.team) return false;
   if (stored.details?.inputs?.onRemove !== next.details?.inputs?.onRemove) return false;
   // An older release recorded no inputs. That alone is worth a plan only for a selector; a resource's is in its document.

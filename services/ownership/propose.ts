@@ -31,7 +31,7 @@ import { judgedPaths } from "../status.ts";
 import { type DeviceChange, type Repairs, applyChanges, changesOn, effectiveYields } from "./apply-changes.ts";
 import { type DeviceRequest, type DeviceWish, type Effect, effectOf, wishOf } from "./device-wish.ts";
 import { instancesEqual } from "./instance-differences.ts";
-import { type SubmissionCause, brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts";
+import { brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts";
 
 export type { Change, PutInstance, RemoveInstance } from "./change.ts";
 
@@ -93,18 +93,22 @@ export function* proposeInSteps(
 
   const effects = new Map(yield* mapInSteps(drafts, ([id, draft]) => [id, effectOf(draft, on(id), !repairs)]));
   const read = [...effects].filter(([id, { services }]) => services.length > 0 || alsoRead?.has(id) === true);
-  const proposal = yield* proposalOf(state, {
-    drafts,
-    changes: repairs ? effectiveChanges(state, changes, effects.values()) : changes,
-    definitions,
-    explanations: [...applied.values()].flatMap(({ explanations }) => explanations),
-    requests: new Map(read.map(([id, { request }]) => [id, request])),
+  const effective = repairs ? effectiveChanges(state, changes, effects.values()) : changes;
+  const statuses = statusWrites(state, drafts, effective, {
+    kind: "submission",
     writers: (device, path) => applied.get(device)?.writers.get(path),
     decisions: decisionFinder(state, drafts, changes, onDevices),
   });
+  const proposal = yield* proposalOf(state, {
+    drafts,
+    explanations: [...applied.values()].flatMap(({ explanations }) => explanations),
+    requests: new Map(read.map(([id, { request }]) => [id, request])),
+    writes: { services: effective.map(serviceWrite), definitions, statuses },
+    used: effective.flatMap((change) => (change.kind === "put" ? change.definition.name : [])),
+  });
   const { submitted = new Map(changes.flatMap((each) => (each.kind === "put" ? [[each.name, each.position]] : []))) } =
     options;
-  const broken = brokenDocuments(proposal.body.statuses, drafts, submitted, onDevices);
+  const broken = brokenDocuments(statuses, drafts, submitted, onDevices);
   if (broken.length > 0) return failure(broken);
   const repairOnly = read.flatMap(([id, { isRequested }]) => (isRequested || !repairs ? [] : id));
   return ok(repairOnly.length === 0 ? proposal : { ...proposal, repairOnly });
@@ -146,25 +150,25 @@ function effectiveChanges(
 ): readonly Change[] {
   const active = new Set([...effects].flatMap(({ services }) => services));
   return changes.filter((change) => {
-    const stored = state.services.get(change.name);
-    if (change.kind === "remove" || stored === undefined || active.has(change.name)) return true;
-    return !instancesEqual(stored, { ...change, targets: [...change.yields.keys()] });
+    if (change.kind === "remove" || active.has(change.name)) return true;
+    return !instancesEqual(state.services.get(change.name), { ...change, targets: [...change.yields.keys()] });
   });
 }
 
-interface Drafted extends Omit<SubmissionCause, "kind"> {
+interface Drafted {
   readonly drafts: ReadonlyMap<DeviceId, DeviceDraft>;
-  readonly changes: readonly Change[];
-  readonly definitions: readonly DefinitionWrite[];
   readonly explanations: readonly Explanation[];
   /** For each device to read. */
   readonly requests: ReadonlyMap<DeviceId, DeviceRequest>;
+  readonly writes: Pick<RevisionBody, "services" | "definitions" | "removedDefinitions" | "statuses">;
+  /** The names of other definitions that must stay as they are. */
+  readonly used?: readonly string[];
 }
 
 export function* proposalOf(state: DesiredState, drafted: Drafted): Steps<Proposal> {
-  const { drafts, changes, definitions, explanations, requests, writers, decisions } = drafted;
-  const statuses = statusWrites(state, drafts, changes, { kind: "submission", writers, decisions });
-  const names = [...new Set([...changes.map(({ name }) => name), ...statuses.map(({ service }) => service)])].sort();
+  const { drafts, explanations, requests, writes, used = [] } = drafted;
+  const { services, statuses, definitions, removedDefinitions = [] } = writes;
+  const names = [...new Set([...services.map(({ name }) => name), ...statuses.map(({ service }) => service)])].sort();
   const judged = new Map<DeviceId, Judged>();
   const written: DeviceDraft[] = [];
   const wishes: DeviceWish[] = [];
@@ -184,13 +188,12 @@ export function* proposalOf(state: DesiredState, drafted: Drafted): Steps<Propos
     body: {
       format: "tenure-revision/1",
       devices: yield* mapInSteps(written, (draft) => draft.writes()),
-      services: changes.map((change) => serviceWrite(change)),
+      ...writes,
       definitions: [...definitions].sort((a, b) => compareText(a.name, b.name)),
-      statuses,
       evidence: [],
       basis: yield* basisInSteps(state, judged, {
         services: names,
-        definitions: [...new Set([...definitions.map((each) => each.name), ...definitionNames(changes)])].sort(),
+        definitions: [...new Set([...definitions.map((each) => each.name), ...removedDefinitions, ...used])].sort(),
       }),
     },
   };
@@ -203,10 +206,6 @@ function dependenciesOf(change: Change): readonly SubmittedDependencies[] {
     all.filter((each) => each.relation === "depends").map((each) => ({ device, path: each.text, writer: each.writer })),
   );
   return [{ name, position, depends }];
-}
-
-function definitionNames(changes: readonly Change[]): readonly string[] {
-  return changes.filter((change) => change.kind === "put").map((change) => change.definition.name);
 }
 
 function serviceWrite(change: Change): ServiceWrite {

@@ -12,7 +12,7 @@ import { linkedNode } from "./link-index.ts";
 import type { Change } from "./change.ts";
 
 type Drafts = ReadonlyMap<DeviceId, DeviceDraft>;
-export type SubmissionCause = Extract<StatusCause, { readonly kind: "submission" }>;
+type SubmissionCause = Extract<StatusCause, { readonly kind: "submission" }>;
 
 export function statusWrites(
   state: DesiredState,

@@ -1,10 +1,10 @@
-import { type Result, failure, mapOk } from "../../model/diagnostic.ts";
+import { type Result, failure, ok } from "../../model/diagnostic.ts";
+import { withoutPauses } from "../../model/steps.ts";
 import { namesOf } from "../compile/device-results.ts";
 import type { DesiredState } from "../desired-state.ts";
 import { documentKind, documentLabel, ownName } from "../../plan/review/services/document-label.ts";
 import { documentUses, userNames } from "../review/document-users.ts";
-import { basisOf } from "./basis.ts";
-import { type Proposal, propose } from "./propose.ts";
+import { type Proposal, proposalOf } from "./propose.ts";
 
 export type RemoveDefinitionDiagnosticCode = "unknown-definition" | "definition-in-use";
 
@@ -35,11 +35,8 @@ export function removeDefinition(state: DesiredState, name: string, nesting: rea
       `${label} is nested in definition ${namesOf(nesting)}`,
       "remove it from their `definitions`, or remove these first: tenure definition remove NAME",
     );
-  const basis = basisOf(state, new Map(), { services: [], definitions: [name] });
-  return mapOk(propose(state, new Map(), [], []), (empty) => ({
-    ...empty,
-    body: { ...empty.body, removedDefinitions: [name], basis },
-  }));
+  const writes = { services: [], definitions: [], removedDefinitions: [name], statuses: [] };
+  return ok(withoutPauses(proposalOf(state, { drafts: new Map(), explanations: [], requests: new Map(), writes })));
 }
 
 function refusal(code: RemoveDefinitionDiagnosticCode, message: string, remedy: string): Result<never> {

@@ -8,32 +8,30 @@
  */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { compareText } from "../../model/compare-text.ts";
+import { appendTo } from "../../model/grouped.ts";
 import { itemsEqual } from "../../model/item.ts";
 import type { Schema } from "../../model/schema.ts";
+import { withoutPauses } from "../../model/steps.ts";
 import { itemValue } from "./draft/assert-yields.ts";
-import { basisOf } from "./basis.ts";
 import type {
-  DefinitionWrite,
   DesiredDevice,
   DesiredState,
   DeviceId,
   Inconsistency,
-  RevisionBody,
   ServiceLink,
   ServiceState,
   ServiceStatus,
   ServiceWrite,
   StatusWrite,
 } from "../desired-state.ts";
-import { type DeviceDraft, draftsOf, linksEqual, writtenPaths } from "./draft/device-draft.ts";
+import { type DeviceDraft, draftsOf, linksEqual } from "./draft/device-draft.ts";
 import type { Explanation } from "./explanation.ts";
-import { type Judged, judgedBy } from "./judged.ts";
 import { linkText } from "./link-index.ts";
-import { wishOf } from "./device-wish.ts";
-import type { Proposal } from "./propose.ts";
+import type { DeviceRequest } from "./device-wish.ts";
+import { type Proposal, proposalOf } from "./propose.ts";
 import { release } from "./draft/release.ts";
 import { retypeDevice, retypeWords } from "./retype.ts";
-import { judgedPaths, reasonsIn, servicesNear, statusOf, statusesEqual } from "../status.ts";
+import { reasonsIn, servicesNear, statusOf, statusesEqual } from "../status.ts";
 import { instancesEqual } from "./instance-differences.ts";
 import { documentsOf } from "../instance-details.ts";
 
@@ -84,52 +82,27 @@ export function rollback(request: RollbackRequest): Result<Proposal> {
     if (!now.devices.has(id) && isAskedFor(request, id))
       explanations.push({ kind: "left-alone", device: id, path: "/", name, reason: "removed" });
 
-  const definitions = definitionWrites(request, changed);
-  return ok(proposalOf(request, { changed, targets, drafts, definitions, explanations }));
+  const renames = renamesIn(changed);
+  const renamed = new Set([...renames].flat());
+  const requests = new Map<DeviceId, DeviceRequest>();
+  for (const [id, draft] of drafts) {
+    const { put, remove, putLinks, removeLinks } = draft.writes();
+    const isRelinked = [...putLinks, ...removeLinks].some(({ service }) => !renamed.has(service));
+    if (put.length + remove.length > 0 || isRelinked) requests.set(id, { asserted: put.map(({ item }) => item.path) });
+  }
+  const writes = {
+    services: changed.map((each) => serviceWrite(each, renames.get(each.name))),
+    ...definitionWrites(request, changed),
+    statuses: statusWrites(request, { changed, targets, drafts }),
+  };
+  const told = explanations.filter((each) => each.kind !== "relinked" || !renamed.has(each.service));
+  return ok(withoutPauses(proposalOf(now, { drafts, explanations: told, requests, writes, used: usedNames(changed) })));
 }
 
 interface Restored {
   readonly changed: readonly InstanceChange[];
   readonly targets: ReadonlyMap<DeviceId, DesiredDevice>;
   readonly drafts: ReadonlyMap<DeviceId, DeviceDraft>;
-  readonly definitions: { readonly put: readonly DefinitionWrite[]; readonly remove: readonly string[] };
-  readonly explanations: readonly Explanation[];
-}
-
-function proposalOf(request: RollbackRequest, restored: Restored): Proposal {
-  const { now } = request;
-  const { changed, drafts, definitions, explanations } = restored;
-  const statuses = statusWrites(request, restored);
-  const names = [...new Set([...changed.map((each) => each.name), ...statuses.map((each) => each.service)])].sort();
-  const writes = [];
-  const wishes = [];
-  const judged = new Map<DeviceId, Judged>();
-  for (const [id, draft] of drafts) {
-    const written = draft.writes();
-    const paths = writtenPaths(draft);
-    if (paths.length > 0) {
-      writes.push(written);
-      wishes.push(wishOf(draft, { asserted: written.put.map((each) => each.item.path) }));
-    }
-    const all = [...paths, ...judgedPaths(names, draft)];
-    if (all.length > 0) judged.set(id, judgedBy(draft, written, all));
-  }
-  const body: RevisionBody = {
-    format: "tenure-revision/1",
-    devices: writes,
-    services: changed.map(serviceWrite),
-    definitions: definitions.put,
-    ...(definitions.remove.length === 0 ? {} : { removedDefinitions: definitions.remove }),
-    statuses,
-    evidence: [],
-    basis: basisOf(now, judged, {
-      services: names,
-      definitions: [
-        ...new Set([...definitions.put.map((each) => each.name), ...definitions.remove, ...usedNames(changed)]),
-      ].sort(),
-    }),
-  };
-  return { body, explanations, wishes, devices: writes.map((each) => each.device) };
 }
 
 /* ---- instances ---- */
@@ -159,11 +132,7 @@ export function instanceChanges(
   return [...new Set([...before.keys(), ...after.keys()])]
     .sort()
     .map((name) => ({ name, before: before.get(name), after: after.get(name) }))
-    .filter((each) => !isSameInstance(each));
-}
-
-function isSameInstance({ before, after }: InstanceChange): boolean {
-  return before !== undefined && after !== undefined && instancesEqual(before, after);
+    .filter((each) => !each.after || !instancesEqual(each.before, each.after));
 }
 
 /** Ids of the devices on which it was or will be; sorted. */
@@ -202,10 +171,32 @@ function unreachable(change: InstanceChange, request: RollbackRequest): readonly
   ];
 }
 
-function serviceWrite({ name, after }: InstanceChange): ServiceWrite {
+/** An instance that returns is renamed from one that ends and has the same data. The present name, by the earlier one. */
+function renamesIn(changed: readonly InstanceChange[]): ReadonlyMap<string, string> {
+  const dataOf = ({ definition, parameters, targets, details }: ServiceState): string =>
+    JSON.stringify([definition.name, parameters, targets, details?.allocations]);
+  const ending = new Map<string, string[]>();
+  for (const { name, before, after } of changed) if (before && !after) appendTo(ending, dataOf(before), name);
+  const renames = new Map<string, string>();
+  for (const { name, before, after } of changed) {
+    const present = after && !before ? ending.get(dataOf(after))?.pop() : undefined;
+    if (present !== undefined) renames.set(name, present);
+  }
+  return renames;
+}
+
+function serviceWrite({ name, after }: InstanceChange, renamedFrom: string | undefined): ServiceWrite {
   if (after === undefined) return { kind: "remove", name };
   const { definition, parameters, targets, details } = after;
-  return { kind: "put", name, definition, parameters, targets, ...(details && { details }) };
+  return {
+    kind: "put",
+    name,
+    definition,
+    parameters,
+    targets,
+    ...(details && { details }),
+    ...(renamedFrom && { renamedFrom }),
+  };
 }
 
 function usedNames(changed: readonly InstanceChange[]): readonly string[] {
@@ -220,11 +211,10 @@ function definitionWrites({ now, then, devices }: RollbackRequest, changed: read
       const present = now.definitions.get(name);
       return devices === "all" ? present?.document !== document : present === undefined && needed.has(name);
     })
-    .map(({ name, version, document }) => ({ name, version, document }))
-    .sort((a, b) => compareText(a.name, b.name));
+    .map(({ name, version, document }) => ({ name, version, document }));
   const remove =
     devices === "all" ? [...now.definitions.keys()].filter((name) => !then.definitions.has(name)).sort() : [];
-  return { put, remove };
+  return { definitions: put, ...(remove.length > 0 && { removedDefinitions: remove }) };
 }
 
 /* ---- devices ---- */
@@ -356,6 +346,5 @@ function isSaid(status: ServiceStatus, present: ServiceState | undefined, how: "
 }
 
 function sameStatus(a: ServiceStatus, b: ServiceStatus): boolean {
-  if (statusesEqual(a, b)) return true;
-  return JSON.stringify(a) === JSON.stringify(b);
+  return statusesEqual(a, b) || JSON.stringify(a) === JSON.stringify(b);
 }

@@ -360,6 +360,19 @@ export function revert(now: Desired, before: Desired, after: Desired): Change {
   };
 }
 
+/** Law 6: a revert or rollback that only gives a service its earlier name needs no device. */
+export function withRenames(now: Desired, change: Change, { paused }: Inputs): Change {
+  const { services } = change.next;
+  let [renamed, { doubt }] = [now, change];
+  for (const [name, { output }] of Object.entries(services).filter(([each]) => !(each in now.services))) {
+    const ending = Object.keys(renamed.services).filter((each) => !(each in services));
+    if (ending.some((each) => paused.has(each))) doubt = "a paused service may be renamed";
+    const old = ending.find((each) => same(renamed.services[each]!.output, output));
+    if (old !== undefined) renamed = withName(renamed, old, name);
+  }
+  return { ...change, renamed, doubt };
+}
+
 /** Law 5: the pool's guard, which holds for every kind of change, when it is planned and when it is committed. */
 export function poolViolation(before: Desired, after: Desired, reserved: Table<string>): string | undefined {
   const holders = Object.entries(after.services).filter(([, { vlan }]) => vlan !== undefined);

@@ -1,4 +1,5 @@
 /** The scope of a submission. Its devices are known only after compiling, which contacts none of them. */
+import type { ProposalRequest } from "../../../contract/activities/plan.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type ScopedRole, scopeFor } from "../../../model/scoped-roles.ts";
 import type { Proposal } from "../../../services/ownership/propose.ts";
@@ -16,11 +17,7 @@ export function submitterScope(store: GraphStore, actor: string): readonly Scope
 
 export async function refuseOutOfScope(
   store: GraphStore,
-  {
-    submissionId,
-    actor,
-    scope,
-  }: { readonly submissionId: string; readonly actor: string; readonly scope?: readonly ScopedRole[] | undefined },
+  { submissionId, actor, scope }: ProposalRequest,
   { devices, body }: Proposal,
 ): Promise<void> {
   if (scope === undefined) return;

@@ -4,6 +4,7 @@ import { hasExpired } from "../../../plan/approval/approval-window.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { appliedDevices, committedRevision, planContents, planWindow } from "../stored-plan.ts";
+import { quarantineOf } from "../../transactions/quarantine.ts";
 import { storedRollout } from "../../transactions/rollout/stored-rollout.ts";
 import type { Rollout } from "../../../plan/rollout/rollout.ts";
 
@@ -80,9 +81,9 @@ async function blockedDevice(
   for (const id of devices) {
     const { name = id, state = "removed" } = (await store.device(id)) ?? {};
     if (state === "removed") return refusal("wrong-device", `${name} was removed after the plan was made`, refresh);
-    const quarantine = await store.condition({ kind: "device", id }, "Quarantined");
-    if (quarantine?.status === "true")
-      return refusal("quarantined", `${name} is quarantined: ${quarantine.message}`, `tenure device resolve ${name}`);
+    const quarantine = await quarantineOf(store, id);
+    if (quarantine !== undefined)
+      return refusal("quarantined", `${name} is quarantined: ${quarantine}`, `tenure device resolve ${name}`);
   }
   return undefined;
 }
