@@ -1,6 +1,7 @@
 /** Activities of a transaction: locks, the decision and device writes. */
 import type { RevisionLine } from "../api/history/views.ts";
 import type { LockLine } from "../api/system/views.ts";
+import type { Submission } from "../workflows.ts";
 import type { CheckTiming } from "../../plan/documents/health-check.ts";
 import type { DeviceReference } from "../device-reference.ts";
 import type { CommitClass } from "../../plan/device/profile/write-rules.ts";
@@ -67,7 +68,8 @@ export interface CommitRequest {
   readonly key: string;
   readonly actor: string;
   readonly cause: RevisionCause;
-  /** Of a recorded put. A plan's commit is read from the plan. */
+  /** Of a recorded change. That of a plan is read from the plan. Release 0.4 gave only its `commit`. */
+  readonly submission?: Submission | undefined;
   readonly commit?: PutCommit | undefined;
 }
 /** Why a revision exists. */

@@ -4,7 +4,7 @@ import { type Stored, count, described, text, texts } from "./fields.ts";
 
 /** `change`: the request is not known. `record`: desired state was changed without a plan. */
 const REVISION_KINDS = [
-  ...(["accept", "import", "put", "edit", "remove", "rollback", "revert"] as const),
+  ...(["accept", "import", "put", "edit", "remove", "rollback", "revert", "refresh"] as const),
   ...(["decommission", "record", "adopted", "rekey", "change"] as const),
 ];
 export type RevisionKind = (typeof REVISION_KINDS)[number];

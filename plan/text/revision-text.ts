@@ -11,6 +11,7 @@ const KIND_WORDS: Readonly<Partial<Record<RevisionKind, string>>> = {
   remove: "removal",
   rollback: "rollback",
   revert: "revert",
+  refresh: "service refresh",
   record: "recorded change",
 };
 

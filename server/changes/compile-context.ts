@@ -55,9 +55,3 @@ export function refusal(errors: readonly Diagnostic[]): RefusedError {
     errors,
   );
 }
-
-export function collect<T>(result: Result<T>, errors: Diagnostic[]): T | undefined {
-  if (result.kind === "ok") return result.value;
-  errors.push(...result.diagnostics);
-  return undefined;
-}

@@ -1,20 +1,20 @@
 /** What changed instances output before, where their stored links do not tell. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
-import { grouped } from "../../model/grouped.ts";
-import { type Value, sameText } from "../../model/value.ts";
+import { getOrCreate, grouped } from "../../model/grouped.ts";
+import { sameText } from "../../model/value.ts";
 import { revisionText } from "../../plan/text/revision-text.ts";
-import { type CompileOptions, type PreparedInstance } from "../../services/compile/prepare-instances.ts";
+import type { CompileOptions } from "../../services/compile/prepare-instances.ts";
 import { compileSubmission } from "../../services/compile/submission-stages.ts";
 import type { Yield } from "../../services/compile/yield.ts";
-import type { DesiredState, DeviceId, ServiceLink, ServiceState } from "../../services/desired-state.ts";
+import type { DesiredState, DeviceId, LinkKey, ServiceLink, ServiceState } from "../../services/desired-state.ts";
 import { recordedMetadata } from "../../services/inputs/input-log.ts";
 import { outdatedReasons } from "../../services/inputs/outdated.ts";
 import { ownedIn } from "../../services/ownership/apply-changes.ts";
 import { itemValue } from "../../services/ownership/draft/assert-yields.ts";
-import { linkedNode } from "../../services/ownership/link-index.ts";
+import { blocksOf, positionsOf } from "../../services/ownership/draft/placement.ts";
+import { linkText, linkedNode } from "../../services/ownership/link-index.ts";
 import type { PutInstance } from "../../services/ownership/propose.ts";
 import { Allocator } from "../../services/pools/allocator.ts";
-import { ok } from "../../model/diagnostic.ts";
 import { refusal } from "./compile-context.ts";
 import type { PutChoice } from "./put-choice.ts";
 import type { PutDocuments } from "./put-documents.ts";
@@ -31,10 +31,10 @@ export async function withEarlierOutput(
   puts: readonly PutInstance[],
   sources: Sources,
 ): Promise<readonly PutInstance[]> {
-  const repeated = await repeatedByResources(puts, sources);
   const result: PutInstance[] = [];
+  const unrecorded = unrecordedFinder(sources.state);
   for (const put of puts) {
-    const links = [...(repeated.get(put.name) ?? []), ...(await revertedLinks(put, sources))];
+    const links = [...(await storedOutput(put, sources, unrecorded)), ...(await revertedLinks(put, sources))];
     const reverted = sources.choice.reverted.get(put.name)?.decision.revision;
     result.push(links.length === 0 ? put : { ...put, reverted, earlier: grouped(links, ({ device }) => device) });
   }
@@ -44,10 +44,12 @@ export async function withEarlierOutput(
 /** The links of the put that was reverted. A node that the revert restored cannot stay without being in the document. */
 async function revertedLinks(put: PutInstance, { documents, choice }: Sources): Promise<readonly ServiceLink[]> {
   const revert = choice.reverted.get(put.name);
-  if (revert?.last === undefined) return [];
+  if (typeof revert?.last !== "object") return [];
   const { history, store, renames } = documents;
-  const then = await history.linksOf(revert.last.name, { revision: revert.at });
-  const known = new Set([...then.map(linkedNode), ...[...put.yields].flatMap(([id, all]) => all.map(nodeOn(id)))]);
+  const then = await history.linksOf(revert.last.name, { revision: revert.last.at });
+  if (revert.isRepaired) return then.filter(({ device }) => choice.repairs(put.name, device));
+  const stated = [...put.yields].flatMap(([device, all]) => all.map(({ text }) => ({ device, path: text })));
+  const known = new Set([...then, ...stated].map(linkedNode));
   const restored = ownedIn(await store.linksOf(renames.get(put.name) ?? put.name)).filter(
     (link) => !link.implied && !link.absent && !known.has(linkedNode(link)) && !put.waitingOn?.has(link.device),
   );
@@ -64,93 +66,60 @@ async function revertedLinks(put: PutInstance, { documents, choice }: Sources): 
   return then;
 }
 
-const nodeOn =
-  (device: DeviceId) =>
-  ({ text }: Yield): string =>
-    linkedNode({ device, path: text });
-
 const MAPPING_INPUTS: readonly string[] = ["vendor-document", "provider-config"];
 
-/**
- * A resource outputs some nodes only where the device differs, such as `enabled` once a peer was shut down. If the stored
- * document would now output such a node too, the change of the document did not ask for it.
- */
-async function repeatedByResources(
-  puts: readonly PutInstance[],
+/** If a changed instance has an output that no link records, its stored document is compiled too. What both output is no request. */
+async function storedOutput(
+  { name, yields }: PutInstance,
   { documents: { store, stored, renames }, choice, state, options }: Sources,
-): Promise<ReadonlyMap<string, readonly ServiceLink[]>> {
-  const relations = new Set<string>(
-    [...state.devices.values()].flatMap(({ links }) =>
-      links.map((link) => `${link.service} ${linkedNode(link)} ${link.relation}`),
-    ),
-  );
-  const overwrites = (
-    service: string,
-    device: DeviceId,
-    { text, value, absent, exclusive, relation }: Yield,
-  ): boolean => {
-    const key = `${service} ${linkedNode({ device, path: text })}`;
-    if (relation !== "owns" || exclusive !== undefined || relations.has(`${key} owns`)) return false;
-    const item = state.devices.get(device)?.items.get(text)?.item;
-    return item ? absent === true || differs(itemValue(item), value) : relations.has(`${key} depends`);
-  };
-  const services = new Map<string, ServiceState>();
-  const prepared: PreparedInstance[] = [];
-  for (const { name, yields } of puts) {
-    const service = stored.get(name);
-    if (service?.details?.resources === undefined) continue;
-    const former = { ...service, name: renames.get(name) ?? name };
-    const devices = service.targets.filter(
-      (id) => !choice.repairs(name, id) && yields.get(id)?.some((each) => overwrites(former.name, id, each)),
-    );
-    if (
-      devices.length === 0 ||
-      outdatedReasons(service, choice.inputs).some(({ kind }) => MAPPING_INPUTS.includes(kind))
-    )
-      continue;
-    const result = await preparedAsStored(
-      store,
-      former,
-      devices.flatMap((id) => state.devices.get(id)?.name ?? []),
-    );
-    prepared.push(...(result.kind === "ok" ? result.value : []));
-    services.set(former.name, former);
-  }
-  if (prepared.length === 0) return new Map();
-  const pools = options.allocator?.pools ?? new Map();
-  const compiled = await compileSubmission(prepared, {
+  unrecorded: Unrecorded,
+): Promise<readonly ServiceLink[]> {
+  const service = stored.get(name);
+  if (service === undefined) return [];
+  const former = { ...service, name: renames.get(name) ?? name };
+  const devices = service.targets
+    .filter((id) => !choice.repairs(name, id) && unrecorded(former, id, yields.get(id) ?? []).length > 0)
+    .flatMap((id) => state.devices.get(id)?.name ?? []);
+  if (devices.length === 0 || outdatedReasons(service, choice.inputs).some(({ kind }) => MAPPING_INPUTS.includes(kind)))
+    return [];
+  const prepared = await preparedAsStored(store, former, devices);
+  const recorded = new Map(service.details?.inputs?.metadata?.map((each) => [each.device, each]));
+  const compiled = await compileSubmission(prepared.kind === "ok" ? prepared.value : [], {
     ...options,
-    allocator: new Allocator({ pools, services: [...services.values()], usesOf: () => ok([]) }),
-    metadataOf: (service, { id, metadata }) =>
-      recordedMetadata(
-        metadata,
-        services.get(service)?.details?.inputs?.metadata?.find(({ device }) => device === id),
-      ),
+    allocator: new Allocator({ pools: options.allocator?.pools ?? new Map(), services: [former] }),
+    metadataOf: ({ id, metadata }) => recordedMetadata(metadata, recorded.get(id)),
   });
-  const names = new Map([...renames].map(([name, old]) => [old, name]));
-  return new Map(
-    (compiled.kind === "ok" ? compiled.value : []).map(({ name, yields }) => [
-      names.get(name) ?? name,
-      [...yields].flatMap(([id, all]) => all.flatMap((each) => (overwrites(name, id, each) ? linkOf(id, each) : []))),
-    ]),
-  );
+  const [put] = compiled.kind === "ok" ? compiled.value : [];
+  return [...(put?.yields ?? [])].flatMap(([id, all]) => unrecorded(former, id, all));
 }
 
-function differs(present: Value | undefined, wanted: Value | undefined): boolean {
-  return present !== undefined && wanted !== undefined && !sameText(present, wanted);
-}
+type Unrecorded = (service: ServiceState, device: DeviceId, yields: readonly Yield[]) => readonly ServiceLink[];
 
-function linkOf(device: DeviceId, { service, text: path, relation, value, absent, onRemove }: Yield): ServiceLink {
-  return {
-    service,
-    device,
-    path,
-    relation,
-    value,
-    absent,
-    onRemove,
-    scope: "node",
-    existedBefore: undefined,
-    implied: false,
+/**
+ * A resource outputs some nodes only where the device differs, such as `enabled` once a peer was shut down. Before
+ * release 0.5, links did not record the order of listed entries.
+ */
+function unrecordedFinder({ devices }: DesiredState): Unrecorded {
+  const indexes = new Map<DeviceId, ReadonlyMap<string, ServiceLink>>();
+  const indexOf = (device: DeviceId): ReadonlyMap<string, ServiceLink> =>
+    getOrCreate(indexes, device, () => new Map(devices.get(device)?.links.map((link) => [linkText(link), link])));
+  return ({ name: service, details }, device, yields) => {
+    const positions = new Map(blocksOf(yields).flatMap((block) => [...positionsOf(block)]));
+    const isUnrecorded = ({ text: path, value, absent, exclusive }: Yield): boolean => {
+      const link = (relation: LinkKey["relation"]): ServiceLink | undefined =>
+        indexOf(device).get(linkText({ service, relation, path }));
+      if (positions.has(path) && link("owns") !== undefined) return link("owns")?.insert === undefined;
+      if (details?.resources === undefined || exclusive !== undefined || link("owns") !== undefined) return false;
+      const item = devices.get(device)?.items.get(path)?.item;
+      if (item === undefined) return link("depends") !== undefined;
+      const present = itemValue(item);
+      return absent === true || (present !== undefined && value !== undefined && !sameText(present, value));
+    };
+    return ownedIn(yields)
+      .filter(isUnrecorded)
+      .map(({ text: path, relation, value, absent, onRemove }) => ({
+        ...{ service, device, path, relation, value, absent, onRemove, insert: positions.get(path) },
+        ...{ scope: "node", existedBefore: undefined, implied: false },
+      }));
   };
 }

@@ -4,7 +4,7 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { ScopedRole } from "../../model/scoped-roles.ts";
 import type { Difference } from "../../plan/documents/difference.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
-import { withOrigins } from "../../services/documents/origins.ts";
+import { originFinder } from "../../services/documents/origins.ts";
 import { type PresentInputs, presentInputs } from "../../services/inputs/outdated.ts";
 import {
   type SubmittedInstance,
@@ -45,8 +45,8 @@ interface Choice {
   /** Their output stays as it is, but their name, place or other details change. */
   readonly restated: PutInstance[];
   readonly removed: string[];
-  /** The compiled instances whose last put was reverted and stays so. */
-  readonly reverted: Map<string, RevertedPut>;
+  /** The compiled instances whose last put was reverted. */
+  readonly reverted: Map<string, RevertedPut & { readonly isRepaired: boolean }>;
   /** With device ids, not names. */
   readonly notCorrected: Difference[];
   readonly undone: Difference[];
@@ -58,7 +58,7 @@ export async function chooseChanges(documents: PutDocuments, terms: PutTerms): P
   const isRepaired = repairTest(documents);
   const revertOf = revertFinder(documents);
   const choice: Choice = { compiled: [], restated: [], removed: [], reverted: new Map(), notCorrected: [], undone: [] };
-  const unchanged: PutInstance[] = [];
+  const placeOf = originFinder(submission, stored);
   const note = (list: Difference[], service: string, { decision }: RevertedPut): void => {
     list.push({ service, reason: "revert", decision });
   };
@@ -68,34 +68,37 @@ export async function chooseChanges(documents: PutDocuments, terms: PutTerms): P
     const isSame = service !== undefined && hasSameOutput(each, service, inputs);
     const isPaused = service?.paused === true && hasSameDocument(each, service);
     if (isPaused && !isSame) choice.notCorrected.push({ service: name, reason: "paused" });
-    const former = renames.get(name);
-    const revert = (isSame || isPaused) && !former ? undefined : await revertOf(name, former);
+    const [former, place] = [renames.get(name), placeOf(each.written)];
+    // The rename may itself be what was reverted.
+    const revert =
+      (isSame || isPaused) && !former
+        ? undefined
+        : ((await revertOf(name, place.origin)) ?? (former === undefined ? undefined : await revertOf(former)));
     const isKept = isPaused || (isSame && !isRepaired(name) && !revert && !(await mayChange(documents, service)));
     if (service && isKept) {
-      unchanged.push(restated(each, service));
+      const put = restated(each, service, place);
+      if (former || !instancesEqual(service, { ...put, targets: service.targets })) choice.restated.push(put);
       continue;
     }
-    const isLastPut = revert?.last?.name === name && hasSameOutput(each, revert.last, inputs);
-    // A new description, team or `onRemove` is stored, but does not bring back a removed service.
-    if (isLastPut && !isRepaired(name) && (!service || hasSameSettings(each, revert.last))) {
+    const { last = "removed" } = revert ?? {};
+    const isLastPut = typeof last === "object" && last.name === name && hasSameOutput(each, last, inputs);
+    // A new origin, description, team or `onRemove` is stored, but does not bring back a removed service.
+    const hasMoved = !former && place.origin !== service?.details?.origin;
+    const isLeftOut = isLastPut && (!service || (hasSameSettings(each, last) && !hasMoved));
+    if (revert && (isLeftOut || last === "unknown") && !isRepaired(name)) {
       note(choice.notCorrected, name, revert);
       continue;
     }
     choice.compiled.push(each);
-    if (revert?.last === undefined) continue;
-    if (service && !isRepaired(name)) choice.reverted.set(name, revert);
-    else note(choice.undone, name, revert);
+    if (revert === undefined || last === "removed") continue;
+    if (service) choice.reverted.set(name, { ...revert, isRepaired: isRepaired(name) });
+    if (!service || isRepaired(name)) note(choice.undone, name, revert);
   }
   for (const name of documents.pruned) {
     const revert = await revertOf(name);
-    const isRestored = revert !== undefined && revert.last === undefined;
+    const isRestored = revert !== undefined && typeof revert.last !== "object";
     if (isRestored) note(isRepaired(name) ? choice.undone : choice.notCorrected, name, revert);
     if (!isRestored || isRepaired(name)) choice.removed.push(name);
-  }
-  for (const put of withOrigins(submission, unchanged, stored)) {
-    const service = stored.get(put.name);
-    const isStored = service && instancesEqual(service, { ...put, targets: service.targets });
-    if (isStored !== true || renames.has(put.name)) choice.restated.push(put);
   }
   return { ...choice, ...(await chooseRepairs(documents, terms, isRepaired, choice.notCorrected)), inputs };
 }

@@ -24,7 +24,7 @@ import { exportedInstanceText } from "../services/lifecycle/export-services.ts";
 import { readPresentInputs } from "../services/lifecycle/outdated-services.ts";
 import { storedInstanceText } from "../services/lifecycle/stored-instance.ts";
 import { readFiles } from "../services/read-files.ts";
-import { type CompileContext, collect, orRefuse, refusal } from "./compile-context.ts";
+import { type CompileContext, orRefuse, refusal } from "./compile-context.ts";
 import { definitionLibrary, definitionWrites, withOwnDocument } from "./put-definitions.ts";
 import { refuseNotImported, unknownTargets, withoutDecommissioned } from "./put-targets.ts";
 
@@ -65,21 +65,18 @@ export async function readDocuments(context: CompileContext, submission: Submiss
   const renames = orRefuse(pending);
   const stored = withNewNames(services, renames);
 
-  const errors: Diagnostic[] = [];
-  const targeted = live.instances.flatMap((each) => {
-    const result = submission.refresh
-      ? refreshedTargets(each, present)
-      : submittedTargets(each, stored.get(each.name), present);
-    return collect(result, errors) ?? [];
-  });
+  const expanded = live.instances.map((each) =>
+    submission.refresh ? refreshedTargets(each, present) : submittedTargets(each, stored.get(each.name), present),
+  );
+  const targeted = expanded.flatMap((result) => (result.kind === "ok" ? result.value : []));
   const prepared = await prepareSubmission(targeted, await definitionLibrary(store, definitions, [...stored.values()]));
-  errors.push(...errorsOf(prepared), ...(await unknownTargets(store, targeted)));
+  const errors = [...[...expanded, prepared].flatMap(errorsOf), ...(await unknownTargets(store, targeted))];
   if (errors.length > 0) throw refusal(sortNaturally(errors, ({ places }) => places.map(formatPlace).join()));
   const records = await store.devices();
   const ids = new Map(records.map(({ name, id }) => [name, id]));
   refuseNotImported(targeted, (name) => present.isImported(ids.get(name) ?? ""));
   const pruned = prunedInstances(submission, all, [...stored.values()]);
-  const skipped = skippedInstanceErrors(submission, pruned, [...stored.values()]);
+  const skipped = skippedInstanceErrors(submission, pruned);
   if (skipped.length > 0) throw refusal(skipped);
   const writes = await definitionWrites(store, definitions);
   await refuseInvalidRules(context, definitions, writes);

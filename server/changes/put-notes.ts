@@ -1,17 +1,17 @@
 /** The last stage of a put: what its plan says besides the changes. */
 import { compareText } from "../../model/compare-text.ts";
 import { formatPlace } from "../../model/diagnostic.ts";
-import { grouped } from "../../model/grouped.ts";
+import { getOrCreate, grouped } from "../../model/grouped.ts";
 import { isWithin, listPathText, parentPathText, subtreeRoots } from "../../model/path.ts";
 import type { Difference } from "../../plan/documents/difference.ts";
 import { valueToJson } from "../../plan/documents/node-json.ts";
-import type { RevisionFacts } from "../../plan/documents/revision-facts.ts";
-import type { Inconsistency } from "../../services/desired-state.ts";
+import type { DeviceId, Inconsistency } from "../../services/desired-state.ts";
+import { overridesOf } from "../../services/overrides/overrides.ts";
 import { requirementText } from "../../services/ownership/draft/list-order.ts";
 import { linkedNode } from "../../services/ownership/link-index.ts";
 import type { Proposal } from "../../services/ownership/propose.ts";
 import { reasonsIn } from "../../services/status.ts";
-import { revisionFacts } from "../history/revision-facts.ts";
+import { revisionsFacts } from "../history/revision-facts.ts";
 import type { CompiledSubmission } from "./compile-context.ts";
 import type { PutChoice } from "./put-choice.ts";
 import type { PutDocuments } from "./put-documents.ts";
@@ -61,26 +61,22 @@ function overrides(
   { body }: Proposal,
 ): { readonly left: readonly Override[]; readonly undone: readonly Override[] } {
   const statuses = new Map(body.statuses.map(({ service, status }) => [service, status]));
-  const written = new Set(
-    body.devices.flatMap(({ device, put, remove }) =>
-      [...put.map(({ item }) => item.path), ...remove]
-        .flatMap(subtreeRoots)
-        .map((path) => linkedNode({ device, path })),
-    ),
-  );
+  const writes = new Map(body.devices.map((each) => [each.device, each]));
+  const written = new Map<DeviceId, ReadonlySet<string>>();
+  const isWritten = ({ device, path, insert }: Inconsistency): boolean =>
+    getOrCreate(written, device, () => {
+      const { put = [], remove = [] } = writes.get(device) ?? {};
+      return new Set([...put.map(({ item }) => item.path), ...remove].flatMap(subtreeRoots));
+    }).has(insert ? listPathText(path) : path);
   const lists = instances.map(({ written: { name: service } }) => {
-    const before = reasonsIn(stored.get(service)?.status).filter(({ when }) => when === undefined);
-    const after = statuses.has(service) ? reasonsIn(statuses.get(service)) : before;
-    const staying = new Set(after.map(linkedNode));
-    const isWritten = ({ device, path, insert }: Inconsistency): boolean =>
-      written.has(linkedNode({ device, path: insert ? listPathText(path) : path }));
+    const { status: before = { kind: "consistent" } as const, revision = 0 } = stored.get(service) ?? {};
+    const status = statuses.get(service) ?? before;
+    const staying = new Set(reasonsIn(status).map(linkedNode));
     const named = (reason: Inconsistency): Override => ({ ...reason, service });
-    // What the service's own put left unmet is no override.
-    const ownPut = reverted.has(service) ? undefined : stored.get(service)?.revision;
-    return {
-      left: after.filter(({ revision }) => revision !== 0 && revision !== ownPut).map(named),
-      undone: before.filter((each) => !staying.has(linkedNode(each)) && isWritten(each)).map(named),
-    };
+    // A revert counts as the service's last put, and its nodes become overrides now.
+    const left = overridesOf({ status, revision: reverted.has(service) ? 0 : revision });
+    const ended = reasonsIn(before).filter((each) => each.when === undefined && !staying.has(linkedNode(each)));
+    return { left: left.filter((each) => each.revision !== 0).map(named), undone: ended.filter(isWritten).map(named) };
   });
   return { left: lists.flatMap(({ left }) => left), undone: lists.flatMap(({ undone }) => undone) };
 }
@@ -88,17 +84,16 @@ function overrides(
 /** A deleted entry stands for its nodes. */
 async function described({ history }: PutDocuments, all: readonly Override[]): Promise<readonly Difference[]> {
   const differences: Difference[] = [];
-  const facts = new Map<number, RevisionFacts>();
+  const revisions = all.map(({ revision }) => revision);
+  const facts = await revisionsFacts(history, revisions);
   for (const group of grouped(all, ({ service, device, revision }) => `${service} ${device} ${revision}`).values()) {
     const missing = new Set(group.flatMap(({ path, reason }) => (reason === "missing" ? path : [])));
     const tops = group.filter(({ path }) => !isWithin(parentPathText(path), missing));
     for (const [index, override] of tops.slice(0, SHOWN_NODES).entries()) {
       const { service, device, path, required, found, revision } = override;
-      const decision = facts.get(revision) ?? (await revisionFacts(history, revision));
-      facts.set(revision, decision);
       const requirement = requirementText(override) ?? (required === undefined ? "present" : undefined);
       differences.push({
-        ...{ service, reason: "override", devices: [device], path, decision },
+        ...{ service, reason: "override", devices: [device], path, decision: facts.get(revision) ?? { revision } },
         ...(requirement !== undefined && { requirement }),
         ...(required && { required: valueToJson(required) }),
         ...(found && { found: valueToJson(found) }),

@@ -3,7 +3,7 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import { failure, ok } from "../../model/diagnostic.ts";
 import type { DefinitionDocument } from "../../services/documents/document-types.ts";
-import { Allocator, type KnownPool } from "../../services/pools/allocator.ts";
+import type { KnownPool, PoolSources } from "../../services/pools/allocator.ts";
 import { type Holder, holdingsOf } from "../../services/pools/holdings.ts";
 import { overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
 import type { Change } from "../../services/ownership/propose.ts";
@@ -19,16 +19,14 @@ interface PoolUsers {
   readonly used: readonly DefinitionDocument[];
   /** It may compile stored instances that wait. */
   readonly retries: boolean;
-  /** Every stored service, under the name that it has after the put. */
-  readonly services: readonly Holder[];
 }
 
 /** Refuses pools that overlap, or whose `inUse` paths no device has. */
-export async function allocatorFor(
+export async function poolSources(
   context: CompileContext,
   store: DesiredNow,
-  { given, used, retries, services }: PoolUsers,
-): Promise<Allocator> {
+  { given, used, retries }: PoolUsers,
+): Promise<Omit<PoolSources, "services">> {
   const stored = await storedPools(store, await store.definitions());
   const changed = given.flatMap(({ pool, version, json }) =>
     pool === undefined ? [] : [{ ...pool, version, document: digestOf(canonicalText(json as object)) }],
@@ -47,16 +45,15 @@ export async function allocatorFor(
     ...written.flatMap(({ name }) => usage.get(name)?.errors ?? []),
   ];
   if (errors.length > 0) throw refusal(errors);
-  return new Allocator({
+  return {
     pools,
-    services,
     reserved: allocates && pools.size > 0 ? await reservedValues(context.store) : [],
     usesOf: ({ name }) => {
       const found = usage.get(name);
       if (found === undefined) throw new RangeError(`the inUse paths of pool ${name} were not read`);
       return found.errors.length === 0 ? ok(found.uses) : failure(found.errors);
     },
-  });
+  };
 }
 
 function mayAllocate({ nested, json }: DefinitionDocument): boolean {
@@ -64,7 +61,11 @@ function mayAllocate({ nested, json }: DefinitionDocument): boolean {
 }
 
 /** Refuses a put after which a pool lacks a value that is held. */
-export function refuseShrunkPools({ pools }: Allocator, stored: readonly Holder[], changes: readonly Change[]): void {
+export function refuseShrunkPools(
+  { pools }: Pick<PoolSources, "pools">,
+  stored: readonly Holder[],
+  changes: readonly Change[],
+): void {
   if (pools.size === 0) return;
   const after = new Map<string, Holder>([...stored, ...changes].map((each) => [each.name, each]));
   const errors = shrinkErrors([...pools.values()], holdingsOf(after.values()));

@@ -14,6 +14,7 @@ import { withOrigins } from "../../services/documents/origins.ts";
 import { writtenTargets } from "../../services/nested/nested-targets.ts";
 import { definitionsIn } from "../../services/nested/parts.ts";
 import { type Change, type PutInstance, proposeInSteps } from "../../services/ownership/propose.ts";
+import { Allocator } from "../../services/pools/allocator.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
 import { literalWarnings } from "../services/service-secrets.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
@@ -23,7 +24,8 @@ import { type PutChoice, type PutTerms, chooseChanges } from "./put-choice.ts";
 import { withNestedBasis } from "./put-definitions.ts";
 import { type PutDocuments, readDocuments } from "./put-documents.ts";
 import { putNotes } from "./put-notes.ts";
-import { allocatorFor, refuseShrunkPools } from "./put-pools.ts";
+import { poolSources, refuseShrunkPools } from "./put-pools.ts";
+import { holdersAfterSplits } from "./put-splits.ts";
 import { targetFinder } from "./put-targets.ts";
 import { providerConfigs } from "./resources/provider-configs.ts";
 import { includableServices } from "./resources/retry-options.ts";
@@ -69,27 +71,27 @@ async function compileChanges(
     [...devices, ...choice.alsoRead],
     [...names, ...others].map((name) => renames.get(name) ?? name),
   );
-  const allocator = await allocatorFor(context, store, {
-    given: definitions,
-    used: prepared.map(({ definition }) => definition),
-    retries: waiting.length > 0 || submission.retry !== undefined,
-    services: [...stored.values()],
-  });
-  const options: CompileOptions = {
-    allocator,
+  const targets: CompileOptions = {
     targetOf: targetFinder(context, records, state, await schemasFor(context, state)),
     canonicalText: (json) => canonicalText(json as object),
     breathe: () => setImmediate(),
     providerConfigs: await providerConfigs(store, definitions),
   };
+  const sources = await poolSources(context, store, {
+    given: definitions,
+    used: prepared.map(({ definition }) => definition),
+    retries: waiting.length > 0 || submission.retry !== undefined,
+  });
+  const services = await holdersAfterSplits(stored, choice.compiled, targets, sources.pools);
+  const options = { ...targets, allocator: new Allocator({ ...sources, services }) };
   const removal = (name: string): Change => ({ kind: "remove", name });
   const formerNames = (puts: readonly string[]): readonly string[] => puts.flatMap((name) => renames.get(name) ?? []);
   const alongside = [...choice.removed, ...formerNames(names)].map(removal);
-  const sources = {
+  const inputs = {
     written: choice.compiled.map(({ written }) => written),
     definitions: [...choice.inputs.definitions.values()],
   };
-  const outputs = orRefuse(await compileSubmission(prepared, { ...options, alongside }, sources));
+  const outputs = orRefuse(await compileSubmission(prepared, { ...options, alongside }, inputs));
   const puts = await withEarlierOutput(withOrigins(submission, outputs, stored), { documents, choice, state, options });
   const given = [...puts, ...choice.restated];
   const removals = [...choice.removed, ...formerNames(given.map(({ name }) => name))].map(removal);
@@ -99,7 +101,7 @@ async function compileChanges(
     only: submission.retry ?? (await includableServices(context.store, waiting, roles)),
   });
   const changes = [...given.map((put) => ({ ...put, renamedFrom: renames.get(put.name) })), ...retried, ...removals];
-  refuseShrunkPools(allocator, await store.services(), changes);
+  refuseShrunkPools(sources, await store.services(), changes);
   const warnings = [
     ...literalWarnings(state, [...puts, ...retried]),
     ...waitingWarnings(state, [...puts, ...retried]),

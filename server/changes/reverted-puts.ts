@@ -1,6 +1,6 @@
 /**
  * A revert or rollback also takes a service's stored document back, but not its file. So the file is compared with the
- * document that was put last, which the history has. If that was pruned, the file counts as changed.
+ * document that was put last, which the history has.
  */
 import type { SubmissionDocument } from "../../contract/documents.ts";
 import { PlanState } from "../../contract/plan-state.ts";
@@ -10,100 +10,114 @@ import type { GraphStore } from "../../graph/store.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { RevisionFacts } from "../../plan/documents/revision-facts.ts";
 import type { ServiceState } from "../../services/desired-state.ts";
-import { type SubmittedFiles, isSubmitted } from "../../services/documents/origins.ts";
+import { isSubmitted } from "../../services/documents/origins.ts";
 import { revisionFacts } from "../history/revision-facts.ts";
 import { readHeader } from "../plans/plan-document.ts";
-import { planContents } from "../plans/stored-plan.ts";
+import { committedRevision, planContents, revisionBody } from "../plans/stored-plan.ts";
 import { readFiles } from "../services/read-files.ts";
 import type { DocumentSources } from "./put-documents.ts";
 
 export interface RevertedPut {
   readonly decision: RevisionFacts;
-  /** The service as it was last put, and a revision at which it was so. Undefined if it was last removed. */
-  readonly last: ServiceState | undefined;
-  readonly at: number;
+  /** The service as it was last put, and a revision at which it was so. `unknown`: the history was pruned. */
+  readonly last: (ServiceState & { readonly at: number }) | "removed" | "unknown";
 }
 
 /** These write a service without a new document. */
 const REVERTS: readonly RevisionFacts["kind"][] = ["revert", "rollback"];
 const NEUTRAL: readonly RevisionFacts["kind"][] = ["decommission", "rekey"];
 
-type Finder = (name: string, former?: string) => Promise<RevertedPut | undefined>;
+/** `origin` is that of the service's file, in case the service does not exist. */
+type Finder = (name: string, origin?: string) => Promise<RevertedPut | undefined>;
 
-/** The rename from `former` may itself be what was reverted. */
-export function revertFinder(sources: DocumentSources): Finder {
-  const { history, store } = sources;
+export function revertFinder({ history, store }: DocumentSources): Finder {
   const facts = new Map<number, Promise<RevisionFacts>>();
   const versions = new Map<number | undefined, Promise<ReadonlyMap<string, ServiceState>>>();
   const ends = new Map<number | undefined, Promise<ReadonlyMap<string, number>>>();
   const servicesAt = async (revision: number | undefined): Promise<ReadonlyMap<string, ServiceState>> =>
     new Map((await (revision ? history.services({ revision }) : store.services())).map((each) => [each.name, each]));
-  const lastListed = lastListing(sources);
-  const find: Finder = async (name) => {
+  const standing = standingReverts(history);
+  return async (name, origin) => {
+    const first = (await history.prunedAt())?.revision ?? 0;
     let decision: RevisionFacts | undefined;
-    let origin: string | undefined;
-    for (let at: number | undefined; ; ) {
+    for (let at: number | undefined; at === undefined || at >= first; ) {
       const revision = at;
       const last = revision === 0 ? undefined : (await getOrCreate(versions, at, () => servicesAt(revision))).get(name);
       const written =
         last?.revision ?? (await getOrCreate(ends, at, () => history.serviceEnds({ revision }))).get(name);
       const cause = written ? await getOrCreate(facts, written, () => revisionFacts(history, written)) : undefined;
       origin = last?.details?.origin ?? origin;
-      if (cause === undefined || ![...REVERTS, ...NEUTRAL].includes(cause.kind)) {
-        const revert = decision && at ? { decision, last, at } : undefined;
-        return revert && (await lastListed(name, origin, revert)) ? revert : undefined;
+      if (cause === undefined && decision === undefined && first > 0) break;
+      // A refresh does not end a revert. Without one, there may be many refreshes to go through.
+      const isNeutral = cause?.kind === "refresh" ? !decision && (await standing(name, origin)) : false;
+      if (cause === undefined || !(isNeutral || [...REVERTS, ...NEUTRAL].includes(cause.kind))) {
+        if (!decision || !at || !(await standing(name, origin, decision))) return undefined;
+        return { decision, last: last ? { ...last, at } : "removed" };
       }
       if (REVERTS.includes(cause.kind)) decision ??= cause;
       at = cause.revision - 1;
-      if (at < ((await history.prunedAt())?.revision ?? 0)) return undefined;
     }
+    decision = await standing(name, origin, decision);
+    return decision && { decision, last: "unknown" };
   };
-  return async (name, former) => (await find(name)) ?? (former === undefined ? undefined : find(former));
 }
 
-/** False once a put of the origin found that the file agrees with the revert. A later difference is a new request. */
-function lastListing({
-  history,
-}: DocumentSources): (name: string, origin: string | undefined, revert: RevertedPut) => Promise<boolean> {
+/**
+ * Asks the applied plans, newest first, which revert of a service stands. None does once a put of the origin found that
+ * the file agrees with it: a later difference is a new request.
+ */
+function standingReverts(
+  history: GraphStore,
+): (name: string, origin: string | undefined, known?: RevisionFacts) => Promise<RevisionFacts | undefined> {
   let applied: Promise<readonly PlanView[]> | undefined;
-  const puts = new Map<string, Promise<LaterPut | undefined>>();
-  return async (name, origin, { decision: { time = "" }, last }) => {
+  const plans = new Map<PlanView, Promise<AppliedPlan | undefined>>();
+  return async (name, origin, known) => {
+    if (origin === undefined) return known;
     applied ??= history
       .plans([PlanState.applied, PlanState.partial])
-      .then((plans) => [...plans].sort((a, b) => b.opened.localeCompare(a.opened)));
-    for (const { plan, opened } of await applied) {
-      if (opened <= time) break;
-      const put = await getOrCreate(puts, plan.plan, () => laterPut(history, plan));
-      // Without `prune`, a put does not look at a service whose file is still deleted.
-      if (put && isSubmitted(put.files, origin) && (last ?? put.hasSeen(name))) return put.listed.has(name);
+      .then((all) => [...all].sort((a, b) => b.opened.localeCompare(a.opened)));
+    for (const view of await applied) {
+      if (view.opened <= (known?.time ?? "")) break;
+      const plan = await getOrCreate(plans, view, () => appliedPlan(history, view));
+      if (plan?.reverts.has(name)) return known ?? plan.reverts.get(name);
+      if (plan?.covers(origin) && (known === undefined || (await plan.hasSeen(name)))) return undefined;
     }
-    return true;
+    return known;
   };
 }
 
-interface LaterPut {
-  readonly files: SubmittedFiles;
-  readonly hasSeen: (service: string) => boolean;
-  /** The services that it left as they were, although their documents differ. */
-  readonly listed: ReadonlySet<string>;
+interface AppliedPlan {
+  /** The services that it reverted, or left as they were although their documents differ. */
+  readonly reverts: ReadonlyMap<string, RevisionFacts | undefined>;
+  readonly covers: (origin: string) => boolean;
+  /** Without `prune`, a put does not look at a service whose file is deleted. */
+  readonly hasSeen: (service: string) => Promise<boolean>;
 }
 
-async function laterPut(history: GraphStore, plan: PlanView["plan"]): Promise<LaterPut | undefined> {
-  const { submission } = await planContents(history, plan);
-  if (submission?.kind !== "put") return undefined;
-  const read = (digest: string): Promise<string> => history.documents.getText(digest);
-  const files = await readFormat<SubmissionDocument>(read, submission.document, "tenure-submission/1");
-  const { notCorrected = [] } = await readHeader(history, plan.digest);
-  let defined: ReadonlySet<string> | undefined;
-  const names = (): ReadonlySet<string> => {
-    const parsed = readFiles(files.files);
+async function appliedPlan(history: GraphStore, view: PlanView): Promise<AppliedPlan | undefined> {
+  const { submission } = await planContents(history, view.plan);
+  if (submission?.kind !== "put") {
+    const revision =
+      submission && REVERTS.some((kind) => kind === submission.kind) && (await committedRevision(history, view));
+    if (!revision) return undefined;
+    const [body, decision] = [await revisionBody(history, view.plan.body), await revisionFacts(history, revision)];
+    const reverts = new Map(body?.services.map(({ name }) => [name, decision]));
+    return { reverts, covers: () => false, hasSeen: () => Promise.resolve(false) };
+  }
+  // Read again when needed, because the files of many plans may not fit in memory.
+  const read = (): Promise<SubmissionDocument> =>
+    readFormat((digest) => history.documents.getText(digest), submission.document, "tenure-submission/1");
+  const { directories, prune } = await read();
+  const { notCorrected = [] } = await readHeader(history, view.plan.digest);
+  const listed = notCorrected.filter(({ reason }) => reason === "revert" || reason === "paused");
+  let defined: Promise<ReadonlySet<string>> | undefined;
+  const names = async (): Promise<ReadonlySet<string>> => {
+    const parsed = readFiles((await read()).files);
     return new Set(parsed.kind === "ok" ? parsed.value.instances.map(({ name }) => name) : []);
   };
   return {
-    files,
-    hasSeen: (service) => files.prune === true || (defined ??= names()).has(service),
-    listed: new Set(
-      notCorrected.flatMap(({ service, reason }) => (["revert", "paused"].includes(reason) ? service : [])),
-    ),
+    reverts: new Map(listed.map(({ service, decision }) => [service, decision])),
+    covers: (origin) => isSubmitted({ directories }, origin),
+    hasSeen: async (service) => prune === true || (await (defined ??= names())).has(service),
   };
 }

@@ -1,7 +1,7 @@
 /** Commits a revision body, together with the nodes that devices created themselves. */
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { CommitRequest, CommitResult } from "../../contract/activities/transaction.ts";
-import type { AdoptedDocument } from "../../contract/documents.ts";
+import type { AdoptedDocument, SubmissionDocument } from "../../contract/documents.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { Item } from "../../model/item.ts";
 import { isAtOrBelow, isWithin } from "../../model/path.ts";
@@ -14,8 +14,8 @@ import { fewReasons } from "../plans/staleness/device-changes.ts";
 import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
 import { staleBecause } from "../plans/guards.ts";
 import { learnFromRevision } from "../devices/import/imported-changes.ts";
-import { recordApplied } from "../commits/origins.ts";
-import { planCommit } from "../plans/stored-plan.ts";
+import { commitOf, recordApplied } from "../commits/origins.ts";
+import { planContents } from "../plans/stored-plan.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
@@ -25,28 +25,29 @@ export function revisionSteps(context: ServerContext): Pick<GraphActivities, "co
 
 export async function commitBody(context: ServerContext, request: CommitRequest): Promise<CommitResult> {
   const body = request.body === undefined ? emptyBody : (JSON.parse(await context.read(request.body)) as RevisionBody);
-  if (request.cause.kind === "record") {
+  const { cause } = request;
+  const record = cause.kind === "change" ? (await context.store.plan(cause.plan))?.plan : undefined;
+  const { submission } = record?.direction === "change" ? await planContents(context.store, record) : request;
+  const commit = commitOf(submission) ?? request.commit;
+  if (cause.kind === "record") {
     await refuseRetiredKeys(context, { body: request.body, sections: [] }, body.devices[0]?.device);
     // A plan has this check in its preflight. Here its devices may be written already.
     const isRepeat = (await context.store.answerTo("revision", request.key)) !== undefined;
-    const reasons = isRepeat ? [] : await staleBecause(context, { body, commit: request.commit });
+    const reasons = isRepeat ? [] : await staleBecause(context, { body, commit });
     if (reasons.length > 0) return { kind: "stale", reasons: fewReasons(reasons) };
   }
   const adopted = await Promise.all(
     (request.adopted ?? []).map((digest) => readFormat<AdoptedDocument>(context.read, digest, "tenure-adopted/1")),
   );
-  const plan = "plan" in request.cause ? request.cause.plan : "";
+  const plan = "plan" in cause ? cause.plan : "";
   const fitting = await inGroups(adopted, (each) => fittingPart(context, body, each));
   const whole = withAdopted(body, fitting, { kind: "adopted", plan });
-  const { cause } = request;
-  const commit =
-    cause.kind === "change" ? await planCommit(context.store, (await context.store.plan(plan))?.plan) : request.commit;
   try {
     const { revision } = await context.store.commitRevision({
       body: whole,
       key: request.key,
       actor: request.actor,
-      cause: commit && (cause.kind === "change" || cause.kind === "record") ? { ...cause, commit: commit.link } : cause,
+      cause: { ...cause, ...(commit && { commit: commit.link }), ...(await requestOf(context, submission)) },
     });
     if (commit !== undefined) await recordApplied(context.store, commit, revision);
     await learnFromRevision(context, whole);
@@ -55,6 +56,14 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
     if (isStoreError(error, "stale-basis")) return { kind: "stale", reasons: fewReasons([error.message]) };
     throw error;
   }
+}
+
+/** It is part of the cause, because a recorded change has no plan, and a plan is pruned before its revision. */
+async function requestOf({ read }: ServerContext, submission: CommitRequest["submission"]): Promise<object> {
+  if (submission?.kind === "rollback" || submission?.kind === "revert") return { request: submission.kind };
+  if (submission?.kind !== "put") return {};
+  const { files } = await readFormat<SubmissionDocument>(read, submission.document, "tenure-submission/1");
+  return files.length === 0 ? { request: "refresh" } : {};
 }
 
 /** Adopted nodes must not make the desired configuration invalid. */

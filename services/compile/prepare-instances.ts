@@ -69,12 +69,12 @@ export interface ResourceOptions {
   /** Changes of the same proposal that are already compiled. */
   readonly alongside?: readonly Change[];
   /** Default: the target's present labels and variables. */
-  readonly metadataOf?: (service: string, target: InstanceTarget) => DeviceMetadata;
+  readonly metadataOf?: (target: InstanceTarget) => DeviceMetadata;
 }
 
 /** The target as the expressions of one instance see it. */
 export function targetFor(service: string, target: InstanceTarget, options: ResourceOptions): InstanceTarget {
   const { inputLog, allocator, metadataOf } = options;
-  const own = metadataOf ? { ...target, metadata: metadataOf(service, target) } : target;
+  const own = metadataOf ? { ...target, metadata: metadataOf(target) } : target;
   return { ...watchedBy(inputLog, service, own), allocate: allocator?.of(service) };
 }

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../model/path.ts";
 import type { ServiceState } from "../desired-state.ts";
 import type { InstanceDetails } from "../instance-details.ts";
-import type { PutInstance, RemoveInstance } from "../ownership/propose.ts";
+import type { PutInstance } from "../ownership/propose.ts";
 
 export interface SubmittedFiles {
   readonly files: readonly { readonly name: string; readonly text: string; readonly directory?: string | undefined }[];
@@ -15,7 +15,10 @@ export interface SubmittedFiles {
 }
 
 /** A hidden subdirectory is not read with its parent, so its instances are not gone. */
-export function isSubmitted({ directories = [] }: SubmittedFiles, directory: string | undefined): boolean {
+export function isSubmitted(
+  { directories = [] }: Pick<SubmittedFiles, "directories">,
+  directory: string | undefined,
+): boolean {
   return (
     directory !== undefined &&
     directories.some((root) => isAtOrBelow(directory, root) && !directory.includes("/.", root.length))
@@ -26,12 +29,10 @@ export function prunedInstances(
   submission: SubmittedFiles,
   submitted: readonly { readonly name: string }[],
   services: readonly ServiceState[],
-): readonly RemoveInstance[] {
+): readonly ServiceState[] {
   if (submission.prune !== true) return [];
   const names = new Set(submitted.map(({ name }) => name));
-  return services
-    .filter(({ name, details }) => !names.has(name) && isSubmitted(submission, details?.origin))
-    .map(({ name }) => ({ kind: "remove", name }));
+  return services.filter(({ name, details }) => !names.has(name) && isSubmitted(submission, details?.origin));
 }
 
 export type PruneDiagnosticCode = "prune-skipped";
@@ -39,12 +40,10 @@ export type PruneDiagnosticCode = "prune-skipped";
 /** An error for each pruned instance whose file may still exist, in a directory that was left out. */
 export function skippedInstanceErrors(
   { skipped = [] }: SubmittedFiles,
-  pruned: readonly RemoveInstance[],
-  services: readonly ServiceState[],
+  pruned: readonly ServiceState[],
 ): readonly Diagnostic<PruneDiagnosticCode>[] {
-  const names = new Set(pruned.map(({ name }) => name));
-  return services.flatMap(({ name, details: { origin } = {} }) =>
-    origin === undefined || !names.has(name) || !skipped.includes(origin)
+  return pruned.flatMap(({ name, details: { origin } = {} }) =>
+    origin === undefined || !skipped.includes(origin)
       ? []
       : {
           code: "prune-skipped",
@@ -69,10 +68,12 @@ export function withOrigins(
   });
 }
 
+export type Place = Pick<InstanceDetails, "origin" | "file">;
+
 export function originFinder(
   submission: SubmittedFiles,
   services: ReadonlyMap<string, ServiceState>,
-): (instance: Pick<PutInstance, "name" | "position">) => Pick<InstanceDetails, "origin" | "file"> {
+): (instance: Pick<PutInstance, "name" | "position">) => Place {
   const directories = new Map(submission.files.map(({ name, directory }) => [name, directory]));
   return ({ name, position }) => {
     const directory = directories.get(position.source);

@@ -3,6 +3,7 @@ import serialize from "canonicalize";
 import type { PreparedInstance } from "../compile/prepare-instances.ts";
 import type { DeviceId, ServiceState } from "../desired-state.ts";
 import type { InstanceDocument } from "../documents/document-types.ts";
+import type { Place } from "../documents/origins.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { POOL_PREFIX } from "../pools/extent.ts";
 import { type PresentInputs, outdatedReasons } from "./outdated.ts";
@@ -16,7 +17,10 @@ export interface SubmittedInstance {
 }
 
 /** The parameters of a resource are all of its document that has an effect. */
-function hasSameData({ instance, document }: PreparedInstance, { definition, parameters }: ServiceState): boolean {
+export function hasSameData(
+  { instance, document }: PreparedInstance,
+  { definition, parameters }: ServiceState,
+): boolean {
   const isSame = instance.ownDefinition
     ? instance.definition.name === definition.name
     : document === definition.document;
@@ -52,7 +56,7 @@ export function hasSameSettings({ written }: SubmittedInstance, { details }: Ser
 }
 
 /** A put that keeps the stored output. It can change the name, the origin, the description, the team and `onRemove`. */
-export function restated({ prepared, written }: SubmittedInstance, stored: ServiceState): PutInstance {
+export function restated({ prepared, written }: SubmittedInstance, stored: ServiceState, place: Place): PutInstance {
   const { definition, parameters, targets, details } = stored;
   const inputs = details?.inputs && inputsOf(written, details.inputs.metadata ?? []);
   return {
@@ -63,6 +67,6 @@ export function restated({ prepared, written }: SubmittedInstance, stored: Servi
     yields: new Map(targets.map((id) => [id, []])),
     waitingOn: new Set(targets),
     position: written.position,
-    ...(details && { details: { ...details, ...(inputs && { inputs }) } }),
+    details: { ...details, ...(inputs && { inputs }), ...place },
   };
 }

@@ -4,7 +4,7 @@
  */
 import { parse, parseDocument } from "yaml";
 import { entryIn, foreignEntries } from "../../model/exclusive-list.ts";
-import { isConfigured, itemsEqual } from "../../model/item.ts";
+import { isConfigured } from "../../model/item.ts";
 import { listPathText, subtreeRoots } from "../../model/path.ts";
 import type { Value } from "../../model/value.ts";
 import type { FileEdit, FileEdits } from "../../plan/documents/file-edits.ts";
@@ -137,12 +137,10 @@ function secretsOf(draft: DeviceDraft, yields: readonly Yield[]): string {
 }
 
 function unmetPaths(draft: DeviceDraft, own: Yield, all: readonly Yield[]): readonly string[] {
-  const { text: path, exclusive, opaque } = own;
+  const { text: path, exclusive } = own;
   if (exclusive !== undefined) {
     const items = draft.startingWith(`${path}[`).flatMap((each) => draft.item(each)?.item ?? []);
     return foreignEntries(items, { path, allowed: all.flatMap(({ text }) => entryIn(path, text) ?? []), ...exclusive });
   }
-  const item = draft.item(path)?.item;
-  const isOtherContent = opaque !== undefined && item !== undefined && !itemsEqual(opaque, item);
-  return isOtherContent || unmetRequirement(draft, { ...own, path }) !== undefined ? [path] : [];
+  return unmetRequirement(draft, { ...own, path }) !== undefined ? [path] : [];
 }

@@ -25,8 +25,8 @@ export interface PoolSources {
   readonly services: readonly Holder[];
   /** Values that may still be on a device. Only their last holder gets them, for the same key. */
   readonly reserved?: readonly Holding[];
-  /** Asked when a pool first gives a new value. */
-  readonly usesOf: (pool: Pool) => Result<readonly Use[]>;
+  /** Asked when a pool first gives a new value. Default: none is in use. */
+  readonly usesOf?: (pool: Pool) => Result<readonly Use[]>;
 }
 
 interface Ledger {
@@ -109,7 +109,7 @@ export class Allocator {
   #takeLowest(service: string, pool: KnownPool): Result<string> {
     const ledger = this.#ledger(pool.name);
     if (ledger.free === undefined) {
-      const uses = pool.inUse.length === 0 ? ok([]) : this.#sources.usesOf(pool);
+      const uses = (pool.inUse.length === 0 ? undefined : this.#sources.usesOf?.(pool)) ?? ok([]);
       ledger.free =
         uses.kind === "ok" ? ok(new FreeValues(pool.extent, uses.value, (index) => ledger.held.has(index))) : uses;
     }

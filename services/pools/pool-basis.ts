@@ -66,10 +66,8 @@ export function poolDefinitions(basis: PoolBasis | undefined): readonly string[]
 
 /** Reasons why the body is stale; empty while it is valid. */
 export function checkPoolBasis(state: PoolState, basis: PoolBasis): readonly string[] {
-  const freed = new Set(
-    basis.moves.flatMap(({ service, frees }) => frees.map((each) => `${service} ${valueId(each)}`)),
-  );
-  const staying = holdingsOf(state.services.values()).filter((each) => !freed.has(`${each.service} ${valueId(each)}`));
+  const freed = new Set(basis.moves.flatMap(({ frees }) => frees.map(valueId)));
+  const staying = holdingsOf(state.services.values()).filter((each) => !freed.has(valueId(each)));
   const holders = new Map(staying.map((each) => [valueId(each), each.service]));
   const reasons = basis.moves.flatMap(({ service, takes }) =>
     takes.flatMap((each) => {

@@ -22,6 +22,7 @@ import {
   same,
   taking,
   touched,
+  withRenames,
   withoutDevice,
 } from "./reference.ts";
 import type { FileEdit, Policy } from "./steps.ts";
@@ -215,9 +216,9 @@ export class Network implements Inputs {
       case "edit":
         return edit(desired, ask.place, ask.value);
       case "rollback":
-        return { next: this.#remaining(this.revisions.get(ask.revision)!) };
+        return withRenames(desired, { next: this.#remaining(this.revisions.get(ask.revision)!) }, this);
       case "revert":
-        return this.#revert(ask.plan);
+        return withRenames(desired, this.#revert(ask.plan), this);
       case "accept":
         return { next: { ...desired, nodes: taking(desired.nodes, running, on([ask.device])) } };
       case "enforce":
@@ -380,7 +381,7 @@ export class Network implements Inputs {
   /** After a request took effect, or had nothing to change. */
   conclude(ask: Ask, before: Desired): void {
     const { services } = this.desired;
-    if (ask.kind === "decommission") return;
+    if (["decommission", "refresh-service", "sync"].includes(ask.kind)) return;
     const isUndoing = ask.kind === "revert" || ask.kind === "rollback";
     for (const name of differing(before.services, services)) {
       if (!isUndoing) this.undone.delete(name);

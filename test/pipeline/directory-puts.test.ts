@@ -34,6 +34,8 @@ describe("drift and dead devices", () => {
     expect(Object.keys(without.header.sections)).toEqual(["a1"]);
     expect(without.text).toContain("Warning: service a-two is not repaired on a2, which could not be read.");
     expect(await lab.tenure(1, "service", "put", `${lab.path}/two.yaml`)).toContain("not reachable");
+    for (const option of ["--repair", "--all-targets"])
+      expect((await lab.plan("service", "put", `${lab.path}/two.yaml`, option)).text).toContain("not repaired on a2");
 
     await drifted.setNetwork("reachable");
     await lab.write("one.yaml", ...ruled("a-one", ["a1"], [contact("w")]));
@@ -160,6 +162,41 @@ describe("case 360: reverts", () => {
     expect(mtuOn(device)).toBe("9000");
   });
 
+  test("a recorded revert stands too, and its repair is shown as one", async () => {
+    await site.imported(["l1"]);
+    const lab = new DirectoryLab(site, "l");
+    await lab.write("one.yaml", ...ruled("l-one", ["l1"], [mtu(1500)]));
+    await lab.put();
+    await lab.write("one.yaml", ...ruled("l-one", ["l1"], [mtu(9000)]));
+    await lab.tenure(0, "plan", "revert", (await lab.put()).plan, "--record");
+    await lab.apply("plan", "create", "--device", "l1");
+    expect((await lab.put()).header.notCorrected).toMatchObject([{ reason: "revert" }]);
+    expect((await lab.put("--repair")).text).toMatch(/l1 +repair of service l-one\n/u);
+  });
+
+  test("a revert stands after a refresh, and after its file moved to another origin", async () => {
+    const [device] = await site.imported(["m1"]);
+    const [lab, other] = [new DirectoryLab(site, "m"), new DirectoryLab(site, "m-other")];
+    const service = (value: number) => ruled("m-one", ["m1"], [mtu(value), contact("${labels.site}")]);
+    await lab.tenure(0, "device", "set", "m1", "--label", "site=ams");
+    await lab.write("one.yaml", ...service(1500));
+    await lab.put();
+    await lab.write("one.yaml", ...service(9000));
+    await lab.apply("plan", "revert", (await lab.put()).plan);
+    await lab.tenure(0, "device", "set", "m1", "--label", "site=fra");
+    expect((await lab.apply("service", "refresh", "m-one")).operations).toBe(1);
+    expect((await lab.put()).operations).toBe(0);
+
+    await lab.write("two.yaml", ...ruled("m-two", ["m1"], [vlan(7, "a")]));
+    await lab.put();
+    await lab.write("two.yaml", ...ruled("m-two", ["m1"], [vlan(7, "b")]));
+    await lab.apply("plan", "revert", (await lab.put()).plan);
+    await lab.delete("two.yaml");
+    await other.write("two.yaml", ...ruled("m-two", ["m1"], [vlan(7, "b")]));
+    expect([(await other.put()).operations, (await lab.put()).operations]).toEqual([0, 0]);
+    expect(mtuOn(device)).toBe("1500");
+  });
+
   test("once the file has agreed with the revert, the same change is a new request", async () => {
     const [device] = await site.imported(["h1"]);
     const lab = new DirectoryLab(site, "h");
@@ -226,5 +263,28 @@ describe("case 360: reverts", () => {
     await lab.apply("plan", "revert", (await lab.put()).plan);
     await lab.write("one.yaml", ...ruled("j-one", ["j1"], [mtu(9100)]));
     expect(await lab.refusedPut()).toMatch(/vlan\[id='7'\] is not in the document of service j-one, but was restored/u);
+  });
+
+  test("a reverted change, creation or removal stands after the history was pruned", async () => {
+    const [device] = await site.imported(["n1"]);
+    const lab = new DirectoryLab(site, "n");
+    const [definition = {}, removed = {}] = ruled("n-removed", ["n1"], [contact("x")]);
+    await lab.write("all.yaml", ...ruled("n-changed", ["n1"], [mtu(1500)]), definition, removed);
+    await lab.put();
+    const created = ruled("n-created", ["n1"], [vlan(7, "x")]);
+    await lab.write("all.yaml", ...ruled("n-changed", ["n1"], [mtu(9000)]), definition, ...created);
+    await lab.apply("plan", "revert", (await lab.put()).plan);
+    await lab.tenure(0, "history", "prune", "--before", "2999-01-01T00:00:00Z");
+    for (let round = 0; round < 2; round++) {
+      const { header, operations } = await lab.put();
+      expect([operations, header.notCorrected?.map(({ service }) => service)]).toEqual([
+        0,
+        ["n-changed", "n-created", "n-removed"],
+      ]);
+    }
+    await lab.write("new.yaml", ...ruled("n-new", ["n1"], [vlan(8, "y")]));
+    expect((await lab.put()).operations).toBe(1);
+    expect((await lab.put("--repair")).header.undone).toHaveLength(3);
+    expect(mtuOn(device)).toBe("9000");
   });
 });

@@ -1,6 +1,7 @@
 /** `renamedFrom`, `adopt` and `onRemove` in files, and files that name a decommissioned device. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
+import type { ImpactView } from "../../contract/api/impact/views.ts";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
 import { type Site, interfaceXml, mtuOn, startSite } from "../support/pipeline-site.ts";
 
@@ -52,6 +53,43 @@ test("cases 334, 367: a rename keeps pool values and contacts no device; deletin
   await lab.tenure(0, "check");
 });
 
+test("the revert of a rename contacts no device, and does not end a pause", async () => {
+  const [device] = await site.imported(["d1"]);
+  const lab = new DirectoryLab(site, "d");
+  const [definition = {}, service = {}] = ruled("d-old", ["d1"], [mtu(9000)]);
+  await lab.write("one.yaml", definition, service);
+  await lab.put();
+  await lab.write("one.yaml", definition, { ...service, name: "d-new", renamedFrom: "d-old" });
+  const { plan } = await lab.put();
+  device.clearRpcs();
+  await lab.tenure(0, "service", "pause", "d-new");
+  expect(await lab.tenure(1, "plan", "revert", plan)).toContain("service d-new is paused");
+  await lab.tenure(0, "service", "resume", "d-new");
+  const { header } = await lab.apply("plan", "revert", plan);
+  expect(header.instances).toMatchObject([{ service: "d-old", renamedFrom: "d-new" }]);
+  expect([device.rpcs(), (await site.show("d1")).services]).toEqual([[], ["d-old"]]);
+  await lab.tenure(0, "check");
+});
+
+test("splitting a file or an instance sends nothing, and keeps the pool value of each device", async () => {
+  await site.imported(["e1", "e2", "e3"]);
+  const lab = new DirectoryLab(site, "e");
+  const pool = { kind: "pool", name: "e-vlans", range: { from: 300, to: 399 }, inUse: ["/vlans/vlan/id"] };
+  const rules = [{ path: "/vlans/vlan[id='${allocate(\"e-vlans\", device)}']" }];
+  const [definition = {}, service = {}] = ruled("e-all", ["e1", "e2", "e3"], rules);
+  await lab.write("all.yaml", pool, definition, service);
+  await lab.put();
+  await lab.write("all.yaml", pool, definition);
+  await lab.write("one.yaml", service);
+  expect((await lab.put()).header.sections).toEqual({});
+
+  const part = (name: string, target: string): object => ({ ...service, name, targets: [target] });
+  await lab.write("one.yaml", part("e-a", "e3"), { ...part("e-b", "e2"), renamedFrom: "e-all" }, part("e-c", "e1"));
+  expect((await lab.put()).operations).toBe(0);
+  expect(await lab.tenure(0, "pool", "show", "e-vlans")).toMatch(/300 +e-c.*301 +e-b.*302 +e-a/su);
+  await lab.tenure(0, "check");
+});
+
 test("case 367: adopt: true guards its own service, once, while others change", async () => {
   const [device] = await site.imported(["b1"], WITH_MTU);
   const lab = new DirectoryLab(site, "b");
@@ -80,6 +118,10 @@ test.each([
   await lab.put();
   await lab.tenure(0, "service", "export", onRemove, "--out", `${lab.path}-export`);
   expect((await lab.plan("service", "put", `${lab.path}-export`)).header.revisionBody).toBeUndefined();
+  const { removal } = JSON.parse(await lab.tenure(0, "impact", "--service", onRemove, "--json")) as ImpactView;
+  expect(removal?.[0]?.kept.some((path) => path.endsWith("mtu"))).toBe(after !== undefined);
+  const yang = ["--yang", "examples/yang"];
+  expect(/mtu.* keep/u.test(await lab.tenure(0, "service", "compile", lab.path, ...yang))).toBe(onRemove === "keep");
   await lab.delete("one.yaml");
   const { text } = await lab.put();
   expect([mtuOn(device), device.configXml("running").includes("<id>7</id>")]).toEqual([after, onRemove === "keep"]);

@@ -39,7 +39,6 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     TenureService: keywordList(compiled.services),
     TenureDevice: keywordList(compiled.devices),
   });
-  const commit = input.submission.kind === "put" ? input.submission.commit : undefined;
   // A put of what desired state says already may still have something to write to a device; a record of it has not, nor
   // has a rollback to what stands.
   const onlyDesired =
@@ -60,7 +59,7 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
         body: compiled.body,
         key: `record/${input.submissionId}`,
         actor: input.actor,
-        commit,
+        submission: input.submission,
         cause: {
           kind: "record",
           submission: input.submissionId,

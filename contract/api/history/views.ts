@@ -18,16 +18,19 @@ const setter = schemaOf<Setter>()(
   ]),
 ).meta({ id: "Setter", description: "The source of a data node's value." });
 
+const request = z.enum(["rollback", "revert", "refresh"]).describe("Set if it writes services without their files.");
+const changeCause = { commit: commitLink.optional(), request: request.optional() };
+
 export const revisionCause = z
   .discriminatedUnion("kind", [
     z.object({ kind: z.literal("import"), submission: z.string(), observation: z.string() }),
-    z.object({ kind: z.literal("change"), plan, commit: commitLink.optional() }),
+    z.object({ kind: z.literal("change"), plan, ...changeCause }),
     z.object({
       kind: z.literal("record"),
       submission: z.string(),
       title: z.string().optional(),
       comment: z.string().optional(),
-      commit: commitLink.optional(),
+      ...changeCause,
     }),
     z.object({ kind: z.literal("accept"), plan }),
     z.object({ kind: z.literal("rekey"), from: strings.describe("Ids of secret keys."), to: z.string() }),

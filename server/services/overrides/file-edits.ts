@@ -2,7 +2,6 @@
 import { setImmediate } from "node:timers/promises";
 import { parse } from "yaml";
 import { digestOf } from "../../../graph/canonical-json.ts";
-import { ok } from "../../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../../model/path.ts";
 import type { FileEdits } from "../../../plan/documents/file-edits.ts";
 import type { CompileOptions, PreparedInstance } from "../../../services/compile/prepare-instances.ts";
@@ -95,7 +94,7 @@ async function searchEdits(
     hidden: await (await hiddenParameters(context.store, context))(documentsOf(service), service.targets),
     compile: async (edited) => {
       const prepared = await prepare(edited, service, store, present);
-      const allocator = new Allocator({ pools, services: [service], usesOf: () => ok([]) });
+      const allocator = new Allocator({ pools, services: [service] });
       const puts = prepared && (await compileSubmission([prepared], { ...options, allocator }));
       const [put] = puts?.kind === "ok" ? puts.value : [];
       // This allocator does not know which values are free.

@@ -4,7 +4,6 @@
  */
 import { exclusionsEqual, widerExclusion } from "../../../model/exclusive-list.ts";
 import { grouped } from "../../../model/grouped.ts";
-import { itemsEqual } from "../../../model/item.ts";
 import { formatInstancePath, isWithin, subtreeRoots } from "../../../model/path.ts";
 import { sameText } from "../../../model/value.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
@@ -48,7 +47,7 @@ export function compareOutput(
   const deleted = new Set(earlier.flatMap(({ implied, path }) => (implied && !draft.item(path) ? path : [])));
   const changed: Yield[] = [];
   for (const each of owned) {
-    const link = links.get(each.text)?.find((one) => isRepeated(draft, each, one));
+    const link = links.get(each.text)?.find((one) => isRepeated(each, one));
     if (link === undefined) changed.push(each);
     const differing = link === undefined ? [] : differences(draft, link);
     // An exclusive list still loses the entries that leave the document.
@@ -71,9 +70,7 @@ export function compareOutput(
   };
 }
 
-function isRepeated(draft: DeviceDraft, { value, absent, exclusive, opaque }: Yield, link: ServiceLink): boolean {
-  // A link does not record anydata content.
-  if (opaque !== undefined) return [draft.item(link.path)?.item].some((item) => item && itemsEqual(item, opaque));
+function isRepeated({ value, absent, exclusive }: Yield, link: ServiceLink): boolean {
   if (absent !== link.absent) return false;
   if (exclusive && link.exclusive) return exclusionsEqual(link.exclusive, widerExclusion(link.exclusive, exclusive));
   if (exclusive ?? link.exclusive) return false;
