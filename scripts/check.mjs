@@ -7,11 +7,16 @@ import { root, runCommand, setUp } from "./lib/setup.mjs";
 
 const program = (...path) => join(root, "node_modules", ...path);
 const folders = sourceFolders.filter((folder) => existsSync(join(root, folder)));
+const lint = [program("oxlint", "bin", "oxlint"), "--deny-warnings", "--report-unused-disable-directives"];
+/** Only the source is type-checked. */
+const untyped = ["test", "bench", "vitest.config.ts"];
 
 const parts = [
   ["format", program("@biomejs", "biome", "bin", "biome"), "format"],
-  ["types", program("typescript", "bin", "tsc"), "-b"],
-  ["lint", program("eslint", "bin", "eslint.js"), "--max-warnings", "0", "."],
+  // TypeScript 7 is native and has no JavaScript API, so `typescript` stays installed for the tools that need one.
+  ["types", program("@typescript", "native", "bin", "tsc"), "-b"],
+  ["lint of the source", ...lint, "--type-aware", ...untyped.flatMap((path) => ["--ignore-pattern", `/${path}`])],
+  ["lint of tests", ...lint, ...untyped],
   [
     "import table",
     program("dependency-cruiser", "bin", "dependency-cruise.mjs"),

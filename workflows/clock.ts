@@ -3,6 +3,6 @@
  * clock a workflow may read; deadlines that others must keep are decided by the graph's owner on its own clock.
  */
 export function workflowNow(): number {
-  // eslint-disable-next-line no-restricted-properties -- the sandbox replaces Date.now by the replayed clock.
+  // oxlint-disable-next-line no-restricted-properties -- the sandbox replaces Date.now by the replayed clock.
   return Date.now();
 }

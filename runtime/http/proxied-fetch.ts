@@ -21,7 +21,7 @@ export async function proxiedFetch(url: string | URL, init: RequestInit = {}): P
   const dispatcher = routeVia(undefined).compose(
     () => (options, handler) => routeVia(proxyFor(new URL(options.origin ?? url))).dispatch(options, handler),
   );
-  // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- The same class, from the npm copy of undici.
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- The same class, from the npm copy of undici.
   return await fetch(url, { ...(init as unknown as UndiciInit), dispatcher });
 }
 
