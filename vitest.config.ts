@@ -65,6 +65,8 @@ export default defineConfig({
       TENURE_CACHE_DIR: join(import.meta.dirname, ".cache", "tenure"),
       // Every reply of the API is checked against its schema.
       TENURE_CHECK_REPLIES: "1",
+      // Tests start some hundred processes. Node 20 ignores this.
+      NODE_COMPILE_CACHE: join(import.meta.dirname, ".cache", "node-compile"),
       // Temporal is a Go program: more memory for less CPU.
       GOGC: "400",
       // Each database that a test opens allocates much memory. Keeping it in the process saves the page faults.

@@ -54,8 +54,9 @@ function readArguments(args) {
     else given.push(arg);
   }
   kind ??= namesFile(given) ? kinds.all : FIRST_TIER;
-  // One more than there are cores: pipeline tests spend much of their time waiting for timers.
-  if (!given.some((arg) => arg.startsWith("--maxWorkers"))) given.push(`--maxWorkers=${availableParallelism() + 1}`);
+  // More than there are cores: tests with servers spend much of their time waiting for timers.
+  const workers = availableParallelism() + (kind.projects.includes("integration") ? 2 : 1);
+  if (!given.some((arg) => arg.startsWith("--maxWorkers"))) given.push(`--maxWorkers=${workers}`);
   return { kind, given, settings };
 }
 

@@ -30,6 +30,7 @@ export class Installation {
       TENURE_SSH_CONFIG: "none",
       GLIBC_TUNABLES: process.env["GLIBC_TUNABLES"],
       GOGC: process.env["GOGC"],
+      NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
     };
     if (process.env["TEMPORAL_CLI"] !== undefined) this.#env["TEMPORAL_CLI"] = process.env["TEMPORAL_CLI"];
   }

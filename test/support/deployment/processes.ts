@@ -7,7 +7,8 @@ type Variables = Readonly<Record<string, string>>;
 /** Starts a command as a container would: with `tenure` on PATH and only the given variables. */
 export function startIsolated(command: readonly string[], variables: Variables): Promise<TiedProcess> {
   const PATH = [join(packageRoot, "bin"), process.env["PATH"]].join(delimiter);
-  const assignments = Object.entries({ PATH, ...variables }).map((entry) => entry.join("="));
+  const { NODE_COMPILE_CACHE = "" } = process.env;
+  const assignments = Object.entries({ PATH, NODE_COMPILE_CACHE, ...variables }).map((entry) => entry.join("="));
   return startTiedProcess("env", ["-i", ...assignments, ...command]);
 }
 
