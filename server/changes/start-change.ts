@@ -1,4 +1,5 @@
 /** What puts, removals and rollbacks have in common: their options, and the workflow that they start. */
+import type { SubmissionDocument } from "../../contract/documents.ts";
 import type { ChangeOptions, PlanPermissions } from "../../contract/api/changes/requests.ts";
 import { submitterScope } from "../identity/scopes/proposal-scope.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
@@ -73,4 +74,12 @@ export async function startChange(
     reuse: "once",
   });
   return { ...ids, run };
+}
+
+/** `allTargets` asks for a repair, also beside the `repair: false` that stands for a directory. */
+export function requestedRepair(
+  repair: SubmissionDocument["repair"],
+  allTargets = false,
+): SubmissionDocument["repair"] {
+  return allTargets && repair === false ? true : repair;
 }

@@ -35,7 +35,7 @@ interface Put extends Omit<ChangeRequest, "change"> {
 export async function submitJob(context: CiContext, job: CiJob, { content, commit, ...start }: Put): Promise<CiJob> {
   try {
     if ("problem" in content) throw new RequestError(400, { code: "ci-files", message: content.problem });
-    const { files, skipped, allTargets, repair = allTargets === true, options } = content;
+    const { files, skipped, allTargets, repair = false, options } = content;
     const { directory, kind } = job;
     const outside = files.find(({ name }) => directory !== "." && !name.startsWith(`${directory}/`));
     if (outside !== undefined) throw badRequest(`${outside.name} is not in ${directory}`);

@@ -15,7 +15,7 @@ import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
 import { staleBecause } from "../plans/guards.ts";
 import { learnFromRevision } from "../devices/import/imported-changes.ts";
 import { commitOf, recordApplied } from "../commits/origins.ts";
-import { planContents } from "../plans/stored-plan.ts";
+import { planContents, unlessPruned } from "../plans/stored-plan.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
@@ -62,8 +62,8 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
 async function requestOf({ read }: ServerContext, submission: CommitRequest["submission"]): Promise<object> {
   if (submission?.kind === "rollback" || submission?.kind === "revert") return { request: submission.kind };
   if (submission?.kind !== "put") return {};
-  const { files } = await readFormat<SubmissionDocument>(read, submission.document, "tenure-submission/1");
-  return files.length === 0 ? { request: "refresh" } : {};
+  const document = await unlessPruned(readFormat<SubmissionDocument>(read, submission.document, "tenure-submission/1"));
+  return document?.files.length === 0 ? { request: "refresh" } : {};
 }
 
 /** Adopted nodes must not make the desired configuration invalid. */

@@ -5,7 +5,7 @@ import type { SubmissionDocument } from "../../contract/documents.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import { PAUSED } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { type ChangeContext, type ChangeRequest, startChange } from "../changes/start-change.ts";
+import { type ChangeContext, type ChangeRequest, requestedRepair, startChange } from "../changes/start-change.ts";
 import { deviceNames } from "../devices/device-views.ts";
 import { RequestError } from "../request-error.ts";
 import { readFiles } from "./read-files.ts";
@@ -51,7 +51,7 @@ export async function startPut(
     prune,
     skipped,
     expect,
-    repair,
+    repair: requestedRepair(repair, allTargets),
     allTargets: change.includeDrift === "include" || allTargets,
   };
   const content = { directories: directories ?? [], services: read.value.instances.map(({ name }) => name) };

@@ -1,7 +1,7 @@
 /** What a put of a directory contains, beside overrides, drift, reverts, pauses and dead devices. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
-import { type Site, interfaceXml, mtuOn, startSite } from "../support/pipeline-site.ts";
+import { type Site, interfaceXml, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -44,6 +44,15 @@ describe("drift and dead devices", () => {
     );
     expect(mtuOn(drifted)).toBe("9000");
     expect(await lab.refusedPut("--repair", "a-three")).toContain("cannot repair a-three");
+  });
+
+  test("in the API, allTargets repairs also beside repair: false", async () => {
+    const [device] = await site.imported(["all1"]);
+    const text = mtuService({ name: "all", definition: "all", mtu: 9000, targets: ["all1"] });
+    await site.apply(await site.put(text));
+    device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    const request = { mode: "plan", files: [{ name: "all.yaml", text }], repair: false, allTargets: true };
+    expect(await site.planOf(await site.api.post("/services", request))).toMatchObject({ operations: 1 });
   });
 
   test("case 302: a device that missed a change blocks no later put", async () => {

@@ -47,7 +47,7 @@ export const repairShape = {
     .union([z.boolean(), z.array(text).min(1).max(10_000)])
     .optional()
     .describe("The services whose overrides and known drift are corrected: all, none, or these. The default is all."),
-  allTargets: z.boolean().optional().describe("Also read the devices on which nothing changes, to repair them."),
+  allTargets: z.boolean().optional().describe("Also read and correct the devices on which nothing changes."),
 };
 
 export const changeOptions = z.strictObject(changeOptionsShape);

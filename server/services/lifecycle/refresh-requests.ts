@@ -8,7 +8,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
 import { type OutdatedReason, remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 import { isResource } from "../../../services/inputs/stored-text.ts";
-import { type ChangeContext, type ChangeRequest, startChange } from "../../changes/start-change.ts";
+import { type ChangeContext, type ChangeRequest, requestedRepair, startChange } from "../../changes/start-change.ts";
 import { badRequest, notFound } from "../../request-error.ts";
 import { findServices } from "../service-views.ts";
 import { definitionVersions } from "./definition-versions.ts";
@@ -38,7 +38,12 @@ export async function refreshServices(
     if ((await writtenTargets(store, service)) === undefined) warnings.push(selectorUnknown(name));
   }
   if (unknown.length > 0) warnings.push(inputsUnknown(unknown));
-  return start(context, { refresh, allTargets, repair }, { change, actor }, warnings);
+  return start(
+    context,
+    { refresh, allTargets, repair: requestedRepair(repair, allTargets) },
+    { change, actor },
+    warnings,
+  );
 }
 
 export async function upgradeServices(
