@@ -93,7 +93,7 @@ export function rollback(request: RollbackRequest): Result<Proposal> {
   const writes = {
     services: changed.map((each) => serviceWrite(each, renames.get(each.name))),
     ...definitionWrites(request, changed),
-    statuses: statusWrites(request, { changed, targets, drafts }),
+    statuses: statusWrites(request, { changed, renames, targets, drafts }),
   };
   const told = explanations.filter((each) => each.kind !== "relinked" || !renamed.has(each.service));
   return ok(withoutPauses(proposalOf(now, { drafts, explanations: told, requests, writes, used: usedNames(changed) })));
@@ -101,6 +101,7 @@ export function rollback(request: RollbackRequest): Result<Proposal> {
 
 interface Restored {
   readonly changed: readonly InstanceChange[];
+  readonly renames: ReadonlyMap<string, string>;
   readonly targets: ReadonlyMap<DeviceId, DesiredDevice>;
   readonly drafts: ReadonlyMap<DeviceId, DeviceDraft>;
 }
@@ -293,7 +294,10 @@ function letGo(draft: DeviceDraft, changed: readonly InstanceChange[], explain: 
 /* ---- statuses ---- */
 
 /** Statuses of the resulting state, in the words of then where the same is wrong again. */
-function statusWrites(request: RollbackRequest, { changed, targets, drafts }: Restored): readonly StatusWrite[] {
+function statusWrites(
+  request: RollbackRequest,
+  { changed, renames, targets, drafts }: Restored,
+): readonly StatusWrite[] {
   const { now, then } = request;
   const instances = new Map(now.services);
   for (const { name, after } of changed) {
@@ -313,7 +317,8 @@ function statusWrites(request: RollbackRequest, { changed, targets, drafts }: Re
       const isMoved = then.devices.get(words.device)?.moduleSet !== draft?.base.moduleSet;
       return draft !== undefined && isMoved ? retypeWords(words, draft.schema) : words;
     });
-    const because = [...said, ...wordsOf(present, (id) => !targets.has(id))];
+    // A revert leaves later overrides in effect, and they keep their authors.
+    const because = [...said, ...reasonsIn(now.services.get(renames.get(name) ?? name)?.status)];
     const before: ServiceStatus = because.length === 0 ? CONSISTENT : { kind: "inconsistent", because };
     const status = statusOf(name, drafts, before, { kind: "observation" });
     if (!isSaid(status, present, put.has(name) ? "put" : "stands")) writes.push({ service: name, status });
