@@ -17,6 +17,11 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "down", device: "core" },
     { kind: "refresh-plan", pick: 0, ...APPROVED },
   ],
+  "a device that is still down keeps its approval rule in the refresh of a partial change": [
+    { kind: "down", device: "core" },
+    put("file", "s1", leaf("a", "2"), { ...APPROVED, fate: { down: "e1" } }),
+    { kind: "refresh-plan", pick: 0, ...OPEN },
+  ],
   "case 301: an open plan does not get a reserved value": [
     put("file", "s3", NONE, OPEN),
     put("file", "s4", NONE),
@@ -41,9 +46,10 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "put-document", document: "nested", value: "1", ...APPROVED },
     { kind: "revert", pick: 0, ...APPROVED },
   ],
-  "a new onRemove is stored although the rename of the service was reverted": [
+  "after the revert of a rename, a later override keeps its author and a new onRemove is stored": [
     put("directory", "s1", { kind: "rename" }),
-    { kind: "revert", pick: 0, ...APPROVED },
+    { kind: "edit", place: "e1 b", value: "2", ...APPROVED },
+    { kind: "revert", pick: 1, ...APPROVED },
     put("directory", "s1", { kind: "fields", fields: { onRemove: "keep" } }),
   ],
   "a removal with --keep suggests no refresh for a device that was down": [

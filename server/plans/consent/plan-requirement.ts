@@ -28,8 +28,8 @@ export async function planRequirement(
 ): Promise<Pick<PlanHeader, "approval" | "consent">> {
   const { direction, isCovered = () => false } = question;
   const scope = planScope(question);
-  const read = scope.flatMap(({ device, section }) => (section === undefined ? [] : device));
-  const lacking = direction === "enforce" ? await devicesLackingChange(context.store, read) : undefined;
+  const ids = scope.map(({ device }) => device);
+  const lacking = direction === "enforce" ? await devicesLackingChange(context.store, ids) : undefined;
   const asksImpact = policy.rules.some(({ impact }) => impact !== undefined);
   const devices: DeviceInQuestion[] = [];
   const deleting: DeviceInQuestion[] = [];
