@@ -36,6 +36,7 @@ export class Sequence {
   steps = 0;
   readonly #product: Product;
   #revision = 0;
+  #isChecked = true;
   #desiredXml: Table<string> = {};
 
   static async start(product: Product): Promise<Sequence> {
@@ -99,8 +100,10 @@ export class Sequence {
     }
   }
 
-  /** `tenure check` costs as much as a plan, and covers the whole history. So it runs once, after the last step. */
+  /** `tenure check` costs as much as a plan, so it runs after each step that makes a revision, and after the last step. */
   async check(): Promise<void> {
+    if (this.#isChecked) return;
+    this.#isChecked = true;
     const { findings } = await this.#product.api.get<CheckView>("/check");
     this.#expect(findings.map(({ code, place }) => `tenure check: ${code} at ${place}`));
   }
@@ -408,7 +411,8 @@ export class Sequence {
     const { api, devices } = this.#product;
     const revision = await this.#newestRevision();
     this.#expect(!network.revisions.has(revision) && [`nobody asked for revision ${revision}`]);
-    if (revision !== this.#revision) await this.#compareDesired();
+    this.#isChecked = false;
+    if (revision !== this.#revision) await this.#compareDesired().then(() => this.check());
     this.#revision = revision;
     const evidence = (await api.get<DeviceView[]>("/devices"))
       .filter(({ state }) => state !== "removed")
