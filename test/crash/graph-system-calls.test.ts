@@ -29,6 +29,8 @@ function trace(): { readonly folder: string; readonly calls: readonly SystemCall
     const program = builtProgram("test/support/graph-traced-program.ts");
     const command = [process.execPath, program, folder];
     const run = spawnSync("strace", ["-f", "-y", "-s", "300", "-e", `trace=${TRACED}`, "-o", out, ...command], {
+      // Node renames the files of its compile cache without forcing them.
+      env: { ...process.env, NODE_DISABLE_COMPILE_CACHE: "1" },
       encoding: "utf8",
       timeout: 100_000,
     });
