@@ -78,7 +78,7 @@ async function collect(
   for await (const answer of scanFleet(context.store, fleet, subject, { readers, turns, mayMatch })) {
     checkTime();
     const { record } = answer.device;
-    const failures = await turns(matches.add(record, answer.nodes));
+    const failures = await turns(matches.add(record, answer));
     for (const gap of [...answer.gaps, ...failures]) notes.push({ device: record.name, ...gap });
     if (!answer.isRead) continue;
     answered += 1;

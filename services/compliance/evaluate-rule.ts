@@ -3,7 +3,7 @@ import { compareText } from "../../model/compare-text.ts";
 import { type SelectableDevice, selects } from "../../model/device-selector.ts";
 import { appendTo } from "../../model/grouped.ts";
 import { isInSubtree } from "../../model/path.ts";
-import { type JudgedNodes, judgeNodes, shortened } from "./judge-nodes.ts";
+import { type JudgedNodes, judgeNodes, shortened, unreadFieldReasons } from "./judge-nodes.ts";
 import type { ComplianceRule, DeviceResult, FoundNodes, RuleAnswer, Violation, Waiver } from "./rule-types.ts";
 
 /** Keeps no values of nodes, so those of a whole fleet fit into memory. */
@@ -27,8 +27,10 @@ export function subjectText({ subject }: Pick<ComplianceRule, "subject">): strin
 
 export function judgeDevice(rule: ComplianceRule, device: SelectableDevice, answer: RuleAnswer): JudgedDevice {
   if (answer.kind !== "nodes") return { device, answer: needsAnswer(rule) ? { ...answer, kind: "unknown" } : answer };
-  const { nodes, ...rest } = answer;
-  return { device, answer: { ...rest, ...judgeNodes(rule, nodes) } };
+  const { nodes, unreadFields, ...rest } = answer;
+  const reasons = unreadFieldReasons(rule, unreadFields).concat(rest.incomplete ?? []);
+  const incomplete = reasons.length === 0 ? undefined : reasons.join("; ");
+  return { device, answer: { ...rest, incomplete, ...judgeNodes(rule, nodes, unreadFields) } };
 }
 
 /** A device whose model lacks the subject may have the same feature in other nodes, unless the kind is one vendor's. */

@@ -1,5 +1,7 @@
 /** What a rule says of single nodes. Waivers, `required` and `unique` need more than one node, and come later. */
 import { getOrCreate } from "../../model/grouped.ts";
+import type { UnreadFields } from "../query/subject.ts";
+import { unlessUnread, unreadFieldGaps } from "../query/unread-fields.ts";
 import {
   type Expression,
   type Outcome,
@@ -34,7 +36,8 @@ interface Programs {
 const MAX_TEXT = 200;
 const compiled = new WeakMap<ComplianceRule, Programs>();
 
-export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>): JudgedNodes {
+/** A node for which the answer depends on an unread field is no violation. The caller must not let its device pass. */
+export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>, unread?: UnreadFields): JudgedNodes {
   const { where, condition, uniqueBy, names } = programsOf(rule);
   const violations: Violation[] = [];
   const claims: Claim[] = [];
@@ -45,8 +48,11 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>): Jud
       const text = shortened(valueLine(shownPart(value, names)));
       violations.push({ kind, path, text, message: message(text), identity: JSON.stringify([kind, path, line]) });
     };
+    const outcomeOf = (expression: Expression): Outcome | undefined =>
+      unlessUnread(value, unread, expression, (outcome) => "problem" in outcome);
     const holds = (field: string, expression: Expression | undefined): boolean | undefined => {
-      const outcome = expression?.(value) ?? { value: true };
+      const outcome = expression === undefined ? { value: true } : outcomeOf(expression);
+      if (outcome === undefined) return undefined;
       if ("value" in outcome && typeof outcome.value === "boolean") return outcome.value;
       report("unknown", () => `cannot evaluate ${field}: ${problemOf(outcome)}`);
       return undefined;
@@ -56,7 +62,8 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>): Jud
     if (holds("condition", condition) === false)
       report("condition", (text) => `${text === "{}" ? "the node" : text} does not satisfy ${conditionText(rule)}`);
     if (!rule.unique) continue;
-    const outcome = uniqueBy?.(value) ?? { value };
+    const outcome = uniqueBy === undefined ? { value } : outcomeOf(uniqueBy);
+    if (outcome === undefined) continue;
     if ("problem" in outcome) report("unknown", () => `cannot evaluate uniqueBy: ${outcome.problem}`);
     else {
       const keys: readonly unknown[] = Array.isArray(outcome.value) ? outcome.value : [outcome.value];
@@ -64,6 +71,11 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>): Jud
     }
   }
   return { matched, violations, claims };
+}
+
+/** One for each unread field that the rule names. */
+export function unreadFieldReasons(rule: ComplianceRule, unread: UnreadFields | undefined): readonly string[] {
+  return unreadFieldGaps(unread, programsOf(rule).names).map(({ message }) => message);
 }
 
 function programsOf(rule: ComplianceRule): Programs {

@@ -18,10 +18,11 @@ export function withoutAnswer({ reason, message }: Gap): RuleAnswer {
   return { kind: reason === "not-in-model" ? "not-applicable" : "unknown", reason: message };
 }
 
-export function ruleAnswer({ nodes, gaps }: Answer, model: QueryModel): RuleAnswer {
+export function ruleAnswer({ nodes, gaps, unreadFields }: Answer, model: QueryModel): RuleAnswer {
   return {
     kind: "nodes",
     nodes,
+    unreadFields,
     incomplete: gaps.length === 0 ? undefined : gaps.map(({ message }) => message).join("; "),
     covers: (waiverPath, nodePath) => covers(model, waiverPath, nodePath),
   };

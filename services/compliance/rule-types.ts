@@ -1,6 +1,7 @@
 /** Compliance rules, their input and their results. */
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { StateValue } from "../health/condition.ts";
+import type { UnreadFields } from "../query/subject.ts";
 
 /** Rules are stored as definitions. A name that users give to a definition cannot have a dot. */
 export const RULE_PREFIX = "compliance.";
@@ -55,6 +56,7 @@ export interface RuleNode {
 export interface FoundNodes {
   readonly kind: "nodes";
   readonly nodes: readonly RuleNode[];
+  readonly unreadFields?: UnreadFields | undefined;
   /** Why nodes may be missing. Such a device cannot pass. */
   readonly incomplete?: string | undefined;
   /** Is a node's path at or below a waiver's? Default: the texts are compared. */

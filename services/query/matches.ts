@@ -3,7 +3,8 @@ import { sortNaturally } from "../../model/natural-order.ts";
 import type { Steps } from "../../model/steps.ts";
 import type { StateValue } from "../health/condition.ts";
 import { QueryLimitError, type QueryLimits } from "./limits.ts";
-import type { Gap, QueryNode } from "./subject.ts";
+import type { Answer, Gap, QueryNode } from "./subject.ts";
+import { unlessUnread, unreadFieldGaps } from "./unread-fields.ts";
 import { valueKey, valueText } from "./value-text.ts";
 import type { Where } from "./where.ts";
 
@@ -49,14 +50,20 @@ export class Matches {
     return sortNaturally(this.#groups.values(), ({ text }) => text).sort((a, b) => b.count - a.count);
   }
 
-  /** Returns a gap if the condition failed on any of the nodes. Throws `QueryLimitError`. */
-  *add(device: NamedDevice, nodes: readonly QueryNode[]): Steps<readonly Gap[]> {
+  /** Returns gaps for unread fields, and if the condition failed on a node. Throws `QueryLimitError`. */
+  *add(device: NamedDevice, { nodes, unreadFields }: Answer): Steps<readonly Gap[]> {
     const { where, isGrouped, limits } = this.#options;
     const kept: QueryNode[] = [];
     const failures: string[] = [];
     for (const node of nodes) {
       yield;
-      const verdict = where?.test(node.value) ?? true;
+      const verdict = unlessUnread(
+        node.value,
+        unreadFields,
+        (value) => where?.test(value) ?? true,
+        (each) => typeof each === "string",
+      );
+      if (verdict === undefined) continue;
       if (typeof verdict === "string") failures.push(`${node.path}: ${verdict}`);
       else if (verdict && isGrouped) this.#group(device, node);
       else if (verdict) {
@@ -68,10 +75,11 @@ export class Matches {
     }
     for (const node of sortNaturally(kept, ({ path }) => path)) this.rows.push({ device, node });
     const [first] = failures;
-    if (first === undefined) return [];
+    const unread = unreadFieldGaps(unreadFields, where?.names);
+    if (first === undefined) return unread;
     this.failure ??= `${device.name} ${first}`;
     const count = failures.length === 1 ? "1 node" : `${String(failures.length)} nodes, such as`;
-    return [{ reason: "not-evaluated", message: `the condition failed on ${count} ${first}` }];
+    return [...unread, { reason: "not-evaluated", message: `the condition failed on ${count} ${first}` }];
   }
 
   #group(device: NamedDevice, node: QueryNode): void {

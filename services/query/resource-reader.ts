@@ -66,6 +66,7 @@ function* resourceNodes(target: ResourceTarget, data: DeviceData): Steps<Answer>
   const derive = found.size === 0 ? undefined : DERIVED_FIELDS.get(name)?.of(read);
   const label = (subject: StatusSubject): string =>
     [name, subject.name, subject.vrf === undefined ? "" : `vrf ${subject.vrf}`].filter((each) => each !== "").join(" ");
+  const unreadFields = capabilitiesOf(family).get(name)?.unsupported;
   const nodes: QueryNode[] = [];
   for (const each of found.values()) {
     const { spec, nodes: parts } = each;
@@ -73,9 +74,11 @@ function* resourceNodes(target: ResourceTarget, data: DeviceData): Steps<Answer>
     const paths = parts.map(({ path }) => path).filter((path) => path.length > 0);
     const schemas = [...new Set(paths.flatMap((path) => schemaAlong(schema, path).at(-1) ?? []))];
     const key = schemas.map(({ schemaPath }) => schemaPath).join(" ");
+    const fields = Object.entries(Object.assign({}, kind.schema.safeParse(spec).data ?? spec, derive?.(each)));
     nodes.push({
       path: label(kind.identify(spec)),
-      value: celValue(Object.assign({}, kind.schema.safeParse(spec).data ?? spec, derive?.(each))),
+      // The schema gives an unread list its default.
+      value: celValue(Object.fromEntries(fields.filter(([field]) => unreadFields?.[field] === undefined))),
       isDefault: false,
       subtrees: paths.map(formatInstancePath),
       schemaPaths: getOrCreate(target.schemaPaths, key, () => unionOf(schemas.map(subtreePaths))),
@@ -88,6 +91,7 @@ function* resourceNodes(target: ResourceTarget, data: DeviceData): Steps<Answer>
   return {
     nodes,
     gaps: [...unmanagedGaps([...desired.unmanaged]), ...gaps],
+    unreadFields,
     dependsOn: desired.consulted.schemaPaths(),
   };
 }

@@ -46,10 +46,14 @@ export interface Gap {
   readonly message: string;
 }
 
+/** The fields of a resource kind that a model family cannot read, each with the reason. */
+export type UnreadFields = Readonly<Record<string, string>>;
+
 export interface Answer {
   /** In no particular order. */
   readonly nodes: readonly QueryNode[];
   readonly gaps: readonly Gap[];
+  readonly unreadFields?: UnreadFields | undefined;
   /**
    * Of a resource kind: the schema paths that this reading consulted. All data with the same items at these paths has
    * the same answer, so an answer from part of a device is right if that part covers them.

@@ -1,6 +1,7 @@
 /** The condition of one query. */
 import { type CelProblem, type CelProgram, readCel } from "../compile/cel.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
+import { namesIn } from "../compliance/rule-expression.ts";
 import type { StateValue } from "../health/condition.ts";
 import { QueryLimitError } from "./limits.ts";
 
@@ -11,17 +12,20 @@ const REMEMBERED_VALUES = 10_000;
 
 export function readWhere(expression: string, costLimit: number): Where | CelProblem {
   const program = readCel(expression, { variables: new Set(["value"]), parameters: undefined });
-  return typeof program === "function" ? new Where(program, costLimit) : program;
+  return typeof program === "function" ? new Where(program, costLimit, namesIn([expression])) : program;
 }
 
 export class Where {
+  /** The members that it can select by name. */
+  readonly names: ReadonlySet<string>;
   readonly #program: CelProgram;
   readonly #cost: number;
   /** A fleet has few distinct values of most leafs. */
   readonly #known = new Map<StateValue, Verdict>();
   #hasDecided = false;
 
-  constructor(program: CelProgram, cost: number) {
+  constructor(program: CelProgram, cost: number, names: ReadonlySet<string>) {
+    this.names = names;
     this.#program = program;
     this.#cost = cost;
   }

@@ -56,7 +56,10 @@ test("a kind is read across families, without secrets", async () => {
     ["b", "User ops", 2],
   ]);
   expect(text).not.toContain("hunter2");
-  expect(body.notes).toMatchObject([{ device: "c", reason: "not-in-model" }]);
+  expect(body.notes).toMatchObject([
+    { device: "a", reason: "not-evaluated", message: expect.stringContaining("cannot read the field role") },
+    { device: "c", reason: "not-in-model" },
+  ]);
   expect((await ask(api, { kind: "User", where: "!has(value.passwordHash)" })).body.rows).toMatchObject([
     { path: "User bo" },
   ]);
@@ -67,6 +70,7 @@ test("a kind is read across families, without secrets", async () => {
   await recordScope(api.store, "id-b", await report("/openconfig-system:system/hostname"));
   expect((await ask(api, { kind: "User" })).body.notes.map(({ device, reason }) => `${device} ${reason}`)).toEqual([
     "a unmanaged",
+    "a not-evaluated",
     "c not-in-model",
   ]);
 
@@ -95,6 +99,18 @@ test("a kind is read across families, without secrets", async () => {
     { modules: { ...IETF, ...OPENCONFIG } },
   );
   expect((await ask(api, { selector: "both", path: "/system/hostname" })).body.rows).toMatchObject([{ value: "x" }]);
+});
+
+test("case 329: a condition on a field that a family cannot read matches nothing there, and says so", async () => {
+  const api = await twoVendors();
+  const found = async (where: string, selector = "*") => {
+    const { rows, notes } = (await ask(api, { selector, kind: "User", where })).body;
+    return [rows.map(({ device, path }) => `${device} ${path}`), notes.map(({ device }) => device)];
+  };
+  expect(await found("!has(value.role)")).toEqual([[], ["a"]]);
+  expect(await found("!has(value.role)", "a")).toEqual([[], ["a"]]);
+  expect(await found("has(value.role) || value.name == 'bo'")).toEqual([["a User bo", "b User ops"], ["a"]]);
+  expect(await found("value.name == 'bo'")).toEqual([["a User bo"], []]);
 });
 
 test("a kind reads only its columns of most devices, and the whole of one that needs more", async () => {

@@ -44,6 +44,21 @@ function results(fields: object, answers: readonly RuleAnswer[], time = "2030-01
   return evaluateRule(rule, devices, Date.parse(time)).map(({ result }) => result);
 }
 
+test.each<[object, readonly string[]]>([
+  [{ condition: "!has(value.keys)" }, ["unknown", "unknown"]],
+  [{ condition: "has(value.keys)", required: true }, ["unknown", "unknown"]],
+  [{ condition: "'keys' in value" }, ["unknown", "unknown"]],
+  [{ condition: "size(value['keys']) > 0" }, ["unknown", "unknown"]],
+  [{ where: "!has(value.keys)", condition: "false" }, ["unknown", "unknown"]],
+  [{ unique: true, uniqueBy: "has(value.keys)" }, ["unknown", "unknown"]],
+  [{ condition: "!has(value.keys) && value.role == 'admin'" }, ["fail", "unknown"]],
+  [{ condition: "value.role == 'guest'" }, ["pass", "not-applicable"]],
+])("case 329: with an unread field, %j gives %j with and without nodes", (fields, expected) => {
+  const unreadFields = { keys: "only their hashes are stored" };
+  const answers = [nodes({ role: "guest" }, { role: "guest" }), nodes()].map((each) => ({ ...each, unreadFields }));
+  expect(results(fields, answers)).toEqual(expected);
+});
+
 test("the published schema is the one of the code, and accepts a rule", () => {
   expect(published).toEqual(JSON.parse(JSON.stringify(complianceJsonSchema())));
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true, validateFormats: false }).compile(published);
