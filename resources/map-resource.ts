@@ -43,6 +43,8 @@ export function mapResource(
     if (reason !== undefined && value !== undefined) root.refuse("UnsupportedField", field, reason);
   }
   const stored = (): unknown => before.stored(kind, providerConfig).found.get(resourceKey(kind, spec))?.spec;
+  for (const { field, message } of KINDS.get(kind)?.refusals?.(spec, stored) ?? [])
+    root.refuse("InvalidArgument", field, message);
   const implied = existing ? lastRule({ kind, spec, providerConfig }, stored, root) : KINDS.get(kind)?.defaults?.(spec);
   const request = {
     spec: withDefaults(spec, implied),

@@ -13,6 +13,7 @@ import {
   type SpecOf,
 } from "./config-change.ts";
 import { type FilterKind, definitionOf, filterName, filterUses, isFilterKind } from "./filter-uses.ts";
+import { reservedAddressWarnings } from "./interface-effects.ts";
 import { changedFilterPaths, filterEffects, newPeerEffects } from "./route-filters.ts";
 import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
 import { labelOf, when } from "./wording.ts";
@@ -44,8 +45,19 @@ export function findEffects(change: ConfigChange): readonly Effect[] {
       : isFilterKind(kind)
         ? filterSentences(change, kind)
         : pairsOf(change, kind).flatMap((pair) => objectSentences(change, kind, pair));
-    return sentences.map((sentence) => ({ kind, ...sentence }));
+    const warnings = kind === "Interface" ? addressWarnings(change) : [];
+    return [...sentences, ...warnings].map((sentence) => ({ kind, ...sentence }));
   });
+}
+
+/** An interface that could not be read before may have had the address already, and is warned of all the same. */
+function addressWarnings(change: ConfigChange): Sentence[] {
+  const { before, after } = change.of("Interface");
+  const changed = before === after ? [] : [...after];
+  return causedBy(
+    changed.flatMap(([key, { spec }]) => reservedAddressWarnings(before.get(key)?.spec, spec)),
+    () => [],
+  );
 }
 
 function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf<KindName>>): Sentence[] {

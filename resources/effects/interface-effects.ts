@@ -1,6 +1,6 @@
 /** What an interface loses or opens. */
 import { type InterfaceSpec, type Switchport, isRouted } from "../kinds/interface.ts";
-import { vlanRanges } from "../kinds/notation.ts";
+import { reservedRole, vlanRanges } from "../kinds/notation.ts";
 import { missing, replaced, shutdown, when } from "./wording.ts";
 
 const ALL_VLANS = Array.from({ length: 4094 }, (_, index) => index + 1);
@@ -20,6 +20,14 @@ export function interfaceEffects(before: InterfaceSpec, after: InterfaceSpec): s
     ...replaced(name, "VLAN tag", before.vlan, after.vlan),
     ...switchportEffects(before.switchport, after),
   ];
+}
+
+export function reservedAddressWarnings(before: InterfaceSpec | undefined, after: InterfaceSpec | undefined): string[] {
+  if (after === undefined) return [];
+  return missing([...after.ipv4, ...after.ipv6], before && [...before.ipv4, ...before.ipv6]).flatMap((address) => {
+    const role = reservedRole(address);
+    return role === undefined ? [] : `${after.name} gets ${address}, which is ${role} of its subnet`;
+  });
 }
 
 function switchportEffects(before: Switchport | undefined, spec: InterfaceSpec): string[] {

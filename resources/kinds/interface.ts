@@ -13,6 +13,7 @@ import {
   vrf,
 } from "./fields.ts";
 import type { Kind } from "./kind.ts";
+import { reservedRole } from "./notation.ts";
 
 const switchport = z.discriminatedUnion(
   "mode",
@@ -54,6 +55,14 @@ export const interfaceKind: Kind<InterfaceSpec> = {
     }),
   exclusiveFields: ["ipv4", "ipv6", "switchport.vlans"],
   defaults: () => ({ enabled: true }),
+  // Devices accept the reserved IPv6 address, so it only gets a warning.
+  refusals: ({ ipv4 }, present) =>
+    ipv4.flatMap((address) => {
+      const role = reservedRole(address);
+      if (role === undefined || present()?.ipv4.includes(address) === true) return [];
+      const remedy = "give a host address, or add this one to exclude in its pool";
+      return { field: "ipv4", message: `${address} is ${role} of its subnet; ${remedy}` };
+    }),
   identify: (spec) => ({ name: spec.name, ...(spec.enabled === false && { disabled: true }) }),
 };
 

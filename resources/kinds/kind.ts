@@ -14,6 +14,11 @@ export interface Kind<Spec = unknown> {
   readonly exclusiveFields?: readonly string[];
   /** Values for omitted fields. They apply only if the resource creates the object. */
   defaults?(spec: Spec): Partial<Spec>;
+  /** Values that the schema accepts so that they can be read and adopted, but that a put must not bring to a device. */
+  refusals?(
+    spec: Spec,
+    present: () => Spec | undefined,
+  ): readonly { readonly field: string; readonly message: string }[];
   /** The name is empty for a kind that a device or VRF has once. */
   identify(spec: Spec): StatusSubject & { readonly disabled?: true };
 }

@@ -85,3 +85,16 @@ export function prefixContains(prefix: string, inner: string): boolean {
 export function plainCommunity(text: string): string {
   return text.replace(/^\d+\.\d+(?=:)/u, (asn) => String(asPlain(asn) ?? asn));
 }
+
+/**
+ * The role of an interface address that its subnet reserves, such as `the broadcast address`. Subnets of one or two
+ * addresses reserve none (RFC 3021, RFC 6164).
+ */
+export function reservedRole(prefix: string): string | undefined {
+  const [address = "", length] = prefix.split("/");
+  const host = addressBits(address).slice(Number(length));
+  if (host.length < 2) return undefined;
+  if (address.includes(":")) return host.includes("1") ? undefined : "the subnet-router anycast address";
+  if (!host.includes("1")) return "the network address";
+  return host.includes("0") ? undefined : "the broadcast address";
+}

@@ -144,6 +144,11 @@ export const poolSchema = z
       .describe("The first and the last number of the pool."),
     prefix: z.string().optional().describe("The IPv4 or IPv6 prefix that the pool divides into subnets."),
     length: upTo(128).optional().describe("The prefix length of each value."),
+    exclude: z
+      .array(z.union([poolNumber, z.string().max(100)], "expected a number, an address, a prefix or FIRST-LAST"))
+      .max(100)
+      .optional()
+      .describe("Values that no service gets: numbers, addresses, prefixes, or ranges FIRST-LAST."),
     space: name
       .optional()
       .describe("What the values identify, such as vlan or a VRF. Pools of different spaces may overlap."),

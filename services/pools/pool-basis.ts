@@ -3,10 +3,9 @@ import { grouped } from "../../model/grouped.ts";
 import { namesOf } from "../compile/device-results.ts";
 import type { DefinitionWrite, DesiredState, RevisionBody } from "../desired-state.ts";
 import type { Allocation } from "../instance-details.ts";
-import { POOL_PREFIX, extentOfVersion, indexOf } from "./extent.ts";
+import { POOL_PREFIX, extentOfVersion, indexOf, shareValues } from "./extent.ts";
 import { type Holder, holdingsOf, valueId } from "./holdings.ts";
 import type { PoolBasis } from "./pool-types.ts";
-import { overlaps } from "./span.ts";
 
 /** Needs every service and definition. */
 export type PoolState = Pick<DesiredState, "services" | "definitions">;
@@ -50,7 +49,7 @@ function overlapping(
   const extent = version === undefined ? undefined : extentOfVersion(version);
   return [...definitions.values()].filter((each) => {
     const other = each.name !== name && each.name.startsWith(POOL_PREFIX) ? extentOfVersion(each.version) : undefined;
-    return extent !== undefined && other !== undefined && overlaps(extent, other);
+    return extent !== undefined && other !== undefined && shareValues(extent, other);
   });
 }
 

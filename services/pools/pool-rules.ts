@@ -3,11 +3,10 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
 import { namesOf } from "../compile/device-results.ts";
 import { type KnownPool, poolError } from "./allocator.ts";
-import { indexOf } from "./extent.ts";
+import { indexOf, shareValues } from "./extent.ts";
 import { type Holding, valueId } from "./holdings.ts";
 import { patternOf } from "./in-use.ts";
 import type { Pool } from "./pool-types.ts";
-import { overlaps } from "./span.ts";
 
 /** One error for each changed pool that overlaps an unchanged or an earlier one. */
 export function overlapErrors(
@@ -19,7 +18,7 @@ export function overlapErrors(
   return changed.flatMap((name) => {
     const pool = pools.get(name);
     if (pool === undefined) return [];
-    const other = accepted.find((each) => overlaps(each.extent, pool.extent) && areRelated(each, pool));
+    const other = accepted.find((each) => shareValues(each.extent, pool.extent) && areRelated(each, pool));
     if (other === undefined) {
       accepted.push(pool);
       return [];

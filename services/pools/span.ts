@@ -19,6 +19,14 @@ export function spanOf(text: string): Span | undefined {
   return { space: prefix.version === 4 ? "ipv4" : "ipv6", first, last: first + sizeOf(prefix) - 1n };
 }
 
+/** Also reads a range of addresses or prefixes, such as `10.0.0.1-10.0.0.9`. */
+export function rangeOf(text: string): Span | undefined {
+  const ends = text.split(/-|\.\./u).map((end) => spanOf(end.trim()));
+  const [from, to] = [ends[0], ends.at(-1)];
+  if (ends.length > 2 || from === undefined || to?.space !== from.space || from.first > to.first) return undefined;
+  return { ...from, last: to.last };
+}
+
 /** The spans in a configured value such as `10,20-29`. Other words, such as `none`, name no value. */
 export function spansIn(text: string): readonly Span[] {
   return text

@@ -23,7 +23,13 @@ export const POLICY = {
   rules: [{ devices: ["core"], direction: ["change"], groups: { core: 1 } }, { owners: 1 }],
 };
 
-export const POOL = { kind: "pool", name: "vlans", range: { from: Number(VLANS[0]), to: Number(VLANS.at(-1)) } };
+const [FIRST, LAST] = [Number(VLANS[0]), Number(VLANS.at(-1))];
+export const POOL = {
+  kind: "pool",
+  name: "vlans",
+  range: { from: FIRST - 1, to: LAST + 2 },
+  exclude: [FIRST - 1, `${LAST + 1}-${LAST + 2}`],
+};
 
 export const DEFINITION = {
   kind: "definition",

@@ -8,7 +8,7 @@ const count = (what: string): z.ZodString =>
 const poolShape = {
   name: z.string(),
   type: z.enum(["number", "ipv4", "ipv6"]),
-  values: z.string().describe("`100-199`, or `10.0.0.0/24 by /31`."),
+  values: z.string().describe("`100-199`, `10.0.0.0/24 by /31`, or `100-199 except 110, 150-159`."),
   space: z.string().optional(),
   inUse: strings,
   size: count("The number of values."),

@@ -212,6 +212,24 @@ describe("open plans", () => {
     expect((await lab.commit(taking)).kind).toBe("stale");
   });
 
+  test("excluding a value is stale once it is taken, and the other way round", async () => {
+    const excluding = await plan(pool(10, 19, { exclude: [10] }));
+    await put(customer("a"));
+    expect((await lab.commit(excluding)).kind).toBe("stale");
+    expect(await errors(plan(pool(10, 19, { exclude: [10] })))).toEqual([expect.stringContaining("10 (service a)")]);
+    const taking = await plan(customer("b"));
+    await put(pool(10, 19, { exclude: ["11-13"] }));
+    expect((await lab.commit(taking)).kind).toBe("stale");
+    await put(customer("b"), pool(11, 13, { name: "others" }));
+    expect(await held()).toEqual({ a: "10", b: "14" });
+    expect(await getPool(lab.store, "ids", {})).toMatchObject({
+      values: "10-19 except 11-13",
+      size: "7",
+      free: "5",
+      next: "15",
+    });
+  });
+
   test("of two that add overlapping pools, the second is stale", async () => {
     const adding = (name: string, prefix: string): Promise<CompiledProposal> =>
       plan({ kind: "pool", name, prefix, length: 31 });

@@ -140,6 +140,15 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ]);
   });
 
+  test("case 328: a new address that its subnet reserves is reported, but no operation is disruptive", async () => {
+    const reserved = routed({ ipv6: ["2001:db8:7::/64", "2001:db8:8::/127"] });
+    const message = `${p1} gets 2001:db8:7::/64, which is the subnet-router anycast address of its subnet`;
+    for (const before of [routed(), routed().slice(1)])
+      expect((await change(before, reserved)).effects).toEqual([{ kind: "Interface", message, operations: [] }]);
+    const more = routed({ ipv6: ["2001:db8:7::/64", "2001:db8:8::/127", "2001:db8:9::1/64"] });
+    expect((await change(reserved, more)).effects).toEqual([]);
+  });
+
   test("only the operation behind an effect is disruptive", async () => {
     const { operations, effects } = await change(routed(), routed({ enabled: false, description: "spare" }));
     expect(effects.map((each) => each.operations)).toEqual([

@@ -13,7 +13,10 @@ import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
 import { resourceKey } from "../../../resources/read-resources.ts";
 import { missingFields } from "./covers.ts";
-import { KINDS, familyOf } from "../../../resources/families.ts";
+import { KINDS, capabilitiesOf, familyOf } from "../../../resources/families.ts";
+import { evaluateRule, judgeDevice } from "../../../services/compliance/evaluate-rule.ts";
+import { ruleAnswer } from "../../../services/compliance/rule-answer.ts";
+import { readServiceDocuments } from "../../../services/documents/documents.ts";
 import { nodeReader } from "../../../services/query/node-reader.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { diagnosticsOf, valueOf } from "../results.ts";
@@ -135,6 +138,32 @@ export function familySuite(set: FamilyCase): void {
     }
   });
 
+  test("case 329: a rule on a field that the family cannot read is unknown, with and without objects", async () => {
+    const model = { schema };
+    const capabilities = capabilitiesOf(familyOf([...schema.roots.values()])!);
+    for (const lab of [await labWith(documentsOf(samples)), await labWith([])]) {
+      const items = itemsOf(lab.tree()).map(
+        (item) => ({ item, setBy: { kind: "import" }, since: 1, retained: false }) as const,
+      );
+      for (const [kind, { unsupported = {} }] of capabilities)
+        for (const field of Object.keys(unsupported)) {
+          const document = {
+            kind: "compliance",
+            name: "r",
+            devices: "*",
+            resource: kind,
+            condition: `!has(value.${field})`,
+          };
+          const rule = valueOf(readServiceDocuments("r.json", JSON.stringify(document)))[0].compliance;
+          const answer = withoutPauses(nodeReader({ kind }, model).read({ items }));
+          for (const { value } of answer.nodes) expect(value).not.toHaveProperty(field);
+          expect(evaluateRule(rule, [judgeDevice(rule, { name: "r1" }, ruleAnswer(answer, model))], 0)).toMatchObject([
+            { result: "unknown", reason: expect.stringContaining(`cannot read the field ${field}`) },
+          ]);
+        }
+    }
+  });
+
   test("ensuring what was read changes nothing, one resource at a time and all together", async () => {
     const lab = await labWith(documentsOf(samples));
     const [tree, text] = [lab.tree(), lab.text()];
@@ -148,6 +177,22 @@ export function familySuite(set: FamilyCase): void {
       expect.soft((await lab.put(some)).flatMap(waitingConditions)).toEqual([]);
       expect.soft(lab.text(), some.length > 1 ? "together" : JSON.stringify(some)).toBe(text);
     }
+  });
+
+  test("case 328: an interface does not get its subnet's network or broadcast address", async () => {
+    const lab = await labWith([]);
+    const port = (address: string): object[] => [
+      resource("Interface", "lan", { name: `${NAMING[family].port}1`, ipv4: [address] }),
+    ];
+    for (const [address, role] of [
+      ["10.7.0.0/24", "network"],
+      ["10.7.0.3/30", "broadcast"],
+    ])
+      expect(diagnosticsOf(await lab.compile(port(address)))).toMatchObject([
+        { code: "InvalidArgument", message: expect.stringContaining(`${address} is the ${role} address`) },
+      ]);
+    for (const address of ["10.7.0.0/31", "10.7.0.255/32", "10.7.1.0/23", "10.7.0.255/23"])
+      expect((await lab.compile(port(address))).kind, address).toBe("ok");
   });
 
   test("an existing object keeps the values of omitted fields", async () => {

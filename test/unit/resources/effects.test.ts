@@ -14,7 +14,8 @@ import { KINDS } from "../../../resources/families.ts";
 import type { ModelFamily, ReadRequest } from "../../../resources/family.ts";
 import { jsonTree } from "../../support/json-tree.ts";
 import { PlanningLab } from "../../support/planning-lab.ts";
-import { resource } from "../../support/resources/lab.ts";
+import { changeOf } from "../../support/resources/effects.ts";
+import { ResourceLab, resource } from "../../support/resources/lab.ts";
 import { valueOf } from "../../support/results.ts";
 
 async function planOf(spec: object) {
@@ -170,4 +171,21 @@ test("a kind that the change does not touch is read once", () => {
   const read = vi.fn(found);
   expect(messages("ACL", read, used(), { ...used(), host: "r1" })).toEqual([]);
   expect(read).toHaveBeenCalledOnce();
+});
+
+test("case 328: a reserved address that the device has is read and adopted, and a rule that brings one is warned of", async () => {
+  const schema = valueOf(compileYang(SMALL_MODULES, { implement: "all", features: "all" }));
+  const lab = new ResourceLab(schema);
+  await lab.put([resource("Interface", "lan", { name: "eth0", ipv4: ["10.7.0.0/31"] })]);
+  const before = lab.tree();
+  const address =
+    "/interfaces/interface[name=eth0]/subinterfaces/subinterface[index=0]/ipv4/addresses/address[ip=10.7.0.0]";
+  lab.forgetServices();
+  await lab.configure({ [`${address}/config/prefix-length`]: 24 });
+  expect(changeOf(before, lab.tree()).effects.map(({ message }) => message)).toContain(
+    "eth0 gets 10.7.0.0/24, which is the network address of its subnet",
+  );
+  for (const mtu of [1500, 9000])
+    await lab.put([resource("Interface", "lan", { name: "eth0", ipv4: ["10.7.0.0/24"], mtu })]);
+  expect(lab.status("lan")).toBe("consistent");
 });

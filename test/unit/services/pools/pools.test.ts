@@ -6,7 +6,15 @@ import { itemsOf } from "../../../../codec/items.ts";
 import { readServiceDocuments } from "../../../../services/documents/documents.ts";
 import type { PutInstance } from "../../../../services/ownership/propose.ts";
 import { Allocator, type KnownPool } from "../../../../services/pools/allocator.ts";
-import { extentOfVersion, rangeExtent } from "../../../../services/pools/extent.ts";
+import {
+  countOf,
+  extentOfVersion,
+  indexOf,
+  indexesOf,
+  rangeExtent,
+  shareValues,
+  valueAt,
+} from "../../../../services/pools/extent.ts";
 import { FreeValues } from "../../../../services/pools/free-values.ts";
 import { type Use, usesIn, usesOn } from "../../../../services/pools/in-use.ts";
 import { occupancy } from "../../../../services/pools/occupancy.ts";
@@ -41,6 +49,9 @@ test("the published schema is the one of the code", () => {
 test.each<[object, boolean]>([
   [{ range }, true],
   [{ prefix: "2001:DB8::/32", length: 64, space: "blue", inUse: ["a/b[c=1]/d"] }, true],
+  [{ range, exclude: [100, "150-159"] }, true],
+  [{ range, exclude: 100 }, false],
+  [{ range, exclude: [true] }, false],
   [{}, false],
   [{ range, prefix: "10.0.0.0/8", length: 24 }, false],
   [{ prefix: "10.0.0.0/8" }, false],
@@ -57,6 +68,11 @@ test.each<[object, string]>([
   [{ prefix: "10.0.0.0/24", length: 16 }, "no subnets of length 16"],
   [{ prefix: "10.0.0.0/24", length: 33 }, "no subnets of length 33"],
   [{ prefix: "10.0.0.0/24", length: "31" }, "from 0 to 128, without quotes"],
+  [{ range, exclude: [99] }, "99 is not in the pool"],
+  [{ range, exclude: ["10.0.0.1"] }, "is not in the pool"],
+  [{ range, exclude: ["150-140"] }, "is not a value or a range"],
+  [{ range, exclude: ["1-150", "151..300"] }, "every value is excluded"],
+  [{ prefix: "10.0.0.0/24", length: 32, exclude: ["10.0.0.1-9"] }, "is not a value or a range"],
   [{ range, inUse: ["/a[b"] }, "inUse path"],
 ])("%j is refused", (fields, message) => {
   expect(read(fields)).toMatchObject({ diagnostics: [{ message: expect.stringContaining(message) as string }] });
@@ -136,6 +152,48 @@ test.each<[string, Record<string, string | undefined>, string, string | undefine
   expect(occupancy(extent, [], [], usesIn(extent, usesOn({ name: "r1", items, links: [] }, [pattern]))).next).toBe(
     next,
   );
+});
+
+test.each<[object, string, string]>([
+  [{ range: { from: 5, to: 5 } }, "5-5", "5"],
+  [{ prefix: "::/0", length: 64 }, "::/0 by /64", "::/64"],
+  [{ range, exclude: ["150-159", 101, "90 - 100"] }, "100-199 except 100-101, 150-159", "102"],
+  [
+    { prefix: "10.5.0.0/24", length: 32, exclude: ["10.5.0.255", "10.5.0.0-10.5.0.9"] },
+    "10.5.0.0/24 by /32 except 10.5.0.0/32-10.5.0.9/32, 10.5.0.255/32",
+    "10.5.0.10/32",
+  ],
+  [
+    { prefix: "2001:db8::/48", length: 64, exclude: ["2001:DB8::1"] },
+    "2001:db8::/48 by /64 except 2001:db8::/64",
+    "2001:db8:0:1::/64",
+  ],
+])("%j is stored as %s and begins with %s", (fields, version, first) => {
+  const pool = known(fields);
+  expect([pool.version, valueAt(pool.extent, 0n)]).toEqual([version, first]);
+  expect(extentOfVersion(version)).toEqual(pool.extent);
+});
+
+test("a pool with exclusions has the values that a list of them has", () => {
+  const all = Array.from({ length: 20 }, (_, index) => index + 5);
+  const run = fc.tuple(fc.integer({ min: 5, max: 24 }), fc.nat(3)).map(([from, more]) => [from, from + more]);
+  const pool = fc.array(run, { maxLength: 4 }).map((runs) => ({
+    values: all.filter((value) => !runs.some(([from, to]) => from <= value && value <= to)),
+    extent: known({ range: { from: 5, to: 24 }, exclude: runs.map((each) => each.join("-")) }).extent,
+  }));
+  const property = fc.property(pool, run, ({ values, extent }, [from, to]) => {
+    expect(Array.from({ length: Number(countOf(extent)) }, (_, index) => +valueAt(extent, BigInt(index)))).toEqual(
+      values,
+    );
+    expect(all.map((value) => Number(indexOf(extent, String(value)) ?? -1))).toEqual(
+      all.map((value) => values.indexOf(value)),
+    );
+    const inside = values.flatMap((value, index) => (from <= value && value <= to ? BigInt(index) : []));
+    const other = rangeExtent(BigInt(from), BigInt(to));
+    expect(indexesOf(extent, other)).toEqual(inside.length === 0 ? undefined : { from: inside[0], to: inside.at(-1) });
+    expect([shareValues(extent, other), shareValues(other, extent)]).toEqual([inside.length > 0, inside.length > 0]);
+  });
+  fc.assert(property, { seed: testSeed(), numRuns: 300 });
 });
 
 test("the lowest free value and the counts are those of a search through every value", () => {
