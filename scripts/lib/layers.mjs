@@ -1,4 +1,4 @@
-// The import table of the architecture as data, so that ESLint, dependency-cruiser and scripts read one list.
+// The import table of the architecture as data, so that dependency-cruiser and scripts read one list.
 
 /** Folders whose code depends on its arguments alone: no files, network, clocks or randomness. */
 export const pureFolders = ["model", "codec", "plan", "goal", "resources", "services", "contract", "workflows"];
