@@ -1,5 +1,5 @@
 import type { ModelFamily } from "../../family.ts";
-import { aclCapability } from "./acl.ts";
+import { aclCapability } from "./kinds/acl.ts";
 import { configSchema } from "./config.ts";
 import { interfaceCapability } from "./interface.ts";
 import { snmpCapability, userCapability } from "./management.ts";

@@ -1,7 +1,7 @@
 import type { ModelFamily } from "../../family.ts";
 import { cdpKind } from "./cdp.ts";
 import { configSchema } from "./config.ts";
-import { aclCapability } from "./filters/acl.ts";
+import { aclCapability } from "./kinds/acl.ts";
 import { prefixListCapability } from "./filters/prefix-list.ts";
 import { policyCapability } from "./filters/route-map.ts";
 import { interfaceCapability } from "./interface.ts";

@@ -2,7 +2,7 @@ import type { ModelFamily } from "../../family.ts";
 import { bgpCapability } from "./bgp.ts";
 import { peerCapability } from "./bgp-peer.ts";
 import { configSchema } from "./config.ts";
-import { aclCapability } from "./filters/acl.ts";
+import { aclCapability } from "./kinds/acl.ts";
 import { policyCapability } from "./filters/policy.ts";
 import { prefixListCapability } from "./filters/prefix-list.ts";
 import { lagCapability } from "./lag.ts";

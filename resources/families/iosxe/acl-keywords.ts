@@ -1,5 +1,5 @@
 /** The keywords that IOS shows in place of protocol and port numbers. */
-import type { IpVersion } from "../../../kinds/fields.ts";
+import type { IpVersion } from "../../kinds/fields.ts";
 
 export type Keywords = Readonly<Record<string, number>>;
 

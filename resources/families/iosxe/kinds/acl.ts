@@ -5,8 +5,8 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
 import { keep, leavesOf } from "../values.ts";
-import { type AclType, readRule, writeRule } from "./acl-rule.ts";
-import { type Present, bySequence, isSameEntry, numbered, presentNode, withoutFinal } from "./sequence.ts";
+import { type AclType, readRule, writeRule } from "../acl-rule.ts";
+import { type Present, bySequence, isSameEntry, numbered, presentNode, withoutFinal } from "../filters/sequence.ts";
 
 type Attachment = NonNullable<AclSpec["attach"]>[number] & { readonly acl: string; readonly node: ConfigNode };
 

@@ -1,5 +1,5 @@
 /** Access control lists (RFC 8519). */
-import type { Capability } from "../../family.ts";
+import type { Capability } from "../../../family.ts";
 import {
   type AclEntry,
   type AclSpec,
@@ -10,12 +10,12 @@ import {
   portRange,
   portsOf,
   protocolNumber,
-} from "../../kinds/acl.ts";
-import { IP_VERSIONS, type IpVersion, isAscending } from "../../kinds/fields.ts";
-import { aclEntries, aclRules } from "../../mapping/acl-entries.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { checked, isSameSpec, localValue, restate, unknownSetting } from "../../mapping/whole-objects.ts";
-import { requireInterface } from "./interface.ts";
+} from "../../../kinds/acl.ts";
+import { IP_VERSIONS, type IpVersion, isAscending } from "../../../kinds/fields.ts";
+import { aclEntries, aclRules } from "../../../mapping/acl-entries.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { checked, isSameSpec, localValue, restate, unknownSetting } from "../../../mapping/whole-objects.ts";
+import { requireInterface } from "../interface.ts";
 
 const ACLS = "ietf-access-control-list:acls/acl";
 const INTERFACES = "ietf-access-control-list:acls/attachment-points/interface";

@@ -1,12 +1,12 @@
 /** One rule of a standard, extended or IPv6 ACL. */
-import { type AclEntry, type Ports, ipProtocol, portRange, portsOf, protocolNumber } from "../../../kinds/acl.ts";
-import { ipAddress, network, splitPrefix } from "../../../kinds/fields.ts";
-import { dottedQuad, maskLength, plainAddress } from "../../../kinds/notation.ts";
-import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { plainPrefix } from "../native.ts";
-import { leavesOf } from "../values.ts";
+import { type AclEntry, type Ports, ipProtocol, portRange, portsOf, protocolNumber } from "../../kinds/acl.ts";
+import { ipAddress, network, splitPrefix } from "../../kinds/fields.ts";
+import { dottedQuad, maskLength, plainAddress } from "../../kinds/notation.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { plainPrefix } from "./native.ts";
+import { leavesOf } from "./values.ts";
 import { PORTS, PROTOCOLS, keywordOf, numberOf } from "./acl-keywords.ts";
-import type { Numbered } from "./sequence.ts";
+import type { Numbered } from "./filters/sequence.ts";
 
 export type AclType = "standard" | "extended" | "named-acl";
 

@@ -1,10 +1,10 @@
 /** An ACL is a firewall filter. Junos discards what no term matches, and accepts in a term without an action. */
-import type { Capability, ResourceRequest } from "../../family.ts";
-import { type AclEntry, type AclSpec, aclKind, ipProtocol, protocolNumber } from "../../kinds/acl.ts";
-import { IP_VERSIONS, type IpVersion, isAscending } from "../../kinds/fields.ts";
-import { splitName } from "../../kinds/interface.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { INTERFACE } from "./interface.ts";
+import type { Capability, ResourceRequest } from "../../../family.ts";
+import { type AclEntry, type AclSpec, aclKind, ipProtocol, protocolNumber } from "../../../kinds/acl.ts";
+import { IP_VERSIONS, type IpVersion, isAscending } from "../../../kinds/fields.ts";
+import { splitName } from "../../../kinds/interface.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { INTERFACE } from "../interface.ts";
 import {
   type Read,
   described,
@@ -15,8 +15,8 @@ import {
   refuseInherited,
   resourceName,
   unknownStatement,
-} from "./reading.ts";
-import { INET, SWITCHING } from "./switchport.ts";
+} from "../reading.ts";
+import { INET, SWITCHING } from "../switchport.ts";
 
 const FIREWALL = "configuration/firewall";
 /** New filters go into the first list. */
