@@ -1,12 +1,12 @@
 import type { ModelFamily } from "../../family.ts";
 import { aclCapability } from "./kinds/acl.ts";
-import { bgpCapability } from "./bgp.ts";
+import { bgpCapability } from "./kinds/bgp.ts";
 import { configSchema } from "./config.ts";
 import { interfaceCapability } from "./interface.ts";
 import { lagCapability } from "./lag.ts";
 import { bannerCapability, lldpCapability, snmpCapability, userCapability } from "./management.ts";
 import { vlanCapability, vrfCapability } from "./network.ts";
-import { peerCapability } from "./peer.ts";
+import { peerCapability } from "./kinds/bgp-peer.ts";
 import { policyCapability, prefixListCapability } from "./policy.ts";
 import { ospfCapability, routeCapability } from "./routing.ts";
 import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";

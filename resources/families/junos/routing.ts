@@ -6,7 +6,7 @@ import { areaId, plainAddress } from "../../kinds/notation.ts";
 import { type OspfSpec, type RouteSpec, ospfKind, routeKind } from "../../kinds/routing.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { leaveArea } from "../../mapping/ospf-areas.ts";
-import { ROUTER_ID } from "./bgp.ts";
+import { ROUTER_ID } from "./kinds/bgp.ts";
 import { type Instance, instancesOf, routingInstance } from "./network.ts";
 import { type Read, described, inheritedFrom, keysOf, plainPrefix, resourceName, unitName } from "./reading.ts";
 import { INET } from "./switchport.ts";

@@ -1,6 +1,6 @@
 import type { ModelFamily } from "../../family.ts";
-import { bgpCapability } from "./bgp.ts";
-import { peerCapability } from "./bgp-peer.ts";
+import { bgpCapability } from "./kinds/bgp.ts";
+import { peerCapability } from "./kinds/bgp-peer.ts";
 import { configSchema } from "./config.ts";
 import { aclCapability } from "./kinds/acl.ts";
 import { policyCapability } from "./filters/policy.ts";

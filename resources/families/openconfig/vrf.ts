@@ -3,7 +3,7 @@ import { IP_VERSIONS } from "../../kinds/fields.ts";
 import { type VrfSpec, vrfKind } from "../../kinds/network.ts";
 import { plainCommunity } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { bgpGlobal, bgpOf } from "./bgp.ts";
+import { bgpGlobal, bgpOf } from "./kinds/bgp.ts";
 import { sharedEntry } from "./entries.ts";
 import { common } from "../../mapping/common-value.ts";
 import { foundAs, helper, holds, valuesAt } from "./found.ts";

@@ -1,13 +1,13 @@
-import { type Capability, ownedNodesOnly } from "../../family.ts";
-import { type BgpSpec, bgpKind } from "../../kinds/bgp.ts";
-import { IP_VERSIONS } from "../../kinds/fields.ts";
-import { named } from "../../kinds/kind.ts";
-import { asPlain } from "../../kinds/notation.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { INET } from "./switchport.ts";
-import { type Instance, instancesOf, policyStatement, routingInstance } from "./network.ts";
-import { SOURCES } from "./policy.ts";
-import { type Read, described, inheritedFrom, keysOf } from "./reading.ts";
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { type BgpSpec, bgpKind } from "../../../kinds/bgp.ts";
+import { IP_VERSIONS } from "../../../kinds/fields.ts";
+import { named } from "../../../kinds/kind.ts";
+import { asPlain } from "../../../kinds/notation.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { INET } from "../switchport.ts";
+import { type Instance, instancesOf, policyStatement, routingInstance } from "../network.ts";
+import { SOURCES } from "../policy.ts";
+import { type Read, described, inheritedFrom, keysOf } from "../reading.ts";
 
 export const AS_NUMBER = "routing-options/autonomous-system/as-number";
 export const ROUTER_ID = "routing-options/router-id";

@@ -3,20 +3,20 @@
  * accepts, so new peers get policies from a group of their own. `ebgp-default-policy` is not changed, because that would
  * open other sessions too.
  */
-import type { Capability, Found, ResourceRequest, Unread } from "../../family.ts";
-import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerPolicies } from "../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../kinds/fields.ts";
-import { named } from "../../kinds/kind.ts";
-import { refuseUnfilteredFamilies } from "../../mapping/added-families.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import type { Scalar } from "../../mapping/location.ts";
+import type { Capability, Found, ResourceRequest, Unread } from "../../../family.ts";
+import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerPolicies } from "../../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../../kinds/fields.ts";
+import { named } from "../../../kinds/kind.ts";
+import { refuseUnfilteredFamilies } from "../../../mapping/added-families.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import type { Scalar } from "../../../mapping/location.ts";
 import { addressFamily, exportPolicy, exportRoutes, isExported } from "./bgp.ts";
-import { configSchema } from "./config.ts";
-import { INSTANCE, networkInstance, vrfOf } from "./network.ts";
-import { POLICY } from "./policy.ts";
-import { peerStatus } from "./status.ts";
-import { adminState, isEnabled } from "./values.ts";
-import { common } from "../../mapping/common-value.ts";
+import { configSchema } from "../config.ts";
+import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
+import { POLICY } from "../policy.ts";
+import { peerStatus } from "../status.ts";
+import { adminState, isEnabled } from "../values.ts";
+import { common } from "../../../mapping/common-value.ts";
 
 type Levels = readonly [peer: ConfigNode, group: ConfigNode, bgp: ConfigNode];
 type Direction = RouteFilter["direction"];

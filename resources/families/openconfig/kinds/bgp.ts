@@ -1,16 +1,16 @@
 /** The BGP process of a network instance. */
-import { type Capability, type ReadRequest, ownedNodesOnly } from "../../family.ts";
-import { type BgpSpec, bgpKind } from "../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion } from "../../kinds/fields.ts";
-import { named } from "../../kinds/kind.ts";
-import { asPlain } from "../../kinds/notation.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { configSchema } from "./config.ts";
-import { ownedEntry, sharedEntry } from "./entries.ts";
-import { common } from "../../mapping/common-value.ts";
-import { flag, foundAs, helper, holds } from "./found.ts";
-import { isEos, networkInstance, routingInstances } from "./network.ts";
-import { protocolsIn, staticName } from "./routing/protocols.ts";
+import { type Capability, type ReadRequest, ownedNodesOnly } from "../../../family.ts";
+import { type BgpSpec, bgpKind } from "../../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import { named } from "../../../kinds/kind.ts";
+import { asPlain } from "../../../kinds/notation.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { configSchema } from "../config.ts";
+import { ownedEntry, sharedEntry } from "../entries.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { flag, foundAs, helper, holds } from "../found.ts";
+import { isEos, networkInstance, routingInstances } from "../network.ts";
+import { protocolsIn, staticName } from "../routing/protocols.ts";
 
 export const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
 export const ACCEPT_ALL = "tenure-accept";

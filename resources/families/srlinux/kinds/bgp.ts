@@ -1,12 +1,12 @@
 /** SR Linux redistributes only through export policies, so each network instance gets one for its new peers. */
-import { type Capability, ownedNodesOnly } from "../../family.ts";
-import type { BgpSpec } from "../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion } from "../../kinds/fields.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { INSTANCE, networkInstance, vrfOf } from "./network.ts";
-import { POLICY } from "./policy.ts";
-import { common } from "../../mapping/common-value.ts";
-import { isEnabled } from "./values.ts";
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import type { BgpSpec } from "../../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
+import { POLICY } from "../policy.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { isEnabled } from "../values.ts";
 
 /** A /32 on a loopback is a host route. */
 const SOURCES = { connected: ["local", "host"], static: ["static"] } as const;

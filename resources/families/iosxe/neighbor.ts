@@ -1,13 +1,13 @@
 /** Reads BGP neighbors, with the settings that they inherit from peer groups and templates. */
-import type { Found, Unread } from "../../../family.ts";
-import type { PeerSpec, RouteFilter } from "../../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../../kinds/fields.ts";
-import { asPlain, plainAddress } from "../../../kinds/notation.ts";
-import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { peerSubject } from "../../../status.ts";
-import { chosenInterface, native, sourceAddressOf } from "../native.ts";
-import { common } from "../../../mapping/common-value.ts";
-import { addressFamily, isActiveByDefault, vrfsOf } from "./bgp.ts";
+import type { Found, Unread } from "../../family.ts";
+import type { PeerSpec, RouteFilter } from "../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../kinds/fields.ts";
+import { asPlain, plainAddress } from "../../kinds/notation.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { peerSubject } from "../../status.ts";
+import { chosenInterface, native, sourceAddressOf } from "./native.ts";
+import { common } from "../../mapping/common-value.ts";
+import { addressFamily, isActiveByDefault, vrfsOf } from "./kinds/bgp.ts";
 
 /** A global neighbor has one entry for the session and one in each address family. A VRF neighbor has only the latter. */
 export interface Neighbor {

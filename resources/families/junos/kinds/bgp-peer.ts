@@ -1,16 +1,16 @@
 /** BGPPeer. A statement of the neighbor replaces that of its group, which replaces that of the protocol. */
-import type { Capability, ResourceRequest } from "../../family.ts";
-import { type PeerSpec, type RouteFilter, instanceLabel, peerKind } from "../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../kinds/fields.ts";
-import { asPlain, plainAddress } from "../../kinds/notation.ts";
-import { type ConfigNode, EXISTING_SECRET } from "../../mapping/config-node.ts";
-import { peerSubject } from "../../status.ts";
+import type { Capability, ResourceRequest } from "../../../family.ts";
+import { type PeerSpec, type RouteFilter, instanceLabel, peerKind } from "../../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../../kinds/fields.ts";
+import { asPlain, plainAddress } from "../../../kinds/notation.ts";
+import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
+import { peerSubject } from "../../../status.ts";
 import { AS_NUMBER, ROUTER_ID, instanceLeaf, redistributionPolicy } from "./bgp.ts";
-import { configSchema } from "./config.ts";
-import { INET } from "./switchport.ts";
-import { instancesOf, policyStatement, routingInstance } from "./network.ts";
-import { type Read, described, inGroups, inheritedFrom, keysOf, unknownStatement } from "./reading.ts";
-import { peerStatus } from "./status.ts";
+import { configSchema } from "../config.ts";
+import { INET } from "../switchport.ts";
+import { instancesOf, policyStatement, routingInstance } from "../network.ts";
+import { type Read, described, inGroups, inheritedFrom, keysOf, unknownStatement } from "../reading.ts";
+import { peerStatus } from "../status.ts";
 
 type Levels = readonly [neighbor: ConfigNode, group: ConfigNode, bgp: ConfigNode];
 type Direction = RouteFilter["direction"];

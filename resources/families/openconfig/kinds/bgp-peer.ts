@@ -1,12 +1,12 @@
 /** BGP neighbors. A neighbor inherits from its peer group, and an address family from its neighbor. */
-import type { Capability, Found, ReadRequest, ResourceRequest, Unread } from "../../family.ts";
-import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerKind } from "../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../kinds/fields.ts";
-import { asPlain, plainAddress } from "../../kinds/notation.ts";
-import { refuseUnfilteredFamilies } from "../../mapping/added-families.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import type { Scalar } from "../../mapping/location.ts";
-import { peerSubject } from "../../status.ts";
+import type { Capability, Found, ReadRequest, ResourceRequest, Unread } from "../../../family.ts";
+import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerKind } from "../../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../../kinds/fields.ts";
+import { asPlain, plainAddress } from "../../../kinds/notation.ts";
+import { refuseUnfilteredFamilies } from "../../../mapping/added-families.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import type { Scalar } from "../../../mapping/location.ts";
+import { peerSubject } from "../../../status.ts";
 import {
   ACCEPT_ALL,
   POLICY,
@@ -20,11 +20,11 @@ import {
   globalFamilies,
   isFamilyOn,
 } from "./bgp.ts";
-import { ownedEntry } from "./entries.ts";
-import { addressKey, flag, foundAs, holds, valuesAt } from "./found.ts";
-import { common } from "../../mapping/common-value.ts";
-import { defaultInstance, isEos, networkInstance, routingInstances } from "./network.ts";
-import { peerStatus } from "./status.ts";
+import { ownedEntry } from "../entries.ts";
+import { addressKey, flag, foundAs, holds, valuesAt } from "../found.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { defaultInstance, isEos, networkInstance, routingInstances } from "../network.ts";
+import { peerStatus } from "../status.ts";
 
 const NEIGHBOR = "neighbors/neighbor";
 const POLICIES = "apply-policy/config";

@@ -24,7 +24,7 @@ import {
   sessionChain,
   sessionEntries,
   updateSourceOf,
-} from "./neighbor.ts";
+} from "../neighbor.ts";
 
 type Request = ResourceRequest<PeerSpec>;
 
