@@ -3,7 +3,8 @@ import { aclCapability } from "./kinds/acl.ts";
 import { configSchema } from "./config.ts";
 import { interfaceCapability } from "./interface.ts";
 import { snmpCapability, userCapability } from "./management.ts";
-import { policyCapability, prefixListCapability } from "./policy.ts";
+import { prefixListCapability } from "./kinds/prefix-list.ts";
+import { policyCapability } from "./kinds/routing-policy.ts";
 import { ospfCapability, routeCapability } from "./routing.ts";
 import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
 

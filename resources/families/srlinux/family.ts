@@ -7,7 +7,8 @@ import { lagCapability } from "./lag.ts";
 import { bannerCapability, lldpCapability, snmpCapability, userCapability } from "./management.ts";
 import { vlanCapability, vrfCapability } from "./network.ts";
 import { peerCapability } from "./kinds/bgp-peer.ts";
-import { policyCapability, prefixListCapability } from "./policy.ts";
+import { prefixListCapability } from "./kinds/prefix-list.ts";
+import { policyCapability } from "./kinds/routing-policy.ts";
 import { ospfCapability, routeCapability } from "./routing.ts";
 import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
 

@@ -5,7 +5,7 @@ import { asPlain } from "../../../kinds/notation.ts";
 import { refuseUnfilteredFamilies } from "../../../mapping/added-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
 import { configSchema } from "../config.ts";
-import { IGNORED_MATCH, matchesOtherVersion } from "../filters/route-map.ts";
+import { IGNORED_MATCH, matchesOtherVersion } from "../kinds/routing-policy.ts";
 import { chooseInterface, interfaceWith, native } from "../native.ts";
 import { peerStatus } from "../status.ts";
 import { asShown, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";

@@ -6,7 +6,6 @@ import { asPlain } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { INET } from "../switchport.ts";
 import { type Instance, instancesOf, policyStatement, routingInstance } from "../network.ts";
-import { SOURCES } from "../policy.ts";
 import { type Read, described, inheritedFrom, keysOf } from "../reading.ts";
 
 export const AS_NUMBER = "routing-options/autonomous-system/as-number";

@@ -13,7 +13,6 @@ import type { Scalar } from "../../../mapping/location.ts";
 import { addressFamily, exportPolicy, exportRoutes, isExported } from "./bgp.ts";
 import { configSchema } from "../config.ts";
 import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
-import { POLICY } from "../policy.ts";
 import { peerStatus } from "../status.ts";
 import { adminState, isEnabled } from "../values.ts";
 import { common } from "../../../mapping/common-value.ts";

@@ -4,7 +4,6 @@ import type { BgpSpec } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
-import { POLICY } from "../policy.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { isEnabled } from "../values.ts";
 

@@ -18,7 +18,7 @@ import {
   numbered,
   presentNode,
   withoutFinal,
-} from "./sequence.ts";
+} from "../filters/sequence.ts";
 
 /** A statement whose name is its sequence number. */
 type Clause = Omit<PolicyStatement, "name"> & Sequenced;

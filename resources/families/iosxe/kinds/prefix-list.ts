@@ -4,7 +4,7 @@ import { type PrefixEntry, type PrefixListSpec, lengthBounds, lengthRange } from
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { native, plainPrefix } from "../native.ts";
 import { keep } from "../values.ts";
-import { type Present, bySequence, numbered, presentNode } from "./sequence.ts";
+import { type Present, bySequence, numbered, presentNode } from "../filters/sequence.ts";
 
 /** Newer releases have one list of all entries, keyed by name and number. Older ones nest the entries in their list. */
 const FLAT = "prefix-lists/prefixes";

@@ -1,22 +1,11 @@
-/** PrefixList and RoutingPolicy. */
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../family.ts";
-import { splitPrefix } from "../../kinds/fields.ts";
-import {
-  type PolicySpec,
-  type PolicyStatement,
-  type PrefixEntry,
-  type PrefixListSpec,
-  lengthBounds,
-  lengthRange,
-  policyKind,
-  prefixListKind,
-} from "../../kinds/policy.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { checked } from "../../mapping/whole-objects.ts";
-import { leafsOf, unknownLeaf } from "./values.ts";
+import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { checked } from "../../../mapping/whole-objects.ts";
+import { leafsOf, unknownLeaf } from "../values.ts";
+import { PREFIX_SET } from "./prefix-list.ts";
 
 export const POLICY = "srl_nokia-routing-policy:routing-policy/policy";
-const PREFIX_SET = "srl_nokia-routing-policy:routing-policy/prefix-set";
 const OTHERWISE = "default-action/policy-result";
 const PREPEND = "action/bgp/as-path/prepend";
 const PREFIX_MATCHES = ["match/prefix-set", "match/prefix/prefix-set"] as const;
@@ -24,40 +13,6 @@ const STATEMENT_LEAFS =
   /^(?:name|match\/(?:protocol|prefix-set|prefix\/prefix-set)|action\/(?:policy-result|bgp\/(?:(?:local-preference|med)\/set|as-path\/prepend\/.*)))$/u;
 /** Leafs with a default, which have no effect without their siblings. */
 const QUALIFIERS = /\/(?:method|operator|unique)$/u;
-
-export const prefixListCapability: Capability<PrefixListSpec> = {
-  read: ({ root }) =>
-    root
-      .entries(PREFIX_SET)
-      .map((set) => checked(prefixListKind, { name: set.key, entries: set.entries("prefix").map(readPrefix) }, [set])),
-  ensure({ root, spec }) {
-    const set = root.for("name").at(PREFIX_SET, spec.name).create().for("entries").only();
-    const spellings = new Map(set.entries("prefix").map((each) => [rangeKey(readPrefix(each)), each]));
-    for (const entry of spec.entries) {
-      if (entry.action === "deny")
-        set.refuse(
-          "UnsupportedField",
-          "entries",
-          "an SR Linux prefix set cannot deny; reject the prefixes in a policy",
-        );
-      const { from, to } = lengthRange(entry);
-      const range = (entry.ge ?? entry.le) === undefined ? "exact" : `${String(from)}..${String(to)}`;
-      (spellings.get(rangeKey(entry)) ?? set.at("prefix", entry.prefix, range)).create();
-    }
-  },
-  delete: ownedNodesOnly,
-  notes: { entries: "permit only; sequence is not stored" },
-};
-
-function readPrefix({ keys: [prefix = "", range = ""] }: ConfigNode): PrefixEntry {
-  const { length } = splitPrefix(prefix);
-  const [from = length, to = length] = range === "exact" ? [] : range.split("..").map(Number);
-  return { action: "permit", prefix, ...lengthBounds(prefix, from, to) };
-}
-
-function rangeKey({ prefix, ge, le }: PrefixEntry): string {
-  return [prefix, ge, le].join();
-}
 
 export const policyCapability: Capability<PolicySpec> = {
   read: ({ root }) => root.entries(POLICY).map(readPolicy),

@@ -1,0 +1,47 @@
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { splitPrefix } from "../../../kinds/fields.ts";
+import {
+  type PrefixEntry,
+  type PrefixListSpec,
+  lengthBounds,
+  lengthRange,
+  prefixListKind,
+} from "../../../kinds/policy.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { checked } from "../../../mapping/whole-objects.ts";
+
+export const PREFIX_SET = "srl_nokia-routing-policy:routing-policy/prefix-set";
+
+export const prefixListCapability: Capability<PrefixListSpec> = {
+  read: ({ root }) =>
+    root
+      .entries(PREFIX_SET)
+      .map((set) => checked(prefixListKind, { name: set.key, entries: set.entries("prefix").map(readPrefix) }, [set])),
+  ensure({ root, spec }) {
+    const set = root.for("name").at(PREFIX_SET, spec.name).create().for("entries").only();
+    const spellings = new Map(set.entries("prefix").map((each) => [rangeKey(readPrefix(each)), each]));
+    for (const entry of spec.entries) {
+      if (entry.action === "deny")
+        set.refuse(
+          "UnsupportedField",
+          "entries",
+          "an SR Linux prefix set cannot deny; reject the prefixes in a policy",
+        );
+      const { from, to } = lengthRange(entry);
+      const range = (entry.ge ?? entry.le) === undefined ? "exact" : `${String(from)}..${String(to)}`;
+      (spellings.get(rangeKey(entry)) ?? set.at("prefix", entry.prefix, range)).create();
+    }
+  },
+  delete: ownedNodesOnly,
+  notes: { entries: "permit only; sequence is not stored" },
+};
+
+function readPrefix({ keys: [prefix = "", range = ""] }: ConfigNode): PrefixEntry {
+  const { length } = splitPrefix(prefix);
+  const [from = length, to = length] = range === "exact" ? [] : range.split("..").map(Number);
+  return { action: "permit", prefix, ...lengthBounds(prefix, from, to) };
+}
+
+function rangeKey({ prefix, ge, le }: PrefixEntry): string {
+  return [prefix, ge, le].join();
+}
