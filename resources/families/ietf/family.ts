@@ -1,12 +1,16 @@
 import type { ModelFamily } from "../../family.ts";
-import { aclCapability } from "./kinds/acl.ts";
 import { configSchema } from "./config.ts";
 import { interfaceCapability } from "./interface.ts";
-import { snmpCapability, userCapability } from "./management.ts";
+import { aclCapability } from "./kinds/acl.ts";
+import { dnsCapability } from "./kinds/dns.ts";
+import { ntpCapability } from "./kinds/ntp.ts";
+import { ospfCapability } from "./kinds/ospf.ts";
 import { prefixListCapability } from "./kinds/prefix-list.ts";
 import { policyCapability } from "./kinds/routing-policy.ts";
-import { ospfCapability, routeCapability } from "./routing.ts";
-import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
+import { snmpCapability } from "./kinds/snmp.ts";
+import { routeCapability } from "./kinds/static-route.ts";
+import { syslogCapability } from "./kinds/syslog.ts";
+import { userCapability } from "./kinds/user.ts";
 
 /** No VRF: a network instance of RFC 8529 must hold schema-mounted data, which Tenure cannot write. */
 export const ietf: ModelFamily = {

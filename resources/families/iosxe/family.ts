@@ -1,19 +1,23 @@
 import type { ModelFamily } from "../../family.ts";
-import { cdpKind } from "./cdp.ts";
+import { cdpKind } from "./kinds/cdp.ts";
 import { configSchema } from "./config.ts";
 import { aclCapability } from "./kinds/acl.ts";
 import { prefixListCapability } from "./kinds/prefix-list.ts";
 import { policyCapability } from "./kinds/routing-policy.ts";
 import { interfaceCapability } from "./interface.ts";
 import { lagCapability } from "./lag.ts";
-import { bannerCapability, lldpCapability, snmpCapability, userCapability } from "./management.ts";
+import { bannerCapability } from "./kinds/banner.ts";
+import { lldpCapability } from "./kinds/lldp.ts";
+import { snmpCapability } from "./kinds/snmp.ts";
+import { userCapability } from "./kinds/user.ts";
 import { vlanCapability, vrfCapability } from "./network.ts";
 import { bgpCapability } from "./kinds/bgp.ts";
-import { ospfCapability } from "./routing/ospf.ts";
+import { ospfCapability } from "./kinds/ospf.ts";
 import { peerCapability } from "./kinds/bgp-peer.ts";
-import { routeCapability } from "./routing/static-route.ts";
-import { syslogCapability } from "./syslog.ts";
-import { dnsCapability, ntpCapability } from "./system.ts";
+import { routeCapability } from "./kinds/static-route.ts";
+import { syslogCapability } from "./kinds/syslog.ts";
+import { dnsCapability } from "./kinds/dns.ts";
+import { ntpCapability } from "./kinds/ntp.ts";
 
 export const iosxe: ModelFamily = {
   name: "iosxe",

@@ -1,16 +1,22 @@
 import type { ModelFamily } from "../../family.ts";
-import { aclCapability } from "./kinds/acl.ts";
-import { bgpCapability } from "./kinds/bgp.ts";
 import { configSchema } from "./config.ts";
 import { interfaceCapability } from "./interface.ts";
-import { lagCapability } from "./lag.ts";
-import { bannerCapability, lldpCapability, snmpCapability, userCapability } from "./management.ts";
-import { vlanCapability, vrfCapability } from "./network.ts";
+import { aclCapability } from "./kinds/acl.ts";
+import { bannerCapability } from "./kinds/banner.ts";
 import { peerCapability } from "./kinds/bgp-peer.ts";
+import { bgpCapability } from "./kinds/bgp.ts";
+import { dnsCapability } from "./kinds/dns.ts";
+import { lldpCapability } from "./kinds/lldp.ts";
+import { ntpCapability } from "./kinds/ntp.ts";
+import { ospfCapability } from "./kinds/ospf.ts";
 import { prefixListCapability } from "./kinds/prefix-list.ts";
 import { policyCapability } from "./kinds/routing-policy.ts";
-import { ospfCapability, routeCapability } from "./routing.ts";
-import { dnsCapability, ntpCapability, syslogCapability } from "./system.ts";
+import { snmpCapability } from "./kinds/snmp.ts";
+import { routeCapability } from "./kinds/static-route.ts";
+import { syslogCapability } from "./kinds/syslog.ts";
+import { userCapability } from "./kinds/user.ts";
+import { lagCapability } from "./lag.ts";
+import { vlanCapability, vrfCapability } from "./network.ts";
 
 export const junos: ModelFamily = {
   name: "junos",

@@ -10,7 +10,7 @@ import { ownedEntry, sharedEntry } from "../entries.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { flag, foundAs, helper, holds } from "../found.ts";
 import { isEos, networkInstance, routingInstances } from "../network.ts";
-import { protocolsIn, staticName } from "../routing/protocols.ts";
+import { protocolsIn, staticName } from "../protocols.ts";
 
 export const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
 export const ACCEPT_ALL = "tenure-accept";

@@ -1,6 +1,14 @@
 /** SR Linux accepts the packets that match no entry, so `otherwise: deny` is a last entry that drops everything. */
 import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
-import { type AclEntry, type AclSpec, type Ports, aclKind, ipProtocol, portRange, portsOf } from "../../../kinds/acl.ts";
+import {
+  type AclEntry,
+  type AclSpec,
+  type Ports,
+  aclKind,
+  ipProtocol,
+  portRange,
+  portsOf,
+} from "../../../kinds/acl.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked, restate } from "../../../mapping/whole-objects.ts";

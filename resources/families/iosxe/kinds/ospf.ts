@@ -6,7 +6,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { allInterfaces, interfaceNamed, nameOf, native, vrfOf } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { keep } from "../values.ts";
-import { enableIpRouting } from "../kinds/bgp.ts";
+import { enableIpRouting } from "./bgp.ts";
 
 type OspfInterface = OspfSpec["areas"][number]["interfaces"][number];
 

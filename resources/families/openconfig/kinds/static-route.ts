@@ -6,7 +6,7 @@ import { checked, isSameSpec, localValue } from "../../../mapping/whole-objects.
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { networkInstance } from "../network.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
-import { allProtocols, protocolsIn, staticName } from "./protocols.ts";
+import { allProtocols, protocolsIn, staticName } from "../protocols.ts";
 
 const ROUTES = "static-routes/static";
 const HOPS = "next-hops/next-hop";

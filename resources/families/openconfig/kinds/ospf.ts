@@ -7,7 +7,7 @@ import { checked, localValue } from "../../../mapping/whole-objects.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { isEos, networkInstance } from "../network.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
-import { allProtocols, protocolsIn } from "./protocols.ts";
+import { allProtocols, protocolsIn } from "../protocols.ts";
 
 const AREAS = "ospfv2/areas/area";
 const INTERFACES = "interfaces/interface";

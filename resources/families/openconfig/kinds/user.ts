@@ -1,25 +1,14 @@
-/** User, LLDP and Banner. OpenConfig has no model of SNMP. */
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
-import {
-  type BannerSpec,
-  type LldpSpec,
-  type UserSpec,
-  bannerKind,
-  lldpKind,
-  userKind,
-} from "../../kinds/management.ts";
-import { type ConfigNode, EXISTING_SECRET } from "../../mapping/config-node.ts";
-import { checked, unlessEmpty } from "../../mapping/whole-objects.ts";
-import { ownedEntry, sharedEntry } from "./entries.ts";
-import { requireInterface } from "./references.ts";
-import { isEos } from "./network.ts";
+import type { Capability, ResourceRequest } from "../../../family.ts";
+import { type UserSpec, userKind } from "../../../kinds/management.ts";
+import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
+import { checked } from "../../../mapping/whole-objects.ts";
+import { ownedEntry } from "../entries.ts";
+import { isEos } from "../network.ts";
+import { nonBlank } from "../system.ts";
 
 const USERS = "openconfig-system:system/aaa/authentication/users/user";
-const SYSTEM = "openconfig-system:system/config";
-const LLDP = "openconfig-lldp:lldp";
 const ADMIN = "SYSTEM_ROLE_ADMIN";
 const EOS_READ_ONLY = "network-operator";
-const BANNERS = ["login", "motd"] as const;
 
 export const userCapability: Capability<UserSpec> = {
   read: ({ root }) =>
@@ -80,56 +69,3 @@ function setRole(root: ConfigNode, user: ConfigNode, role: string): void {
   else if (isEos(root)) user.set("config/role", EOS_READ_ONLY, "role");
   else root.refuse("UnsupportedField", "role", "OpenConfig defines no read-only role; name a role of the device");
 }
-
-function nonBlank(text: string | undefined): string | undefined {
-  return text?.trimEnd() === "" ? undefined : text?.trimEnd();
-}
-
-export const lldpCapability: Capability<LldpSpec> = {
-  read({ root }) {
-    const lldp = root.at(LLDP);
-    if (lldp.children().length === 0) return [];
-    const disabled = lldp.entries("interfaces/interface").filter((port) => port.value("config/enabled") === "false");
-    const spec = {
-      enabled: lldp.effective("config/enabled") === "true",
-      interval: lldp.number("config/hello-timer"),
-      disabledInterfaces: disabled.length === 0 ? undefined : disabled.map(({ key }) => key),
-    };
-    return [checked(lldpKind, spec, [lldp])];
-  },
-  ensure({ root, spec, existing }) {
-    const lldp = root.at(LLDP);
-    if (existing?.spec?.enabled !== spec.enabled || lldp.exists("config/enabled") || lldp.wasOwn("config/enabled"))
-      lldp.set("config/enabled", spec.enabled);
-    lldp.set("config/hello-timer", spec.interval, "interval");
-    for (const name of spec.disabledInterfaces ?? []) {
-      requireInterface(root.for("disabledInterfaces"), name);
-      sharedEntry(lldp.for("disabledInterfaces"), "interfaces/interface", { name }).set("config/enabled", false);
-    }
-  },
-  delete: ownedNodesOnly,
-};
-
-export const bannerCapability: Capability<BannerSpec> = {
-  read({ root }) {
-    const nodes = BANNERS.map((field) => root.at(`${SYSTEM}/${field}-banner`));
-    const [login, motd] = nodes.map((node) => nonBlank(node.value("")));
-    const spec = unlessEmpty({ login, motd });
-    return spec === undefined
-      ? []
-      : [
-          checked(
-            bannerKind,
-            spec,
-            nodes.filter((node) => node.exists()),
-          ),
-        ];
-  },
-  ensure({ root, spec }) {
-    for (const field of BANNERS) {
-      const [leaf, text] = [`${SYSTEM}/${field}-banner`, spec[field]];
-      if (text !== undefined) root.set(leaf, root.spelled(leaf, text, nonBlank), field);
-    }
-  },
-  delete: ownedNodesOnly,
-};

@@ -1,9 +1,9 @@
 /** Cisco Discovery Protocol, which has no vendor-neutral kind. */
 import { z } from "zod";
-import { type VendorKind, ownedNodesOnly } from "../../family.ts";
-import { integer } from "../../kinds/fields.ts";
-import { native } from "./native.ts";
-import { setUnlessDefault } from "./values.ts";
+import { type VendorKind, ownedNodesOnly } from "../../../family.ts";
+import { integer } from "../../../kinds/fields.ts";
+import { native } from "../native.ts";
+import { setUnlessDefault } from "../values.ts";
 
 const schema = z.strictObject({
   timer: integer(5, 254).optional().describe("Seconds between advertisements."),

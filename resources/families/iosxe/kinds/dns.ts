@@ -1,59 +1,12 @@
-/** NTP and DNS. */
-import { type Capability, ownedNodesOnly } from "../../family.ts";
-import { ipVersionOf } from "../../kinds/fields.ts";
-import { plainAddress } from "../../kinds/notation.ts";
-import type { DnsSpec, NtpSpec } from "../../kinds/system.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { chooseInterface, chosenInterface, interfaceWith, native, sourceAddressOf } from "./native.ts";
-import { requireVrf } from "./network.ts";
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { plainAddress } from "../../../kinds/notation.ts";
+import type { DnsSpec } from "../../../kinds/system.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { native } from "../native.ts";
+import { requireVrf } from "../network.ts";
+import { perVrf, inVrf } from "../per-vrf.ts";
 
 const DOMAINS = "domain/list/domain-name";
-
-/** The default VRF, then the entries of the list `vrf`. */
-function perVrf(parent: ConfigNode): { readonly vrf: string | undefined; readonly node: ConfigNode }[] {
-  return [{ vrf: undefined, node: parent }, ...parent.entries("vrf").map((node) => ({ vrf: node.key, node }))];
-}
-
-function inVrf(parent: ConfigNode, vrf: string | undefined): ConfigNode {
-  return vrf === undefined ? parent : parent.at("vrf", vrf);
-}
-
-const NTP_LISTS = ["server-list", "ip", "ipv6"];
-
-function ntpServers(parent: ConfigNode): ConfigNode[] {
-  return NTP_LISTS.flatMap((list) => parent.entries(list));
-}
-
-export const ntpCapability: Capability<NtpSpec> = {
-  read({ root }) {
-    const source = chosenInterface(native(root).at("ntp/source"));
-    return perVrf(native(root).at("ntp/server")).flatMap(({ vrf, node }) => {
-      const nodes = ntpServers(node);
-      const servers = nodes.map((each) => ({ address: plainAddress(each.key), prefer: each.exists("prefer") }));
-      const version = servers.every(({ address }) => ipVersionOf(address) === "ipv6") ? "ipv6" : "ipv4";
-      const sourceAddress = sourceAddressOf(root, source, version);
-      return nodes.length === 0 ? [] : [{ spec: { servers, vrf, sourceAddress }, nodes }];
-    });
-  },
-  ensure({ root, spec }) {
-    const all = native(root).for("servers").at("ntp/server");
-    const parent = spec.vrf === undefined ? all : all.at("vrf", requireVrf(root, spec.vrf).key);
-    for (const { address, prefer } of spec.servers) {
-      const present = ntpServers(parent).find(({ key }) => plainAddress(key) === address);
-      (present ?? parent.at("server-list", address)).create().toggle("prefer", prefer, "servers");
-    }
-    if (spec.sourceAddress === undefined) return;
-    const source = native(root).for("sourceAddress").at("ntp/source");
-    const context = { field: "sourceAddress", vrf: spec.vrf, present: chosenInterface(source) };
-    chooseInterface(source, interfaceWith(root, spec.sourceAddress, context));
-  },
-  exclusive({ root, spec }) {
-    inVrf(native(root).at("ntp/server"), spec.vrf).exclusive(NTP_LISTS);
-  },
-  delete: ownedNodesOnly,
-  notes: { sourceAddress: "as its interface" },
-};
-
 const DNS_LISTS = ["no-vrf-ordered", "no-vrf", "server-ip-list-ordered", "server-ip-list"];
 
 /** Without the deprecated copy that some releases show too. */

@@ -1,11 +1,11 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
-import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../kinds/fields.ts";
-import { plainAddress } from "../../kinds/notation.ts";
-import { SYSLOG_PORT, type SyslogSpec } from "../../kinds/system.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { interfaceWith, native, sourceAddressOf } from "./native.ts";
-import { requireVrf } from "./network.ts";
-import { keep } from "./values.ts";
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../../kinds/fields.ts";
+import { plainAddress } from "../../../kinds/notation.ts";
+import { SYSLOG_PORT, type SyslogSpec } from "../../../kinds/system.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { interfaceWith, native, sourceAddressOf } from "../native.ts";
+import { requireVrf } from "../network.ts";
+import { keep } from "../values.ts";
 
 type Severity = NonNullable<SyslogSpec["severity"]>;
 

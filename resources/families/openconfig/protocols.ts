@@ -1,7 +1,7 @@
 /** The instances of a routing protocol. */
-import type { ReadRequest } from "../../../family.ts";
-import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { isEos, routingInstances } from "../network.ts";
+import type { ReadRequest } from "../../family.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { isEos, routingInstances } from "./network.ts";
 
 export function protocolsIn(instance: ConfigNode, identifier: string): ConfigNode[] {
   return instance.entries("protocols/protocol").filter(({ key }) => key.endsWith(`:${identifier}`));

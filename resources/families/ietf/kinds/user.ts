@@ -1,9 +1,8 @@
-/** Users, and SNMP's contact and location (RFC 7317). */
-import { type Capability, ownedNodesOnly } from "../../family.ts";
-import { type SnmpSpec, type UserSpec, snmpKind, userKind } from "../../kinds/management.ts";
-import { checked, unlessEmpty } from "../../mapping/whole-objects.ts";
+import type { Capability } from "../../../family.ts";
+import { type UserSpec, userKind } from "../../../kinds/management.ts";
+import { checked } from "../../../mapping/whole-objects.ts";
+import { SYSTEM } from "../system.ts";
 
-const SYSTEM = "ietf-system:system";
 const USERS = `${SYSTEM}/authentication/user`;
 
 export const userCapability: Capability<UserSpec> = {
@@ -45,29 +44,4 @@ export const userCapability: Capability<UserSpec> = {
   },
   delete: ({ root, spec }) => [root.at(USERS, spec.name)],
   unsupported: { role: "the IETF modules have no roles; access follows the device's NACM groups" },
-};
-
-export const snmpCapability: Capability<SnmpSpec> = {
-  read({ root }) {
-    const nodes = [root.at(`${SYSTEM}/contact`), root.at(`${SYSTEM}/location`)];
-    const [contact, location] = nodes.map((node) => (node.value("") === "" ? undefined : node.value("")));
-    const spec = unlessEmpty({ contact, location });
-    return spec === undefined
-      ? []
-      : [
-          checked(
-            snmpKind,
-            spec,
-            nodes.filter((each) => each.exists()),
-          ),
-        ];
-  },
-  ensure({ root, spec }) {
-    root.set(`${SYSTEM}/contact`, spec.contact, "contact");
-    root.set(`${SYSTEM}/location`, spec.location, "location");
-  },
-  delete: ownedNodesOnly,
-  unsupported: {
-    communities: "RFC 7407 makes a community's security name a secret, so its access rights cannot be checked",
-  },
 };

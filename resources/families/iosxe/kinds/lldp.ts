@@ -1,0 +1,32 @@
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import type { LldpSpec } from "../../../kinds/management.ts";
+import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
+import { setUnlessDefault } from "../values.ts";
+
+const LLDP_INTERVAL = 30;
+const LLDP_DIRECTIONS = ["lldp/transmit", "lldp/receive"];
+
+export const lldpCapability: Capability<LldpSpec> = {
+  read({ root }) {
+    const lldp = native(root).at("lldp");
+    if (!lldp.supports("run")) return [];
+    const ports = allInterfaces(root).filter((port) => LLDP_DIRECTIONS.every((path) => port.value(path) === "false"));
+    const spec = {
+      enabled: lldp.exists("run"),
+      interval: lldp.supports("timer") ? (lldp.number("timer") ?? LLDP_INTERVAL) : undefined,
+      disabledInterfaces: ports.length === 0 ? undefined : ports.map(nameOf),
+    };
+    return [{ spec, nodes: [lldp, ...ports.map((port) => port.at("lldp"))] }];
+  },
+  ensure({ root, spec }) {
+    const lldp = native(root).at("lldp");
+    lldp.toggle("run", spec.enabled, "enabled");
+    setUnlessDefault(lldp.for("interval").at("timer"), spec.interval, LLDP_INTERVAL);
+    for (const name of spec.disabledInterfaces ?? []) {
+      const port = interfaceNamed(root, name, "disabledInterfaces")?.share();
+      for (const path of LLDP_DIRECTIONS) port?.set(path, false);
+    }
+  },
+  delete: ownedNodesOnly,
+  notes: { interval: "not on 16.9" },
+};

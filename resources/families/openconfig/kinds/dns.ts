@@ -1,0 +1,35 @@
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { named } from "../../../kinds/kind.ts";
+import { type DnsSpec, dnsKind } from "../../../kinds/system.ts";
+import { foundAs } from "../found.ts";
+import { SYSTEM, SERVER, INSTANCE, notes, serverEntry, onlyServers, byVrf, setVrf } from "../system.ts";
+
+export const dnsCapability: Capability<DnsSpec> = {
+  read(request) {
+    const dns = request.root.at(`${SYSTEM}/dns`);
+    return byVrf(request, dns, dns.entries(SERVER)).map(([vrf, servers], index) => {
+      const search = index === 0 ? dns.entries("config/search") : [];
+      const fields = {
+        servers: servers.map(({ key }) => ({ address: key })),
+        searchDomains: search.map(({ key }) => key),
+        vrf,
+      };
+      return foundAs(dnsKind, named("", vrf), fields, [...servers, ...search]);
+    });
+  },
+  ensure({ root, spec }) {
+    const dns = root.at(`${SYSTEM}/dns`);
+    for (const { address } of spec.servers) {
+      const server = serverEntry(dns, SERVER, "address", address);
+      setVrf(root, server.supports(INSTANCE) ? server : dns, spec.vrf);
+    }
+    if (dns.supports(SERVER))
+      for (const domain of spec.searchDomains) dns.set("config/search", domain, "searchDomains");
+  },
+  exclusive(request, field) {
+    if (field === "servers") onlyServers(request, "dns", SERVER);
+    else request.root.exclusive([`${SYSTEM}/dns/config/search`]);
+  },
+  delete: ownedNodesOnly,
+  notes,
+};

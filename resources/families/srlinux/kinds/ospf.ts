@@ -1,0 +1,90 @@
+import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { named } from "../../../kinds/kind.ts";
+import type { OspfSpec } from "../../../kinds/routing.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { INSTANCE, networkInstance, referredName, subinterfaceName, subinterfaceOf, vrfOf } from "../network.ts";
+import { isEnabled } from "../values.ts";
+
+const OSPF = "protocols/ospf/instance";
+
+export const ospfCapability: Capability<OspfSpec> = {
+  read: ({ root }) =>
+    root.entries(INSTANCE).flatMap((instance) => ospfProcesses(instance).map((ospf) => readOspf(instance, ospf))),
+  ensure({ root, spec }) {
+    const instance = networkInstance(root, spec.vrf).for("");
+    const processes = ospfProcesses(instance);
+    const ospf = (processes[0] ?? instance.at(OSPF, "tenure")).share();
+    if (processes.filter(isEnabled).length > 1)
+      root.refuse("UnsupportedField", "areas", "the VRF has several OSPF processes; use a service definition");
+    if (ospf.value("admin-state") === "disable")
+      root.refuse("InvalidArgument", "areas", `OSPF instance ${ospf.key} is disabled; enable it first`);
+    ospf.share("version", "ospf-v2").share("admin-state", "enable");
+    const routerId = spec.routerId ?? routerIdOf(instance, ospf);
+    if (routerId === undefined) root.refuse("InvalidArgument", "routerId", "SR Linux needs a router ID");
+    else if (ospf.exists("router-id") || routerId !== instance.value("router-id"))
+      ospf.for("routerId").share("router-id", routerId);
+    else instance.dependOn("router-id");
+    const areas = ospf.for("areas").entries("area");
+    const present = new Map(
+      areas.flatMap((area) =>
+        area.entries("interface").map((entry) => [referredName(entry), { area: area.key, entry }]),
+      ),
+    );
+    for (const { id, interfaces } of spec.areas)
+      for (const { name, passive, cost, pointToPoint } of interfaces) {
+        const full = subinterfaceName(name);
+        subinterfaceOf(root.for("areas"), full).require(`subinterface ${full}`);
+        const old = present.get(full);
+        if (old !== undefined && old.area !== id)
+          root.refuse("InvalidArgument", "areas", `${full} is in area ${old.area}; remove it from that area first`);
+        const entry = ospf
+          .for("areas")
+          .at("area", id)
+          .share()
+          .at("interface", old?.entry.key ?? full)
+          .create();
+        if (entry.exists("admin-state")) entry.set("admin-state", "enable");
+        entry.set("metric", cost);
+        entry.set("passive", passive);
+        if (pointToPoint !== undefined) entry.set("interface-type", pointToPoint ? "point-to-point" : "broadcast");
+      }
+  },
+  delete: ownedNodesOnly,
+  notes: { routerId: "required, unless the network instance has one" },
+};
+
+/** Enabled ones first. */
+function ospfProcesses(instance: ConfigNode): ConfigNode[] {
+  return instance
+    .entries(OSPF)
+    .filter((ospf) => ospf.effective("version") === "ospf-v2")
+    .sort((a, b) => Number(isEnabled(b)) - Number(isEnabled(a)));
+}
+
+function routerIdOf(instance: ConfigNode, ospf: ConfigNode): string | undefined {
+  return ospf.value("router-id") ?? instance.value("router-id");
+}
+
+function readOspf(instance: ConfigNode, ospf: ConfigNode): Found<OspfSpec> | Unread {
+  const vrf = vrfOf(instance);
+  const flag = (value: string | undefined, yes: string): boolean | undefined =>
+    value === undefined ? undefined : value === yes;
+  const areas = ospf
+    .entries("area")
+    .map((area) => ({
+      id: area.key,
+      interfaces: area
+        .entries("interface")
+        .filter(isEnabled)
+        .map((entry) => ({
+          name: referredName(entry).replace(/\.0$/u, ""),
+          passive: flag(entry.value("passive"), "true"),
+          cost: entry.number("metric") === 0 ? undefined : entry.number("metric"),
+          pointToPoint: flag(entry.value("interface-type"), "point-to-point"),
+        })),
+    }))
+    .filter(({ interfaces }) => interfaces.length > 0);
+  if (isEnabled(ospf) && areas.length > 0)
+    return { spec: { vrf, routerId: routerIdOf(instance, ospf), areas }, nodes: [ospf] };
+  return { ...named("", vrf), nodes: [ospf], reason: "it is disabled, or has no interfaces" };
+}
