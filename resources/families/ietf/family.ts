@@ -1,10 +1,10 @@
 import type { ModelFamily } from "../../family.ts";
 import { configSchema } from "./config.ts";
-import { interfaceCapability } from "./interface.ts";
 import { aclCapability } from "./kinds/acl.ts";
 import { dnsCapability } from "./kinds/dns.ts";
 import { ntpCapability } from "./kinds/ntp.ts";
 import { ospfCapability } from "./kinds/ospf.ts";
+import { interfaceCapability } from "./kinds/interface.ts";
 import { prefixListCapability } from "./kinds/prefix-list.ts";
 import { policyCapability } from "./kinds/routing-policy.ts";
 import { snmpCapability } from "./kinds/snmp.ts";

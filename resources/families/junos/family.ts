@@ -1,8 +1,11 @@
 import type { ModelFamily } from "../../family.ts";
 import { configSchema } from "./config.ts";
-import { interfaceCapability } from "./interface.ts";
 import { aclCapability } from "./kinds/acl.ts";
 import { bannerCapability } from "./kinds/banner.ts";
+import { interfaceCapability } from "./kinds/interface.ts";
+import { lagCapability } from "./kinds/lag.ts";
+import { vlanCapability } from "./kinds/vlan.ts";
+import { vrfCapability } from "./kinds/vrf.ts";
 import { peerCapability } from "./kinds/bgp-peer.ts";
 import { bgpCapability } from "./kinds/bgp.ts";
 import { dnsCapability } from "./kinds/dns.ts";

@@ -5,18 +5,18 @@ import { configSchema } from "./config.ts";
 import { aclCapability } from "./kinds/acl.ts";
 import { policyCapability } from "./kinds/routing-policy.ts";
 import { prefixListCapability } from "./kinds/prefix-list.ts";
-import { lagCapability } from "./lag.ts";
 import { bannerCapability } from "./kinds/banner.ts";
 import { lldpCapability } from "./kinds/lldp.ts";
 import { userCapability } from "./kinds/user.ts";
 import { ospfCapability } from "./kinds/ospf.ts";
 import { routeCapability } from "./kinds/static-route.ts";
-import { interfaceCapability } from "./interface.ts";
-import { vlanCapability } from "./network.ts";
 import { dnsCapability } from "./kinds/dns.ts";
 import { ntpCapability } from "./kinds/ntp.ts";
 import { syslogCapability } from "./kinds/syslog.ts";
-import { vrfCapability } from "./vrf.ts";
+import { lagCapability } from "./kinds/lag.ts";
+import { interfaceCapability } from "./kinds/interface.ts";
+import { vlanCapability } from "./kinds/vlan.ts";
+import { vrfCapability } from "./kinds/vrf.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",

@@ -1,13 +1,11 @@
-/** Network instances and VLANs. */
-import type { Capability, ReadRequest, ResourceRequest } from "../../family.ts";
-import { type VlanSpec, vlanKind } from "../../kinds/network.ts";
+/** Network instances. */
+import type { ReadRequest } from "../../family.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { configSchema } from "./config.ts";
-import { ownedEntry, sharedEntry } from "./entries.ts";
-import { foundAs, helper } from "./found.ts";
+import { sharedEntry } from "./entries.ts";
+import { helper } from "./found.ts";
 
 export const INSTANCES = "openconfig-network-instance:network-instances";
-const OLD_VLANS = "openconfig-vlan:vlans";
 
 /** EOS is known by one of its augmentations. */
 export function isEos(root: ConfigNode): boolean {
@@ -47,29 +45,4 @@ export function networkInstance(request: ReadRequest, vrf: string | undefined): 
 
 export function requireVrf(root: ConfigNode, vrf: string): ConfigNode {
   return root.for("vrf").at(`${INSTANCES}/network-instance`, vrf).require(`VRF ${vrf}`, "config/name", "config/type");
-}
-
-export const vlanCapability: Capability<VlanSpec> = {
-  read(request) {
-    const old = request.root.entries(`${OLD_VLANS}/vlan`);
-    const others = defaultInstance(request).entries("vlans/vlan");
-    return [...old, ...others.filter(({ key }) => old.every((each) => each.key !== key))].map((vlan) =>
-      foundAs(vlanKind, { name: vlan.key }, { id: Number(vlan.key), name: vlan.value("config/name") }, [vlan]),
-    );
-  },
-  ensure(request) {
-    vlanEntry(request).set("config/name", request.spec.name, "name");
-  },
-  delete: (request) => [vlanEntry(request)],
-};
-
-/** Later revisions dropped the top-level list for the one in each network instance. */
-function vlanEntry(request: ResourceRequest<VlanSpec>): ConfigNode {
-  const { root, spec } = request;
-  const old = root.at(OLD_VLANS);
-  const isOld =
-    old.at("vlan", spec.id).exists() ||
-    (old.supports("") && !defaultInstance(request).at("vlans/vlan", spec.id).exists());
-  const vlans = isOld ? old : networkInstance(request, undefined).at("vlans");
-  return ownedEntry(vlans.for(vlans.supports("vlan") ? "id" : ""), "vlan", { "vlan-id": spec.id });
 }

@@ -1,8 +1,6 @@
 /** Network instances: VRFs, and MAC-VRFs as VLANs. */
 import { appendTo } from "../../../model/grouped.ts";
-import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../family.ts";
 import { splitName } from "../../kinds/interface.ts";
-import type { VlanSpec, VrfSpec } from "../../kinds/network.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { common } from "../../mapping/common-value.ts";
 
@@ -25,7 +23,7 @@ export function vrfOf(instance: ConfigNode): string | undefined {
   return isDefault(instance) ? undefined : instance.key;
 }
 
-function isBridge(instance: ConfigNode): boolean {
+export function isBridge(instance: ConfigNode): boolean {
   return instance.effective("type") === "mac-vrf";
 }
 
@@ -142,7 +140,7 @@ function attach(instance: ConfigNode, subinterface: string, present: Member | un
   instance.at("interface", present?.entry.key ?? subinterface).share();
 }
 
-function bridgeName(id: number): string {
+export function bridgeName(id: number): string {
   return `vlan-${String(id)}`;
 }
 
@@ -151,76 +149,6 @@ function idInName(name: string): number | undefined {
   return id >= 1 && id <= 4094 ? id : undefined;
 }
 
-function ambiguity(id: number, names: readonly string[]): string {
+export function ambiguity(id: number, names: readonly string[]): string {
   return `the MAC-VRFs ${names.slice(0, 2).join(" and ")} both use VLAN ${String(id)}; configure them with rules`;
-}
-
-function vpnOf(vrf: ConfigNode): ConfigNode {
-  return vrf.at("protocols/bgp-vpn/bgp-instance", vrf.entries("protocols/bgp-vpn/bgp-instance")[0]?.key ?? 1);
-}
-
-export const vrfCapability: Capability<VrfSpec> = {
-  read: ({ root }) =>
-    root
-      .entries(INSTANCE)
-      .filter((vrf) => vrf.key !== "default" && vrf.effective("type") === "ip-vrf")
-      .map((vrf) => {
-        const vpn = vpnOf(vrf);
-        const pair = (path: string): string | undefined =>
-          /^(?:target:)?([\d.]+:\d+)$/u.exec(vpn.value(path) ?? "")?.[1];
-        const spec = {
-          name: vrf.key,
-          description: vrf.value("description"),
-          routeDistinguisher: pair("route-distinguisher/rd"),
-          importTarget: pair("route-target/import-rt"),
-          exportTarget: pair("route-target/export-rt"),
-        };
-        return { spec, nodes: [vrf] };
-      }),
-  ensure({ root, spec }) {
-    const vrf = root.for("name").at(INSTANCE, spec.name).share().share("type", "ip-vrf");
-    if (isBridge(vrf)) root.refuse("InvalidArgument", "name", `${spec.name} is a MAC-VRF; choose another name`);
-    vrf.set("description", spec.description, "description");
-    const vpn = (field: string): ConfigNode => vpnOf(vrf.for(field));
-    vpn("routeDistinguisher").set("route-distinguisher/rd", spec.routeDistinguisher);
-    for (const direction of ["import", "export"] as const) {
-      const target = spec[`${direction}Target`];
-      if (target !== undefined) vpn(`${direction}Target`).set(`route-target/${direction}-rt`, `target:${target}`);
-    }
-  },
-  delete: ownedNodesOnly,
-};
-
-/** SR Linux has no device-wide VLANs. A VLAN is a MAC-VRF that bridged subinterfaces join. */
-export const vlanCapability: Capability<VlanSpec> = {
-  read({ root }) {
-    const instances = new Instances(root);
-    return instances.bridges.map((bridge): Found<VlanSpec> | Unread => {
-      const [id, claim] = [instances.idOf(bridge), instances.claimOf(bridge)];
-      const nodes = [bridge];
-      if (id !== undefined)
-        return { spec: { id, name: /^[!-~]+$/u.exec(bridge.value("description") ?? "")?.[0] }, nodes };
-      if (claim === undefined || instances.candidates(claim).length === 1)
-        return {
-          name: `MAC-VRF ${bridge.key}`,
-          nodes,
-          reason: "neither its name nor its tags give it a VLAN ID of its own",
-        };
-      return { name: String(claim), nodes, reason: ambiguity(claim, instances.candidates(claim)) };
-    });
-  },
-  ensure(request) {
-    const { root, spec, existing } = request;
-    if (existing !== undefined && existing.spec === undefined)
-      root.refuse("InvalidArgument", "id", ambiguity(spec.id, new Instances(root).candidates(spec.id)));
-    const bridge = bridgeOf(request).create();
-    bridge.set("type", "mac-vrf");
-    bridge.set("description", spec.name, "name");
-  },
-  delete: (request) => [bridgeOf(request)],
-  notes: { id: "the MAC-VRF with that tag, else vlan-ID", name: "as description" },
-};
-
-function bridgeOf({ root, spec, existing }: ResourceRequest<VlanSpec>): ConfigNode {
-  return root.at(INSTANCE, existing?.nodes?.[0]?.key ?? bridgeName(spec.id));
 }

@@ -4,7 +4,7 @@ import { type AclEntry, type AclSpec, aclKind, ipProtocol, protocolNumber } from
 import { IP_VERSIONS, type IpVersion, isAscending } from "../../../kinds/fields.ts";
 import { splitName } from "../../../kinds/interface.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { INTERFACE } from "../interface.ts";
+import { INTERFACE } from "../network.ts";
 import {
   type Read,
   described,

@@ -1,16 +1,15 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
-import { compareText } from "../../../model/compare-text.ts";
-import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../kinds/fields.ts";
-import { type InterfaceSpec, ianaTypeOf, interfaceKind, isRouted, splitName } from "../../kinds/interface.ts";
-import { named } from "../../kinds/kind.ts";
-import { addressBits } from "../../kinds/notation.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { INSTANCE, VLAN, isVrf, requireVlans, routingInstance } from "./network.ts";
-import { type Read, described, inGroups, inheritedFrom, keysOf, plainPrefix, rangeOf, unitName } from "./reading.ts";
-import { interfaceStatus } from "./status.ts";
-import { INET, SWITCHING, isTrunk, readSwitchport, removeFactoryUnit, setSwitchport } from "./switchport.ts";
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { compareText } from "../../../../model/compare-text.ts";
+import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../../kinds/fields.ts";
+import { type InterfaceSpec, ianaTypeOf, interfaceKind, isRouted, splitName } from "../../../kinds/interface.ts";
+import { named } from "../../../kinds/kind.ts";
+import { addressBits } from "../../../kinds/notation.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { INSTANCE, INTERFACE, VLAN, isVrf, requireVlans, routingInstance } from "../network.ts";
+import { type Read, described, inGroups, inheritedFrom, keysOf, plainPrefix, rangeOf, unitName } from "../reading.ts";
+import { interfaceStatus } from "../status.ts";
+import { INET, SWITCHING, isTrunk, readSwitchport, removeFactoryUnit, setSwitchport } from "../switchport.ts";
 
-export const INTERFACE = "configuration/interfaces/interface";
 const ETHERNET = /^(?:[fgx]e-|et-|mge-|ae|reth)/u;
 const IP_MTUS = ["family/inet/mtu", "family/inet6/mtu"];
 const PORT_STATEMENTS = ["disable", "mtu", "native-vlan-id"];

@@ -1,9 +1,9 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../family.ts";
-import type { LagSpec } from "../../kinds/lag.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { allInterfaces, interfaceNamed, isSwitch, nameOf, native } from "./native.ts";
-import { common } from "../../mapping/common-value.ts";
-import { setUnlessDefault } from "./values.ts";
+import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import type { LagSpec } from "../../../kinds/lag.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { allInterfaces, interfaceNamed, isSwitch, nameOf, native } from "../native.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { setUnlessDefault } from "../values.ts";
 
 const GROUP = "Cisco-IOS-XE-ethernet:channel-group|channel-group";
 const MIN_LINKS = { switch: "port-channel/min-links", router: "Cisco-IOS-XE-ethernet:lacp|lacp/min-bundle" } as const;

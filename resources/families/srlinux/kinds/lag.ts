@@ -1,8 +1,8 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../family.ts";
-import type { LagSpec } from "../../kinds/lag.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { configSchema } from "./config.ts";
-import { INTERFACE } from "./network.ts";
+import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import type { LagSpec } from "../../../kinds/lag.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { configSchema } from "../config.ts";
+import { INTERFACE } from "../network.ts";
 
 const MEMBER_OF = "ethernet/aggregate-id";
 const LAG_NAME = /^lag\d+$/u;

@@ -1,12 +1,12 @@
-import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../family.ts";
-import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../kinds/fields.ts";
-import { type InterfaceSpec, ianaTypeOf, isRouted, splitName } from "../../kinds/interface.ts";
-import { addressBits } from "../../kinds/notation.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { configSchema } from "./config.ts";
-import { PortMtu } from "./mtu.ts";
-import { INTERFACE, Instances, TAG, joinBridge, joinVrf, vrfOf } from "./network.ts";
-import { interfaceStatus } from "./status.ts";
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../../kinds/fields.ts";
+import { type InterfaceSpec, ianaTypeOf, isRouted, splitName } from "../../../kinds/interface.ts";
+import { addressBits } from "../../../kinds/notation.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { configSchema } from "../config.ts";
+import { PortMtu } from "../mtu.ts";
+import { INTERFACE, Instances, TAG, joinBridge, joinVrf, vrfOf } from "../network.ts";
+import { interfaceStatus } from "../status.ts";
 import {
   enableTagging,
   isBridged,
@@ -16,8 +16,8 @@ import {
   onlyBridged,
   setSwitchport,
   trunkVlan,
-} from "./switchport.ts";
-import { adminState, isEnabled } from "./values.ts";
+} from "../switchport.ts";
+import { adminState, isEnabled } from "../values.ts";
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
   read({ root }) {

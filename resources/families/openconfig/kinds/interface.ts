@@ -5,8 +5,8 @@ import {
   type ResourceRequest,
   type Unread,
   ownedNodesOnly,
-} from "../../family.ts";
-import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../kinds/fields.ts";
+} from "../../../family.ts";
+import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../../kinds/fields.ts";
 import {
   type InterfaceSpec,
   type Switchport,
@@ -15,15 +15,15 @@ import {
   isRouted,
   splitName,
   switchportObstacle,
-} from "../../kinds/interface.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { configSchema } from "./config.ts";
-import { ownedEntry, sharedEntry } from "./entries.ts";
-import { addressKey, flag, foundAs, helper, holds } from "./found.ts";
-import { common } from "../../mapping/common-value.ts";
-import { isEos, requireVrf, routingInstances } from "./network.ts";
-import { interfaceStatus } from "./status.ts";
-import { setSwitchport, switchedVlan, switchportOf } from "./switchport.ts";
+} from "../../../kinds/interface.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { configSchema } from "../config.ts";
+import { ownedEntry, sharedEntry } from "../entries.ts";
+import { addressKey, flag, foundAs, helper, holds } from "../found.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { isEos, requireVrf, routingInstances } from "../network.ts";
+import { interfaceStatus } from "../status.ts";
+import { setSwitchport, switchedVlan, switchportOf } from "../switchport.ts";
 
 const INTERFACES = "openconfig-interfaces:interfaces";
 const SUBINTERFACE = "subinterfaces/subinterface";

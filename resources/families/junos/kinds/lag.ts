@@ -1,11 +1,11 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
-import { named } from "../../kinds/kind.ts";
-import { type LagSpec, lagKind } from "../../kinds/lag.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { configSchema } from "./config.ts";
-import { INTERFACE } from "./interface.ts";
-import { choose, described, inheritedFrom, interfaceTemplates } from "./reading.ts";
-import { removeFactoryUnit } from "./switchport.ts";
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { named } from "../../../kinds/kind.ts";
+import { type LagSpec, lagKind } from "../../../kinds/lag.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { configSchema } from "../config.ts";
+import { INTERFACE } from "../network.ts";
+import { choose, described, inheritedFrom, interfaceTemplates } from "../reading.ts";
+import { removeFactoryUnit } from "../switchport.ts";
 
 const ON_SWITCHES = "ether-options/ieee-802.3ad/bundle";
 const ON_ROUTERS = "gigether-options/ieee-802.3ad/bundle";

@@ -1,9 +1,9 @@
-import { type Capability, ownedNodesOnly } from "../../family.ts";
-import { type LagSpec, lagKind } from "../../kinds/lag.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { checked } from "../../mapping/whole-objects.ts";
-import { ownedEntry, sharedEntry } from "./entries.ts";
-import { PORTS } from "./references.ts";
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { type LagSpec, lagKind } from "../../../kinds/lag.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { checked } from "../../../mapping/whole-objects.ts";
+import { ownedEntry, sharedEntry } from "../entries.ts";
+import { PORTS } from "../references.ts";
 
 const LACP = "openconfig-lacp:lacp/interfaces/interface";
 const MEMBER_OF = "ethernet/config/aggregate-id";

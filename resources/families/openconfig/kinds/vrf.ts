@@ -1,13 +1,13 @@
-import { type Capability, type ReadRequest, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
-import { IP_VERSIONS } from "../../kinds/fields.ts";
-import { type VrfSpec, vrfKind } from "../../kinds/network.ts";
-import { plainCommunity } from "../../kinds/notation.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { bgpGlobal, bgpOf } from "./kinds/bgp.ts";
-import { sharedEntry } from "./entries.ts";
-import { common } from "../../mapping/common-value.ts";
-import { foundAs, helper, holds, valuesAt } from "./found.ts";
-import { INSTANCES, isEos, networkInstance, routingInstances } from "./network.ts";
+import { type Capability, type ReadRequest, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { IP_VERSIONS } from "../../../kinds/fields.ts";
+import { type VrfSpec, vrfKind } from "../../../kinds/network.ts";
+import { plainCommunity } from "../../../kinds/notation.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { bgpGlobal, bgpOf } from "../kinds/bgp.ts";
+import { sharedEntry } from "../entries.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { foundAs, helper, holds, valuesAt } from "../found.ts";
+import { INSTANCES, isEos, networkInstance, routingInstances } from "../network.ts";
 
 const RD = "config/route-distinguisher";
 const TARGETS = "inter-instance-policies/import-export-policy/config";

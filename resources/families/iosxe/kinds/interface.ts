@@ -1,9 +1,9 @@
-import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../family.ts";
-import { splitPrefix } from "../../kinds/fields.ts";
-import { type InterfaceSpec, isRouted, splitName, switchportObstacle } from "../../kinds/interface.ts";
-import { netmask, plainAddress } from "../../kinds/notation.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
-import { configSchema } from "./config.ts";
+import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { splitPrefix } from "../../../kinds/fields.ts";
+import { type InterfaceSpec, isRouted, splitName, switchportObstacle } from "../../../kinds/interface.ts";
+import { netmask, plainAddress } from "../../../kinds/notation.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { configSchema } from "../config.ts";
 import { membersOf } from "./lag.ts";
 import {
   allInterfaces,
@@ -15,11 +15,11 @@ import {
   prefixesOf,
   typeAndNumber,
   vrfOf,
-} from "./native.ts";
-import { requireVrf } from "./network.ts";
-import { interfaceStatus } from "./status.ts";
-import { SWITCHPORT, hasSwitchportSettings, readSwitchport, setSwitchport, vlanSettings } from "./switchport.ts";
-import { setUnlessDefault } from "./values.ts";
+} from "../native.ts";
+import { requireVrf } from "../network.ts";
+import { interfaceStatus } from "../status.ts";
+import { SWITCHPORT, hasSwitchportSettings, readSwitchport, setSwitchport, vlanSettings } from "../switchport.ts";
+import { setUnlessDefault } from "../values.ts";
 
 const TAG = "encapsulation/dot1Q/vlan-id";
 const ETHERNET = /Ethernet$|GigE$|^Port-channel$/u;

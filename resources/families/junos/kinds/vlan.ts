@@ -1,0 +1,37 @@
+import type { Capability, ResourceRequest } from "../../../family.ts";
+import { named } from "../../../kinds/kind.ts";
+import { type VlanSpec, vlanKind } from "../../../kinds/network.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { described } from "../reading.ts";
+import { VLAN } from "../network.ts";
+
+export const vlanCapability: Capability<VlanSpec> = {
+  read: ({ root }) =>
+    root.entries(VLAN).map((vlan) => {
+      const id = vlan.number("vlan-id");
+      const obstacle = id === undefined ? "it has no single VLAN ID" : undefined;
+      const subject = named(String(id ?? vlan.key));
+      return described(vlanKind, { subject, nodes: [vlan], obstacle }, { id, name: vlan.key });
+    }),
+  ensure(request) {
+    const { root, spec } = request;
+    const vlan = vlanEntry(request).create();
+    const present = findVlan(root, spec.id)?.key ?? vlan.key;
+    if (present !== vlan.key)
+      root.refuse("InvalidArgument", "name", `Junos identifies a VLAN by its name, and this one exists as ${present}`);
+    vlan.set("vlan-id", spec.id, "id");
+  },
+  delete: (request) => [vlanEntry(request)],
+  notes: { name: "default vlanID" },
+};
+
+function vlanEntry({ root, spec }: ResourceRequest<VlanSpec>): ConfigNode {
+  return root
+    .at("configuration/vlans")
+    .for("name")
+    .at("vlan", spec.name ?? findVlan(root, spec.id)?.key ?? `vlan${String(spec.id)}`);
+}
+
+function findVlan(root: ConfigNode, id: number): ConfigNode | undefined {
+  return root.entries(VLAN).find((each) => each.value("vlan-id") === String(id));
+}

@@ -1,0 +1,40 @@
+import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import type { VrfSpec } from "../../../kinds/network.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { INSTANCE, isBridge } from "../network.ts";
+
+function vpnOf(vrf: ConfigNode): ConfigNode {
+  return vrf.at("protocols/bgp-vpn/bgp-instance", vrf.entries("protocols/bgp-vpn/bgp-instance")[0]?.key ?? 1);
+}
+
+export const vrfCapability: Capability<VrfSpec> = {
+  read: ({ root }) =>
+    root
+      .entries(INSTANCE)
+      .filter((vrf) => vrf.key !== "default" && vrf.effective("type") === "ip-vrf")
+      .map((vrf) => {
+        const vpn = vpnOf(vrf);
+        const pair = (path: string): string | undefined =>
+          /^(?:target:)?([\d.]+:\d+)$/u.exec(vpn.value(path) ?? "")?.[1];
+        const spec = {
+          name: vrf.key,
+          description: vrf.value("description"),
+          routeDistinguisher: pair("route-distinguisher/rd"),
+          importTarget: pair("route-target/import-rt"),
+          exportTarget: pair("route-target/export-rt"),
+        };
+        return { spec, nodes: [vrf] };
+      }),
+  ensure({ root, spec }) {
+    const vrf = root.for("name").at(INSTANCE, spec.name).share().share("type", "ip-vrf");
+    if (isBridge(vrf)) root.refuse("InvalidArgument", "name", `${spec.name} is a MAC-VRF; choose another name`);
+    vrf.set("description", spec.description, "description");
+    const vpn = (field: string): ConfigNode => vpnOf(vrf.for(field));
+    vpn("routeDistinguisher").set("route-distinguisher/rd", spec.routeDistinguisher);
+    for (const direction of ["import", "export"] as const) {
+      const target = spec[`${direction}Target`];
+      if (target !== undefined) vpn(`${direction}Target`).set(`route-target/${direction}-rt`, `target:${target}`);
+    }
+  },
+  delete: ownedNodesOnly,
+};
