@@ -80,7 +80,8 @@ function routesOf(family: IpVersion | undefined): string {
   return family === undefined ? "routes" : `${IP_NAMES[family]} routes`;
 }
 
-function passed(change: ConfigChange, side: Side, { family, policies, otherwise }: RouteFilter): Passed {
+function passed(change: ConfigChange, side: Side, filter: RouteFilter): Passed {
+  const { policies, otherwise } = filter;
   const actions = new Set<string>();
   const decided = (last: string): Passed =>
     actions.add(last).size > 1 || last === "unknown" ? "some" : last === "accept" ? "all" : "none";
@@ -88,7 +89,7 @@ function passed(change: ConfigChange, side: Side, { family, policies, otherwise 
     const policy = change.of("RoutingPolicy")[side].get(subjectKey("RoutingPolicy", { name }))?.spec;
     if (policy === undefined) return "some";
     for (const statement of policy.statements) {
-      if (matchesAll(change, side, statement, family)) return decided(statement.action);
+      if (matchesAll(change, side, statement, filter)) return decided(statement.action);
       actions.add(statement.action);
     }
     if (policy.otherwise !== "continue") return decided(policy.otherwise ?? "unknown");
@@ -96,8 +97,15 @@ function passed(change: ConfigChange, side: Side, { family, policies, otherwise 
   return decided(otherwise);
 }
 
-function matchesAll(change: ConfigChange, side: Side, { match }: PolicyStatement, family: IpVersion): boolean {
-  if (match?.protocol !== undefined) return false;
+function matchesAll(
+  change: ConfigChange,
+  side: Side,
+  { match, action }: PolicyStatement,
+  { family, direction }: RouteFilter,
+): boolean {
+  // Redistributed routes may still be advertised after a statement has rejected those of BGP.
+  const isEveryProtocol = match?.protocol === "bgp" && (direction === "import" || action === "accept");
+  if (match?.protocol !== undefined && !isEveryProtocol) return false;
   if (match?.prefixList === undefined) return true;
   const list = change.of("PrefixList")[side].get(subjectKey("PrefixList", { name: match.prefixList }));
   const decisive = list?.spec?.entries.find((entry) => {

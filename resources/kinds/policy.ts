@@ -51,11 +51,11 @@ const prefixList = z.strictObject({
     .describe("List of { prefix, ge, le, action, sequence }. Without ge and le, an entry matches only its prefix."),
 });
 
+export const PROTOCOLS = ["connected", "static", "bgp"] as const;
+
 const statement = z.strictObject({
   name: z.union([name, integer(0, 65_535)]).transform(String),
-  match: z
-    .strictObject({ prefixList: name.optional(), protocol: z.enum(["connected", "static"]).optional() })
-    .optional(),
+  match: z.strictObject({ prefixList: name.optional(), protocol: z.enum(PROTOCOLS).optional() }).optional(),
   set: z
     .strictObject({
       localPreference: integer(0, 4_294_967_295).optional(),
@@ -70,7 +70,7 @@ const policy = z.strictObject({
   name,
   statements: listOf(statement, (each) => each.name).describe(
     "List of { name, match: { prefixList, protocol }, set: { localPreference, med, prepend: { asn, count } }, action }. " +
-      "The first match decides: accept or reject.",
+      "The protocol is connected, static or bgp. The first match decides: accept or reject.",
   ),
   otherwise: z
     .enum(["reject", "accept", "continue"])

@@ -49,7 +49,8 @@ export const policyCapability: Capability<PolicySpec> = {
         (present ?? sets.at(SETS, prefixList, "ipv4")).require(`prefix list ${prefixList}`);
       }
       entry.set(PREFIX_SET, prefixList);
-      entry.set(PROTOCOL, protocol && SOURCES[protocol]);
+      if (protocol === "bgp") root.refuse("UnsupportedField", "statements", "the IETF modules have no protocol bgp");
+      else entry.set(PROTOCOL, protocol && SOURCES[protocol]);
       entry.set(RESULT, `${action}-route`);
     }
   },

@@ -1,7 +1,7 @@
 import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
-import type { PolicySpec, PolicyStatement } from "../../../kinds/policy.ts";
+import { PROTOCOLS, type PolicySpec, type PolicyStatement } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { native } from "../native.ts";
 import { asShown } from "../kinds/bgp.ts";
@@ -28,12 +28,13 @@ const MATCH_LIST = {
   ipv4: "match/ip/address/prefix-list-ordered|prefix-list",
   ipv6: "match/ipv6/address/prefix-list",
 } as const;
+const SOURCE = "match/source-protocol";
 const MED = "set/metric/values/value";
 const PREPEND = "as-path/prepend/as-container/as-number";
 const ACCEPT_ALL: Clause = { action: "accept" };
 const REJECT_ALL: Clause = { action: "reject" };
 const UNDERSTOOD = new RegExp(
-  `^(?:|seq_no|operation|description.*|match/(?:ip(?:v6)?/address/prefix-list(?:-ordered)?|source-protocol/(?:connected|static))|${MED}|set/(?:bgp-route-map-set/)?(?:local-preference|${PREPEND}))$`,
+  `^(?:|seq_no|operation|description.*|match/(?:ip(?:v6)?/address/prefix-list(?:-ordered)?|source-protocol/(?:connected|static|bgp))|${MED}|set/(?:bgp-route-map-set/)?(?:local-preference|${PREPEND}))$`,
   "u",
 );
 
@@ -97,6 +98,11 @@ function refuseOtherVersion(root: ConfigNode, name: string, version: IpVersion):
   }
 }
 
+/** `match source-protocol bgp` names the process. */
+function localAs(root: ConfigNode): string | undefined {
+  return native(root).entries("router/bgp")[0]?.key;
+}
+
 function versionsWith(root: ConfigNode, name: string): IpVersion[] {
   return IP_VERSIONS.filter((version) => prefixListNodes(root, version, name).length > 0);
 }
@@ -118,7 +124,11 @@ function writeClause(
 ): void {
   node.create().setExplicitly("operation", action === "accept" ? "permit" : "deny");
   if (version !== undefined) node.set(MATCH_LIST[version], match?.prefixList);
-  if (match?.protocol !== undefined) node.at("match/source-protocol").create().set(match.protocol, true);
+  if (match?.protocol !== undefined) {
+    const value = match.protocol === "bgp" ? localAs(root) : true;
+    if (value === undefined) native(root).for("statements").waitFor("BGP");
+    node.at(SOURCE).create().set(match.protocol, value);
+  }
   node.set(MED, set?.med);
   const bgp = node.firstOf("set/bgp-route-map-set", "set");
   bgp.set("local-preference", set?.localPreference);
@@ -135,7 +145,9 @@ function readClause(root: ConfigNode, node: ConfigNode): Numbered<Clause> | stri
     ...new Set(leaves.flatMap(([path, values]) => (pattern.test(path) ? values : []))),
   ];
   const lists = valuesAt(/prefix-list/u).flatMap((names) => names.split(" "));
-  const protocols = (["connected", "static"] as const).filter((each) => node.exists(`match/source-protocol/${each}`));
+  const protocols = PROTOCOLS.filter((each) => leaves.some(([path]) => path === `${SOURCE}/${each}`));
+  const foreign = valuesAt(/source-protocol\/bgp$/u).find((each) => asPlain(each) !== asPlain(localAs(root)));
+  if (foreign !== undefined) return `source-protocol bgp ${foreign}, which is not the device's AS`;
   if (lists.length > 1 || protocols.length > 1) return "several alternatives in one match";
   const [prefixList] = lists;
   const version = valuesAt(/^match\/ipv6/u).length > 0 ? "ipv6" : "ipv4";

@@ -9,7 +9,7 @@ import { common } from "../../../mapping/common-value.ts";
 import { LISTS, OPTIONS, listNamed } from "./prefix-list.ts";
 
 export const SOURCES = { connected: "direct", static: "static" } as const;
-
+const PROTOCOLS = { ...SOURCES, bgp: "bgp" } as const;
 const ACTIONS = ["accept", "reject"] as const;
 const LOCAL_PREFERENCE = "then/local-preference/local-preference";
 const MED = "then/metric/metric";
@@ -51,7 +51,7 @@ function setTerm(root: ConfigNode, term: ConfigNode, { match, set, action }: Pol
     const list = listNamed(root.at(OPTIONS), match.prefixList).require(`prefix list ${match.prefixList}`);
     if (list.exists()) term.at(`from/${list.name}`, list.key).create();
   }
-  term.set("from/protocol", match?.protocol && SOURCES[match.protocol]);
+  term.set("from/protocol", match?.protocol && PROTOCOLS[match.protocol]);
   term.set(LOCAL_PREFERENCE, set?.localPreference);
   term.set(MED, set?.med);
   if (set?.prepend !== undefined)
@@ -67,7 +67,7 @@ function asPath(text: string): (number | undefined)[] {
 function readTerm(root: ConfigNode, term: ConfigNode): object | string {
   const [list, ...moreLists] = LISTS.flatMap((each) => term.entries(`from/${each}`));
   const protocols = keysOf(term, "from/protocol");
-  const protocol = Object.entries(SOURCES).find(([, each]) => each === protocols.join())?.[0];
+  const protocol = Object.entries(PROTOCOLS).find(([, each]) => each === protocols.join())?.[0];
   const action = actionOf(term);
   const path = asPath(term.value(PREPEND) ?? "");
   const prepend = path.length > 0 ? { asn: common(path), count: path.length } : undefined;

@@ -1,6 +1,6 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
 import { isAscending } from "../../../kinds/fields.ts";
-import { type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
+import { PROTOCOLS, type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import {
   checked,
@@ -18,7 +18,7 @@ const POLICIES = "openconfig-routing-policy:routing-policy/policy-definitions/po
 const STATEMENTS = "statements/statement";
 /** The statement that holds `otherwise`. EOS takes names as sequence numbers. */
 const LAST = "65535";
-const SOURCES = { connected: "DIRECTLY_CONNECTED", static: "STATIC" } as const;
+const SOURCES = { connected: "DIRECTLY_CONNECTED", static: "STATIC", bgp: "BGP" } as const;
 const PREFIX_SET = "conditions/match-prefix-set/config/prefix-set";
 const PROTOCOL = "conditions/config/install-protocol-eq";
 const INSTANCE = "conditions/match-protocol-instance/config";
@@ -119,7 +119,7 @@ function readStatement(entry: ConfigNode): PolicyStatement {
     name: entry.key,
     match: unlessEmpty({
       prefixList: entry.value(PREFIX_SET),
-      protocol: (["connected", "static"] as const).find((each) => SOURCES[each] === source),
+      protocol: PROTOCOLS.find((each) => SOURCES[each] === source),
     }),
     set: unlessEmpty({
       localPreference: entry.number(`${BGP}/config/set-local-pref`),

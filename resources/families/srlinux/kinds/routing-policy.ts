@@ -96,7 +96,7 @@ function readStatement(entry: ConfigNode, isConnected: boolean): PolicyStatement
   const action = entry.value("action/policy-result");
   if (action !== "accept" && action !== "reject") return "neither accepts nor rejects";
   const source = entry.effective("match/protocol");
-  const protocol = isConnected ? "connected" : source === "static" ? source : undefined;
+  const protocol = isConnected ? "connected" : source === "static" || source === "bgp" ? source : undefined;
   if (source !== undefined && protocol === undefined) return `matches the protocol ${source}`;
   const [prefixList, second] = PREFIX_MATCHES.flatMap((path) => entry.value(path) ?? []);
   if (second !== undefined) return "matches two prefix sets";
