@@ -18,8 +18,6 @@ import { snmpCapability } from "./kinds/snmp.ts";
 import { routeCapability } from "./kinds/static-route.ts";
 import { syslogCapability } from "./kinds/syslog.ts";
 import { userCapability } from "./kinds/user.ts";
-import { lagCapability } from "./lag.ts";
-import { vlanCapability, vrfCapability } from "./network.ts";
 
 export const srlinux: ModelFamily = {
   name: "srlinux",

@@ -7,6 +7,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { INET } from "../switchport.ts";
 import { type Instance, instancesOf, policyStatement, routingInstance } from "../network.ts";
 import { type Read, described, inheritedFrom, keysOf } from "../reading.ts";
+import { SOURCES } from "./routing-policy.ts";
 
 export const AS_NUMBER = "routing-options/autonomous-system/as-number";
 export const ROUTER_ID = "routing-options/router-id";

@@ -15,6 +15,7 @@ import { configSchema } from "../config.ts";
 import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
 import { peerStatus } from "../status.ts";
 import { adminState, isEnabled } from "../values.ts";
+import { POLICY } from "./routing-policy.ts";
 import { common } from "../../../mapping/common-value.ts";
 
 type Levels = readonly [peer: ConfigNode, group: ConfigNode, bgp: ConfigNode];

@@ -6,6 +6,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { isEnabled } from "../values.ts";
+import { POLICY } from "./routing-policy.ts";
 
 /** A /32 on a loopback is a host route. */
 const SOURCES = { connected: ["local", "host"], static: ["static"] } as const;
