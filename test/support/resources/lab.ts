@@ -128,6 +128,17 @@ export class ResourceLab {
     );
   }
 
+  /** Another lab in the same state. */
+  fork(): ResourceLab {
+    const copy = new ResourceLab(this.#schema, this.#metadata);
+    copy.#state = this.#state;
+    return copy;
+  }
+
+  get desired(): DesiredDevice {
+    return this.#state.devices.get("r1")!;
+  }
+
   tree(): DataTree {
     const items = [...(this.#state.devices.get("r1")?.items.values() ?? [])];
     return valueOf(
