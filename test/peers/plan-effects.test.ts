@@ -1,8 +1,9 @@
-/** Effects and management access on the public module sets. */
+/** Effects and management access on the module sets for CI. */
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { peerPath } from "../support/peer-folder.ts";
 import { describePeer } from "../support/peer-suite.ts";
+import { CI_SETS, missingSet } from "../support/resources/ci-sets.ts";
 import { effectSuite } from "../support/resources/effect-suite.ts";
 import { changeOf } from "../support/resources/effects.ts";
 import { ResourceLab, resource } from "../support/resources/lab.ts";
@@ -10,15 +11,10 @@ import { RESOURCE_MODULES, compileSet } from "../support/resources/module-set.ts
 
 const missing = existsSync(peerPath("yang-sets", "pyang")) ? undefined : "run scripts/install-peers yang-sets";
 
-for (const [family, set] of [
-  ["openconfig", "openconfig"],
-  ["iosxe", "ios-xe"],
-] as const) {
-  describePeer(`effects on ${family}`, missing, () => {
-    const paths = [set, "ietf"].map((name) => peerPath("yang-sets", name));
-    effectSuite({ family, paths, implement: RESOURCE_MODULES[family] });
+for (const set of CI_SETS.filter(({ family }) => family !== "ietf"))
+  describePeer(`effects on ${set.family}`, missingSet(set), () => {
+    effectSuite(set);
   });
-}
 
 describePeer("effects of edits on iosxe", missing, () => {
   const paths = ["ios-xe", "ietf"].map((name) => peerPath("yang-sets", name));

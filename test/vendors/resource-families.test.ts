@@ -4,13 +4,14 @@ import { describe, test } from "vitest";
 import { families } from "../../simulator/families/families.ts";
 import { effectSuite } from "../support/resources/effect-suite.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
+import { junosSuite } from "../support/resources/junos-suite.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
 import { IETF_LACKS, IOSXE_LACKS } from "../support/resources/samples.ts";
+import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
 import { OPENCONFIG_SETS } from "./openconfig-sets.ts";
 import { vendorPath } from "./recordings.ts";
-import { ietfModules } from "./vendor-devices.ts";
+import { ietfModules, junosQfxModules } from "./vendor-devices.ts";
 
-const junos24 = "Juniper/yang/24.4/24.4R1/native/conf-and-rpcs";
 const junos18 = "Juniper/junos-terraform/examples/yang/18.2/18.2R3";
 const eos = {
   family: "openconfig",
@@ -145,7 +146,7 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     paths: [`${junos18}/common`, `${junos18}/junos-qfx`, ...ietfModules],
     lacks: [...junos.lacks, "BGPPeer.enabled", "Syslog.vrf", "StaticRoute.description"],
   },
-  { title: "junos-24.4", ...junos, paths: [`${junos24}/common`, `${junos24}/junos-qfx/conf`, ...ietfModules] },
+  { title: "junos-24.4", ...junos, paths: junosQfxModules },
   {
     title: "ietf-2025",
     family: "ietf",
@@ -164,6 +165,8 @@ for (const each of cases) {
     if (paths.every((path) => existsSync(path))) {
       const set = { implement: RESOURCE_MODULES[each.family], ...each, paths };
       familySuite(set);
+      if (each.title === "junos-24.4") junosSuite(set);
+      if (each.title === "srlinux-24.10") srlinuxSuite(set);
       if (WITH_EFFECTS.includes(each.title))
         describe("effects", () => {
           effectSuite(set);

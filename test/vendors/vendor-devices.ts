@@ -41,6 +41,7 @@ export const ietfModules = [
   "ietf-yang-metadata@2016-08-05",
   "ietf-yang-types@2013-07-15",
 ].map((name) => `YangModels/yang/standard/ietf/RFC/${name}.yang`);
+export const junosQfxModules = [`${junos}/common`, `${junos}/junos-qfx/conf`, ...ietfModules];
 const junos18 = "Juniper/junos-terraform/examples/yang/18.2/18.2R3";
 const vrp = "Huawei/yang/network-router/8.22.0/ne40e-x8x16";
 
@@ -112,7 +113,7 @@ export const vendorDevices: readonly VendorDevice[] = [
     title: "Junos 24.4 QFX",
     family: "juniper-junos-default",
     items: 287,
-    modules: [`${junos}/common`, `${junos}/junos-qfx/conf`, ...ietfModules],
+    modules: junosQfxModules,
     hello: `${scrapligo}/junos-getoperational-components-fail.txt`,
     helloLists: "nothing",
     configuration: { file: "Juniper/junos-terraform/examples/evpn-vxlan-dc/dc1/dc1-leaf1.xml" },

@@ -27,8 +27,9 @@ import { type FamilyName, NAMING, type Sample, VENDOR_SETTINGS, policyService, s
 import { statusReaderOf } from "../../../resources/family.ts";
 
 export interface FamilyCase extends ModuleSet {
-  /** Also names the golden file. */
   readonly title: string;
+  /** Names the golden file. Default: the title. */
+  readonly golden?: string;
   readonly family: FamilyName;
   /** `KIND` or `KIND.FIELD` that these modules cannot express. */
   readonly lacks?: readonly string[];
@@ -61,7 +62,7 @@ function without(samples: readonly Sample[], lacks: readonly string[]): Sample[]
 }
 
 export function familySuite(set: FamilyCase): void {
-  const { title, family, lacks = [] } = set;
+  const { title, golden = title, family, lacks = [] } = set;
   const all = samplesFor(family).flatMap((each) => {
     const fields = set.adapted?.[each.name];
     return fields === "omit" ? [] : [{ ...each, spec: { ...each.spec, ...fields } }];
@@ -89,7 +90,7 @@ export function familySuite(set: FamilyCase): void {
 
   test("every field maps to the expected, valid configuration; a second put changes nothing", async () => {
     const lab = await labWith(documentsOf(samples));
-    const file = new URL(`../../golden/resources/${title}.txt`, import.meta.url);
+    const file = new URL(`../../golden/resources/${golden}.txt`, import.meta.url);
     if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(file, lab.text());
     expect(lab.text()).toBe(readFileSync(file, "utf8"));
     expect(findings(lab)).toEqual([]);

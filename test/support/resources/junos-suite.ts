@@ -1,20 +1,12 @@
 /** Resources on Junos devices that already have configuration. */
-import { existsSync, readdirSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
-import { dataFromXml } from "../../codec/xml/data-from-xml.ts";
-import { parseXml } from "../../codec/xml/read-xml.ts";
-import type { Schema } from "../../model/schema.ts";
-import { KINDS } from "../../resources/families.ts";
-import { waitingConditions } from "../../services/resources/conditions.ts";
-import { ResourceLab, resource } from "../support/resources/lab.ts";
-import { RESOURCE_MODULES, compileSet } from "../support/resources/module-set.ts";
-import { diagnosticsOf, valueOf } from "../support/results.ts";
-import { readConfiguration, vendorPath } from "./recordings.ts";
-import { ietfModules } from "./vendor-devices.ts";
+import type { Schema } from "../../../model/schema.ts";
+import { KINDS } from "../../../resources/families.ts";
+import { waitingConditions } from "../../../services/resources/conditions.ts";
+import { ResourceLab, resource } from "./lab.ts";
+import { type ModuleSet, compileSet } from "./module-set.ts";
+import { diagnosticsOf } from "../results.ts";
 
-const modules = "Juniper/yang/24.4/24.4R1/native/conf-and-rpcs";
-const paths = [`${modules}/common`, `${modules}/junos-qfx/conf`, ...ietfModules].map(vendorPath);
-const recordings = vendorPath("Juniper/junos-terraform/examples/evpn-vxlan-dc");
 let schema: Schema;
 
 /** `list[key]`, `leaf-list{value}` and `leaf=value`, below `configuration`. Also checks that it can be adopted. */
@@ -29,7 +21,8 @@ async function labWith(...lines: readonly string[]): Promise<ResourceLab> {
   return lab;
 }
 
-async function expectAdoptable(lab: ResourceLab): Promise<number> {
+/** Checks that ensuring what is read changes nothing, and returns the number of resources. */
+export async function expectAdoptable(lab: ResourceLab): Promise<number> {
   const [tree, text] = [lab.tree(), lab.text()];
   const documents = [...KINDS.keys()].flatMap((kind, number) =>
     [...lab.read(kind).found.values()].map(({ spec }, index) => resource(kind, `r${number}-${index}`, spec as object)),
@@ -75,9 +68,9 @@ const peer = { address: "192.0.2.1", peerAs: 65002 };
 const name = "xe-0/0/1";
 const vlans = [10, 20, 30].map((id) => `vlans/vlan[v${id}]/vlan-id=${id}`);
 
-describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Junos 24.4", () => {
+export function junosSuite(set: ModuleSet): void {
   beforeAll(async () => {
-    schema = await compileSet({ paths, implement: RESOURCE_MODULES.junos });
+    schema = await compileSet(set);
   });
 
   test("removal leaves the shutdown and the trunk that were there", async () => {
@@ -93,22 +86,6 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
     expect(lab.text()).toContain("members blue");
     lab.remove("it");
     expect(lab.text()).toBe(before);
-  });
-
-  test("ensuring what was read changes nothing in the recorded configurations", async () => {
-    const files = readdirSync(recordings, { recursive: true, encoding: "utf8" }).filter((each) =>
-      each.endsWith(".xml"),
-    );
-    expect(files.length).toBeGreaterThan(10);
-    const xmlDialect = { namespaces: [""], keywordKeys: { keyword: "choice-ident", value: "choice-value" } };
-    for (const file of files) {
-      const xml = /<configuration.*<\/configuration>/su.exec(readConfiguration(`${recordings}/${file}`))![0];
-      const root = parseXml(xml.replaceAll(/ junos:[\w-]+="[^"]*"/gu, ""));
-      const options = { unknown: "warn", nodes: "config", defaultsMode: "explicit", encoding: { xmlDialect } } as const;
-      const lab = new ResourceLab(schema);
-      lab.load(valueOf(dataFromXml(schema, [root.kind === "failed" ? expect.fail(file) : root.value], options)));
-      expect(await expectAdoptable(lab), file).toBeGreaterThan(5);
-    }
   });
 
   describe("BGP", () => {
@@ -379,4 +356,4 @@ describe.skipIf(![...paths, recordings].every((path) => existsSync(path)))("Juno
     await put(lab, "LAG", { name: "ae0", members: [name], lacp: "off" });
     expect(specs(lab, "LAG")).toEqual([{ name: "ae0", members: [name], lacp: "off" }]);
   });
-});
+}

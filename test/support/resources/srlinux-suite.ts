@@ -1,16 +1,13 @@
 /** SR Linux resources on configuration that existed before them. */
-import { existsSync } from "node:fs";
-import { beforeAll, describe, expect, test } from "vitest";
-import { formatDiagnostic } from "../../model/diagnostic.ts";
-import type { Schema } from "../../model/schema.ts";
-import { KINDS } from "../../resources/families.ts";
-import { waitingConditions } from "../../services/resources/conditions.ts";
-import { ResourceLab, resource } from "../support/resources/lab.ts";
-import { RESOURCE_MODULES, compileSet } from "../support/resources/module-set.ts";
-import { diagnosticsOf } from "../support/results.ts";
-import { vendorPath } from "./recordings.ts";
+import { beforeAll, expect, test } from "vitest";
+import { formatDiagnostic } from "../../../model/diagnostic.ts";
+import type { Schema } from "../../../model/schema.ts";
+import { KINDS } from "../../../resources/families.ts";
+import { waitingConditions } from "../../../services/resources/conditions.ts";
+import { ResourceLab, resource } from "./lab.ts";
+import { type ModuleSet, compileSet } from "./module-set.ts";
+import { diagnosticsOf } from "../results.ts";
 
-const paths = [vendorPath("nokia/srlinux-yang-models@v24.10.1")];
 type Values = Record<string, unknown>;
 
 const below = (parent: string, values: Values): Values =>
@@ -29,10 +26,10 @@ const bridged = (index: number, tag: number, bridge: string): Values => ({
 });
 const name = "ethernet-1/1";
 
-describe.skipIf(!paths.every((path) => existsSync(path)))("SR Linux 24.10", () => {
+export function srlinuxSuite(set: ModuleSet): void {
   let schema: Schema;
   beforeAll(async () => {
-    schema = await compileSet({ paths, implement: RESOURCE_MODULES.srlinux });
+    schema = await compileSet(set);
   });
 
   /** Also checks that ensuring what is read from this configuration changes nothing. */
@@ -291,4 +288,4 @@ describe.skipIf(!paths.every((path) => existsSync(path)))("SR Linux 24.10", () =
     await put(lab, "User", { name: "noc", role: "viewer" });
     expect(specs(lab, "User")).toMatchObject([{ role: "viewer" }]);
   });
-});
+}
