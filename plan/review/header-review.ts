@@ -2,9 +2,8 @@
 import { sortNaturally } from "../../model/natural-order.ts";
 import { describeNeeds } from "../approval/approvals.ts";
 import type { GoalChange } from "../compare/goal-changes.ts";
-import type { PlainJson } from "../documents/plain-json.ts";
 import type { AffectedService, PlanHeader, PlannedAllocation, PlannedInstance } from "../documents/plan-document.ts";
-import { counted, isContent, valueText } from "../text/value-text.ts";
+import { counted, valueText } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import type { SharedNote } from "./notes.ts";
 import { pathWords } from "./path-words.ts";
@@ -15,6 +14,7 @@ import { complianceWarnings } from "./services/compliance-warnings.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { testTermsText } from "../device-test/terms.ts";
 import { putWarnings } from "./services/difference-text.ts";
+import { fieldLines, parameterLines } from "./services/parameter-lines.ts";
 import { consentTerms } from "./services/consent-terms.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
@@ -150,20 +150,17 @@ function goalLines({ op, path, before, after }: GoalChange): readonly DiffLine[]
 export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
   const { service, renamedFrom, before, after, fields = [], allocations = [] } = instance;
   if (after === undefined) return [line("delete", 0, `service ${service}`), ...allocations.map(allocationLine)];
-  const [old, next] = [parameterTexts(before?.parameters), parameterTexts(after.parameters)];
   const details = [
     ...fieldLines("name", renamedFrom ?? service, service),
     ...fieldLines("definition", before?.definition, after.definition),
     ...targetLines("create", after.targets, before?.targets ?? []),
     ...targetLines("delete", before?.targets ?? [], after.targets),
-    ...[...new Set([...old.keys(), ...next.keys()])].flatMap((name) => fieldLines(name, old.get(name), next.get(name))),
+    ...parameterLines(before?.parameters, after.parameters),
     ...fields.flatMap((each) => fieldLines(each.name, each.before, each.after)),
     ...allocations.map(allocationLine),
   ];
   // A redacted parameter looks the same before and after a change.
-  const secret = [...next.values()].some((text) => text.includes("(redacted)"))
-    ? ", possibly in a secret parameter"
-    : "";
+  const secret = valueText(after.parameters).includes("(redacted)") ? ", possibly in a secret parameter" : "";
   const remark = details.length === 0 ? `its document changed${secret}` : undefined;
   return [{ ...line(before === undefined ? "create" : "update", 0, `service ${service}`), remark }, ...details];
 }
@@ -171,18 +168,6 @@ export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
 function allocationLine({ pool, key, value, effect }: PlannedAllocation): DiffLine {
   const text = `${value} from pool ${pool}${key === "" ? "" : `, key ${JSON.stringify(key)}`}`;
   return effect === "taken" ? line("create", 1, `allocates ${text}`) : line("delete", 1, `frees ${text}`);
-}
-
-function parameterTexts(parameters: PlainJson | undefined): ReadonlyMap<string, string> {
-  return new Map(
-    Object.entries(isContent(parameters) ? parameters : {}).map(([name, value]) => [name, valueText(value)]),
-  );
-}
-
-function fieldLines(name: string, before: string | undefined, after: string | undefined): readonly DiffLine[] {
-  if (before === after) return [];
-  if (before !== undefined && after !== undefined) return [line("update", 1, `${name} ${before} -> ${after}`)];
-  return [line(before === undefined ? "create" : "delete", 1, `${name} ${after ?? before ?? ""}`)];
 }
 
 export function targetLines(
