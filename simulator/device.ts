@@ -23,6 +23,7 @@ import {
   writeRunning,
 } from "./datastore/datastores.ts";
 import { type EditNode, type EditOperation, effectiveEdits } from "./datastore/edit.ts";
+import { duplicateEntries } from "./datastore/duplicate-entries.ts";
 import { withLearnedEntries } from "./datastore/learned-entries.ts";
 import { type Mirror, mirrorEdits } from "./datastore/mirrors.ts";
 import type { ModuleLibrary } from "./datastore/module-library.ts";
@@ -316,6 +317,8 @@ export class Device {
     const { basicMode } = this.offer.withDefaults;
     const { quirks } = this.rules;
     const { tree: edited, errors } = applyEdit(tree, edits, { errorOption, basicMode, quirks });
+    const duplicates = quirks.has("no-duplicate-filter-entries") ? duplicateEntries(tree, edited) : [];
+    if (duplicates.length > 0) return { tree, errors: [...errors, ...duplicates] };
     const deletes = errors.length === 0 && !quirks.has("no-implicit-deletes");
     const settled = deletes ? deleteWhereWhenFails(tree, edited, edits) : edited;
     const mirrored = this.#mirrors.flatMap((mirror) => mirrorEdits(mirror, tree, settled));

@@ -32,5 +32,7 @@ export const quirks = [
   "case-switch-in-one-edit-fails",
   /** An OpenConfig interface that gets an IP address learns a neighbour, and for IPv6 a link-local address. Both show as configuration. */
   "learned-entries-in-config",
+  /** An entry of an IOS-XE ACL or prefix list that equals another one is refused, even if the same edit changes that one later. */
+  "no-duplicate-filter-entries",
 ] as const;
 export type Quirk = (typeof quirks)[number];

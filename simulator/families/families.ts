@@ -82,7 +82,7 @@ export const families: Readonly<Record<FamilyName, Family>> = {
       withDefaults: { basicMode: "explicit", alsoSupported: ["report-all-tagged"], capability: "offered" },
       dialect: { prolog, capabilities: [oldValidate, "http://tail-f.com/ns/netconf/actions/1.0"] },
     },
-    quirks: [],
+    quirks: ["no-duplicate-filter-entries"],
   },
   "cisco-iosxr": {
     offer: {

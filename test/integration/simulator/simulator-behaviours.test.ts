@@ -133,6 +133,39 @@ describe("families", () => {
     expect(await (await lab({ family })).run(...operations)).toBe(replies);
   });
 
+  test("case 311: cisco-iosxe refuses equal filter entries, also in passing", async () => {
+    const filters = `module Cisco-IOS-XE-native { namespace "urn:xe"; prefix x;
+      container native { container ip {
+        container access-list { list extended { key name; leaf name { type string; }
+          list access-list-seq-rule { key sequence; leaf sequence { type uint32; } leaf remark { type string; }
+            container ace-rule { leaf host { type string; } } } } }
+        container prefix-lists { list prefixes { key "name no";
+          leaf name { type string; } leaf no { type uint32; } leaf ip { type string; } } } } } }`;
+    const ip = (inside: string): string => `<native xmlns="urn:xe"><ip>${inside}</ip></native>`;
+    const write = (xml: string): string =>
+      `<edit-config><target><running/></target><config>${xml}</config></edit-config>`;
+    const acl = (rules: Record<number, string>): string => {
+      const entries = Object.entries(rules).map(([sequence, host]) => {
+        const [operation, rule] =
+          host === "" ? [' nc:operation="delete"', ""] : ["", `<ace-rule><host>${host}</host></ace-rule>`];
+        return `<access-list-seq-rule${operation}><sequence>${sequence}</sequence>${rule}</access-list-seq-rule>`;
+      });
+      return ip(`<access-list><extended><name>a</name>${entries.join("")}</extended></access-list>`);
+    };
+    const prefix = (name: string, no: number): string =>
+      write(ip(`<prefix-lists><prefixes><name>${name}</name><no>${no}</no><ip>p</ip></prefixes></prefix-lists>`));
+    const { run } = await lab({
+      family: "cisco-iosxe",
+      modules: [{ name: "Cisco-IOS-XE-native.yang", text: filters }],
+      initialConfigXml: acl({ 10: "a", 20: "b", 30: "c" }),
+    });
+    expect(await run(write(acl({ 40: "a" })), write(acl({ 10: "b", 20: "c", 30: "" })))).toBe(
+      "invalid-value invalid-value",
+    );
+    expect(await run(write(acl({ 5: "c", 30: "" })), write(acl({ 20: "x", 25: "b" })))).toBe("ok ok");
+    expect(await run(prefix("a", 5), prefix("b", 5), prefix("a", 10))).toBe("ok ok invalid-value");
+  });
+
   test("case 122: clixon empties an entry that is moved by its key", async () => {
     const { device, run } = await lab({ family: "clixon" });
     await run(edit('<rule yang:insert="first"><name>a</name></rule>'));
