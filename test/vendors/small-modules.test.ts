@@ -62,18 +62,17 @@ function* differences(ours: Place, releases: readonly Place[]): Generator<string
   const siblings = [...childSchemas(ours.schema, ours.parent).values()];
   for (const node of siblings) {
     const having = releases.filter(({ schema, parent }) => childSchemas(schema, parent).has(node.id));
-    const [first] = releases;
-    const isForOtherPlatforms = first && whyAbsent(first.schema, first.parent, node)?.kind === "feature";
-    if (having[0] === undefined) {
-      if (isForOtherPlatforms !== true) yield `${node.schemaPath} is not in the release`;
+    if (having.length === 0) {
+      const isForOtherPlatforms = whyAbsent(releases[0].schema, releases[0].parent, node)?.kind === "feature";
+      if (!isForOtherPlatforms) yield `${node.schemaPath} is not in the release`;
       continue;
     }
     const real = childSchemas(having[0].schema, having[0].parent);
-    const theirs = real.get(node.id)!;
+    const theirs = real.get(node.id);
     const shared = siblings.filter(({ id }) => real.has(id));
     const expected = factsOf(
       theirs,
-      shared.map(({ id }) => real.get(id)!),
+      shared.map(({ id }) => real.get(id)),
     );
     for (const [fact, value] of Object.entries(factsOf(node, shared)))
       if (JSON.stringify(value) !== JSON.stringify(expected[fact]))
@@ -83,9 +82,9 @@ function* differences(ours: Place, releases: readonly Place[]): Generator<string
       for (const fact of typeFactsOf(node.type))
         if (!allowed.includes(fact)) yield `${node.schemaPath}: the release's type lacks ${fact}`;
     }
-    if (!isParentSchema(node)) continue;
+    if (!isParentSchema(node) || !isParentSchema(theirs)) continue;
     const below = having.flatMap(({ schema, parent }) => {
-      const same = childSchemas(schema, parent).get(node.id)!;
+      const same = childSchemas(schema, parent).get(node.id);
       return isParentSchema(same) ? [{ schema, parent: same }] : [];
     });
     yield* differences({ schema: ours.schema, parent: node }, below);
@@ -100,13 +99,13 @@ for (const family of ["junos", "srlinux"] as const) {
       const [ours, ...releases] = await Promise.all(
         [ciSet(family), ...sets].map(async (set) => ({ schema: await compileSet(set), parent: undefined })),
       );
-      expect(ours!.schema.setAside ?? []).toEqual([]);
-      expect([...(ours!.schema.absent?.keys() ?? [])]).toEqual([]);
-      expect([...differences(ours!, releases)]).toEqual([]);
-      for (const { name, namespace } of ours!.schema.modules.values())
-        if (!name.startsWith("tenure-")) expect(releases[0]!.schema.modules.get(name)?.namespace, name).toBe(namespace);
-      for (const [id, { bases }] of ours!.schema.identities)
-        expect(releases[0]!.schema.identities.get(id)?.bases, id).toEqual(expect.arrayContaining([...bases]));
+      expect(ours.schema.setAside ?? []).toEqual([]);
+      expect([...(ours.schema.absent?.keys() ?? [])]).toEqual([]);
+      expect([...differences(ours, releases)]).toEqual([]);
+      for (const { name, namespace } of ours.schema.modules.values())
+        if (!name.startsWith("tenure-")) expect(releases[0].schema.modules.get(name)?.namespace, name).toBe(namespace);
+      for (const [id, { bases }] of ours.schema.identities)
+        expect(releases[0].schema.identities.get(id)?.bases, id).toEqual(expect.arrayContaining([...bases]));
     },
   );
 }

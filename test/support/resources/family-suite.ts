@@ -73,12 +73,18 @@ export function familySuite(set: FamilyCase): void {
     schema = await compileSet(set);
   });
 
+  /** Many tests start from the same documents. */
+  const prepared = new Map<string, ResourceLab>();
   async function labWith(documents: readonly object[], metadata?: DeviceMetadata): Promise<ResourceLab> {
+    const key = JSON.stringify([documents, metadata]);
+    const known = prepared.get(key);
+    if (known !== undefined) return known.fork();
     const lab = new ResourceLab(schema, metadata);
     if (family !== "ietf") await lab.put(policyService(family));
     lab.forgetServices();
     if (documents.length > 0) expect((await lab.put(documents)).flatMap(waitingConditions)).toEqual([]);
-    return lab;
+    prepared.set(key, lab);
+    return lab.fork();
   }
 
   function findings(lab: ResourceLab): string[] {

@@ -72,7 +72,7 @@ export function srlinuxSuite(set: ModuleSet): void {
     const lab = new ResourceLab(schema);
     await put(lab, "User", { name: "noc", role: "admin", passwordHash: { secretRef: "env:HASH" } });
     lab.forgetServices();
-    await put(lab, "User", specs(lab, "User")[0]!);
+    await put(lab, "User", specs(lab, "User")[0]);
     lab.remove("new");
     expect(lab.text()).toBe("");
   });
