@@ -32,6 +32,8 @@ export interface Found<Spec = unknown> {
   readonly nodes: readonly ConfigNode[];
   /** Only for a BGPPeer: one for each active address family and direction. */
   readonly filters?: readonly RouteFilter[];
+  /** The fields that `spec` may lack or understate for this object, each with the reason. */
+  readonly unreadFields?: Readonly<Record<string, string>> | undefined;
   /** Only for an Interface whose mode the kind cannot express: the VLAN settings that it has. */
   readonly vlanNodes?: readonly ConfigNode[];
 }

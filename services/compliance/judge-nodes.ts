@@ -42,14 +42,22 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>, unre
   const violations: Violation[] = [];
   const claims: Claim[] = [];
   let matched = 0;
-  for (const { path, value } of nodes) {
+  for (const { path, value, unreadFields: own } of nodes) {
     const report = (kind: Violation["kind"], message: (text: string) => string): void => {
       const line = valueLine(namedPart(value, names));
       const text = shortened(valueLine(shownPart(value, names)));
       violations.push({ kind, path, text, message: message(text), identity: JSON.stringify([kind, path, line]) });
     };
-    const outcomeOf = (expression: Expression): Outcome | undefined =>
-      unlessUnread(value, unread, expression, (outcome) => "problem" in outcome);
+    const outcomeOf = (expression: Expression): Outcome | undefined => {
+      const outcome = unlessUnread(
+        value,
+        own ? { ...unread, ...own } : unread,
+        expression,
+        (each) => "problem" in each,
+      );
+      const problem = outcome === undefined ? unreadFieldGaps(own, names)[0]?.message : undefined;
+      return problem === undefined ? outcome : { problem };
+    };
     const holds = (field: string, expression: Expression | undefined): boolean | undefined => {
       const outcome = expression === undefined ? { value: true } : outcomeOf(expression);
       if (outcome === undefined) return undefined;

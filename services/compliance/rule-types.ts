@@ -51,6 +51,8 @@ export interface RuleNode {
   /** The instance path. For a resource, its kind and id. */
   readonly path: string;
   readonly value: StateValue;
+  /** Those of this node alone. */
+  readonly unreadFields?: UnreadFields | undefined;
 }
 
 export interface FoundNodes {

@@ -3,11 +3,18 @@ import { z } from "zod";
 import type { Found } from "../../resources/family.ts";
 import type { BgpSpec, PeerSpec } from "../../resources/kinds/bgp.ts";
 import type { Reading } from "../../resources/read-resources.ts";
+import type { UnreadFields } from "./subject.ts";
+
+interface Derived {
+  readonly fields?: object;
+  /** Derived fields, or those of the spec, that are not known for this resource. */
+  readonly unread?: UnreadFields;
+}
 
 interface DerivedFields {
   readonly schema: z.ZodType;
   /** `read` gives the device's resources of another kind. */
-  readonly of: (read: (kind: string) => Reading) => (found: Found) => object;
+  readonly of: (read: (kind: string) => Reading) => (found: Found) => Derived;
 }
 
 const peer: DerivedFields = {
@@ -16,10 +23,12 @@ const peer: DerivedFields = {
     const processes = [...read("BGP").found.values()].map(({ spec }) => spec as BgpSpec);
     const asOf = (vrf: string | undefined): number | undefined => processes.find((each) => each.vrf === vrf)?.asn;
     return ({ spec, filters }) => ({
-      localAs: asOf((spec as PeerSpec).vrf) ?? asOf(undefined),
-      withoutPolicy: filters
-        ?.filter(({ policies }) => policies.length === 0)
-        .map(({ family, direction }) => `${family} ${direction}`),
+      fields: {
+        localAs: asOf((spec as PeerSpec).vrf) ?? asOf(undefined),
+        withoutPolicy: filters
+          ?.filter(({ policies }) => policies.length === 0)
+          .map(({ family, direction }) => `${family} ${direction}`),
+      },
     });
   },
 };

@@ -55,14 +55,18 @@ export class Matches {
     const { where, isGrouped, limits } = this.#options;
     const kept: QueryNode[] = [];
     const failures: string[] = [];
+    const doubts: string[] = [];
     for (const node of nodes) {
       yield;
       const verdict = unlessUnread(
         node.value,
-        unreadFields,
+        node.unreadFields ? { ...unreadFields, ...node.unreadFields } : unreadFields,
         (value) => where?.test(value) ?? true,
         (each) => typeof each === "string",
       );
+      const isOpen = verdict === undefined || where === undefined;
+      for (const { message } of isOpen ? unreadFieldGaps(node.unreadFields, where?.names) : [])
+        doubts.push(`${node.path}: ${message}`);
       if (verdict === undefined) continue;
       if (typeof verdict === "string") failures.push(`${node.path}: ${verdict}`);
       else if (verdict && isGrouped) this.#group(device, node);
@@ -75,7 +79,11 @@ export class Matches {
     }
     for (const node of sortNaturally(kept, ({ path }) => path)) this.rows.push({ device, node });
     const [first] = failures;
-    const unread = unreadFieldGaps(unreadFields, where?.names);
+    const more = doubts.length > 1 ? ` (and ${String(doubts.length - 1)} more)` : "";
+    const unread = [
+      ...unreadFieldGaps(unreadFields, where?.names),
+      ...doubts.slice(0, 1).map((doubt): Gap => ({ reason: "not-evaluated", message: doubt + more })),
+    ];
     if (first === undefined) return unread;
     this.failure ??= `${device.name} ${first}`;
     const count = failures.length === 1 ? "1 node" : `${String(failures.length)} nodes, such as`;

@@ -74,11 +74,15 @@ function* resourceNodes(target: ResourceTarget, data: DeviceData): Steps<Answer>
     const paths = parts.map(({ path }) => path).filter((path) => path.length > 0);
     const schemas = [...new Set(paths.flatMap((path) => schemaAlong(schema, path).at(-1) ?? []))];
     const key = schemas.map(({ schemaPath }) => schemaPath).join(" ");
-    const fields = Object.entries(Object.assign({}, kind.schema.safeParse(spec).data ?? spec, derive?.(each)));
+    const derived = derive?.(each);
+    const fields = Object.entries(Object.assign({}, kind.schema.safeParse(spec).data ?? spec, derived?.fields));
+    const own = { ...each.unreadFields, ...derived?.unread };
+    const isRead = (field: string): boolean => (unreadFields?.[field] ?? own[field]) === undefined;
     nodes.push({
       path: label(kind.identify(spec)),
       // The schema gives an unread list its default.
-      value: celValue(Object.fromEntries(fields.filter(([field]) => unreadFields?.[field] === undefined))),
+      value: celValue(Object.fromEntries(fields.filter(([field]) => isRead(field)))),
+      ...(Object.keys(own).length > 0 && { unreadFields: own }),
       isDefault: false,
       subtrees: paths.map(formatInstancePath),
       schemaPaths: getOrCreate(target.schemaPaths, key, () => unionOf(schemas.map(subtreePaths))),

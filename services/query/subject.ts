@@ -36,6 +36,8 @@ export interface QueryNode {
   readonly subtrees: readonly string[];
   /** The schema paths in those subtrees. */
   readonly schemaPaths: SchemaPaths;
+  /** Those of this resource alone, besides the answer's. */
+  readonly unreadFields?: UnreadFields | undefined;
   /** The revision that set a stored leaf or leaf-list entry, or created the entry of a key. */
   readonly since?: number | undefined;
 }

@@ -59,6 +59,17 @@ test.each<[object, readonly string[]]>([
   expect(results(fields, answers)).toEqual(expected);
 });
 
+test.each<[object, readonly string[]]>([
+  [{ condition: "!has(value.keys)" }, ["unknown", "fail"]],
+  [{ where: "has(value.keys)", condition: "false" }, ["unknown", "fail"]],
+  [{ condition: "value.role == 'guest' || has(value.keys)" }, ["pass", "pass"]],
+])("case 348: a field that is unread in one node leaves only that node open: %j", (fields, expected) => {
+  const open = { path: "a", value: { role: "guest" }, unreadFields: { keys: "they are inherited" } };
+  const known = { path: "b", value: { role: "guest", keys: "k" } };
+  const answers = [[open], [open, known]].map((each) => ({ kind: "nodes", nodes: each }) as const);
+  expect(results(fields, answers)).toEqual(expected);
+});
+
 test("the published schema is the one of the code, and accepts a rule", () => {
   expect(published).toEqual(JSON.parse(JSON.stringify(complianceJsonSchema())));
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true, validateFormats: false }).compile(published);
