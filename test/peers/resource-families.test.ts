@@ -1,6 +1,7 @@
 /** Each model family on its module set for CI. */
 import { describePeer } from "../support/peer-suite.ts";
 import { CI_SETS, missingSet } from "../support/resources/ci-sets.ts";
+import { editSuite } from "../support/resources/edits/edit-suite.ts";
 import { familySuite } from "../support/resources/family-suite.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
@@ -8,6 +9,7 @@ import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
 for (const set of CI_SETS) {
   describePeer(set.title, missingSet(set), () => {
     familySuite(set);
+    editSuite(set);
     if (set.family === "junos") junosSuite(set);
     if (set.family === "srlinux") srlinuxSuite(set);
   });

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { describe, test } from "vitest";
 import { families } from "../../simulator/families/families.ts";
 import { effectSuite } from "../support/resources/effect-suite.ts";
+import { editSuite } from "../support/resources/edits/edit-suite.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
@@ -165,6 +166,7 @@ for (const each of cases) {
     if (paths.every((path) => existsSync(path))) {
       const set = { implement: RESOURCE_MODULES[each.family], ...each, paths };
       familySuite(set);
+      editSuite(set);
       if (each.title === "junos-24.4") junosSuite(set);
       if (each.title === "srlinux-24.10") srlinuxSuite(set);
       if (WITH_EFFECTS.includes(each.title))

@@ -7,6 +7,7 @@ import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import type { DeviceMetadata } from "../../../model/device-metadata.ts";
 import type { Result } from "../../../model/diagnostic.ts";
+import type { Item } from "../../../model/item.ts";
 import type { Schema } from "../../../model/schema.ts";
 import {
   type Children,
@@ -27,6 +28,8 @@ import { providerConfigsOf } from "../../../services/resources/resource-document
 import { acceptBody } from "../ownership-state.ts";
 import { valueOf } from "../results.ts";
 import { type InstanceTarget, prepareInstances } from "../../../services/compile/prepare-instances.ts";
+
+const trees = new WeakMap<DesiredDevice["items"], DataTree>();
 
 export class ResourceLab {
   readonly #schema: Schema;
@@ -140,13 +143,11 @@ export class ResourceLab {
   }
 
   tree(): DataTree {
-    const items = [...(this.#state.devices.get("r1")?.items.values() ?? [])];
-    return valueOf(
-      treeFromItems(
-        this.#schema,
-        items.map(({ item }) => item),
-      ),
-    );
+    const { items } = this.desired;
+    const all = (): Item[] => [...items.values()].map(({ item }) => item);
+    const tree = trees.get(items) ?? valueOf(treeFromItems(this.#schema, all()));
+    trees.set(items, tree);
+    return tree;
   }
 
   /** The configuration, indented and without module names. */

@@ -1,0 +1,251 @@
+/** Seeded edits of resources of every kind, on the configuration that the samples of a family give. */
+import { isDeepStrictEqual } from "node:util";
+import { validateTree } from "../../../../model/validation/validate-tree.ts";
+import { KINDS, familyOf } from "../../../../resources/families.ts";
+import { treeView } from "../../../../resources/mapping/tree-view.ts";
+import { readResources, resourceKey } from "../../../../resources/read-resources.ts";
+import { Random } from "../../../fuzz/random.ts";
+import type { FamilyCase } from "../family-suite.ts";
+import { ResourceLab, resource } from "../lab.ts";
+import { compileSet } from "../module-set.ts";
+import { NAMING, type Sample, policyService, samplesFor } from "../samples.ts";
+import { drawSetting } from "./draw-setting.ts";
+import { type Spec, comparable, readingOf } from "./read-back.ts";
+import { type Shape, namesOn, shapeOf, valueAt, withValue } from "./shapes.ts";
+import { drawEdits } from "./spec-edits.ts";
+import type { Tally } from "./tally.ts";
+import { Trial, changesOf, newFindings, refusalOf, specOf } from "./trial.ts";
+
+const DRAWS = 8;
+const SETTINGS = 4;
+/** The kinds that others refer to. */
+const REFERRED = new Set(["VRF", "VLAN", "LAG", "Interface", "PrefixList", "BGP"]);
+/** A filter states all its entries, whatever `exclusive` says. */
+const WHOLE_LISTS = new Set(["entries", "statements"]);
+
+export class SampleEdits {
+  readonly #set: FamilyCase;
+  readonly #samples: readonly Sample[];
+  readonly #empty: ResourceLab;
+  readonly #full: ResourceLab;
+  readonly #surroundings = new Map<string, ResourceLab>();
+
+  static async of(set: FamilyCase): Promise<SampleEdits> {
+    const empty = new ResourceLab(await compileSet(set));
+    if (set.family !== "ietf") await empty.put(policyService(set.family));
+    const samples = samplesOf(set);
+    return new SampleEdits(set, samples, empty, await labWith(empty, samples));
+  }
+
+  constructor(set: FamilyCase, samples: readonly Sample[], empty: ResourceLab, full: ResourceLab) {
+    this.#set = set;
+    this.#samples = samples;
+    this.#empty = empty;
+    this.#full = full;
+  }
+
+  /** One run of each property. */
+  async run(kind: string, seed: string, tally: Tally): Promise<void> {
+    const random = new Random(
+      [...`${kind} ${seed}`].reduce((hash, each) => Math.imul(hash, 31) + each.codePointAt(0)!, 7),
+    );
+    await tally.guard(() => this.#adopted(kind, random, tally));
+    await tally.guard(() => this.#created(kind, random, tally));
+    await this.#exclusive(kind, random, tally);
+  }
+
+  /** Discovers and adopts an object with settings that have no field, then tries each operation on it. */
+  async #adopted(kind: string, random: Random, tally: Tally): Promise<void> {
+    const sample = this.#sample(kind, random);
+    const shape = shapeOf(kind, namesOn(this.#full, sample));
+    const key = keyOf(kind, sample);
+    const { lab, settings } = this.#decorated(await this.#grown(kind, sample, shape, random), kind, key, random);
+    const { proved, skipped } = await lab.discover({ kinds: [kind] });
+    const draft = proved.find((each) => keyOf(kind, specOf(each)) === key);
+    const adopted = new Trial(lab, kind, this.#set, settings);
+    adopted.require(draft !== undefined, "an object that is read is discovered", lab, [JSON.stringify(skipped)]);
+    await adopted.adopt(draft!);
+    await tally.guard(() => {
+      tally.count(adopted.fork().remove());
+    });
+    for (const first of drawEdits(kind, adopted.spec, shape, this.#set.lacks ?? [], random))
+      await tally.guard(async () => {
+        const trial = adopted.fork();
+        const mode = random.of([true, true, false, "unset"] as const);
+        const put = async ({ spec, label }: { spec: Spec; label: string }): Promise<void> => {
+          const exclusive = exclusiveFor(kind, spec, mode);
+          tally.count(await trial.put(spec, { label, exclusive, isOneItem: true }), trial.refusal);
+        };
+        await put(first);
+        const next = random.below(4);
+        if (next === 0) tally.count(trial.remove());
+        const seconds = next === 1 ? drawEdits(kind, trial.spec, shape, this.#set.lacks ?? [], random) : [];
+        if (seconds.length > 0) await put(random.of(seconds));
+      });
+  }
+
+  /** Put A and then B reads as B alone, and removing the service leaves nothing. */
+  async #created(kind: string, random: Random, tally: Tally): Promise<void> {
+    const start = await this.#without(kind);
+    const sample = this.#sample(kind, random);
+    const shape = shapeOf(kind, namesOn(start, sample));
+    const [edited, direct] = [new Trial(start, kind, this.#set), new Trial(start, kind, this.#set)];
+    const mode = random.of([true, false, "unset"] as const);
+    const put = async (trial: Trial, spec: Spec, label: string): Promise<boolean> => {
+      const outcome = await trial.put(spec, { label, exclusive: exclusiveFor(kind, spec, mode) });
+      tally.count(outcome, trial.refusal);
+      return outcome !== "refused";
+    };
+    // The surroundings of an Interface have the ports of the LAG, and so the LAG's own interface.
+    if (readingOf(start, kind).has(keyOf(kind, sample)) || !(await put(edited, sample, "create"))) return;
+    for (let left = 2; left > 0; left -= 1) {
+      const edits = drawEdits(kind, edited.spec, shape, this.#set.lacks ?? [], random);
+      if (edits.length === 0) break;
+      const { spec, label } = random.of(edits);
+      await put(edited, spec, label);
+    }
+    if (await put(direct, edited.spec, "create")) {
+      const [read, alone] = [edited, direct].map((trial) => comparable(kind, withoutPlaces(trial.read())));
+      const details = [`read ${JSON.stringify(read)}`, `alone ${JSON.stringify(alone)}`];
+      edited.require(isDeepStrictEqual(read, alone), "it reads as the last document alone", direct.lab, details);
+    }
+    edited.remove();
+    edited.require(changesOf(start, edited.lab).length === 0, "a removal leaves nothing of a created object", start);
+  }
+
+  /** The document has one item of each of the device's lists and a new one: `true` replaces the list, `false` adds. */
+  async #exclusive(kind: string, random: Random, tally: Tally): Promise<void> {
+    const sample = this.#sample(kind, random);
+    const shape = shapeOf(kind, namesOn(this.#full, sample));
+    const present = readingOf(this.#full, kind).get(keyOf(kind, sample)) as Spec;
+    const lists = Object.entries(shape.lists ?? {}).flatMap(([path, list]) => {
+      const items = valueAt(present, path);
+      const [add] = drawEdits(
+        kind,
+        present,
+        { lists: { [path]: { items: list.items } } },
+        this.#set.lacks ?? [],
+        random,
+      );
+      if (!Array.isArray(items) || items.length === 0 || add?.operation !== "add") return [];
+      const all = valueAt(add.spec, path) as unknown[];
+      const spec = withValue(
+        present,
+        path,
+        all.filter((each) => each !== items.at(-1)),
+      );
+      return { path, spec, added: WHOLE_LISTS.has(path) ? spec : add.spec };
+    });
+    if (lists.length === 0) return;
+    const { path, spec, added } = random.of(lists);
+    for (const exclusive of kind === "User" ? [false] : [true, false])
+      await tally.guard(async () => {
+        // Where an added item goes in an ordered list is the family's choice.
+        const trial = new Trial(this.#full, kind, { ...this.#set, ignoresOrder: !exclusive && !WHOLE_LISTS.has(path) });
+        const label = `on ${JSON.stringify(valueAt(present, path))}, put`;
+        tally.count(await trial.put(spec, { label, exclusive, reads: exclusive ? spec : added }), trial.refusal);
+      });
+  }
+
+  #sample(kind: string, random: Random): Spec {
+    const { spec } = random.of(this.#samples.filter((each) => each.kind === kind));
+    const parsed = JSON.parse(JSON.stringify(KINDS.get(kind)!.schema.parse(spec))) as Spec;
+    return Object.fromEntries(Object.entries(parsed).filter(([field]) => spec[field] !== undefined));
+  }
+
+  /** The configuration of all samples, in which this one got up to three more items. */
+  async #grown(kind: string, sample: Spec, shape: Shape, random: Random): Promise<ResourceLab> {
+    let spec = sample;
+    for (let left = random.below(4); left > 0; left -= 1)
+      spec =
+        drawEdits(kind, spec, shape, this.#set.lacks ?? [], random).find(({ operation }) => operation === "add")
+          ?.spec ?? spec;
+    const lab = this.#full.fork();
+    if (spec === sample || (await refusalOf(lab, [resource(kind, "grown", spec)])) !== undefined) return this.#full;
+    lab.forgetServices();
+    return readingOf(lab, kind).has(keyOf(kind, sample)) && newFindings(this.#full, lab, this.#set).length === 0
+      ? lab
+      : this.#full;
+  }
+
+  /** A drawn setting has no field if the object reads the same with it. */
+  #decorated(start: ResourceLab, kind: string, key: string, random: Random): { lab: ResourceLab; settings: string[] } {
+    const { spec, nodes } = start.read(kind, "tree").found.get(key)!;
+    const settings: string[] = [];
+    let tree = start.tree();
+    const { schema } = tree;
+    const findings = validateTree(tree).length;
+    for (let draw = 0; draw < DRAWS && settings.length < SETTINGS; draw += 1) {
+      const drawn = drawSetting(
+        tree,
+        nodes.map(({ path }) => path),
+        random,
+      );
+      if (drawn === undefined) continue;
+      const { found } = readResources(kind, familyOf([...schema.roots.values()])!, {
+        schema,
+        desired: treeView(drawn.tree),
+      });
+      if (!isDeepStrictEqual(found.get(key)?.spec, spec) || validateTree(drawn.tree).length > findings) continue;
+      tree = drawn.tree;
+      settings.push(drawn.path);
+    }
+    const lab = start.fork();
+    lab.load(tree);
+    return { lab, settings };
+  }
+
+  /** The objects that resources of this kind may refer to. */
+  async #without(kind: string): Promise<ResourceLab> {
+    const key = REFERRED.has(kind) ? kind : "";
+    const others = this.#samples.filter((each) => REFERRED.has(each.kind) && each.kind !== kind);
+    if (!this.#surroundings.has(key)) this.#surroundings.set(key, await labWith(this.#empty, others));
+    return this.#surroundings.get(key)!;
+  }
+}
+
+/** Those that the modules can express, and some objects that edits can refer to. */
+export function samplesOf({ family, lacks = [], adapted = {} }: FamilyCase): Sample[] {
+  const { port } = NAMING[family];
+  const spare: Sample[] = [
+    { kind: "VLAN", name: "v13", spec: { id: 13, name: "spare" } },
+    { kind: "Interface", name: "p7", spec: { name: `${port}7`, ipv4: ["10.7.0.1/24"] } },
+    { kind: "Interface", name: "p8", spec: { name: `${port}8`, ipv4: ["10.8.0.1/24"] } },
+    ...(family === "ietf"
+      ? []
+      : [{ kind: "Interface", name: "p10", spec: { name: `${port}10`, vrf: "red", ipv4: ["10.10.0.1/24"] } }]),
+    { kind: "Interface", name: "p9", spec: { name: `${port}9`, description: "spare" } },
+  ];
+  return [...samplesFor(family), ...spare].flatMap((each) => {
+    const fields = adapted[each.name];
+    if (fields === "omit" || lacks.includes(each.kind)) return [];
+    const entries = Object.entries({ ...each.spec, ...fields });
+    return { ...each, spec: Object.fromEntries(entries.filter(([field]) => !lacks.includes(`${each.kind}.${field}`))) };
+  });
+}
+
+async function labWith(start: ResourceLab, samples: readonly Sample[]): Promise<ResourceLab> {
+  const lab = start.fork();
+  lab.forgetServices();
+  if (samples.length > 0) await lab.put(samples.map(({ kind, name, spec }) => resource(kind, name, spec)));
+  lab.forgetServices();
+  return lab;
+}
+
+/** `exclusive` needs a list, and on a User it would claim all users. */
+export function exclusiveFor(kind: string, spec: Spec, mode: boolean | "unset"): boolean | undefined {
+  const lists = Object.keys(shapeOf(kind, NO_NAMES).lists ?? {});
+  if (mode === "unset" || !lists.some((path) => Array.isArray(valueAt(spec, path)))) return undefined;
+  return mode && kind !== "User";
+}
+
+const NO_NAMES = { routed: [], unused: [], addresses: [], vlans: [], vrfs: [], policies: [], prefixLists: [] };
+
+function keyOf(kind: string, spec: Spec): string {
+  return resourceKey(kind, KINDS.get(kind)!.schema.parse(spec));
+}
+
+/** Entries that a document does not number keep the numbers that they got first. */
+function withoutPlaces(spec: unknown): unknown {
+  return JSON.parse(JSON.stringify(spec ?? null, (key, value: unknown) => (key === "sequence" ? undefined : value)));
+}
